@@ -1,8 +1,9 @@
-"""Every import path of 1.0.0 still works."""
+"""Every released function, class and method is still there, and takes its arguments."""
 
 import re
 import subprocess
 from importlib import import_module
+from operator import attrgetter
 from pathlib import Path
 
 import markdown
@@ -11,9 +12,13 @@ import yaml
 
 import kubefolio
 from kubefolio.compat.moves import MOVED_MODULES
+from tests.compat.signatures import accepts, describe_parameters
 
 PACKAGE = Path(kubefolio.__file__).parent
-RELEASED = yaml.safe_load((Path(__file__).parent / "releases/1.0.0/python.yml").read_bytes())
+
+
+def read_names(release):
+    return yaml.load((Path(__file__).parent / f"releases/{release}/python.yml").read_bytes(), yaml.CSafeLoader)
 
 
 def advise(module, name):
@@ -25,15 +30,39 @@ def advise(module, name):
     return f"{module}.{name} was released, and is nowhere now. Bring it back"
 
 
-def test_every_released_name_imports():
+@pytest.mark.parametrize("release", ["1.0.0", "1.1.0"])
+def test_every_released_name_imports(release):
     problems = []
-    for module, names in RELEASED.items():
+    for module, names in read_names(release).items():
         try:
             imported = import_module(f"kubefolio.{module}")
-            problems += [advise(module, name) for name in names if not hasattr(imported, name)]
+            problems += [advise(module, name) for name in names if "." not in name and not hasattr(imported, name)]
         except ModuleNotFoundError:
             problems.append(f'Set in MOVED_MODULES in compat/moves.py: "{module}": "<its new path>"')
     assert not problems, "\n".join(problems)
+
+
+def test_every_released_call_still_fits():
+    problems = []
+    for module, names in read_names("1.1.0").items():
+        imported = import_module(f"kubefolio.{module}")
+        for name, released in names.items():
+            try:
+                today = describe_parameters(attrgetter(name)(imported))
+            except AttributeError:
+                problems.append(f"{module}.{name} is gone")
+                continue
+            if not accepts(today, released):
+                problems.append(f"{module}.{name} took ({released}), and now takes ({today})")
+    assert not problems, "\n".join(problems)
+
+
+@pytest.mark.parametrize(
+    ("today", "fits"),
+    [("a b= c= d=", True), ("a= b= * c=", True), ("a b * c=", False), ("a c= b=", False), ("a b=", False)],
+)
+def test_parameters_may_only_be_added_with_a_default(today, fits):
+    assert accepts(today, "a b= * c=") is fits
 
 
 def test_no_old_path_hides_a_module():

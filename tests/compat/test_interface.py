@@ -2,10 +2,8 @@
 
 from functools import reduce
 from pathlib import Path
-from typing import get_args
 
 import click
-import msgspec
 import pytest
 import yaml
 
@@ -19,6 +17,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.rendering.portfolio.profile import Profile
+from tests.compat.offered import list_fields, list_keys
 from tests.compat.sites import RELEASES, SNAPSHOTS
 
 ROOT = Path(__file__).parents[2]
@@ -27,21 +26,12 @@ CORRECTED = {
         "scorecard.applications": "it counted applications that no check applies to",
     },
     "1.0.0": {},
+    "1.1.0": {},
 }
 """Measures that a release got wrong, and why."""
 NOT_READ = {"projects.description", "history.applications.last.author"}
 """Private texts that only 0.1.0 read."""
 each_release = pytest.mark.parametrize("release", RELEASES)
-
-
-def list_fields(hint, prefix=""):
-    """Yield the path of every field below a type."""
-    if isinstance(hint, type) and issubclass(hint, msgspec.Struct):
-        for field in msgspec.structs.fields(hint):
-            yield prefix + field.name
-            yield from list_fields(field.type, f"{prefix}{field.name}.")
-    for argument in get_args(hint):
-        yield from list_fields(argument, prefix)
 
 
 @each_release
@@ -64,13 +54,6 @@ def test_every_option_is_known_or_translated(release):
         assert set(list_keys(options.upgrade_options(written))) <= known, path
 
 
-def list_keys(mapping, prefix=""):
-    for key, value in mapping.items():
-        yield prefix + key
-        if isinstance(value, dict):
-            yield from list_keys(value, f"{prefix}{key}.")
-
-
 @each_release
 def test_every_field_of_the_facts_exists(release):
     released = set()
@@ -91,9 +74,10 @@ def test_an_old_snapshot_keeps_its_numbers(release):
     assert changed == {}
 
 
-def test_every_value_of_the_chart_exists():
+@pytest.mark.parametrize("release", [name for name in RELEASES if "chart" in RELEASES[name]])
+def test_every_value_of_the_chart_exists(release):
     values = yaml.safe_load((ROOT / "deploy/chart/values.yaml").read_bytes())
-    assert set(RELEASES["1.0.0"]["chart"]) - set(list_keys(values)) == set()
+    assert set(RELEASES[release]["chart"]) - set(list_keys(values)) == set()
 
 
 def test_the_guide_names_every_old_form():

@@ -1,0 +1,85 @@
+"""Record what a release offers, once its site is in `releases/VERSION/source`: python -m tests.compat.record."""
+
+import pkgutil
+import tempfile
+from importlib import import_module
+from importlib.metadata import version
+from pathlib import Path
+
+import yaml
+
+import kubefolio
+from kubefolio.cli import COMMANDS, load_command
+from kubefolio.config.settings import Settings
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.measures import measure_all
+from kubefolio.rendering.portfolio.profile import Profile
+from tests.compat.offered import list_fields, list_keys
+from tests.compat.signatures import describe_module
+from tests.compat.sites import FOLDER, copy_site, run
+
+_VALUES = Path(__file__).parents[2] / "deploy/chart/values.yaml"
+
+
+def _list_flags(command):
+    words = []
+    for parameter in load_command(command).params:
+        words += [*parameter.opts, *parameter.secondary_opts]
+    return sorted(word for word in words if word.startswith("-"))
+
+
+def _group_facts():
+    groups = {}
+    for path in dict.fromkeys(list_fields(FactSet)):
+        parent, _, name = path.rpartition(".")
+        is_everywhere = ".origin" in parent or name in Missing.__struct_fields__
+        if not is_everywhere or parent.startswith("nodes."):
+            groups.setdefault(parent, []).append(name)
+    return groups
+
+
+def _measure(release):
+    measured = measure_all(read_snapshot(FOLDER / release / "source/snapshot.json"))
+    values = {name: measured[name].value for name in sorted(measured)}
+    return {name: None if isinstance(value, Missing) else value for name, value in values.items()}
+
+
+def _list_urls(release):
+    with tempfile.TemporaryDirectory() as temporary:
+        site = copy_site(release, Path(temporary)) / "site"
+        result = run("build", "-C", site.parent)
+        assert result.exit_code == 0, result.output
+        urls = [file.relative_to(site).as_posix() for file in site.rglob("*") if file.is_file()]
+    return sorted(url for url in urls if not url.startswith("assets/"))
+
+
+def _describe_package():
+    modules = {}
+    for module in pkgutil.walk_packages(kubefolio.__path__, "kubefolio."):
+        if not module.name.endswith("__main__"):
+            modules[module.name.removeprefix("kubefolio.")] = describe_module(import_module(module.name))
+    return modules
+
+
+def _write(file, comment, content):
+    text = yaml.safe_dump(content, default_flow_style=None, sort_keys=False, width=120)
+    file.write_text(f"# {comment} Never remove an entry.\n{text}", "utf-8")
+
+
+def _record(release):
+    interface = {
+        "commands": {command: _list_flags(command) for command in COMMANDS},
+        "options": sorted({*list_fields(Settings), *list_fields(Profile, "portfolio.")}),
+        "facts": _group_facts(),
+        "measures": _measure(release),
+        "chart": list(list_keys(yaml.safe_load(_VALUES.read_bytes()))),
+        "urls": _list_urls(release),
+    }
+    _write(FOLDER / release / "interface.yml", f"What {release} offered, and what it made of source/.", interface)
+    _write(FOLDER / release / "python.yml", "Functions, classes and methods, with parameters.", _describe_package())
+
+
+if __name__ == "__main__":
+    _record(version("kubefolio"))
