@@ -33,6 +33,52 @@ def parse_image(text: str) -> Image:
     return Image(registry, repository if colon else path, tag if colon else "", digest)
 
 
+_SEPARATORS = re.compile(r"[/_.-]+")
+_REPACKAGED = re.compile(r"^(?:(?:mirrored|mirror|hardened|library|dhi)-)+")
+_VARIANT = re.compile(
+    r"(?:-(?:distroless|fips|ubi\d*|rhel\d*|alpine|debian|ubuntu|slim|debug|rootless|nonroot|unprivileged"
+    r"|linux|amd64|arm64|arm|oss|enterprise|ce|ee)){1,3}$"
+)
+_COMMON_NAME = re.compile(
+    "admin|agent|api|app|backend|client|controller|core|dashboard|driver|exporter|frontend|gateway|main|manager"
+    "|node|operator|pilot|proxy|registry|router|runner|server|ui|web|webhook|worker"
+)
+"""Names that only tell the software together with its maker: `calico/node` isn't Node.js."""
+_MAX_WORDS = 12
+
+
+def flatten(repository: str) -> str:
+    """Return a repository as a mirror without folders names it: `calico-node`."""
+    return _SEPARATORS.sub("-", repository)
+
+
+@lru_cache(maxsize=4096)
+def list_origins(image: str) -> tuple[str, ...]:
+    """Return the flattened repositories that an image may be a copy or a variant of, the closest first."""
+    folder, _, name = parse_image(image).repository.rpartition("/")
+    name = flatten(name)
+    origins: list[str] = []
+    for spelling in dict.fromkeys((name, _VARIANT.sub("", _REPACKAGED.sub("", name)))):
+        words = flatten(f"{folder}/{spelling}").strip("-").split("-")[-_MAX_WORDS:]
+        origins.extend("-".join(words[start:]) for start in range(len(words) - 1))
+        origins.append(spelling)
+    return tuple(origins)
+
+
+@lru_cache(maxsize=16384)
+def is_image_of(image: str, *repositories: str) -> bool:
+    """Return whether an image is one of upstream's, such as `cilium/cilium`, under any registry, mirror or variant.
+
+    An image can be given any name, so False means "not recognised". Alone, it never supports a negative verdict.
+    """
+    origins = list_origins(image)
+    for repository in repositories:
+        name = flatten(repository.rpartition("/")[2])
+        if flatten(repository) in origins or (name in origins and not _COMMON_NAME.fullmatch(name)):
+            return True
+    return False
+
+
 _ADDRESS = re.compile(r"[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*(?P<path>[^?#]*)", re.DOTALL)
 _HOST = re.compile(r"(?:[^/@]*@)?[^/:@]+:(?:\d+(?:/|$))?(?P<path>.*)", re.DOTALL)
 """`git@host:path`, or `host:5000/path` for a registry."""

@@ -6,7 +6,7 @@ from functools import cache
 
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.image import parse_image
+from kubefolio.facts.image import flatten, list_origins, parse_image
 from kubefolio.facts.software import TABLE, Software, plain, read_rows
 
 __all__ = [
@@ -39,6 +39,12 @@ def _is_store(software: Software | None) -> bool:
     return software is not None and software.id in _STORES
 
 
+def _tells_software(name: str, software: Software) -> bool:
+    """Return whether an image's name is enough without its maker. Owners call their own software `notes`, too."""
+    is_infrastructure = software.group != "people"
+    return is_infrastructure and plain(name).startswith(plain(software.id))
+
+
 def describe(software: Software | None) -> str:
     """Return what software is for, in the current language."""
     if software is None:
@@ -56,16 +62,17 @@ class SoftwareCatalogue:
             for name in (row.id, row.name, *row.aliases):
                 self.by_name.setdefault(plain(name), row)
             for image in row.images:
-                self._by_image.setdefault(image, row)
-                self._by_image.setdefault(MIRRORED + image.replace("/", "-"), row)
+                self._by_image.setdefault(flatten(image), row)
+                name = image.rpartition("/")[2]
+                if _tells_software(name, row):
+                    self._by_image.setdefault(flatten(name), row)
 
     def of_image(self, image: str) -> Software | None:
         """Return the software of an image, whatever registry or mirror it comes from."""
-        parts = parse_image(image).repository.split("/")
-        for start in range(len(parts)):
-            if software := self._by_image.get("/".join(parts[start:])):
+        for origin in list_origins(image):
+            if software := self._by_image.get(origin):
                 return software
-        if mirrored := parts[-1].partition(MIRRORED)[2]:
+        if mirrored := parse_image(image).name.partition(MIRRORED)[2]:
             return self.by_name.get(plain(mirrored.removeprefix("library-")))
         return None
 
