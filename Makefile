@@ -61,7 +61,7 @@ lint-deploy: ## check image, pipelines and manifests with hadolint, zizmor, acti
 	+@tools/lint-deploy
 
 engines: .venv/test ## build the site with ProperDocs and Zensical as well, and compare
-	$(BIN)/python -m pytest -m nightly tests/test_engines.py tests/engines/test_rules.py
+	$(BIN)/python -m pytest -m nightly tests/engines/test_engines.py tests/engines/test_rules.py
 
 published: .venv/site ## publish the site into .cache/published, as the image serves it
 	$(BIN)/kubefolio build --into .cache/published

@@ -13,7 +13,7 @@ from kubefolio.core.terminal import format_command, plain, plain_lines
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import load_catalogue
-from tests.redact import public
+from tests.privacy import public
 from tests.scenarios.objects import found
 
 PIECES = [*"`\\|*_~[]()<>!#$ a\n\x1b", "```", "&amp;", "@team", "https://x.example", "www.x.example", "<img src=x>"]

@@ -11,8 +11,8 @@ import yaml
 from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot
+from tests.privacy.test_planted import LISTED, READ, planted_facts, with_pages
 from tests.real.servers.programs import REPOSITORY
-from tests.redact.test_planted import LISTED, READ, planted_facts, with_pages
 from tests.scenarios.planted import Plant, of_kinds
 
 PLANTED: tuple[Plant, ...] = (*of_kinds(*READ), *LISTED)

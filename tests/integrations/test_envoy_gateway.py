@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.model.exposure import cluster, gateway, listener, route, shop
 from tests.model.manifests import thing
+from tests.model.reach import cluster, gateway, listener, route, shop
 
 
 def rule(action, *ranges, **principal):

@@ -1,7 +1,7 @@
 """Which DNS targets count for a host."""
 
-from tests.model.exposure import HOME, HOST, PUBLIC, cluster, gateway, route, shop
 from tests.model.manifests import thing
+from tests.model.reach import HOME, HOST, PUBLIC, cluster, gateway, route, shop
 
 
 def test_a_record_matches_in_any_case():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.model.exposure import PUBLIC, balancer, cluster, gateway, listener, route, shop
+from tests.model.reach import PUBLIC, balancer, cluster, gateway, listener, route, shop
 
 
 @pytest.mark.parametrize(("protocol", "expected"), [("HTTP", "internet"), ("UDP", "inside"), ("a.io/b", "internet")])

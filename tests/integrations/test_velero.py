@@ -11,7 +11,7 @@ from kubefolio.model.backups import Backups
 from kubefolio.model.verdict import NotKnown, Shown
 from tests.model.backup_objects import EBS, LATER, data_mover, velero, volume
 from tests.model.manifests import thing
-from tests.redact import redactor
+from tests.privacy import redactor
 from tests.scenarios import without
 
 BACKED_UP = Shown(True, (Reference("Backup", "velero", "nightly"),))

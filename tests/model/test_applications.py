@@ -15,7 +15,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import Application, applications
 from tests.model.manifests import deployment, labels, read_world, service, thing
-from tests.redact import public
+from tests.privacy import public
 from tests.scenarios import scenario, without
 from tests.scenarios.objects import U, application, found, managed, owned_by, pod
 

@@ -30,7 +30,7 @@ from tests.model.backup_objects import (
     volume,
 )
 from tests.model.running import argo_application
-from tests.redact import redactor
+from tests.privacy import redactor
 
 
 def judge(facts):

@@ -12,7 +12,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.ownership import find_managed_workloads
 from tests.model.manifests import thing
 from tests.model.running import LATER, LONG_AGO, argo_application, conditions, judge, pod, release, workload
-from tests.redact import public
+from tests.privacy import public
 from tests.scenarios.objects import found
 
 CORRECTS = {"mode": "enabled"}

@@ -23,7 +23,7 @@ from tests.model.running import (
     release,
     workload,
 )
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE, without
 

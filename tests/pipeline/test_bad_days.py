@@ -18,10 +18,10 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 
 from kubefolio.cli import main
 from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
+from tests.privacy import KEY, redactor
 from tests.real.servers.faults import Answer, Faults, status
 from tests.real.servers.httpserver import serving
 from tests.real.servers.kubeconfig import CONTEXT, write_kubeconfig
-from tests.redact import KEY, redactor
 
 APPLICATIONS = ("zebrabank", "zebrashop", "okapi-labs")
 APPROVALS = (

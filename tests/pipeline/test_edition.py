@@ -29,8 +29,8 @@ from kubefolio.model.software import describe
 from kubefolio.pipeline.live import MAX_TEXT
 from kubefolio.pipeline.read import read_site
 from kubefolio.privacy.decisions import EVERYTHING
-from tests.redact import public
-from tests.redact.test_planted import LISTED, planted_facts
+from tests.privacy import public
+from tests.privacy.test_planted import LISTED, planted_facts
 from tests.scenarios import scenario
 from tests.scenarios.moments import NOW
 from tests.scenarios.objects import U, found

@@ -12,7 +12,7 @@ from kubefolio.core.mermaid import LIBRARY, is_our_copy, read_mermaid
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.scaffold.starter import Answers, build_starter
 from tests.engines.sites import SmallSite
-from tests.join.existing import copy_existing_site
+from tests.scaffold.join.existing import copy_existing_site
 
 NGINX = Path(__file__).parents[2] / "nginx.conf"
 DIAGRAMS = """# Diagrams

@@ -27,7 +27,7 @@ from kubefolio.rendering.pages.base import File
 from kubefolio.sources.gitops import reader
 from kubefolio.sources.prometheus import parse_answer
 from tests.comparisons import CASES, read_upstream_crds
-from tests.redact import redactor
+from tests.privacy import redactor
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 from tests.scenarios.moments import NOW

@@ -18,11 +18,11 @@ from kubefolio.config.mkdocs_yml import read_options
 from kubefolio.sources.kubernetes import list_services
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus.discovery import list_candidates
+from tests.cli.test_try import running
 from tests.real.conftest import pod, skip_or_fail_without_server
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.prometheus import running_prometheus
 from tests.real.servers.tunnel import running_tunnel
-from tests.test_try import running
 
 POD_ADDRESS = "192.0.2.1"
 """Never dialled: the API server's tunnel leads to the test's Prometheus."""

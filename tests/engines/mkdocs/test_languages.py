@@ -13,9 +13,9 @@ from mkdocs.exceptions import Abort
 
 from kubefolio.facts.snapshot import write_snapshot
 from tests.engines.mkdocs.test_plugins import build_site, failure_of, write_site
-from tests.redact import public
+from tests.pipeline.test_fleet import named
+from tests.privacy import public
 from tests.scenarios import scenario
-from tests.test_fleet import named
 
 PLUGINS = ["search", "kubefolio", {"kubefolio/languages": {"also": ["es"]}}, "kubefolio/gate"]
 SPANISH = "INHERIT: mkdocs.yml\ntheme:\n  language: es\nextra:\n  nav_titles:\n    Start: Inicio\n"

@@ -16,7 +16,7 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository, route
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 

@@ -9,9 +9,9 @@ from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository
-from tests.model.exposure import HOST, TRAEFIK, cluster, gateway, ingress, ingress_route, listener, route
 from tests.model.manifests import deployment
-from tests.redact import public
+from tests.model.reach import HOST, TRAEFIK, cluster, gateway, ingress, ingress_route, listener, route
+from tests.privacy import public
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 

@@ -13,8 +13,8 @@ from kubefolio.measures.base import take
 from kubefolio.measures.failure import MEASURES
 from kubefolio.model.failure.losses import forecast_failures
 from tests.model.failure.objects import app, avoiding, cluster, node, stored_app
+from tests.privacy import public, redactor
 from tests.real.random_clusters import HOST, ZONE
-from tests.redact import public, redactor
 
 TWO_NODES = node("attic") + node("cellar")
 SERVER = {"node-role.kubernetes.io/control-plane": ""}

@@ -9,8 +9,8 @@ from kubefolio.rendering.components.notice import Site
 from tests.model.failure.objects import app, cluster, node, stored_app
 from tests.model.manifests import labels, thing
 from tests.model.running import owned_by
+from tests.privacy import public, redactor
 from tests.real.random_clusters import HOST, ZONE
-from tests.redact import public, redactor
 from tests.rendering.pages.test_failure import read
 
 EACH = ("attic", "cellar", "shed")

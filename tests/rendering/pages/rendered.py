@@ -6,7 +6,7 @@ import re
 from functools import cache
 
 from kubefolio.facts.factset import FactSet
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.components.inert import Parts, take_apart, to_html
 from tests.rendering.single_cluster import render
 from tests.scenarios import LEDGER, SITE, scenario

@@ -23,9 +23,9 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import STATEMENTS, Proof
 from kubefolio.rendering.pages.checks.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
-from tests.model import exposure
+from tests.model import reach
 from tests.model.manifests import deployment, read_world, service
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.pages.rendered import pages, seen
 from tests.scenarios import SITE
 from tests.scenarios.moments import NOW
@@ -158,10 +158,10 @@ def test_page_renders_with_all_checks_off(tmp_path: Path) -> None:
 
 
 def test_tls_is_not_seen_to_work_for_all_while_one_route_is_unknown() -> None:
-    unknown = exposure.ingress_route(to="blog", entry_point="custom")
+    unknown = reach.ingress_route(to="blog", entry_point="custom")
     unknown["metadata"]["namespace"] = "blog"
     blog = (deployment("blog/blog"), service("blog/blog"), unknown)
-    facts = exposure.cluster(exposure.gateway(), exposure.route(), *blog)
+    facts = reach.cluster(reach.gateway(), reach.route(), *blog)
     text = checks(Site(edition="private"), facts)
     assert "Works partly" in text
     assert "1 of 2 exposed applications. Can't tell for 1" in text

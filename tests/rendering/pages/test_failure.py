@@ -12,8 +12,8 @@ from kubefolio.rendering.pages.dependencies.view import build_pages
 from kubefolio.rendering.pages.templating import render_template
 from tests.model.failure.objects import app, cluster, node, stored_app
 from tests.model.manifests import thing
+from tests.privacy import public, redactor
 from tests.real.random_clusters import ZONE
-from tests.redact import public, redactor
 from tests.scenarios import scenario
 
 PRIVATE = Site(edition="private")

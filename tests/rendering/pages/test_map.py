@@ -20,7 +20,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map, locate_gateways
 from tests.model.manifests import deployment, read_world, service
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.components.inert import take_apart
 from tests.rendering.pages.rendered import edition
 from tests.scenarios import SITE, scenario

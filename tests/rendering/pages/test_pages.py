@@ -17,7 +17,7 @@ from kubefolio.rendering.look import STYLESHEET
 from kubefolio.rendering.pages import PAGES
 from kubefolio.rendering.pages.base import World
 from tests.model.manifests import read_world
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.pages.rendered import body, measured_numbers, pages, seen, tree
 from tests.rendering.single_cluster import render
 from tests.scenarios import BUILDERS, LEDGER, SITE, scenario, without

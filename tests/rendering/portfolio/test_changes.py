@@ -30,7 +30,7 @@ from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.states import take_state
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.portfolio.seo import FeedEntry, entries_of_changes, render_feed
-from tests.redact import redactor
+from tests.privacy import redactor
 from tests.scenarios import scenario
 
 DAY = datetime(2026, 11, 1, 12, tzinfo=UTC)

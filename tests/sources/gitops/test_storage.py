@@ -16,7 +16,7 @@ from kubefolio.sources.gitops import reader, storage
 from kubefolio.sources.gitops.network import Place
 from tests.model.backup_objects import CNPG, KOPIUR, shop
 from tests.model.manifests import thing
-from tests.redact import public
+from tests.privacy import public
 from tests.scenarios import SITE, without
 
 VOLSYNC = "volsync.backube/v1alpha1"

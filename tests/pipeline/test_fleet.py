@@ -30,7 +30,7 @@ from kubefolio.rendering.components.notice import DOWN, SNAPSHOT, state_of
 from kubefolio.rendering.pages.base import world_of
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.components.inert import take_apart, to_html
 from tests.scenarios import SITE, scenario, without
 from tests.scenarios.moments import BUILD

@@ -11,7 +11,7 @@ from urllib.parse import urljoin
 
 import pytest
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 OTHERS = ("properdocs", "zensical")
 pytestmark = pytest.mark.nightly
 

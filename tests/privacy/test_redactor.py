@@ -18,7 +18,7 @@ from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.transform import WITHHELD, Transform
-from tests.redact import KEY, public, redactor
+from tests.privacy import KEY, public, redactor
 from tests.scenarios import BUILDERS, scenario
 from tests.scenarios.objects import U, application, found, node, pod
 from tests.scenarios.typewalk import fact_types, fill

@@ -10,7 +10,7 @@ import yaml
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.pipeline.read import read_example
 from tests.engines.sites import SmallSite
-from tests.join.existing import copy_existing_site
+from tests.scaffold.join.existing import copy_existing_site
 
 PAGE = """# My *home* lab
 

@@ -18,7 +18,7 @@ from kubefolio.measures.expression import parse_expression
 from kubefolio.model.applications import applications
 from kubefolio.privacy.decisions import EVERYTHING, Choice, Decisions, read_decisions, write_decisions
 from kubefolio.privacy.review import list_groups, make_decisions
-from tests.redact import public, redactor
+from tests.privacy import public, redactor
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE, scenario
 from tests.scenarios.objects import U, application, found, workload

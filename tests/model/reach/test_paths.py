@@ -5,7 +5,8 @@ import pytest
 from kubefolio.facts.factset import readings
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import measure_all
-from tests.model.exposure import (
+from tests.model.manifests import deployment, service, thing
+from tests.model.reach import (
     API,
     DNS_TARGET,
     HOME,
@@ -26,8 +27,7 @@ from tests.model.exposure import (
     shop,
     traefik,
 )
-from tests.model.manifests import deployment, service, thing
-from tests.redact import public
+from tests.privacy import public
 from tests.scenarios import without
 
 ISTIO = "networking.istio.io/v1"

@@ -11,9 +11,9 @@ from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.read import collect
 from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.comparisons import CASES
-from tests.model.exposure import HOME, HOST, OPEN, TUNNEL, ingress_route, shop
 from tests.model.manifests import thing
-from tests.redact import public
+from tests.model.reach import HOME, HOST, OPEN, TUNNEL, ingress_route, shop
+from tests.privacy import public
 from tests.scenarios.moments import NOW
 from tests.sources.gitops.conftest import write
 

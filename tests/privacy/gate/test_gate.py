@@ -18,7 +18,7 @@ from kubefolio.privacy.decisions import Choice, Decisions
 from kubefolio.privacy.decoding import BLOCK, OVERLAP
 from kubefolio.privacy.gate import Exempt, Report, parse_exempt, scan_site, summarise
 from kubefolio.privacy.known import KnownValue
-from tests.gate.planted import Planted
+from tests.privacy.gate.planted import Planted
 
 NODE = Planted("node", "metal-0a1b2", "nodes.name")
 

@@ -12,7 +12,7 @@ from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot
-from tests.redact import public, redactor
+from tests.privacy import public, redactor
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 from tests.scenarios.moments import NOW

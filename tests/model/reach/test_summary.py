@@ -2,7 +2,7 @@
 
 from kubefolio.cli.try_ import show_exposure
 from kubefolio.model.applications import applications
-from tests.model.exposure import TRAEFIK, cluster
+from tests.model.reach import TRAEFIK, cluster
 from tests.scenarios import without
 
 

@@ -19,7 +19,7 @@ from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.decisions import read_decisions
-from tests.redact import public
+from tests.privacy import public
 from tests.scenarios.objects import U, found, node
 
 PROMPT = re.compile(r"q quit|← back|\]  $")

@@ -14,7 +14,7 @@ from kubefolio.facts.network import Service
 from kubefolio.privacy.aliases import Kind
 from kubefolio.privacy.decisions import Choice
 from kubefolio.privacy.redact import Texts
-from tests.redact import redactor
+from tests.privacy import redactor
 from tests.scenarios.healthy import _route
 from tests.scenarios.objects import U, found, node
 

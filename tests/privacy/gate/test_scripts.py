@@ -8,7 +8,7 @@ from kubefolio.privacy.gate import scan_site
 from kubefolio.privacy.scripts import policy
 from tests.engines.mkdocs.test_plugins import build_site, write_site
 
-NGINX = Path(__file__).parents[2] / "nginx.conf"
+NGINX = Path(__file__).parents[3] / "nginx.conf"
 
 
 def test_an_unknown_inline_script_is_a_finding(tmp_path: Path) -> None:

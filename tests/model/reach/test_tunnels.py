@@ -10,7 +10,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.verdict import Stated
 from kubefolio.model.zones import state_exposure
 from kubefolio.scaffold.starter import Answers, build_starter
-from tests.model.exposure import (
+from tests.model.reach import (
     HOME,
     HOST,
     LAN_ONLY,

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from kubefolio.privacy.gate import Report, scan_site
-from tests.gate.planted import WAYS, Planted, planted, write
+from tests.privacy.gate.planted import WAYS, Planted, planted, write
 
 VALUES = planted()
 CASED = ("token", "password", "value")

@@ -16,9 +16,9 @@ from kubefolio.privacy.gate import Search
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.redact import Redactor
 from kubefolio.rendering.components.encode import encode
-from tests.gate.planted import planted
-from tests.redact import KEY
-from tests.redact.test_scrub import FACTS
+from tests.privacy import KEY
+from tests.privacy.gate.planted import planted
+from tests.privacy.test_scrub import FACTS
 from tests.scenarios.planted import plants
 
 PUBLISH = Decisions(domains=Choice(("example.org", "lab.home.arpa")), names=Choice(("10.4.1.2",)))

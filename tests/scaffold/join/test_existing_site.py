@@ -9,9 +9,9 @@ import sys
 import pytest
 
 from kubefolio.privacy.decisions import read_decisions
+from tests.cli.test_review import type_in
 from tests.engines.sites import SmallSite
-from tests.join.existing import CONFIGS, WRITTEN_ON, copy_existing_site
-from tests.test_review import type_in
+from tests.scaffold.join.existing import CONFIGS, WRITTEN_ON, copy_existing_site
 
 ABOUT_ALL_PAGES = re.compile(r"sitemap\.xml.*|search\.json|search/.*|\.kubefolio-build\.json")
 

@@ -5,7 +5,8 @@ from dataclasses import replace
 import pytest
 
 from kubefolio.facts.snapshot import encode_snapshot
-from tests.model.exposure import (
+from tests.model.manifests import thing
+from tests.model.reach import (
     DNS_TARGET,
     OPEN,
     TRAEFIK,
@@ -17,8 +18,7 @@ from tests.model.exposure import (
     shop,
     traefik,
 )
-from tests.model.manifests import thing
-from tests.redact import public
+from tests.privacy import public
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 

@@ -26,8 +26,8 @@ from kubefolio.privacy.decisions import Choice, Decisions, write_decisions
 from kubefolio.privacy.gate import scan_site
 from kubefolio.privacy.links import refuse_links_out
 from kubefolio.rendering.look import STYLESHEET, read_assets
-from tests.redact import KEY, public, redactor
-from tests.redact.test_names import namespaces
+from tests.privacy import KEY, public, redactor
+from tests.privacy.test_names import namespaces
 from tests.scenarios.moments import NOW
 from tests.scenarios.objects import found, node, workload
 

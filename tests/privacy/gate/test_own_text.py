@@ -13,7 +13,7 @@ from kubefolio.privacy.scripts import find_scripts
 from kubefolio.privacy.tracing import is_accepted, trace
 from kubefolio.privacy.unapproved import drop_our_words
 from tests.engines.sites import SmallSite
-from tests.redact.test_names import namespaces
+from tests.privacy.test_names import namespaces
 
 
 def find_leaks(folder, markdown, built, known=()):

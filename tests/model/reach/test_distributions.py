@@ -5,7 +5,8 @@ import yaml
 
 from kubefolio.cli.exposure import examine_exposure
 from kubefolio.model.verdict import Stated
-from tests.model.exposure import (
+from tests.model.manifests import deployment, service, thing
+from tests.model.reach import (
     HOST,
     LAN_ONLY,
     OPEN,
@@ -20,8 +21,7 @@ from tests.model.exposure import (
     route,
     shop,
 )
-from tests.model.manifests import deployment, service, thing
-from tests.redact import public
+from tests.privacy import public
 
 LAN = "10.0.0.0/8"
 FROM_LAN = f"ClientIP(`{LAN}`)"
