@@ -169,6 +169,9 @@ MOVED_NAMES = {
     "model.platform": {
         "model.cni": "ENFORCERS FLANNEL IGNORANT NETWORKS OWN_NETWORKS",
     },
+    "model.verdict": {
+        "compat.gaps": "find_unread",
+    },
     "pages.application.slice": {
         "rendering.pages.application.floors": "Part",
         "rendering.pages.application.storage": "Volume last_failure",

@@ -1,19 +1,47 @@
-"""Tell a complete look at the cluster from an incomplete one, which allows no negative verdict."""
+"""Tell a complete look at the cluster from an incomplete one, which allows no negative verdict.
 
+| To get facts | An unread kind | A part of a list | May say "there's none" |
+|---|---|---|---|
+| `Reading.known`, `Reading.if_installed` | raises | is returned | after `check_complete` |
+| `Reading.if_recorded`, `merge.known` | raises, unless the snapshot is older | is returned | after `check_complete` |
+| `permitted` | raises, unless the owner leaves it out | is returned | if `find_gap` finds nothing |
+| `merge.seen` | is skipped | is returned | if `find_gap` finds nothing |
+
+A kind that isn't installed is no gap: it hides nothing.
+"""
+
+from collections.abc import Collection, Iterable
 from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from kubefolio.facts.base import Missing, NotReadError, Partial, Reading, SkippedObject, note_origins
+from kubefolio.facts.base import Cause, Missing, NotReadError, Partial, Reading, SkippedObject, note_origins
 from kubefolio.facts.factset import FactSet, readings
 
 T = TypeVar("T")
 
+NEWER_KINDS: frozenset[Cause] = frozenset({"not-recorded"})
+"""Tolerate these, and an older snapshot keeps its verdicts though it lacks kinds that we read today."""
 
-def find_gap(*parts: Reading[Any], namespace: str = "") -> Missing | None:
-    """Return why the look at these kinds is incomplete, in a namespace or anywhere; None if it's complete."""
+
+def pick(facts: FactSet, fields: Iterable[str]) -> list[Reading[Any]]:
+    """Return the readings in these fields."""
+    return [getattr(facts, field) for field in fields]
+
+
+def find_gap(
+    *parts: Reading[Any], namespace: str = "", tolerate: Collection[Cause] = (), across_namespaces: bool = False
+) -> Missing | None:
+    """Return why the look at these kinds is incomplete, in a namespace or anywhere; None if it's complete.
+
+    Kinds that act `across_namespaces`, as routes do, must be listed in all of them. A single object that doesn't fit
+    its schema still costs only its own namespace.
+    """
     for part in parts:
-        if reason := part.gap(namespace):
+        partial = part.origin.partial
+        lacks_namespaces = across_namespaces and partial and partial.namespaces
+        reason = part.gap("" if lacks_namespaces else namespace)
+        if reason and reason.cause not in tolerate:
             return reason
     return None
 
@@ -22,7 +50,7 @@ def check_complete(*parts: Reading[Any], namespace: str = "") -> None:
     """Raise NotReadError unless every object of these kinds was read, in a namespace or everywhere."""
     for part in parts:
         _ = part.if_installed  # notes the origin
-        if reason := part.gap(namespace):
+        if reason := find_gap(part, namespace=namespace):
             raise NotReadError(reason, part.origin)
 
 

@@ -5,10 +5,11 @@ from collections.abc import Iterable
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import find_gap, pick
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Reference, Restores
-from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict, find_unread
+from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
 __all__ = ["BackupCopy", "BackupRun", "Backups", "Restores", "find_backups"]
 
@@ -29,7 +30,7 @@ class Backups:
         self._failures: dict[ClaimKey, BackupRun] = {}
         self._unread_destinations: dict[str, Missing] = {}
         for integration in INTEGRATIONS:
-            for reason in find_unread(facts, integration.destination_fields).values():
+            if reason := find_gap(*pick(facts, integration.destination_fields)):
                 self._unread_destinations[integration.name] = reason
             self.schedules.extend(integration.list_backup_schedules(facts))
             self.restores.extend(integration.list_restores(facts))
@@ -43,8 +44,9 @@ class Backups:
                     self._doubts.setdefault((evidence.namespace, evidence.claim), evidence.reason)
                 else:
                     self._copies[evidence.claim].append(evidence)
-            for field, reason in find_unread(facts, integration.backup_fields).items():
-                self.unread.setdefault(integration.backup_fields[field], reason)
+            for field, name in integration.backup_fields.items():
+                if reason := find_gap(getattr(facts, field)):
+                    self.unread.setdefault(name, reason)
         self._runs.sort(key=lambda run: (run.ended_at, not run.is_complete, run.is_partial, run.errors), reverse=True)
 
     def copies_of(self, claim: VolumeClaim) -> tuple[BackupCopy, ...]:

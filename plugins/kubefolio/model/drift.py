@@ -7,7 +7,7 @@ from typing import Literal
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.gaps import find_gap
+from kubefolio.facts.gaps import find_gap, pick
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.integrations.evidence import Reference
@@ -45,8 +45,8 @@ def compare_with_git(draft: Draft, facts: FactSet, main_image: str) -> Shown[Com
     """Return whether an application is as in Git, by its controller and by the versions that run."""
     gitops = draft.gitops
     if gitops is None:
-        gap = find_gap(*(getattr(facts, field) for field in APPLICATION_FIELDS))
-        return NotKnown(gap) if gap and gap.cause != "not-configured" else NO_CONTROLLER
+        gap = find_gap(*pick(facts, APPLICATION_FIELDS), tolerate={"not-configured"})
+        return NotKnown(gap) if gap else NO_CONTROLLER
     evidence = (Reference(*identify(gitops)),)
     declared = _index_versions(draft.declared.application.images if draft.declared else ())
     declared = {name: tags for name, tags in declared.items() if "" not in tags}  # Git may not tell the tag

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from kubefolio.facts.base import NOT_RECORDED, Missing, Untrusted
 from kubefolio.facts.exposure import Backend, EntranceKind, Way, Zone
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route
 from kubefolio.integrations import INTEGRATIONS
@@ -100,14 +101,8 @@ def _find_blind_spot(draft: Draft, facts: FactSet, deciding: Way) -> Missing | N
     is_here = draft.gitops.is_local if draft.gitops else draft.workloads or draft.pods or draft.services
     if not is_here:
         return ELSEWHERE
-    for field in _list_deciding_fields():
-        reading = getattr(facts, field)
-        partial = reading.origin.partial
-        only_lacks_objects = partial and not partial.namespaces  # those cost the verdicts of their own namespace
-        gap: Missing | None = reading.gap(draft.namespace if only_lacks_objects else "")
-        if gap and gap.cause != "not-recorded":
-            return gap
-    return None
+    inputs = pick(facts, _list_deciding_fields())
+    return find_gap(*inputs, namespace=draft.namespace, tolerate=NEWER_KINDS, across_namespaces=True)
 
 
 def _list_deciding_fields() -> Iterator[str]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.workloads import Workload
@@ -88,7 +89,8 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     if not parts:
         return doubt or _NOTHING_RUNS
     parts.sort(key=lambda part: part.rank)
-    health = Health(tuple(parts), _find_gap(draft, facts, _list_inputs()))
+    gap = find_gap(*pick(facts, _list_inputs()), namespace=draft.namespace, tolerate=NEWER_KINDS)
+    health = Health(tuple(parts), gap)
     if doubt and health.status != "Degraded":
         return doubt
     return Shown(health, tuple(part.subject for part in parts if part.state == health.state))
@@ -144,8 +146,8 @@ def _find_doubt(draft: Draft, facts: FactSet, *, has_parts: bool) -> NotKnown | 
     """Return why a failure could have been overlooked. Pods and workloads can stand in for each other."""
     if draft.gitops and not draft.gitops.is_local:
         return _ELSEWHERE
-    of_workloads = _find_gap(draft, facts, WORKLOAD_FIELDS)
-    of_pods = _find_gap(draft, facts, ("pods",))
+    of_workloads = find_gap(*pick(facts, WORKLOAD_FIELDS), namespace=draft.namespace, tolerate=NEWER_KINDS)
+    of_pods = find_gap(facts.pods, namespace=draft.namespace, tolerate=NEWER_KINDS)
     if not has_parts and (gap := of_workloads or of_pods):
         return NotKnown(gap)
     if of_workloads and (of_pods or draft.namespace in _list_unexplained_namespaces(facts)):
@@ -159,14 +161,6 @@ def _list_inputs() -> tuple[str, ...]:
     for integration in INTEGRATIONS:
         fields.extend(integration.pod_owner_fields)
     return tuple(fields)
-
-
-def _find_gap(draft: Draft, facts: FactSet, fields: tuple[str, ...]) -> Missing | None:
-    for field in fields:
-        gap: Missing | None = getattr(facts, field).gap(draft.namespace)
-        if gap and gap.cause != "not-recorded":  # an older snapshot keeps its verdicts
-            return gap
-    return None
 
 
 @once

@@ -3,8 +3,9 @@
 from dataclasses import replace
 from typing import TypeVar
 
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import Cause
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
 from kubefolio.integrations import KINDS
 from kubefolio.model.draft import Draft
@@ -14,12 +15,14 @@ from kubefolio.model.version import Version
 
 T = TypeVar("T", Version, Comparison)
 
+_TOLERATED: set[Cause] = {*NEWER_KINDS, "not-configured"}  # Git alone gives versions, too
 _LONG_RUNNING = {kind.name: kind.field for kind in KINDS if kind.field in WORKLOAD_FIELDS and "Job" not in kind.name}
 
 
 def qualify(verdict: Shown[T] | NotKnown, draft: Draft, facts: FactSet) -> Shown[T] | NotKnown:
     """Return the verdict with what wasn't read, if anything."""
-    gap = _find_gap(draft, facts, ("pods", *WORKLOAD_FIELDS, *APPLICATION_FIELDS))
+    inputs = pick(facts, ("pods", *WORKLOAD_FIELDS, *APPLICATION_FIELDS))
+    gap = find_gap(*inputs, namespace=draft.namespace, tolerate=_TOLERATED)
     if gap is None or isinstance(verdict, NotKnown):
         return verdict
     return Shown(replace(verdict.value, unread=gap), verdict.evidence)
@@ -29,14 +32,6 @@ def qualify_version(verdict: Shown[Version] | NotKnown, draft: Draft, facts: Fac
     """Return no version if only some of its workloads were read: it could be that of a proxy or a cache."""
     kinds = {child.kind for child in draft.gitops.objects} if draft.gitops else set()
     fields = tuple(field for kind, field in _LONG_RUNNING.items() if kind in kinds)
-    if draft.images and (gap := _find_gap(draft, facts, fields)):
+    if draft.images and (gap := find_gap(*pick(facts, fields), namespace=draft.namespace, tolerate=_TOLERATED)):
         return NotKnown(gap)
     return qualify(verdict, draft, facts)
-
-
-def _find_gap(draft: Draft, facts: FactSet, fields: tuple[str, ...]) -> Missing | None:
-    for field in fields:
-        gap: Missing | None = getattr(facts, field).gap(draft.namespace)
-        if gap and gap.cause not in ("not-recorded", "not-configured"):
-            return gap
-    return None

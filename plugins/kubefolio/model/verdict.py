@@ -1,14 +1,12 @@
 """A verdict is shown by evidence, stated by the owner, or not known.
 
-A negative one, such as "no backup", needs a complete look: `find_unread` says what stands in its way.
+A negative one, such as "no backup", needs a complete look: `facts.gaps.find_gap` says what stands in its way.
 """
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Generic, TypeAlias, TypeVar
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.factset import FactSet
 from kubefolio.integrations.evidence import Reference
 
 T_co = TypeVar("T_co", covariant=True)
@@ -41,12 +39,3 @@ class NotKnown:
 
 
 Verdict: TypeAlias = Shown[T_co] | Stated[T_co] | NotKnown
-
-
-def find_unread(facts: FactSet, fields: Iterable[str]) -> dict[str, Missing]:
-    """Return those fields that may hide facts, with the reasons. A kind that isn't installed hides nothing."""
-    unread = {}
-    for field in fields:
-        if reason := getattr(facts, field).gap():
-            unread[field] = reason
-    return unread

@@ -10,10 +10,10 @@ from kubefolio.core.spelling import suggest
 from kubefolio.facts.base import Missing, Untrusted, attempt
 from kubefolio.facts.dependencies import Edge, StatedDependencies
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
 from kubefolio.model.applications import applications
 from kubefolio.model.dependencies import Target, find_dependencies
-from kubefolio.model.verdict import find_unread
 from kubefolio.model.zones import has_only_git
 from kubefolio.privacy.aliases import ALIAS
 
@@ -47,8 +47,8 @@ def state_dependencies(facts: FactSet, stated: StatedDependencies, *, may_be_old
 
 
 def _lacks_applications(facts: FactSet) -> bool:
-    reasons = find_unread(facts, (*APPLICATION_FIELDS, *WORKLOAD_FIELDS)).values()
-    return not has_only_git(facts) and any(reason.cause != "not-recorded" for reason in reasons)
+    gap = find_gap(*pick(facts, (*APPLICATION_FIELDS, *WORKLOAD_FIELDS)), tolerate=NEWER_KINDS)
+    return not has_only_git(facts) and gap is not None
 
 
 def _list_entries(stated: StatedDependencies) -> Iterator[tuple[str, str, str]]:
