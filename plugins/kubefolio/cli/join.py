@@ -8,12 +8,15 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from kubefolio.cli.engine import ENGINES
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding
-from kubefolio.config.environment import ENGINE, PROMETHEUS, find_source
-from kubefolio.config.mkdocs_yml import PLUGIN, list_config_files, list_plugins, read_config
+from kubefolio.cli.output import Finding, choose
+from kubefolio.config.environment import ENGINE, FROM, PROMETHEUS, apply_environment, find_source
+from kubefolio.config.load import parse_settings
+from kubefolio.config.mkdocs_yml import PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.scaffold.join import choose_prefix, plan_edits
+from kubefolio.scaffold.join.engine import find_engines
 
 _MENU_FILES = {"awesome-nav": ".nav.yml", "awesome-pages": ".pages", "literate-nav": "SUMMARY.md"}
 """Plugins that make the menu → the file that they read."""
@@ -24,34 +27,55 @@ def can_join(folder: Path) -> bool:
     return bool(list_config_files(folder)) and PLUGIN not in list_plugins(read_config(folder / CONFIG))
 
 
-def join_site(folder: Path, about: str, enter: str) -> list[Finding]:
+def join_site(folder: Path, about: str, enter: str, *, asks: bool = False) -> list[Finding]:
     """Add kubefolio to a site, and return what changed.
 
     `about` are its sources as on the command line, and `enter` is the command that leads to its folder.
     """
-    config = read_config(folder / CONFIG)
+    engine, about_engine = _choose_engine(folder, asks=asks)
+    files = list_config_files(folder)
+    config = read_config_file(files[-1] if engine == "zensical" else files[0])
     prefix = choose_prefix(folder, config)
     options = {"look": False, "prefix": prefix, **_list_origins(folder, about)}
-    if engine := os.environ.get(ENGINE):
+    if engine != "mkdocs":
         options["engine"] = engine
+    parse_settings(options, folder)  # nothing is saved that the next command would refuse
     edits = plan_edits(folder, options)
     for edit in edits:
         edit.save()
     steps = f"{enter}kubefolio review  # choose what may be public\nkubefolio serve  # preview the site"
-    findings = [Finding("ok", f"Added the cluster's pages to your site, below {prefix}", next=steps)]
+    findings = [Finding("ok", f"Added the cluster's pages to your site, below {prefix}", next=steps), about_engine]
     for edit in edits:
         findings.append(Finding("change", "\n".join((str(edit.file), *edit.list_changed_lines()))))  # noqa: PERF401
     return [*findings, *(Finding("warning", text) for text in _list_warnings(folder, config, options))]
 
 
+def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:
+    """Return the engine that builds the site, and a line that says how that's known."""
+    if engine := os.environ.get(ENGINE):
+        return engine, Finding("ok", f"{ENGINES.get(engine, engine)} builds it")
+    clues = find_engines(folder)
+    if len(clues) > 1 and asks:
+        rows = [(ENGINES[clue.engine], f"as in {clue.file}") for clue in clues]
+        clues = [clues[choose("What builds your site?", rows)]]
+    chosen, *others = clues
+    text = f"{ENGINES[chosen.engine]} builds it, as in {chosen.file}"
+    for other in others:
+        text += f". If it's {ENGINES[other.engine]}, as in {other.file}, add 'engine: {other.engine}' below '{PLUGIN}'"
+    return chosen.engine, Finding("warning" if others else "ok", text)
+
+
 def _list_origins(folder: Path, about: str) -> dict[str, Any]:
     """Return the options `sources` and `snapshot`, with paths that also work in another clone."""
-    sources = {}
+    apply_environment({}, {FROM: about})  # refuses two sources of one kind
+    sources: dict[str, Any] = {}
     for word in shlex.split(about):
         kind, source = find_source(word, {})
         if kind != "kubernetes" and Path(source).is_absolute():
             source = Path(os.path.relpath(source, folder.resolve())).as_posix()
         sources[kind] = source
+    if dump := sources.pop("dump", None):
+        sources["kubernetes"] = {"dump": dump}
     if url := os.environ.get(PROMETHEUS):
         sources["prometheus"] = url
     snapshot = sources.pop("snapshot", None)

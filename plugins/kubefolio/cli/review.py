@@ -16,7 +16,7 @@ import click
 import msgspec
 
 from kubefolio.cli.check import find_private_names
-from kubefolio.cli.options import CONFIG, environment, need_site, site_options
+from kubefolio.cli.options import CONFIG, engine_option, environment, need_site, site_options
 from kubefolio.cli.output import CHOSEN, Finding, count, show
 from kubefolio.cli.review_text import Manner, review_text
 from kubefolio.cli.site import OwnSite
@@ -62,6 +62,7 @@ class Row:
 
 @click.command("review")
 @site_options("json")
+@engine_option
 @click.option("--all", "everything", is_flag=True, help="Also show earlier decisions.")
 @click.option("--yes", "-y", is_flag=True, help="Accept all suggestions. Names without one stay aliases.")
 @click.option("--accept-text", is_flag=True, help="Publish all findings in your own text, except credentials.")

@@ -22,7 +22,7 @@ from kubefolio.core.yaml_nodes import construct
 PLUGIN = "kubefolio"
 GATE_PLUGIN = "kubefolio/gate"
 LANGUAGES_PLUGIN = "kubefolio/languages"
-_YAML_FILES = ("mkdocs.yml", "mkdocs.yaml")
+_YAML_FILES = ("mkdocs.yml", "mkdocs.yaml", "properdocs.yml", "properdocs.yaml")
 
 
 class _ConfigLoader(yaml.SafeLoader):

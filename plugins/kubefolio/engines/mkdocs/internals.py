@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import socket
+import traceback
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
 from functools import partialmethod, wraps
@@ -11,9 +12,11 @@ from pathlib import Path
 from typing import Any
 
 from jinja2 import Environment, FileSystemLoader
+from mkdocs.config.config_options import Hooks, Plugins
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort
 from mkdocs.livereload import LiveReloadServer
+from mkdocs.plugins import PluginCollection
 from mkdocs.structure.pages import Page
 
 
@@ -106,13 +109,27 @@ def find_cause(abort: Abort) -> BaseException | None:
     return abort.__context__.__cause__ if abort.__context__ else None
 
 
+def find_failed_plugin(error: BaseException) -> str:
+    """Return the name of the plugin or hook that MkDocs was loading or running at an exception; empty if none."""
+    name = ""
+    for frame, _ in traceback.walk_tb(error.__traceback__):
+        owner = frame.f_locals.get("self")
+        if isinstance(owner, PluginCollection) and "method" in frame.f_locals:
+            name = owner._event_origins.get(frame.f_locals["method"], name)  # noqa: SLF001
+        elif isinstance(owner, Plugins | Hooks):
+            name = frame.f_locals.get("name", name)
+    return name
+
+
 def hide_pages(config: MkDocsConfig, plugins: Collection[object], kind: type[Page]) -> None:
     """Keep pages of one class from some plugins while they're rendered."""
+    names = config.plugins._event_origins  # noqa: SLF001
     for event in ("page_markdown", "page_content", "page_context"):
         methods = config.plugins.events[event]
         for at, method in enumerate(methods):
             if getattr(method, "__self__", None) in plugins:
                 methods[at] = _skip_pages(method, kind)
+                names[methods[at]] = names.get(method, "")
 
 
 def _skip_pages(method: Callable[..., Any], kind: type[Page]) -> Callable[..., Any]:

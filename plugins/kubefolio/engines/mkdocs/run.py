@@ -21,7 +21,7 @@ from kubefolio.config.mkdocs_yml import GATE_PLUGIN, PLUGIN, locate_config
 from kubefolio.core.errors import KubefolioError, PublishError, SettingsError
 from kubefolio.core.terminal import plain
 from kubefolio.engines.mkdocs.gate import GatePlugin
-from kubefolio.engines.mkdocs.internals import find_cause, use_listener, use_plugin_cache
+from kubefolio.engines.mkdocs.internals import find_cause, find_failed_plugin, use_listener, use_plugin_cache
 from kubefolio.engines.mkdocs.old_plugins import replace_old_plugins
 from kubefolio.engines.mkdocs.plugin import KubefolioPlugin
 from kubefolio.pipeline.content import Content
@@ -50,10 +50,11 @@ def build_site(config_file: Path, site: Path, content: Content | None = None) ->
     content = content or Content(STRICT)
     with _collect_warnings(config_file) as warnings:
         try:
-            config = _load(config_file, site, content)
-            config.plugins.on_startup(command="build", dirty=False)
-            build(config)
-            config.plugins.on_shutdown()
+            with _name_failed_plugin():
+                config = _load(config_file, site, content)
+                config.plugins.on_startup(command="build", dirty=False)
+                build(config)
+                config.plugins.on_shutdown()
         except Abort as error:
             cause = find_cause(error)
             if isinstance(cause, KubefolioError):
@@ -91,7 +92,7 @@ def _load(config_file: Path, site: Path, content: Content) -> MkDocsConfig:
 
 def list_mistakes(config_file: Path) -> tuple[str, ...]:
     """Return what's wrong with the options in a `mkdocs.yml`."""
-    with _collect_warnings(config_file) as warnings, suppress(Abort):
+    with _collect_warnings(config_file) as warnings, suppress(Abort), _name_failed_plugin():
         load_config(_locate_yaml(config_file))
     return tuple(warnings)
 
@@ -99,9 +100,25 @@ def list_mistakes(config_file: Path) -> tuple[str, ...]:
 def serve_site(config_file: Path, address: str, on_log: OnLog, listener: socket.socket | None = None) -> None:
     """Serve a site until Ctrl-C. `listener` is a socket that already holds the address."""
     with _forward_log(on_log, config_file), use_listener(listener), suppress(Abort):  # the log says why
-        serve(_locate_yaml(config_file), dev_addr=address, strict=False)
+        with _name_failed_plugin():
+            serve(_locate_yaml(config_file), dev_addr=address, strict=False)
         return
     sys.exit(1)
+
+
+@contextmanager
+def _name_failed_plugin() -> Iterator[None]:
+    """Turn an exception in somebody else's plugin or hook into one line with its name."""
+    try:
+        yield
+    except Exception as error:
+        cause = error.__context__ if isinstance(error, Abort) else error
+        name = find_failed_plugin(cause) if cause else ""
+        if not name or name.startswith(PLUGIN):
+            raise
+        kind = "hook" if name.endswith(".py") else "plugin"
+        reason = " ".join(f"{type(cause).__name__}: {cause}".split()).removesuffix(".")
+        raise PublishError(f"The {kind} '{name}' failed with {reason}. For details: {MKDOCS} build") from error
 
 
 @contextmanager

@@ -57,6 +57,8 @@ def plan_edits(folder: Path, options: Mapping[str, Any]) -> list[Edit]:
     """Return the changes that add kubefolio with these options to the site in a folder, without saving any."""
     texts: dict[Path, str] = {}
     files = list_config_files(folder)
+    if options.get("engine") == "zensical":
+        files = files[-1:]  # beside a file of its own, it doesn't read mkdocs.yml
     for file in files:
         config = read_config_file(file)
         section = _build_section(config, options["prefix"])
