@@ -48,7 +48,7 @@ servers: .venv/test ## get all servers that the tests run, or say which are miss
 	@tests/real/install-servers
 	@$(MAKE) --silent programs
 
-programs: .venv/test ## download Kubernetes, etcd, kubectl, Helm and kustomize, pinned, into ~/.cache/kubefolio-tests
+programs: .venv/test ## download Kubernetes, Helm, Argo CD, Traefik and the other pinned programs into ~/.cache/kubefolio-tests
 	@$(BIN)/python -m tests.real.servers.pinned
 
 lint: .venv/test ## check format, lint, types and import rules

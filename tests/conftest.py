@@ -17,7 +17,14 @@ from tests.real.servers.pinned import CACHE
 
 hypothesis.settings.load_profile("ci")  # the same examples in every run
 
-GROUPS = (("published_site",), ("control_plane", "wheel"), ("stage",), ("apiserver",), ("bare_apiserver",))
+GROUPS = (
+    ("isolated_plane",),
+    ("published_site",),
+    ("control_plane", "wheel"),
+    ("stage",),
+    ("apiserver",),
+    ("bare_apiserver",),
+)
 """Fixtures of the session that take long to make, those with the longest tests first."""
 
 
@@ -51,6 +58,12 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
     """Skip comparisons that lack their data. As it's done in one place, pytest reports them in one line."""
     if item.get_closest_marker("comparison") and not CASES.is_dir():
         pytest.skip("comparisons with other people's repositories, dumps and schemas need ../shared/cases")
+
+
+@pytest.hookimpl(wrapper=True, specname="pytest_runtest_setup")
+def pytest_runtest_setup_without_program() -> Iterator[None]:
+    """Treat a fixture that lacks a program like a test that does."""
+    return (yield from pytest_runtest_call())
 
 
 @pytest.hookimpl(wrapper=True)

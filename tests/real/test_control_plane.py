@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
+
 import pytest
 
 from tests.comparisons import read_upstream_crds
@@ -10,6 +13,7 @@ from tests.real.servers.control_plane import build_node
 from tests.real.servers.definitions import build_crds
 from tests.real.servers.faults import Answer, reply
 from tests.real.servers.process import wait_until
+from tests.real.servers.programs import REPOSITORY
 
 DATABASE = """
 apiVersion: apps/v1
@@ -94,3 +98,16 @@ def test_a_wrong_download_leaves_nothing_in_the_cache(status, complaint, start_f
     with pytest.raises(pinned.DownloadError, match=complaint):
         pinned.install(pinned.PACKAGES[0], cache=tmp_path, channel=f"{mirror.url}/conda-forge")
     assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.skipif(not pinned.list_packages(), reason="programs are only pinned for Linux")
+@pytest.mark.parametrize(("ci", "exit_code"), [("", 0), ("true", 1)])
+def test_a_failed_download_only_stops_ci(ci, exit_code, start_faulty_http, tmp_path):
+    mirror = start_faulty_http()
+    mirror.faults.set("/linux-64/", reply(Answer(404)))
+    variables = {"CI": ci, "XDG_CACHE_HOME": str(tmp_path), "CONDA_FORGE_URL": f"{mirror.url}/conda-forge"}
+    command = [sys.executable, "-m", pinned.__name__]
+    done = subprocess.run(command, cwd=REPOSITORY, env=variables, capture_output=True, text=True, check=False)
+    assert done.returncode == exit_code
+    assert "Can't download kubernetes-server" in done.stderr
+    assert ("Tests that find no traefik are skipped" in done.stderr) == (not ci)

@@ -11,4 +11,10 @@ caller's, yields a frozen value that describes it, and stops it whatever happens
     nginx           nginx over a built site
     chromium        Chromium: walk a site, take screenshots
     faulty          HTTP servers that misbehave on demand, one of them in front of a real API server
+
+Only inside the network namespace of `tests/isolated` (see `network`)::
+
+    git             Git over HTTPS
+    argocd          Argo CD's controllers, repo server and Redis
+    traefik         Traefik, as its pod would run it
 """

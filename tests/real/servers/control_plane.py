@@ -52,6 +52,18 @@ class ControlPlane:
         """Return the pods of a namespace."""
         return self.server.get(f"/api/v1/namespaces/{namespace}/pods")["items"]
 
+    def wait_for_pod(self, namespace: str, deployment: str) -> dict[str, Any]:
+        """Wait until a Deployment with one replica is rolled out, and return its pod."""
+        self.wait_for_rollout(namespace, f"deployment/{deployment}")
+        staying = [pod for pod in self.pods(namespace) if "deletionTimestamp" not in pod["metadata"]]
+        (pod,) = (pod for pod in staying if pod["metadata"]["name"].rsplit("-", 2)[0] == deployment)
+        return pod
+
+    def assign_address(self, namespace: str, service: str, address: str) -> None:
+        """Give a LoadBalancer its address."""
+        status = {"loadBalancer": {"ingress": [{"ip": address}]}}
+        self.server.patch(f"/api/v1/namespaces/{namespace}/services/{service}/status", {"status": status})
+
     @contextmanager
     def extra_node(self, node: KubeObject) -> Iterator[None]:
         """Have another node, from `build_node`, until the block ends."""
@@ -120,8 +132,10 @@ def build_node(
 
 
 @contextmanager
-def running_control_plane(directory: Path, *, crds: Collection[KubeObject] = ()) -> Iterator[ControlPlane]:
-    """Run a cluster with `NODES`, with its data and logs in `directory`.
+def running_control_plane(
+    directory: Path, *, crds: Collection[KubeObject] = (), node_grace_s: int = 10
+) -> Iterator[ControlPlane]:
+    """Run a cluster with `NODES`, with its data and logs in `directory`. A node may be silent for `node_grace_s`.
 
     Raises:
         ServerNotFound: A program is not on this machine.
@@ -132,7 +146,7 @@ def running_control_plane(directory: Path, *, crds: Collection[KubeObject] = ())
         for number, name in enumerate(NODES, start=1):
             labels = {"node-role.kubernetes.io/control-plane": ""} if number == 1 else {}
             server.raw("POST", "/api/v1/nodes", build_node(name, address=f"192.168.7.{number}", labels=labels))
-        for name, command in _list_commands(server, directory).items():
+        for name, command in _list_commands(server, directory, node_grace_s).items():
             process = running(
                 command,
                 name=name,
@@ -148,7 +162,7 @@ def running_control_plane(directory: Path, *, crds: Collection[KubeObject] = ())
         yield plane
 
 
-def _list_commands(server: ApiServer, directory: Path) -> dict[str, list[str | Path]]:
+def _list_commands(server: ApiServer, directory: Path, node_grace_s: int) -> dict[str, list[str | Path]]:
     common = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
     return {
         "kubelets": [sys.executable, "-m", "tests.real.servers.kubelets", server.url, server.ca_file],
@@ -163,6 +177,6 @@ def _list_commands(server: ApiServer, directory: Path) -> dict[str, list[str | P
             "--pvclaimbinder-sync-period=1s",
             "--node-monitor-period=1s",
             "--node-eviction-rate=100",
-            "--node-monitor-grace-period=10s",
+            f"--node-monitor-grace-period={node_grace_s}s",
         ],
     }

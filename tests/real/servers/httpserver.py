@@ -18,9 +18,11 @@ _GONE = (ConnectionError, ssl.SSLError)
 
 
 @contextmanager
-def serving(ask: Callable[[Request], Answer], faults: Faults, tls: ssl.SSLContext | None = None) -> Iterator[str]:
+def serving(
+    ask: Callable[[Request], Answer], faults: Faults, tls: ssl.SSLContext | None = None, *, port: int = 0
+) -> Iterator[str]:
     """Serve what `ask` answers, but for `faults`, over TLS if wanted; yield the address, without a slash at the end."""
-    server = _Server(ask, faults, tls)
+    server = _Server(ask, faults, tls, port)
     thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05})
     thread.start()
     try:
@@ -35,8 +37,8 @@ def serving(ask: Callable[[Request], Answer], faults: Faults, tls: ssl.SSLContex
 class _Server(ThreadingHTTPServer):
     daemon_threads = False
 
-    def __init__(self, ask: Callable[[Request], Answer], faults: Faults, tls: ssl.SSLContext | None) -> None:
-        super().__init__((LOOPBACK, 0), _Handler)
+    def __init__(self, ask: Callable[[Request], Answer], faults: Faults, tls: ssl.SSLContext | None, port: int) -> None:
+        super().__init__((LOOPBACK, port), _Handler)
         self.ask = ask
         self.faults = faults
         self.tls = tls

@@ -105,6 +105,10 @@ class ApiServer:
         """Return the object or list at a path."""
         return json.loads(self.raw("GET", path))
 
+    def patch(self, path: str, change: KubeObject) -> None:
+        """Merge a change into the object at a path."""
+        self.raw("PATCH", path, change, content_type="application/merge-patch+json")
+
     @cached_property
     def minor_version(self) -> int:
         """Return 34 for Kubernetes 1.34."""

@@ -61,6 +61,21 @@ PACKAGES = (
         "be2209a7226f840c39efa6a794706dbabcea5638fa4c31c658b513a95d3c8856",
         ("kustomize",),
     ),
+    Package(
+        "argocd-cli-3.4.3-ha770c72_0.conda",
+        "168a21319ac98dd1275f133484d08936e771acf57e2de4f2eea80fae611d4fe4",
+        ("argocd",),
+    ),
+    Package(
+        "traefik-3.7.1-h1266ff2_0.conda",
+        "3b807f754028a8c3df7e3f3abc88c441b33dc6d85601ec14faaca91b106a448a",
+        ("traefik",),
+    ),
+    Package(
+        "flux-2.8.8-hfc2019e_0.conda",
+        "12cb961cfdf5d6b0db0c5472780fcb8c97df02be05c31da5e52c8fc766b88e5b",
+        ("flux",),
+    ),
 )
 
 
@@ -105,7 +120,7 @@ def _keep_programs(package: Package, source: Path, target: Path) -> None:
 
 
 def main() -> None:
-    """Download what the cache lacks."""
+    """Download what the cache lacks. Only with `CI=true` is a failed download an error."""
     packages = list_packages()
     if not packages:
         sys.stderr.write("No programs are pinned for this system: tests use $KUBEBUILDER_ASSETS and the PATH.\n")
@@ -116,7 +131,10 @@ def main() -> None:
         try:
             install(package, channel=os.environ.get("CONDA_FORGE_URL", "conda-forge"))
         except DownloadError as error:
-            sys.exit(f"{error}. Try again, or set CONDA_FORGE_URL to a mirror.")
+            complaint = f"{error}. Try again, or set CONDA_FORGE_URL to a mirror."
+            if os.environ.get("CI") == "true":
+                sys.exit(complaint)
+            sys.stderr.write(f"{complaint} Tests that find no {package.programs[0]} are skipped.\n")
 
 
 if __name__ == "__main__":

@@ -63,7 +63,7 @@ def running(
     """
     with log.open("wb") as output:
         popen = subprocess.Popen(
-            [*_tied_to_us(), *map(str, command)],
+            [*tied_to_us(), *map(str, command)],
             stdin=subprocess.DEVNULL,
             stdout=output,
             stderr=subprocess.STDOUT,
@@ -77,7 +77,7 @@ def running(
         _stop(popen, stop_signal)
 
 
-def wait_until(condition: Callable[[], object], expected: str, *, timeout_s: float = 100) -> None:
+def wait_until(condition: Callable[[], object], expected: str, *, timeout_s: float = 100, poll_s: float = 0.1) -> None:
     """Wait until a condition holds; `expected` says it in words.
 
     Raises:
@@ -87,7 +87,7 @@ def wait_until(condition: Callable[[], object], expected: str, *, timeout_s: flo
     while not condition():
         if time.monotonic() > deadline:
             raise ServerFailed(f"still not true after {timeout_s} s: {expected}")
-        time.sleep(2 * _POLL_S)
+        time.sleep(poll_s)
 
 
 def run_tool(command: Sequence[str | Path], *, timeout_s: float = 120) -> str:
@@ -116,9 +116,9 @@ def answers(url: str, *, ca_file: Path | None = None) -> bool:
             return False
 
 
-def listens(port: int) -> bool:
+def listens(port: int, address: str = LOOPBACK) -> bool:
     """Return whether a port on loopback accepts connections."""
-    with suppress(OSError), socket.create_connection((LOOPBACK, port), timeout=1):
+    with suppress(OSError), socket.create_connection((address, port), timeout=1):
         return True
     return False
 
@@ -129,7 +129,7 @@ def last_lines(log: Path, count: int = _LOG_LINES) -> str:
     return "\n".join(line[:500] for line in lines) or "(the log is empty)"
 
 
-def _tied_to_us() -> list[str]:
+def tied_to_us() -> list[str]:
     """Return a command prefix that makes the kernel kill the process with its parent, if it's installed."""
     setpriv = shutil.which("setpriv")
     return [setpriv, "--pdeathsig", "KILL"] if setpriv else []
