@@ -1,7 +1,7 @@
 """Decide which names are public: those of public software and approved ones. All others get an alias."""
 
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase
 from functools import cache, lru_cache
 
@@ -31,7 +31,7 @@ GROUPS = {
 }
 """Other groups of texts, by the mark of a field."""
 LONGEST = 6
-"""Words of a name, or parts of an image's path, that are looked up together."""
+"""Parts of an image's path that are looked up together."""
 LONGEST_PRIVATE = 16
 """Words of a private name that's found inside another text."""
 
@@ -47,12 +47,18 @@ KIND = re.compile(
     r"|/[A-Z]\w+:(?=[^/:\s]*/)"
 )
 """The kind in `ApplicationSet/apps`, or in an ID of Argo CD such as `web:apps/Deployment:shop/web`."""
-_KEPT = re.compile(rf"((?:{ALIAS.pattern})|[0-9a-f]{{8}}(?:-[0-9a-f]{{4}}){{3}}-[0-9a-f]{{12}}|{KIND.pattern})")
-"""Aliases, UIDs and kinds."""
-_MADE = re.compile(
-    r"\w\d*|v?\d+\w?|\d+(?:[kmgtpe]i|t\d+)|v\d+(?:alpha|beta)\d+|[b-df-hj-np-tv-xz2-9]{5}|[b-df-hj-np-tv-xz2-9]{8,10}|(?=[a-f]*\d)[0-9a-f]{4,}"
-)
-"""Numbers, quantities, times, versions, and what Kubernetes adds to the names of pods."""
+_KEPT = re.compile(rf"((?:{ALIAS.pattern})|{KIND.pattern})")
+"""Aliases and kinds."""
+_RANDOM = re.compile(r"[b-df-hj-np-tv-xz0-9]{5,15}")
+"""What Kubernetes appends to a name. In a pod's long name, hash and suffix run together."""
+_UID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+_HASH = r"(?=[a-f]*\d)[0-9a-f]{7,}"
+_COUNTER = re.compile(rf"[a-z]|v?\d+[a-z]?|(?:{_HASH}|{_UID}(?:-[a-z])?)(?:-{_RANDOM.pattern})?")
+"""What tells the copies of something apart: `mon-a`, `postgres-17`, or a hash or UID from a controller."""
+_VALUE = re.compile(rf"{_COUNTER.pattern}|\d+-[a-z]\d+|\d+(?:[kmgtpe]i|t\d+)|v\d+(?:alpha|beta)\d+")
+"""Also releases such as `3-r0`, quantities, times and versions of APIs."""
+_VERSION = re.compile(r"v?\d+(?:\.\d+)+")
+_API_VERSION = re.compile(r"v\d")
 
 
 @cache
@@ -137,6 +143,16 @@ def is_api_group(name: str) -> bool:
     return known and ".storageclass." not in name  # in quotas, after the name of a class
 
 
+def _list_suffixes(objects: Mapping[str, str]) -> frozenset[str]:
+    """Return the random words that end the names of pods and Jobs, given the field of each object's name."""
+    suffixes: set[str] = set()
+    for name, place in objects.items():
+        if place in ("pods.name", "jobs.name"):
+            _, *last_words = name.rsplit("-", 2)
+            suffixes.update(filter(_RANDOM.fullmatch, last_words))
+    return frozenset(suffixes)
+
+
 class Names:
     """Replaces names that aren't approved by aliases."""
 
@@ -150,6 +166,7 @@ class Names:
         self.show = remember_recent(self._show)
         self._aliases = aliases
         self._code = cache(aliases.code)
+        self._suffixes = _list_suffixes(found["objects"])
         self._says_nothing = remember_recent(self._is_common)
         self._show_part = remember_recent(self._show_slug)
         self._patterns = tuple(pattern.lower() for pattern in decisions.names.publish)
@@ -167,7 +184,7 @@ class Names:
         """Names that always get an alias."""
         self._known = public | self.refused
         self._refused_words = frozenset(word for key in self.refused for word in key.split("-"))
-        self._is_made_of_known = remember_recent(lambda key: bool(self._cut(key, self._known)))
+        self._is_made_of_known = remember_recent(lambda key: bool(self._cut(key)))
         self._hidden = self._list_keys(self.is_hidden)
         aliases.kinds.update(dict.fromkeys(self._hidden, "hidden"))
 
@@ -193,7 +210,7 @@ class Names:
     def _find_own(self) -> dict[str, tuple[str, ...]]:
         own: dict[str, tuple[str, ...]] = {}
         for name in self.found["names"]:
-            if self.is_kept_private(name) or not self._cut(key_of(name)):
+            if self.is_kept_private(name) or not self._is_generic(key_of(name)):
                 own[name] = (key_of(name),)
         paths = (*map(name_image, self.found["images"]), *map(name_repository, self.found["urls"]))
         for path in dict.fromkeys(paths):
@@ -201,7 +218,7 @@ class Names:
                 own[path] = parts
         keys = set[str]().union(*own.values())
         for name in sorted(self.found["workloads"], key=len):  # `web-watch` is named after `web`
-            if self.is_kept_private(name) or not self._cut(key_of(name), keys):
+            if self.is_kept_private(name) or not self._is_generic(key_of(name), keys):
                 own[name] = (key_of(name),)
                 keys.add(key_of(name))
         return own
@@ -283,9 +300,10 @@ class Names:
         parsed = parse_image(image)
         own, _ = self._split(parsed.repository, parsed.registry)
         keys = [key_of(part) for part in own if not self._is_publisher(part)]
-        if all(self._cut(key) for key in keys if key):
+        keys = [key for key in keys if key and not _API_VERSION.fullmatch(key)]
+        if self._is_generic("-".join(keys)):
             return ()
-        return tuple(key for key in keys if key.isdigit() or not self._cut(key))
+        return tuple(key for key in keys if not self._is_generic(key))
 
     def _is_publisher(self, part: str) -> bool:
         return self.decisions.software != "alias" and part in publishers()
@@ -323,11 +341,18 @@ class Names:
             return text
         return self._replace_runs(text, self._is_telling)
 
+    def mask_host(self, host: str) -> str:
+        """Replace a host's first label if it's an unapproved name. Here, even a number or a letter tells."""
+        label, dot, domain = host.partition(".")
+        if label in self.refused and label not in self._in_public_names and label not in ordinary():
+            return f"{self.conceal(label)}{dot}{domain}"
+        return host
+
     def _is_telling(self, key: str) -> bool:
         """Return whether these words give a private name away, wherever they stand."""
         if key not in self.refused and not self.is_kept_private(key):
             return False
-        return not (key.isdigit() or key in ordinary() or key in self._in_public_names)
+        return not (key.isdigit() or len(key) == 1 or key in ordinary() or key in self._in_public_names)
 
     def _replace_runs(self, text: str, is_private: Callable[[str], bool]) -> str:
         """Replace each longest run of words whose key is private by its alias."""
@@ -356,33 +381,31 @@ class Names:
         searched = {key for key in self._hidden if len(key) >= MIN_LENGTH} | set(filter(is_distinctive, keys))
         return tuple(KnownValue("name", key, FILE) for key in sorted(searched & self.refused) if not key.isdigit())
 
-    def _cut(self, key: str, known: Collection[str] = ()) -> tuple[str, ...]:
-        """Split a name into known and common parts; empty if there are others."""
-        words = key.split("-")
-        ends = dict[int, int]()
-        for at in reversed(range(len(words))):
-            for end in range(min(len(words), at + LONGEST), at, -1):
-                if end != len(words) and end not in ends:
-                    continue
-                part = "-".join(words[at:end])
-                if part in known or self._says_nothing(part):
-                    ends[at] = end
-                    break
-        parts = list[str]()
-        at = 0
-        while at in ends:
-            parts.append("-".join(words[at : ends[at]]))
-            at = ends[at]
-        return tuple(parts) if at == len(words) else ()
+    def _is_generic(self, key: str, known: Collection[str] = ()) -> bool:
+        """Return whether a name that somebody chose has only known names and common words, perhaps with counters."""
+
+        def is_word(part: str) -> bool:
+            return part in known or self._is_common_word(part)
+
+        parts = _split_name(key, lambda part: is_word(part) or bool(_COUNTER.fullmatch(part)))
+        return any(map(is_word, parts))
+
+    def _cut(self, key: str) -> tuple[str, ...]:
+        """Split any text's key into known and common parts; empty if there are others."""
+        return _split_name(key, lambda part: part in self._known or self._says_nothing(part))
 
     def _is_common(self, part: str) -> bool:
-        """Return whether a part of a name says nothing about its owner."""
-        if _MADE.fullmatch(part):
-            return True
+        """Return whether a part of a text says nothing about its owner."""
+        return part in self._suffixes or bool(_VALUE.fullmatch(part)) or self._is_common_word(part)
+
+    def _is_common_word(self, part: str) -> bool:
+        """Return whether a part is an ordinary word or public software, perhaps with a number as in `redis7`."""
         word = plain(part)
         names = our_software().by_name if self.decisions.software != "alias" else ()
+        if word in names or word in ordinary():
+            return True
         stem = word.rstrip("0123456789")
-        return word in names or stem in names or word in ordinary() or stem in ordinary()
+        return len(stem) > 1 and (stem in names or stem in ordinary())
 
     def _show(self, text: str) -> str:
         """Replace all private names in a text."""
@@ -418,12 +441,12 @@ class Names:
 
     def _show_slug(self, slug: str) -> str:
         """Replace the private parts of a name; all of it, if a part is neither known nor common."""
-        if is_api_group(slug):
-            return slug
         key = key_of(slug)
-        if self._is_harmless(key):
+        if key in self.refused:
+            return self.conceal(key)
+        if is_api_group(slug) or _VERSION.fullmatch(slug) or self._is_harmless(key):
             return slug
-        parts = self._cut(key, self._known)
+        parts = self._cut(key)
         if not parts:
             if "publish" in (self.decisions.objects, self.decisions.names.others):
                 return self._replace_runs(slug, lambda run: run in self.refused)
@@ -443,8 +466,26 @@ class Names:
         return shown + slug[done:]
 
 
+def _split_name(key: str, is_part: Callable[[str], bool]) -> tuple[str, ...]:
+    """Split a key into the longest runs of words that are parts; empty if a word is left over."""
+    words = key.split("-")
+    ends = dict[int, int]()
+    for at in reversed(range(len(words))):
+        for end in range(min(len(words), at + LONGEST_PRIVATE), at, -1):
+            is_rest_split = end == len(words) or end in ends
+            if is_rest_split and is_part("-".join(words[at:end])):
+                ends[at] = end
+                break
+    parts = list[str]()
+    at = 0
+    while at in ends:
+        parts.append("-".join(words[at : ends[at]]))
+        at = ends[at]
+    return tuple(parts)
+
+
 def _replace_slugs(text: str, replace: Callable[[str], str]) -> str:
-    """Replace each name in a text; aliases, UIDs and kinds stay."""
+    """Replace each name in a text; aliases and kinds stay."""
     parts = _KEPT.split(text)
     parts[::2] = [_SLUG.sub(lambda slug: replace(slug[0]), part) for part in parts[::2]]
     return "".join(parts)
