@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from kubefolio.core.language import tr
-from kubefolio.facts.delivery import REMOTE, ApplicationSource, GitopsApplication
+from kubefolio.facts.delivery import REMOTE, RUNNING_KINDS, ApplicationSource, GitopsApplication
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.repository import Commit
 from kubefolio.model.applications import Application
@@ -25,6 +25,8 @@ MAX_CHANGES = 6
 MAX_COMMITS = 2
 _COMMIT = re.compile(r"(?<![0-9a-f])[0-9a-f]{40}(?:[0-9a-f]{24})?(?![0-9a-f])")
 """A commit hash, or the digest of an OCI artifact."""
+_SHOWN_ANYWAY = (*RUNNING_KINDS, "Service", "Ingress", "IngressRoute", "HTTPRoute", "Route", "PersistentVolumeClaim")
+"""Kinds whose objects the rest of the page has."""
 
 
 class RecentChange(NamedTuple):
@@ -119,7 +121,7 @@ def list_changes(world: World, application: Application) -> list[RecentChange]:
     return changes[:MAX_CHANGES]
 
 
-def list_details(application: Application) -> Iterator[Detail]:
+def list_details(application: Application, *, shows_gaps: bool = True) -> Iterator[Detail]:
     """Yield its details in Kubernetes: tool, source, images, and objects by kind."""
     yield Detail(tr("Namespace"), name_namespace(application))
     yield Detail(tr("Deployed by"), application.deployed_by or tr("kubectl or another tool"))
@@ -138,10 +140,14 @@ def list_details(application: Application) -> Iterator[Detail]:
         yield from (Detail(tr("Volume"), claim.name) for claim in application.claims)
     for image in application.images:
         yield Detail(tr("Image"), parse_image(image).short)
-    resources = application.gitops.objects if application.gitops else application.workloads
-    kinds = Counter(str(resource.kind) for resource in resources)
-    for kind, count in sorted(kinds.items()):
+    for kind, count in sorted(_count_kinds(application, shows_gaps=shows_gaps).items()):
         yield Detail(kind, str(count))
+
+
+def _count_kinds(application: Application, *, shows_gaps: bool) -> Counter[str]:
+    """Count its objects by kind. A policy or a backup, and even its Secret, would tell which applications lack one."""
+    resources = application.gitops.objects if application.gitops else application.workloads
+    return Counter(str(resource.kind) for resource in resources if shows_gaps or resource.kind in _SHOWN_ANYWAY)
 
 
 def _list_controller_details(gitops: GitopsApplication) -> Iterator[Detail]:

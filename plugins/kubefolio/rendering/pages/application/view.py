@@ -102,7 +102,7 @@ class ApplicationView:
     changes: list[RecentChange]
     checks: CheckResults | None
     objects: int
-    """Number of objects that its GitOps controller manages."""
+    """Number of objects that its GitOps controller manages; 0 if that could give a weak point away."""
     parts: tuple[Detail, ...]
     """The details in Kubernetes' own terms."""
     grounds: tuple[Grounds, ...] = ()
@@ -136,8 +136,8 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         notes=tuple(islice(_list_warnings(world, application), MAX_NOTES)),
         changes=list_changes(world, application),
         checks=_summarise_checks(world, application, address),
-        objects=len(application.gitops.objects) if application.gitops else 0,
-        parts=tuple(list_details(application)),
+        objects=len(application.gitops.objects) if application.gitops and world.site.shows_gaps else 0,
+        parts=tuple(list_details(application, shows_gaps=world.site.shows_gaps)),
         uptime=describe_uptime(world, application),
         readme=render_readme(world.facts, application),
         uses=describe_uses(world, application, address),
