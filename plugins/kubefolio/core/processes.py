@@ -1,4 +1,4 @@
-"""End child processes on every system."""
+"""How many workers to start, and how to end child processes on every system."""
 
 from __future__ import annotations
 
@@ -7,6 +7,14 @@ import signal
 import subprocess
 import sys
 from contextlib import suppress
+
+_MAX_WORKERS = 2
+"""Each one needs memory, and a pod's limit is the same on a node with 2 cores and on one with 128."""
+
+
+def count_workers() -> int:
+    """Return how many processes or threads may compute at once."""
+    return min(os.cpu_count() or 1, _MAX_WORKERS)
 
 
 def kill_tree(process: subprocess.Popen[bytes]) -> None:

@@ -29,7 +29,7 @@ from kubefolio.privacy.key_check import check_key
 from kubefolio.privacy.known import KnownIndex, KnownValue
 from kubefolio.privacy.names import Names, in_repository
 from kubefolio.privacy.redact import Redactor
-from kubefolio.privacy.unapproved import drop_our_words, list_unapproved
+from kubefolio.privacy.unapproved import drop_our_words, is_home_of_software, list_unapproved
 from kubefolio.sources.gitops import git
 from kubefolio.sources.gitops.checkout import normal
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -67,6 +67,7 @@ class Edition:
         private = drop_our_words(self.known_values, prose)
         if not self.names:
             return private
+        private = tuple(known for known in private if not is_home_of_software(known, self.names))
         listed = {known.value for known in private}
         unapproved = list_unapproved(self.names, written)
         return (*private, *(known for known in unapproved if known.value not in listed))

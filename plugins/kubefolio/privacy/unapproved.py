@@ -5,21 +5,20 @@ is searched for if it has a word that can only have come from this name.
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import cache
-from importlib.util import find_spec
 from pathlib import Path
 
 from babel.dates import get_day_names, get_month_names
 
 from kubefolio.core.files import package_path
-from kubefolio.model.software import read_rows
+from kubefolio.model.software import our_software, plain, read_rows
 from kubefolio.privacy.aliases import ALIAS
-from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue
+from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue, is_distinctive
 from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_group
+from kubefolio.privacy.nodes import is_public_anyway
+from kubefolio.privacy.shipped import list_theme_folders
 
-THEMES = ("material", "zensical")
-"""Packages whose templates frame our pages."""
 _COMMENT = re.compile(r'^ *""".*?"""$|(?:^| )# [^\n]*', re.DOTALL | re.MULTILINE)
 
 
@@ -44,10 +43,37 @@ def drop_our_words(known: Iterable[KnownValue], prose: Iterable[str] = ()) -> tu
     names = [value for value in values if value.kind == "name"]
     if not names:
         return values
-    ours = {value for value, _, _ in KnownIndex(names).find(_read_our_text().encode().lower())}
-    if ours:
-        ours -= {value for value, _, _ in KnownIndex(ours).find("\n".join(prose).encode().lower())}
+    ours = _find_values(names, [_read_our_text()])
+    ours -= _find_values(ours, prose)
     return tuple(value for value in values if value not in ours)
+
+
+def list_coincidences(found: Collection[KnownValue], names: Names, prose: Iterable[str]) -> set[str]:
+    """Return the nodes and hosts from a scan that our templates have anyway, unless the owner wrote them in `prose`."""
+    if not found:
+        return set()
+    nodes = [known for known in found if known.kind == "node"]
+    ours = _find_values(nodes, [_read_our_text()])
+    ours |= _find_values(found, re.findall(r"https?://[\w.-]+", _read_our_text()))
+    for node in nodes:  # such a word can end a class or an ID, as in `is-healthy`
+        if not is_distinctive(node.value) and (node.value in _our_words() or is_public_anyway(node.value, names)):
+            ours.add(node)
+    return {known.value for known in ours - _find_values(ours, prose)}
+
+
+def _find_values(known: Collection[KnownValue], texts: Iterable[str]) -> set[KnownValue]:
+    if not known:
+        return set()
+    return {value for value, _, _ in KnownIndex(known).find("\n".join(texts).encode().lower())}
+
+
+def is_home_of_software(known: KnownValue, names: Names) -> bool:
+    """Return whether a chart or an image comes from the domain of its makers, as in `cloudnative-pg.io/charts`."""
+    if known.kind not in ("git", "registry") or names.decisions.software == "alias":
+        return False
+    domain = known.value.rpartition(".")[0].rpartition(".")[2]
+    is_installed = domain in names.found["names"] or domain in names.found["references"]
+    return is_installed and plain(domain) in our_software().by_name and not names.is_kept_private(domain)
 
 
 def _stands_out(key: str, explained: frozenset[str]) -> bool:
@@ -104,9 +130,6 @@ def _list_our_files() -> Iterator[Path]:
     for path in package_path().rglob("*"):
         if path.suffix in (".py", ".j2", ".html", ".xml", ".css", ".js", ".po"):
             yield path
-    for theme in THEMES:
-        spec = find_spec(theme)
-        if spec and spec.origin:
-            templates = Path(spec.origin).parent / "templates"
-            yield from templates.glob("*.html")
-            yield from templates.glob("partials/**/*.html")
+    for templates in list_theme_folders():
+        yield from templates.glob("*.html")
+        yield from templates.glob("partials/**/*.html")

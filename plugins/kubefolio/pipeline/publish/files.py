@@ -15,6 +15,8 @@ from urllib.parse import quote, unquote
 
 import brotli
 
+from kubefolio.core.processes import count_workers
+
 HASHED = re.compile(r"\.(?:[0-9a-f]{8}\.min|[0-9a-f]{16})\.[a-z0-9]+$")
 """Names of files that never change. nginx.conf has the same pattern."""
 COMPRESSED = frozenset({".html", ".css", ".js", ".json", ".xml", ".svg", ".txt", ".webmanifest", ".ico"})
@@ -38,7 +40,7 @@ def finish_site(site: Path) -> None:
         if after != before:
             page.write_bytes(after.encode("utf-8", "surrogateescape"))
     files = [file for file in site.rglob("*") if file.is_file() and file.suffix != ".gz"]
-    with ThreadPoolExecutor() as pool:
+    with ThreadPoolExecutor(count_workers()) as pool:
         list(pool.map(_compress, files))
 
 
