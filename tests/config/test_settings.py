@@ -10,9 +10,10 @@ from typing import Any
 
 import pytest
 
-from kubefolio.config.environment import apply_environment, find_source, list_contexts
+from kubefolio.config.environment import apply_overrides, find_source, list_contexts
 from kubefolio.config.load import load_settings, parse_settings
 from kubefolio.config.mkdocs_yml import read_options
+from kubefolio.config.overrides import export_overrides, override, read_overrides
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.owner_file import read_duration
@@ -209,7 +210,7 @@ SOURCES = {
 def above(options: dict[str, Any], **environment: str) -> Settings:
     """Return the settings of a file, overridden by the environment."""
     given = {f"KUBEFOLIO_{name.upper()}": value for name, value in environment.items()}
-    return parse_settings(apply_environment(options, given), HERE)
+    return parse_settings(apply_overrides(options, read_overrides(given)), HERE)
 
 
 def sources_above(**environment: str) -> SourcesSettings:
@@ -303,3 +304,16 @@ def test_a_mistake_has_the_file_and_line_where_it_is(text: str, said: str, tmp_p
         load_settings(tmp_path / "mkdocs.yml")
     with pytest.raises(SettingsError, match=re.escape(f"mkdocs.yml:{said}")):
         load_settings(tmp_path / "mkdocs.es.yml", read_options(tmp_path / "mkdocs.yml"))
+
+
+def test_a_commands_options_reach_its_settings_and_its_children_but_not_its_environment(tmp_path, monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_EDITION", "public")
+    (tmp_path / "my facts.json").touch()
+    before = dict(os.environ)
+    with override(edition="private"), override(sources=[str(tmp_path / "my facts.json")]):
+        settings = load_settings(tmp_path / "mkdocs.yml")
+        of_child = export_overrides()
+        assert os.environ == before
+    assert settings.edition == "private"
+    assert read_overrides(of_child) == {"edition": "private", "sources": [settings.snapshot]}
+    assert read_overrides() == {"edition": "public"}

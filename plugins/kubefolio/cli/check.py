@@ -15,9 +15,9 @@ from kubefolio.claims.find import Found, find_numbers
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.output import Finding, Level, count, show, working
 from kubefolio.cli.site import OwnSite
-from kubefolio.config.environment import FROM, PROMETHEUS
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
+from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.core.front_matter import find_front_mistakes
 from kubefolio.core.owner_file import suggest
 from kubefolio.facts.base import Missing

@@ -11,9 +11,10 @@ from typing import Any
 from kubefolio.cli.engine import ENGINES
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, choose
-from kubefolio.config.environment import ENGINE, FROM, PROMETHEUS, apply_environment, find_source
+from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import PLUGIN, list_config_files, list_plugins, read_config, read_config_file
+from kubefolio.config.overrides import read_overrides
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.scaffold.join import choose_prefix, plan_edits
 from kubefolio.scaffold.join.engine import find_engines
@@ -52,7 +53,7 @@ def join_site(folder: Path, about: str, enter: str, *, asks: bool = False) -> li
 
 def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:
     """Return the engine that builds the site, and a line that says how that's known."""
-    if engine := os.environ.get(ENGINE):
+    if engine := read_overrides().get("engine"):
         return engine, Finding("ok", f"{ENGINES.get(engine, engine)} builds it")
     clues = find_engines(folder)
     if len(clues) > 1 and asks:
@@ -67,7 +68,7 @@ def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:
 
 def _list_origins(folder: Path, about: str) -> dict[str, Any]:
     """Return the options `sources` and `snapshot`, with paths that also work in another clone."""
-    apply_environment({}, {FROM: about})  # refuses two sources of one kind
+    apply_overrides({}, {"sources": shlex.split(about)})  # refuses two sources of one kind
     sources: dict[str, Any] = {}
     for word in shlex.split(about):
         kind, source = find_source(word, {})
@@ -76,7 +77,7 @@ def _list_origins(folder: Path, about: str) -> dict[str, Any]:
         sources[kind] = source
     if dump := sources.pop("dump", None):
         sources["kubernetes"] = {"dump": dump}
-    if url := os.environ.get(PROMETHEUS):
+    if url := read_overrides().get("prometheus"):
         sources["prometheus"] = url
     snapshot = sources.pop("snapshot", None)
     origins = {"sources": sources, "snapshot": snapshot}

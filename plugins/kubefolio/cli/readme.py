@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import shlex
 from collections.abc import Iterator, Mapping
@@ -10,11 +9,11 @@ from pathlib import Path
 
 import click
 
-from kubefolio.cli.options import CONFIG, environment, site_options
+from kubefolio.cli.options import CONFIG, site_options
 from kubefolio.cli.output import Finding, count, show
 from kubefolio.cli.site import OwnSite
-from kubefolio.config.environment import EDITION, FROM
 from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override, read_overrides
 from kubefolio.pipeline.readme import Readme, find_stale, read_readme
 from kubefolio.privacy.review import list_groups
 from kubefolio.rendering.readme.regions import Region
@@ -33,9 +32,9 @@ def readme_command(ctx: click.Context, files: tuple[Path, ...], *, check: bool) 
     """
     paths = {path.resolve(): path for path in files or [Path("README.md")]}
     readmes = [read_readme(path) for path in paths.values()]
-    ctx.with_resource(environment(EDITION, "public"))
+    ctx.with_resource(override(edition="public"))
     if load_settings(CONFIG).is_example:
-        ctx.with_resource(environment(FROM, "."))
+        ctx.with_resource(override(sources=["."]))
     site = OwnSite()
     stale = [find_stale(readme, site) for readme in readmes]  # all of them, before the first is written
     findings: list[Finding] = []
@@ -72,6 +71,6 @@ def _spell_command(*arguments: str) -> str:
     words = ["kubefolio", *arguments]
     if folder := click.get_current_context().meta.get("folder"):
         words += ["-C", folder]
-    for source in shlex.split(os.environ.get(FROM, "")):
+    for source in read_overrides().get("sources", ()):
         words += ["--from", re.sub(r"://[^/]*@", "://", source)]  # without credentials
     return shlex.join(words)

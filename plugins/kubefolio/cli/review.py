@@ -16,12 +16,12 @@ import click
 import msgspec
 
 from kubefolio.cli.check import find_private_names
-from kubefolio.cli.options import CONFIG, engine_option, environment, need_site, site_options
+from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.output import CHOSEN, Finding, count, show
 from kubefolio.cli.review_text import Manner, review_text
 from kubefolio.cli.site import OwnSite
-from kubefolio.config.environment import EDITION, FROM
 from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import FROM, override
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.terminal import plain
@@ -73,7 +73,7 @@ def review_command(ctx: click.Context, *, everything: bool, yes: bool, accept_te
     Then go through what looks private in your own text, such as host names and email addresses.
     """
     need_site(FROM)
-    with environment(EDITION, "private"):
+    with override(edition="private"):
         site = OwnSite()
     settings = site.settings
     shown = tuple(cluster.facts for cluster in site.edition.clusters)

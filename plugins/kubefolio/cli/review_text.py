@@ -13,10 +13,10 @@ import click
 import msgspec
 
 from kubefolio.cli.engine import load_engine
-from kubefolio.cli.options import CONFIG, environment
+from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, count, working
-from kubefolio.config.environment import EDITION
 from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override
 from kubefolio.core.errors import KubefolioError
 from kubefolio.core.terminal import plain
 from kubefolio.pipeline.own_texts import open_own_files
@@ -82,7 +82,7 @@ def _has_findings(own: OwnFiles) -> bool:
 def _find_leaks(engine: str) -> Sequence[Leak]:
     """Build the site in a temporary folder, so that the findings are exactly those of the next build."""
     trial = Trial()
-    with TemporaryDirectory() as folder, environment(EDITION, "public"), working("Reading your pages"):
+    with TemporaryDirectory() as folder, override(edition="public"), working("Reading your pages"):
         load_engine(engine).build_site(CONFIG, Path(folder), trial)
     return [leak for leak in trial.leaks if leak.finding.kind != "position"]  # a build removes positions
 

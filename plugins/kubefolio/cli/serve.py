@@ -12,11 +12,11 @@ from contextlib import ExitStack
 import click
 
 from kubefolio.cli.engine import load_engine
-from kubefolio.cli.options import CONFIG, engine_option, environment, need_site, site_options
+from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.output import Finding, show, working
 from kubefolio.cli.port import hold_port, port_option
-from kubefolio.config.environment import EDITION
 from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override
 
 
 @click.command("serve")
@@ -30,7 +30,7 @@ def serve_command(ctx: click.Context, port: int | None = None) -> None:
     Press Enter to read your cluster again.
     """
     need_site()
-    ctx.with_resource(environment(EDITION, "private"))
+    ctx.with_resource(override(edition="private"))
     load_settings(CONFIG)  # report mistakes before anything starts
     serve(listener=ctx.with_resource(hold_port(port)))
 

@@ -121,8 +121,15 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "cli.options": {
+        "compat.environment": "environment put",
+    },
     "cli.serve": {
         "cli.port": "PORT",
+    },
+    "config.environment": {
+        "config.overrides": "EDITION ENGINE FROM PROMETHEUS PULL_CHARTS",
+        "compat.environment": "apply_environment",
     },
     "content": {
         "pipeline.stories": "POSTS",

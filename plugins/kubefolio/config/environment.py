@@ -1,4 +1,4 @@
-"""Options that the environment and the command line override."""
+"""Apply the overrides of the environment and the command line to a site's options."""
 
 from __future__ import annotations
 
@@ -11,18 +11,12 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
+from kubefolio.config.overrides import OVERRIDES, Overrides
 from kubefolio.core.errors import SettingsError
 from kubefolio.sources.gitops.settings import is_scp_like
 from kubefolio.sources.kubernetes.dump_files import is_dump
 from kubefolio.sources.kubernetes.kubeconfig import list_context_names
 
-FROM = "KUBEFOLIO_FROM"
-PROMETHEUS = "KUBEFOLIO_PROMETHEUS"
-PULL_CHARTS = "KUBEFOLIO_PULL_CHARTS"
-EDITION = "KUBEFOLIO_EDITION"
-ENGINE = "KUBEFOLIO_ENGINE"
-OVERRIDES = {"edition": EDITION, "engine": ENGINE, "history": "KUBEFOLIO_HISTORY"}
-"""Option → environment variable that overrides it. The command line sets these too, for the MkDocs that it runs."""
 SHORT_FORM = {"kubernetes": "context", "gitops": "url", "prometheus": "url"}
 """The option that a plain string sets: `kubernetes: homelab` means `kubernetes: {context: homelab}`."""
 ONE_URL_ONLY = {
@@ -58,13 +52,13 @@ def _as_text(value: object) -> object:
     return str(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
-def apply_environment(options: Mapping[str, Any], environment: Mapping[str, str]) -> dict[str, Any]:
-    """Return a file's options, overridden by those of the environment; a source keeps its other options."""
+def apply_overrides(options: Mapping[str, Any], overrides: Overrides) -> dict[str, Any]:
+    """Return a file's options with the overrides; a source keeps its other options."""
     merged = dict(options)
-    for option, variable in OVERRIDES.items():
-        if environment.get(variable):
-            merged[option] = environment[variable]
-    given = _find_sources(environment, options)
+    for option in OVERRIDES:
+        if value := overrides.get(option):
+            merged[option] = value
+    given = _find_sources(overrides, options)
     if "clusters" in given:
         clusters = {str(name): cluster for name, cluster in merged["clusters"].items()}
         merged |= {"sources": None, "snapshot": None, **clusters[given["clusters"]], "clusters": None, "id": None}
@@ -83,15 +77,15 @@ def apply_environment(options: Mapping[str, Any], environment: Mapping[str, str]
         cluster = _replace_source("kubernetes", expand("kubernetes", sources.get("kubernetes")), "-")
         sources["kubernetes"] = cluster | {"dump": given["dump"]}
     repository = expand("gitops", sources.get("gitops"))
-    if environment.get(PULL_CHARTS) and isinstance(repository, dict):
-        sources["gitops"] = repository | {"pull_charts": environment[PULL_CHARTS]}
+    if overrides.get("pull_charts") and isinstance(repository, dict):
+        sources["gitops"] = repository | {"pull_charts": overrides["pull_charts"]}
     return {**merged, "sources": sources}
 
 
-def _find_sources(environment: Mapping[str, str], options: Mapping[str, Any]) -> dict[str, str]:
-    """Return the name, path or URL of each source in the environment, by its kind."""
+def _find_sources(overrides: Overrides, options: Mapping[str, Any]) -> dict[str, str]:
+    """Return the name, path or URL of each overriding source, by its kind."""
     named = defaultdict(list)
-    for text in shlex.split(environment.get(FROM, "")):
+    for text in overrides.get("sources", ()):
         kind, name = find_source(text, options)
         named[kind].append(name)
     sources = {}
@@ -102,7 +96,7 @@ def _find_sources(environment: Mapping[str, str], options: Mapping[str, Any]) ->
         sources[kind] = names[0]
     if "dump" in sources and "kubernetes" in sources:
         raise SettingsError(f"{sources['dump']} and {sources['kubernetes']} are 2 clusters. Choose one of them")
-    if url := environment.get(PROMETHEUS):
+    if url := overrides.get("prometheus"):
         sources["prometheus"] = url
     return sources
 

@@ -13,9 +13,10 @@ import msgspec
 import yaml
 
 from kubefolio.compat.options import notify_objectives, read_publish, upgrade_environment, upgrade_options
-from kubefolio.config.environment import apply_environment, expand
+from kubefolio.config.environment import apply_overrides, expand
 from kubefolio.config.mistakes import refuse_misplaced
 from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_config, read_options
+from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import ClusterSettings, Settings, choose_texts
 from kubefolio.core.conversion import convert
 from kubefolio.core.errors import SettingsError
@@ -40,8 +41,8 @@ def load_settings(file: Path, options: Mapping[str, Any] | None = None, site_url
         options = read_options(file)
     if {"public", "presumed", "address"} & options.keys():
         raise SettingsError(f"{file}: what may be public is in {FILE} now. To create it: kubefolio review")
-    environment = upgrade_environment(os.environ, options)
-    settings = parse_settings(apply_environment(upgrade_options(options), environment), file.parent, file)
+    overrides = read_overrides(upgrade_environment(os.environ, options))
+    settings = parse_settings(apply_overrides(upgrade_options(options), overrides), file.parent, file)
     if settings.is_example:
         refuse_misplaced(file)
     if settings.measures:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -11,7 +10,7 @@ import yaml
 import yaml_env_tag
 
 from kubefolio.compat.options import merge_plugins
-from kubefolio.config.environment import ENGINE
+from kubefolio.config.overrides import read_overrides
 from kubefolio.config.python_tags import CALL_TAG, NAME_TAG, PythonCall, PythonName
 from kubefolio.config.zensical_toml import ZENSICAL_FILE, compose_options, read_project
 from kubefolio.core.errors import SettingsError
@@ -77,7 +76,7 @@ def locate_config(config: Path) -> Path:
         return files[0]
     plugins = list_plugins(read_config_file(files[0]))
     options = plugins.get(PLUGIN)
-    engine = os.environ.get(ENGINE) or (isinstance(options, dict) and options.get("engine"))
+    engine = read_overrides().get("engine") or (isinstance(options, dict) and options.get("engine"))
     return files[1] if engine == "zensical" or PLUGIN not in plugins else files[0]
 
 

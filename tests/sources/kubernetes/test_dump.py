@@ -7,7 +7,7 @@ import msgspec
 import pytest
 import yaml
 
-from kubefolio.config.environment import FROM, apply_environment, find_source
+from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
@@ -95,9 +95,9 @@ def test_manifests_and_snapshots_are_not_dumps(tmp_path):
 
 def test_a_dump_and_a_context_replace_each_other(tmp_path):
     (tmp_path / "dump.yaml").write_text(PRINTED)
-    dumped = apply_environment({"sources": {"kubernetes": "homelab"}}, {FROM: str(tmp_path)})
+    dumped = apply_overrides({"sources": {"kubernetes": "homelab"}}, {"sources": [str(tmp_path)]})
     assert dumped["sources"] == {"kubernetes": {"context": None, "dump": str(tmp_path)}}
-    assert apply_environment(dumped, {FROM: "-"})["sources"] == {"kubernetes": {"context": None}}
+    assert apply_overrides(dumped, {"sources": ["-"]})["sources"] == {"kubernetes": {"context": None}}
 
 
 def test_the_current_context_never_stands_in_for_a_dump(tmp_path):

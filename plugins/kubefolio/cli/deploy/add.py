@@ -9,11 +9,12 @@ from pathlib import Path
 from kubefolio.cli.deploy.argocd import read_application
 from kubefolio.cli.deploy.files import check_history
 from kubefolio.cli.deploy.values import check_values
-from kubefolio.cli.options import CONFIG, environment
+from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, choose, shorten, show
 from kubefolio.cli.site import OwnSite
-from kubefolio.config.environment import EDITION, FROM, list_contexts
+from kubefolio.config.environment import list_contexts
 from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
@@ -48,7 +49,7 @@ def read_target_cluster() -> TargetCluster:
     settings = load_settings(CONFIG)
     if settings.is_example:
         return TargetCluster()
-    with environment(EDITION, "private"):
+    with override(edition="private"):
         facts = OwnSite().edition.clusters[0].facts
     connection = settings.sources.kubernetes
     applications = facts.argocd_applications.value
@@ -63,7 +64,7 @@ def read_target_cluster() -> TargetCluster:
 
 def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool) -> list[Finding]:
     """Add or upgrade the deployment of this folder's site; return a summary, followed by warnings."""
-    with environment(FROM, ""):  # the pod only has what mkdocs.yml says
+    with override(sources=[]):  # the pod only has what mkdocs.yml says
         settings = load_settings(CONFIG)
     routing = Routing()
     problems = []

@@ -1,5 +1,6 @@
 """Translate a command line of 0.1.0 before it's parsed."""
 
+import os
 import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -9,6 +10,7 @@ from pathlib import Path
 import click
 
 from kubefolio.compat.notice import notify_ignored, notify_renamed
+from kubefolio.config.overrides import CONFIG_VARIABLE, Overrides, override
 
 OLD_COMMANDS = {
     "collect": "kubefolio snapshot",
@@ -50,8 +52,6 @@ OLD_FLAGS = {
     },
 }
 """Flags that select the old form of a command that still exists."""
-CONFIG_VARIABLE = "KUBEFOLIO_CONFIG"
-"""Carries the name of a file other than `mkdocs.yml` to the process that uses it."""
 
 
 @dataclass
@@ -59,6 +59,7 @@ class _Call:
     """A command line in its new form."""
 
     arguments: list[str] = field(default_factory=list)
+    overrides: Overrides = field(default_factory=Overrides)
     variables: dict[str, str] = field(default_factory=dict)
 
     def add_renamed(self, flag: str, value: str) -> None:
@@ -70,7 +71,7 @@ class _Call:
         elif flag == "--kubeconfig":
             self.variables["KUBECONFIG"] = str(path)
         elif flag == "--edition":
-            self.variables["KUBEFOLIO_EDITION"] = value
+            self.overrides["edition"] = value
         elif flag == "--snapshot" or (flag == "--gitops" and path.exists()):
             self.arguments += ["--from", str(path)]
         else:
@@ -98,6 +99,7 @@ def upgrade_arguments(ctx: click.Context, name: str, arguments: Sequence[str]) -
         else:
             call.arguments.append(word)
     ctx.meta["old_flags"] = given
+    ctx.with_resource(override(**call.overrides))
     _apply(ctx, call, [name, *arguments])
     return call.arguments
 
@@ -116,16 +118,17 @@ def _apply(ctx: click.Context, call: _Call, original: list[str]) -> None:
         return
     import subprocess  # noqa: PLC0415  # today's command lines need none of this
 
-    from kubefolio.cli.options import CONFIG, environment  # noqa: PLC0415
+    from kubefolio.compat.environment import environment  # noqa: PLC0415
     from kubefolio.config.mkdocs_yml import read_options  # noqa: PLC0415
 
     given = ctx.meta["old_flags"]
-    config = Path(given.get("--config") or given.get("-f") or CONFIG)
+    current = os.environ.get(CONFIG_VARIABLE, "mkdocs.yml")
+    config = Path(given.get("--config") or given.get("-f") or current)
     if CONFIG_VARIABLE in call.variables and original[0] != "publish" and not config.is_file():
         raise click.UsageError(f"there's no file {config}")
     for variable, value in call.variables.items():
         ctx.with_resource(environment(variable, value))
-    if config.name != CONFIG.name:
+    if config.name != Path(current).name:
         ctx.exit(subprocess.call([sys.executable, "-m", "kubefolio", *original]))  # noqa: S603  # ourselves
     if "--kubeconfig" in given and not given.keys() & {"--context", "--cluster"}:
         sources = read_options(config).get("sources") or {}

@@ -17,9 +17,9 @@ from kubefolio.cli.output import Finding, Level, show
 from kubefolio.cli.site import OwnSite
 from kubefolio.compat.cli.baseline import Baseline, read_baseline, write_baseline
 from kubefolio.compat.cli.forward import PATH
-from kubefolio.config.environment import FROM, PROMETHEUS
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
+from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import write_whole
 from kubefolio.core.terminal import plain

@@ -14,6 +14,7 @@ from typing import NoReturn
 import msgspec
 from prometheus_client import CollectorRegistry, Counter, Gauge, start_http_server
 
+from kubefolio.config.overrides import export_overrides
 from kubefolio.core.processes import kill_tree
 from kubefolio.pipeline.publish.folders import LONGEST_BUILD_S
 from kubefolio.pipeline.publish.record import read_record
@@ -104,7 +105,7 @@ def _run(command: Sequence[str], folder: Path) -> bool:
     if not folder.is_dir():
         sys.stderr.write(f"There's no folder {folder} yet.\n")
         return False
-    with subprocess.Popen(command, cwd=folder, start_new_session=True) as child:  # noqa: S603  # our own
+    with subprocess.Popen(command, cwd=folder, env=export_overrides(), start_new_session=True) as child:  # noqa: S603  # our own
         try:
             return child.wait(LONGEST_BUILD_S) == 0
         except subprocess.TimeoutExpired:
