@@ -22,7 +22,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import History, State, rename
 from kubefolio.facts.merge import seen
-from kubefolio.facts.problems import DEPLOYED, refuse_unread
+from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
 from kubefolio.measures.base import format_value
 from kubefolio.model.applications import Application, applications
@@ -197,7 +197,8 @@ def _read_commit(settings: Settings, commit: str | None) -> FactSet:
     told = list[str]()
     facts = collect(only, datetime.now(UTC), warn=told.append)
     if isinstance(missing := facts.repository.value, Missing):
-        if "no such branch" in missing.missing:
+        failure = find_failure("gitops", told)
+        if failure and failure.kind == "unknown-ref":
             hint = "In GitHub Actions, set\nfetch-depth: 0 for actions/checkout."
             raise SnapshotError(f"This checkout doesn't have the commit {commit}. {hint}")
         raise SourceError("\n".join((*told, "Name your GitOps repository: --from FOLDER")), missing.missing)

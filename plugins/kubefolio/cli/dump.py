@@ -5,7 +5,7 @@ from pathlib import Path
 from kubefolio.cli.output import Finding, count
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.problems import is_failure
+from kubefolio.facts.problems import find_failure, is_failure
 from kubefolio.integrations import KINDS
 
 
@@ -13,7 +13,7 @@ def examine_dump(facts: FactSet, path: str, details: list[str], area: str = "") 
     """Return how many kinds a dump has, or why it can't be read."""
     failure = facts.version.origin.failure or facts.version.value
     if is_failure(failure):
-        reasons = (line.partition("kubernetes: ")[2] for line in details)
-        return Finding("error", next(filter(None, reasons), failure.missing), area)
+        problem = find_failure("kubernetes", details)
+        return Finding("error", problem.detail if problem else failure.missing, area)
     kinds = sum(bool(seen(getattr(facts, kind.field))) for kind in KINDS)
     return Finding("ok", f"Read {count(kinds, 'kind')} of objects from {Path(path).name}, but no Secrets", area)

@@ -5,7 +5,12 @@ Only an error that stops a run is an exception. A fact that can't be read is a `
 
 from __future__ import annotations
 
+from typing import Literal
+
 from kubefolio.core.terminal import plain_lines
+
+ProblemKind = Literal["failed", "unreachable", "unknown-context", "unknown-ref", "chart"]
+"""What's wrong with a source, as far as a command acts on it. After `chart`, the rest of the source is still read."""
 
 
 class KubefolioError(Exception):
@@ -26,9 +31,10 @@ class SourceError(KubefolioError):
     The message is for the terminal or the log: it may name hosts, files and contexts. `reason` is shown on the site.
     """
 
-    def __init__(self, detail: str, reason: str) -> None:
+    def __init__(self, detail: str, reason: str, kind: ProblemKind = "failed") -> None:
         super().__init__(detail)
         self.reason = reason
+        self.kind = kind
 
 
 class SnapshotError(KubefolioError):

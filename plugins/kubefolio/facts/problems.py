@@ -3,16 +3,64 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import TypeGuard
+from typing import Self, TypeGuard
 
-from kubefolio.core.errors import SourceError
-from kubefolio.facts.base import Missing
+from kubefolio.core.errors import ProblemKind, SourceError
+from kubefolio.facts.base import Missing, SourceName
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 
 DEPLOYED = {"kubernetes": "The cluster", "gitops": "The GitOps repository"}
 NAMES = {**DEPLOYED, "prometheus": "Prometheus"}
 """Name of each source in a sentence."""
+
+
+class SourceProblem(str):
+    """A warning about a source. It's a line for the log; commands decide by its attributes, never by its words."""
+
+    __slots__ = ("cluster", "detail", "kind", "source")
+    source: SourceName
+    kind: ProblemKind
+    detail: str
+    """The line without cluster and source. It may name hosts and files, so only the operator may see it."""
+    cluster: str
+
+    def __new__(cls, source: SourceName, kind: ProblemKind, detail: str, cluster: str = "") -> Self:
+        """Word the problem."""
+        problem = super().__new__(cls, ": ".join(filter(None, (cluster, source, detail))))
+        problem.source = source
+        problem.kind = kind
+        problem.detail = detail
+        problem.cluster = cluster
+        return problem
+
+    def __reduce__(self) -> tuple[type[Self], tuple[str, ...]]:
+        return type(self), (self.source, self.kind, self.detail, self.cluster)
+
+    @classmethod
+    def of_error(cls, source: SourceName, error: SourceError) -> Self:
+        """Return the problem of a source that can't be read at all."""
+        return cls(source, error.kind, str(error).removeprefix(f"{source}: "))
+
+
+def name_cluster(cluster: str, warning: str) -> str:
+    """Return a warning that begins with the name of its cluster."""
+    if isinstance(warning, SourceProblem):
+        return SourceProblem(warning.source, warning.kind, warning.detail, cluster)
+    return f"{cluster}: {warning}"
+
+
+def select_problems(warnings: Iterable[str]) -> list[SourceProblem]:
+    """Return those warnings that are about a source."""
+    return [warning for warning in warnings if isinstance(warning, SourceProblem)]
+
+
+def find_failure(source: SourceName, warnings: Iterable[str]) -> SourceProblem | None:
+    """Return the warning that says why a source can't be read."""
+    for problem in select_problems(warnings):
+        if problem.source == source and problem.kind != "chart":
+            return problem
+    return None
 
 
 def failed_sources(facts: FactSet) -> tuple[str, ...]:

@@ -14,6 +14,7 @@ from kubefolio.core.files import cache_folder
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.uptime_history import NO_MEMORY, Memory
 from kubefolio.measures import Catalogue
 from kubefolio.pipeline.callbacks import Progress, Warn
@@ -92,7 +93,7 @@ def _read_gitops(source: GitopsSettings, now: datetime, progress: Progress, warn
     try:
         repository = read_repository(source, cache_folder(), warn)
     except SourceError as error:
-        warn(str(error))
+        warn(SourceProblem.of_error("gitops", error))
         return {field: Reading(Missing(error.reason, "failed"), origin) for field in GITOPS_FIELDS}
     progress("repository")
     for problem in repository.problems:

@@ -20,7 +20,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
 from kubefolio.facts.history import NO_HISTORY
-from kubefolio.facts.problems import failed_sources
+from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
@@ -209,7 +209,7 @@ def _reading_snapshot(warn: Warn, *, is_needed: bool) -> Iterator[None]:
 
 def _prefix_warnings(cluster: str, tell: Warn) -> Warn:
     """Return a function that prefixes each warning with the cluster's name, if there are several clusters."""
-    return (lambda text: tell(f"{cluster}: {text}")) if cluster else tell
+    return (lambda text: tell(name_cluster(cluster, text))) if cluster else tell
 
 
 def _refuse_other_cluster(name: str, id_: str, fact_sets: tuple[FactSet, ...]) -> None:

@@ -196,7 +196,7 @@ def resolve(folder: Path, ref: str) -> str:
         with suppress(SourceError):
             return git.run(folder, arguments).decode().strip()
     detail = f"gitops: {folder.resolve().name} has no branch, tag or commit {ref!r}"
-    raise SourceError(detail, f"{NOT_READ}: it has no such branch, tag or commit")
+    raise SourceError(detail, f"{NOT_READ}: it has no such branch, tag or commit", "unknown-ref")
 
 
 def open_files(settings: GitopsSettings, folder: Path, own: tuple[str, ...]) -> Checkout:

@@ -27,11 +27,12 @@ from kubefolio.sources.gitops.settings import is_scp_like
 NOT_READ = "the repository could not be read"
 NOT_FETCHED = "the repository could not be fetched"
 NOT_THERE = "the configured folder or environment isn't in the repository"
+_UNKNOWN_REF = r"couldn't find remote ref|remote ref does not exist"
 SIGNS = (
     (Message("its name is not known"), r"could not resolve"),
     (Message("access was denied"), r"authentication failed|permission denied|could not read (user|pass)|error: 40[13]"),
     (Message("its server's key or certificate is not trusted"), r"host key|certificate|ssl|gnutls"),
-    (Message("it has no such branch, tag or commit"), r"couldn't find remote ref|remote ref does not exist"),
+    (Message("it has no such branch, tag or commit"), _UNKNOWN_REF),
     (Message("there is none at its address"), r"not found|does not (exist|appear)|no such file"),
     (Message("its server did not answer"), r"timed out|refused|unreachable|(failed to|couldn't) connect|reset|hung up"),
 )
@@ -191,7 +192,8 @@ def run_limited(arguments: Sequence[str], folder: Path, remote: Remote, timeout_
         raise SourceError(f"gitops: fetching {shown} {ended}", f"{NOT_FETCHED}: it {ended}")
     if process.returncode:
         detail = f"gitops: fetching {shown} failed: {find_error_line(stderr, remote.authorization)}"
-        raise SourceError(detail, explain_fetch(stderr))
+        lacks_ref = re.search(_UNKNOWN_REF.encode(), stderr, re.IGNORECASE)
+        raise SourceError(detail, explain_fetch(stderr), "unknown-ref" if lacks_ref else "failed")
 
 
 def watch(process: subprocess.Popen[bytes], folder: Path, timeout_s: float, max_bytes: int) -> str:

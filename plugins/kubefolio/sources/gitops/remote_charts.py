@@ -17,6 +17,7 @@ from urllib.parse import urlsplit
 import msgspec
 
 from kubefolio.core.files import write_whole
+from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.documents import ParsedFile, Plain
@@ -119,13 +120,13 @@ class RemoteCharts:
                 archives.update(request.archives.values())
         self._wanted.clear()
         if wanted and not shutil.which("helm"):
-            self._warn(f"gitops: pull_charts: {NOT_INSTALLED}")
+            self._warn(SourceProblem("gitops", "chart", f"pull_charts: {NOT_INSTALLED}"))
             return False
         with ThreadPoolExecutor(MAX_PARALLEL) as pool:
             warnings = list(pool.map(self._pull, archives))
             warnings += pool.map(self._render, wanted, wanted.values())
         for warning in sorted(set(warnings) - {""}):
-            self._warn(warning)
+            self._warn(SourceProblem("gitops", "chart", warning))
         return bool(wanted)
 
     def _locate(self, key: Archive | Request, suffix: str) -> Path:
@@ -144,7 +145,7 @@ class RemoteCharts:
                     if pulled.is_file() and pulled.name not in ("stdout", "stderr"):  # the server chooses its name
                         write_whole(file, pulled.read_bytes())
         except (HelmError, OSError) as error:
-            return f"gitops: can't pull the chart {archive.chart.name} {archive.chart.version}: {error}"
+            return f"can't pull the chart {archive.chart.name} {archive.chart.version}: {error}"
         return ""
 
     def _render(self, file: Path, request: Request) -> str:
@@ -159,7 +160,7 @@ class RemoteCharts:
             write_whole(file, msgspec.msgpack.encode(_parse_manifests(printed)))
         except (HelmError, OSError, documents.YamlError) as error:
             self._failures[file] = "Helm couldn't render its chart"
-            return f"gitops: can't render the release {request.name!r}: {error}"
+            return f"can't render the release {request.name!r}: {error}"
         return ""
 
     def _write_inputs(self, request: Request, folder: Path) -> None:

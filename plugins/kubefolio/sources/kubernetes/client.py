@@ -78,7 +78,7 @@ def connect(settings: KubernetesSettings) -> Connection:
         set_proxy(configuration, context.cluster.get("proxy-url", ""))
         api = client.ApiClient(configuration)
     except KubeconfigError as error:
-        raise SourceError(f"kubernetes: {error}", UNUSABLE) from error
+        raise SourceError(f"kubernetes: {error}", UNUSABLE, error.kind) from error
     except config.ConfigException as error:
         raise SourceError(f"kubernetes: {str(error).rstrip('.')}. To see it: kubectl config view", UNUSABLE) from error
     except MALFORMED as error:

@@ -7,6 +7,8 @@ from typing import Any
 
 import yaml
 
+from kubefolio.core.errors import ProblemKind
+
 Entry = dict[str, Any]
 """The fields of a cluster, a user or a context."""
 
@@ -17,6 +19,12 @@ FILE_FIELDS = frozenset({"certificate-authority", "client-certificate", "client-
 
 class KubeconfigError(Exception):
     """The kubeconfig can't be used; the text says why and what to do, and has no credentials."""
+
+    kind: ProblemKind = "failed"
+
+
+class _UnknownContextError(KubeconfigError):
+    kind = "unknown-context"
 
 
 @dataclass(frozen=True)
@@ -53,7 +61,9 @@ class Kubeconfig:
         if not name:
             raise KubeconfigError("the kubeconfig has no current context. Choose one: kubectl config use-context")
         if name not in self.contexts:
-            raise KubeconfigError(f"the kubeconfig has no context {name}. It has: {', '.join(sorted(self.contexts))}")
+            raise _UnknownContextError(
+                f"the kubeconfig has no context {name}. It has: {', '.join(sorted(self.contexts))}"
+            )
         context = self.contexts[name]
         cluster = self.clusters.get(str(context.get("cluster")), {})
         if "server" not in cluster:
