@@ -8,39 +8,35 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, Generic, TypeVar, cast
 
-import msgspec
 from markupsafe import Markup
 
 from kubefolio.claims import Ledger, check_claims
 from kubefolio.compat.addresses import build_redirects
 from kubefolio.compat.blocks import render_block
 from kubefolio.config.load import load_settings
-from kubefolio.config.settings import Settings, choose_texts
+from kubefolio.config.settings import Settings
 from kubefolio.core.errors import KubefolioError, PageError, SourceError
 from kubefolio.core.language import tr, use_language
 from kubefolio.core.owner_file import read_duration
-from kubefolio.facts.snapshot import PRIVATE_FILE
-from kubefolio.measures import load_catalogue, measure_on_demand
-from kubefolio.measures.fleet import measure_fleet
-from kubefolio.pipeline import rules
-from kubefolio.pipeline.edition import Edition, choose_cluster
-from kubefolio.pipeline.fallback import refuse_tracked
+from kubefolio.facts.fleet import Cluster
+from kubefolio.measures import Catalogue
+from kubefolio.pipeline import rules, steps
+from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
-from kubefolio.pipeline.own_texts import find_published_folders, open_own_files, read_own_texts, read_prose
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.rules import Problem, Severity
+from kubefolio.pipeline.scan import find_leaks
 from kubefolio.pipeline.signing import announce_signature, sign_facts
+from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
-from kubefolio.pipeline.written import read_ledger, split_front
-from kubefolio.privacy.aliases import refuse_published
+from kubefolio.pipeline.written import split_front
 from kubefolio.privacy.findings import Leak
-from kubefolio.privacy.gate import OWN, Exempt, Report, search_site
-from kubefolio.privacy.links import refuse_links_out
+from kubefolio.privacy.gate import Exempt, Report
 from kubefolio.privacy.photos import strip_positions
-from kubefolio.privacy.tracing import report_leaks, trace
+from kubefolio.privacy.tracing import report_leaks
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import DATA, EVIDENCE, NOTES, Places
 from kubefolio.rendering.components.notice import Site, frame_page
@@ -48,27 +44,58 @@ from kubefolio.rendering.components.prose import MeasureInProse, Printed
 from kubefolio.rendering.components.verdict import render_measure
 from kubefolio.rendering.look import PAGE_SCRIPTS
 from kubefolio.rendering.markdown_extension import NO_FRAME, Prose, find
-from kubefolio.rendering.pages.base import File, world_of
+from kubefolio.rendering.pages.base import File
 from kubefolio.rendering.portfolio.blocks import Portfolio
-from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile, read_objectives
+from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.rendering.portfolio.seo import FEED, LLMS, Entry, build_feed, build_llms
 
 NO_INDEX = '<head>\n<meta name="robots" content="noindex, nofollow">'
 BANNER = '<aside class="kf-demo"><div class="kf-in"><p><strong>{}</strong></p></div></aside>'
 
 
+_T = TypeVar("_T")
+
+
+class _OfLastStep(Generic[_T]):
+    """An attribute of `Content` that stands for the field of this name in the last step's result that has it."""
+
+    def __set_name__(self, _owner: type, name: str) -> None:
+        self._name = name
+
+    def __get__(self, content: Content | None, _owner: type) -> _T:
+        if content is None:
+            return cast("_T", self)
+        for result in reversed(content.results):
+            if hasattr(result, self._name):
+                return cast("_T", getattr(result, self._name))
+        raise AttributeError(f"'{self._name}' isn't known at this step of the build")
+
+    def __set__(self, content: Content, value: _T) -> None:
+        change: dict[str, Any] = {self._name: value}
+        content.results = tuple(
+            dataclasses.replace(result, **change) if hasattr(result, self._name) else result
+            for result in content.results
+        )
+
+
 class Content:
-    """All that a site shows.
+    """Keeps the results of `steps` between an engine's events, and the facts between the builds of a preview.
 
     An engine calls `begin` for settings and facts, `check_data`, `finish` with the hand-written pages, `check_pages`
     once they're rendered, and `check_site` on the result. Each check raises a PublishError if a rule stops the build.
     """
 
-    settings: Settings
+    results: tuple[Setup | MeasuredSite | WrittenSite, ...] = ()
+    """Of the steps that this build has taken."""
+    config_file = _OfLastStep[Path]()
+    settings = _OfLastStep[Settings]()
+    profile = _OfLastStep[Profile]()
+    catalogue = _OfLastStep[Catalogue]()
+    site = _OfLastStep[Site]()
+    subject = _OfLastStep[Cluster]()
+    portfolio = _OfLastStep[Portfolio]()
     edition: Edition
-    site: Site
     prose: Prose
-    portfolio: Portfolio
     made: tuple[File, ...] = ()
     """The generated pages and files."""
     places = Places()
@@ -94,57 +121,27 @@ class Content:
         *folders: Path,
         site_url: str | None = None,
         look: bool = True,
-    ) -> None:
+    ) -> MeasuredSite:
         """Read the settings and the facts; `folders` are published, so no secret may be there."""
         self.reported = ()
-        self._config_file = file
-        self._file = file
-        self._base = file.parent
-        self.settings = load_settings(file, options, site_url)
-        refuse_tracked(self._base / PRIVATE_FILE)
-        refuse_published(self.settings.aliases, folders)
-        if self.settings.edition == "public":
-            for folder in find_published_folders(file):
-                refuse_links_out(folder, self._base)
-        self.places = dataclasses.replace(self.places, folder=self.settings.prefix, only=self.settings.only)
-        defaults = {name: f"{self.settings.prefix}{name}/" for name in ("projects", "incidents")}
-        self.profile = parse_profile({**defaults, **choose_texts(self.settings.portfolio, language)})
-        catalogue = load_catalogue(self.settings.measures, self.settings.standard)
-        self.catalogue = catalogue.with_targets(read_objectives(self.profile))
-        self.catalogue.check_badges(self.settings.badges)
+        settings = load_settings(file, options, site_url)
+        steps.refuse_exposed_secrets(file, settings, folders)
+        self.places = dataclasses.replace(self.places, folder=settings.prefix, only=settings.only)
+        setup = steps.set_up(file, settings, language=language, places=self.places, exceptions=exceptions, look=look)
+        self.results = (setup,)
         if self.given:
             self.policy = self.given.policy
             self.edition = self.given.edition
             self._read_at = self.given.site.now
         elif not self._is_fresh():
             self.read()
-        self.catalogue = self.edition.adapt(self.catalogue)
-        self.site = Site(
-            edition=self.settings.edition,
-            now=self._read_at,
-            max_age=read_duration(self.settings.max_age),
-            catalogue=self.catalogue,
-            badges=self.settings.badges,
-            language=language,
-            look=self.settings.look and look,
-            exceptions=exceptions,
-            publishes_gaps=self.settings.publishes_gaps,
-            waves=tuple(choose_texts(self.settings.waves, language).items()),
-            network=choose_texts(self.settings.network, language),
-            places=self.places,
-            hardware=self.settings.hardware_by_cluster,
+        measured = steps.measure_site(setup, self.edition, self._read_at)
+        self.results = (measured,)
+        self.prose = Prose(
+            {}, measured.measurements, language, self._frame, self._lay_out, self._adapt, frames_all=self.site.look
         )
-        with use_language(language):
-            self._taken = {
-                cluster.name: measure_on_demand(cluster.facts, self.catalogue, cluster.past)
-                for cluster in self.edition.clusters
-            }
-            measured = self._taken.get("") or measure_fleet(self._taken)
-        self.subject = choose_cluster(self.edition.clusters, self.profile.cluster)
-        everyday = {self.refer(name): words for name, words in self.profile.everyday.items()}
-        self.profile = msgspec.structs.replace(self.profile, cluster=self.subject.name, everyday=everyday)
-        self.prose = Prose({}, measured, language, self._frame, self._lay_out, self._adapt, frames_all=self.site.look)
         self.prose.keeps_tables = self.is_guest
+        return measured
 
     @property
     def is_guest(self) -> bool:
@@ -152,9 +149,12 @@ class Content:
         return bool(self.places.folder) and not self.site.look
 
     @property
-    def config_file(self) -> Path:
-        """Return the owner's `mkdocs.yml`."""
-        return self._config_file
+    def measured(self) -> MeasuredSite:
+        """Return the result of `begin`."""
+        for result in self.results:
+            if isinstance(result, MeasuredSite):
+                return result
+        raise AttributeError("the facts aren't known at this step of the build")
 
     def read(self) -> None:
         """Read the facts."""
@@ -183,7 +183,7 @@ class Content:
 
     def refer(self, name: str) -> str:
         """Return the name or alias of an application in this edition."""
-        return self.edition.names.refer(name) if self.edition.names else name
+        return steps.refer(self.edition, name)
 
     def _frame(self, page: str) -> tuple[Markup, Markup]:
         """Return the notices and the footer of a hand-written page."""
@@ -202,30 +202,18 @@ class Content:
             return html
         return self._adapt(self.portfolio.lay_out(path, html, page, self.prose.warnings.append), page)
 
-    def finish(self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str) -> None:
+    def finish(self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str) -> WrittenSite:
         """Check the claims, read the projects, and render what is generated, for a site of this name and address."""
         pages = OwnPages(written, find_file, self.refer)
-        with use_language(self.site.language):
-            targets = claim_targets(self.profile, self.prose.measured, self.catalogue)
-        claims = targets + read_ledger(self._base, self.settings.claims, pages.list_paths())
-        self.prose.verdicts = {verdict.claim.id: verdict for verdict in check_claims(claims, self.prose.measured)}
-        projects = pages.list_projects(self.profile.projects)
-        incidents = pages.list_incidents(self.profile.incidents)
+        result = steps.read_written(self.measured, pages, name, address)
+        self.results = (self.measured, result)
+        verdicts = check_claims(result.claims, self.measured.measurements)
+        self.prose.verdicts = {verdict.claim.id: verdict for verdict in verdicts}
         self.report(Problem(Severity.ADVICE, text) for text in pages.list_broken())
-        world = world_of(self.subject, self.site, claims, self.prose.measured)
-        self.portfolio = Portfolio(
-            world, self.profile, projects, name, pages.find_link, incidents, pages.list_posts, address, pages.find_front
-        )
-        self.site = dataclasses.replace(
-            self.site,
-            shown=pages.list_measures(),
-            incidents=tuple((str(incident.day), incident.front.title, incident.address) for incident in incidents),
-            subject=self.subject.name,
-            address=address,
-        )
-        self._generate(claims)
+        self._generate(result.claims)
         if self.settings.redirects:
             self._add_redirects(written)
+        return result
 
     def _add_redirects(self, written: Sequence[SiteFile]) -> None:
         generated = [file for file in self.made if not file.path.endswith("/index.html")]  # a rebuild has them already
@@ -238,7 +226,7 @@ class Content:
         has_gate = self.site.exceptions is not None
         if signer and signer.signed_by and has_gate and self.policy.leaves_traces:
             signed_site = announce_signature(self.site)
-            files = render(self.edition.clusters, signed_site, claims, self._taken)
+            files = render(self.edition.clusters, signed_site, claims, self.measured.measurements_by_cluster)
             try:
                 signature = sign_facts(files, self.places.folder, self.edition, signer)
             except SourceError as error:
@@ -252,7 +240,7 @@ class Content:
                 return
         made_from = (self.edition, self.site, claims)
         if self._made_from != made_from:
-            self.made = render(self.edition.clusters, self.site, claims, self._taken)
+            self.made = render(self.edition.clusters, self.site, claims, self.measured.measurements_by_cluster)
             self._made_from = made_from
 
     # --- the rules
@@ -312,15 +300,7 @@ class Content:
 
     def find_leaks(self, site: Path, expected: Sequence[str]) -> tuple[Report, list[Leak]]:
         """Scan the built site, and trace each value to the owner's files, also those that `public.yml` accepts."""
-        own = (Exempt("**", "email", self.profile.email, OWN),) if self.profile.email else ()
-        exempt = (*(self.site.exceptions or ()), *own)
-        written = read_own_texts(self._config_file, self.settings, site)
-        searched = self.edition.list_searched(written, read_prose(self._config_file))
-        report, hits = search_site(site, searched, exempt, expected, self.edition.decisions)
-        if not hits:
-            return report, []
-        own_files = open_own_files(self._config_file, searched, self.edition.decisions)
-        return report, trace(hits, own_files, frozenset(expected))
+        return find_leaks(self.measured, site, expected)
 
     # --- for templates
 
@@ -382,7 +362,7 @@ class Content:
         def portfolio(name: str) -> Markup:
             on_page = dataclasses.replace(self.portfolio, current_file=path())
             try:
-                return self._adapt(render_block(on_page, name, page(), self._file), page())
+                return self._adapt(render_block(on_page, name, page(), self.config_file), page())
             except KubefolioError as error:
                 raise PageError(f"portfolio({name!r}): {error}") from error
 

@@ -1,0 +1,160 @@
+"""The steps from a site's files to its pages. Each takes the result of the one before, and returns a frozen value."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from pathlib import Path
+
+import msgspec
+
+from kubefolio.claims import Ledger
+from kubefolio.config.settings import Settings, choose_texts
+from kubefolio.core.language import use_language
+from kubefolio.core.owner_file import read_duration
+from kubefolio.facts.fleet import Cluster
+from kubefolio.facts.snapshot import PRIVATE_FILE
+from kubefolio.measures import Catalogue, load_catalogue, measure_on_demand
+from kubefolio.measures.base import Measurement
+from kubefolio.measures.fleet import measure_fleet
+from kubefolio.pipeline.edition import Edition, choose_cluster
+from kubefolio.pipeline.fallback import refuse_tracked
+from kubefolio.pipeline.own_texts import find_published_folders
+from kubefolio.pipeline.stories import OwnPages
+from kubefolio.pipeline.written import read_ledger
+from kubefolio.privacy.aliases import refuse_published
+from kubefolio.privacy.gate import Exempt
+from kubefolio.privacy.links import refuse_links_out
+from kubefolio.rendering.components.links import Places
+from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.pages.base import world_of
+from kubefolio.rendering.portfolio.blocks import Portfolio
+from kubefolio.rendering.portfolio.profile import Profile, claim_targets, parse_profile, read_objectives
+
+
+@dataclass(frozen=True)
+class Setup:
+    """What the owner's files say, before any source is read."""
+
+    config_file: Path
+    settings: Settings
+    profile: Profile
+    catalogue: Catalogue
+    site: Site
+
+
+@dataclass(frozen=True)
+class MeasuredSite:
+    """A site with its facts. Profile and catalogue use the names of its edition."""
+
+    config_file: Path
+    settings: Settings
+    profile: Profile
+    catalogue: Catalogue
+    site: Site
+    edition: Edition
+    subject: Cluster
+    """The cluster that the portfolio is about."""
+    measurements: Mapping[str, Measurement]
+    measurements_by_cluster: Mapping[str, Mapping[str, Measurement]]
+
+
+@dataclass(frozen=True)
+class WrittenSite:
+    """What the hand-written pages add to a measured site."""
+
+    site: Site
+    claims: Ledger
+    portfolio: Portfolio
+
+
+def refuse_exposed_secrets(config_file: Path, settings: Settings, published: Sequence[Path]) -> None:
+    """Raise a KubefolioError if private data is in Git, in a published folder, or behind a link from there."""
+    base = config_file.parent
+    refuse_tracked(base / PRIVATE_FILE)
+    refuse_published(settings.aliases, published)
+    if settings.edition == "public":
+        for folder in find_published_folders(config_file):
+            refuse_links_out(folder, base)
+
+
+def set_up(
+    config_file: Path,
+    settings: Settings,
+    *,
+    language: str,
+    places: Places,
+    exceptions: tuple[Exempt, ...] | None,
+    look: bool,
+) -> Setup:
+    """Read the owner's profile and measures. The keyword arguments say how the engine builds the site."""
+    defaults = {name: f"{settings.prefix}{name}/" for name in ("projects", "incidents")}
+    profile = parse_profile({**defaults, **choose_texts(settings.portfolio, language)})
+    catalogue = load_catalogue(settings.measures, settings.standard).with_targets(read_objectives(profile))
+    catalogue.check_badges(settings.badges)
+    site = Site(
+        edition=settings.edition,
+        max_age=read_duration(settings.max_age),
+        catalogue=catalogue,
+        badges=settings.badges,
+        language=language,
+        look=settings.look and look,
+        exceptions=exceptions,
+        publishes_gaps=settings.publishes_gaps,
+        waves=tuple(choose_texts(settings.waves, language).items()),
+        network=choose_texts(settings.network, language),
+        places=places,
+        hardware=settings.hardware_by_cluster,
+    )
+    return Setup(config_file, settings, profile, catalogue, site)
+
+
+def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> MeasuredSite:
+    """Put the facts into a site. A measure is taken when it's first used."""
+    catalogue = edition.adapt(setup.catalogue)
+    with use_language(setup.site.language):
+        by_cluster = {
+            cluster.name: measure_on_demand(cluster.facts, catalogue, cluster.past) for cluster in edition.clusters
+        }
+        measurements = by_cluster.get("") or measure_fleet(by_cluster)
+    subject = choose_cluster(edition.clusters, setup.profile.cluster)
+    everyday = {refer(edition, name): words for name, words in setup.profile.everyday.items()}
+    return MeasuredSite(
+        config_file=setup.config_file,
+        settings=setup.settings,
+        profile=msgspec.structs.replace(setup.profile, cluster=subject.name, everyday=everyday),
+        catalogue=catalogue,
+        site=replace(setup.site, now=read_at, catalogue=catalogue),
+        edition=edition,
+        subject=subject,
+        measurements=measurements,
+        measurements_by_cluster=by_cluster,
+    )
+
+
+def read_written(measured: MeasuredSite, pages: OwnPages, name: str, address: str) -> WrittenSite:
+    """Read the claims, projects and incidents of a site with this name and address."""
+    profile = measured.profile
+    with use_language(measured.site.language):
+        targets = claim_targets(profile, measured.measurements, measured.catalogue)
+    claims = targets + read_ledger(measured.config_file.parent, measured.settings.claims, pages.list_paths())
+    projects = pages.list_projects(profile.projects)
+    incidents = pages.list_incidents(profile.incidents)
+    world = world_of(measured.subject, measured.site, claims, measured.measurements)
+    portfolio = Portfolio(
+        world, profile, projects, name, pages.find_link, incidents, pages.list_posts, address, pages.find_front
+    )
+    site = replace(
+        measured.site,
+        shown=pages.list_measures(),
+        incidents=tuple((str(incident.day), incident.front.title, incident.address) for incident in incidents),
+        subject=measured.subject.name,
+        address=address,
+    )
+    return WrittenSite(site, claims, portfolio)
+
+
+def refer(edition: Edition, name: str) -> str:
+    """Return the name or alias of an application in an edition."""
+    return edition.names.refer(name) if edition.names else name
