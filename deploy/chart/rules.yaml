@@ -69,7 +69,7 @@
   resources: [kustomizations]
   verbs: [list]
 - apiGroups: [longhorn.io]
-  resources: [backuptargets, nodes, recurringjobs, replicas, volumes]
+  resources: [backuptargets, nodes, recurringjobs, replicas, settings, volumes]
   verbs: [list]
 - apiGroups: [metrics.k8s.io]
   resources: [nodes, pods]

@@ -36,6 +36,7 @@ from kubefolio.facts.storage import (
     LonghornJob,
     LonghornNode,
     LonghornReplica,
+    LonghornSetting,
     LonghornVolume,
     ReplicationSource,
     Restore,
@@ -96,6 +97,7 @@ def _longhorn() -> dict[str, Reading[Any]]:
         "longhorn_volumes": found(volume),
         "longhorn_replicas": found(*replicas),
         "longhorn_nodes": found(LonghornNode(system, U("node-1"), True, True, 900 * GIB, 500 * GIB, 100 * GIB)),
+        "longhorn_settings": found(LonghornSetting(U("node-down-pod-deletion-policy"))),
         "longhorn_jobs": found(LonghornJob(system, U("nightly"), U("backup"), (U("default"),))),
         "longhorn_backup_targets": found(LonghornBackupTarget(system, U("default"), True)),
     }

@@ -39,6 +39,7 @@ MOVED_MODULES = {
     "mkdocs_plugins.plugin": "engines.mkdocs.plugin",
     "mkdocs_plugins.run": "engines.mkdocs.run",
     "mkdocs_plugins.theme": "engines.mkdocs.theme",
+    "model.failure.ceph": "compat.ceph",
     "owner_file": "core.owner_file",
     "pages": "rendering.pages",
     "pages.application": "rendering.pages.application",
@@ -154,6 +155,9 @@ MOVED_NAMES = {
     },
     "gitops.roots": {
         "sources.gitops.folders": "RETIRED",
+    },
+    "measures.cluster": {
+        "model.etcd": "ONE_ON_EACH etcd_pods",
     },
     "measures.promql": {
         "measures.queries": "CLAIM HOUR_S NODE STEP_OF_USE_S WORKLOAD",

@@ -100,6 +100,14 @@ class LonghornJob(Namespaced, frozen=True):
     retain: Public[int | Missing] = NOT_RECORDED
 
 
+class LonghornSetting(msgspec.Struct, frozen=True, omit_defaults=True):
+    """A Setting of Longhorn."""
+
+    name: Private[Untrusted]
+    pod_deletion_policy: Public[str] = ""
+    """The value of `node-down-pod-deletion-policy`, if it deletes pods. No other value is kept."""
+
+
 class LonghornBackupTarget(Namespaced, frozen=True):
     available: Public[bool]
     destination: Public[Destination | Missing] = NOT_RECORDED

@@ -18,6 +18,7 @@ from kubefolio.integrations.evidence import (
     Restores,
     StorageSystem,
 )
+from kubefolio.integrations.placement import DaemonGroup, VolumePlace, VolumeRelease
 from kubefolio.integrations.running import Delivery, PodOwner
 
 
@@ -56,6 +57,9 @@ class Integration:
     declare_backups: Callable[[Manifest], Iterable[DeclaredBackup]] = _no_evidence
     list_redundancy: Callable[[FactSet], Iterable[Redundancy]] = _no_evidence
     list_storage_systems: Callable[[FactSet], Iterable[StorageSystem]] = _no_evidence
+    list_volume_places: Callable[[FactSet], Iterable[VolumePlace]] = _no_evidence
+    list_volume_releases: Callable[[FactSet], Iterable[VolumeRelease]] = _no_evidence
+    list_daemon_groups: Callable[[FactSet], Iterable[DaemonGroup]] = _no_evidence
 
     exposure_fields: tuple[str, ...] = ()
     """Fields of FactSet besides routes that must be read before "not open to the internet" can be said."""

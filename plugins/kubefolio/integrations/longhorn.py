@@ -22,6 +22,7 @@ from kubefolio.integrations.common import (
 from kubefolio.integrations.decode import Conversion, Text, Wire, convert
 from kubefolio.integrations.destinations import agree_on, locate_address
 from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, Manifest, Redundancy, Reference
+from kubefolio.integrations.longhorn_placement import SETTINGS, list_volume_places, list_volume_releases
 
 LONGHORN = "longhorn.io/v1beta2"
 DEFAULT_GROUP = "default"
@@ -119,8 +120,12 @@ def _parse_size(size: str | int | None) -> int | Missing:
 
 INTEGRATION = Integration(
     name="Longhorn",
-    understood=("Volumes, replicas and disks, and each volume's last backup while a backup target is available."),
+    understood=(
+        "Volumes, replicas and disks, what it does about a lost node, "
+        "and each volume's last backup while a backup target is available."
+    ),
     kinds=(
+        SETTINGS,
         Kind(
             "longhorn_volumes",
             f"{LONGHORN} Volume",
@@ -181,4 +186,6 @@ INTEGRATION = Integration(
     list_backups=list_backups,
     declare_backups=declare_backups,
     list_redundancy=list_redundancy,
+    list_volume_places=list_volume_places,
+    list_volume_releases=list_volume_releases,
 )

@@ -1,5 +1,6 @@
 """Rook-Ceph: its health, its capacity, and how its pools replicate volumes."""
 
+from collections import defaultdict
 from collections.abc import Iterator
 
 from kubefolio.facts.base import Missing
@@ -7,12 +8,18 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import CephCluster, CephPool
+from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind
 from kubefolio.integrations.decode import Wire, convert
 from kubefolio.integrations.evidence import Redundancy, StorageSystem
+from kubefolio.integrations.placement import DaemonGroup
 
 TOOL = "Rook-Ceph"
+DRIVER = "csi.ceph.com"
+"""The ending of the names of its drivers."""
+_SERVING_OWNERS = ("CephCluster", "CephFilesystem")
+_SAFE_SPARES = 2
 DEGRADED = frozenset({"PG_AVAILABILITY", "PG_DAMAGED", "PG_DEGRADED", "OBJECT_UNFOUND", "TOO_FEW_OSDS", "OSD_DOWN"})
 """Health checks that mean missing replicas. Others, such as a clock skew, don't."""
 NOT_REPORTED = Missing("Rook doesn't report the health or the pool of a volume", "not-reported")
@@ -61,7 +68,7 @@ def list_redundancy(facts: FactSet) -> Iterator[Redundancy]:
     if reason := facts.volumes.gap():
         yield Redundancy(TOOL, "", is_replicated=True, is_whole=reason)
     for volume in seen(facts.volumes):
-        if not volume.driver.endswith("csi.ceph.com") or isinstance(volume.pool, Missing):
+        if not volume.driver.endswith(DRIVER) or isinstance(volume.pool, Missing):
             continue
         reading = facts.ceph_filesystems if "cephfs" in volume.driver else facts.ceph_block_pools
         pools = [pool for pool in seen(reading) if pool.pool == volume.pool]
@@ -86,6 +93,32 @@ def list_storage_systems(facts: FactSet) -> Iterator[StorageSystem]:
     for cluster in seen(facts.ceph_clusters):
         if cluster.health:
             yield StorageSystem(cluster.name, cluster.health, cluster.capacity_bytes, cluster.used_bytes)
+
+
+def _list_daemon_groups(facts: FactSet) -> Iterator[DaemonGroup]:
+    """Yield monitors, OSDs and the other daemons, found by the owners of their Deployments."""
+    groups = defaultdict[tuple[str, str, str], list[Workload]](list)
+    for deployment in seen(facts.deployments):
+        if deployment.owner and deployment.owner.kind in _SERVING_OWNERS:
+            groups[deployment.namespace, deployment.owner.name, deployment.tracking.name].append(deployment)
+    for (_, _, role), deployments in groups.items():
+        needed = 1
+        if role == "ceph-mon":
+            needed = len(deployments) // 2 + 1
+        elif role == "ceph-osd":
+            needed = len(deployments) - 1 if _can_lose_osd(facts) else len(deployments)
+        yield DaemonGroup(DRIVER, tuple(deployments), needed)
+
+
+def _can_lose_osd(facts: FactSet) -> bool:
+    """Return whether each pool with a volume is healthy, and keeps its default `min_size` without one OSD.
+
+    Failure domains and `min_size` aren't read, so no pool is sure to outlast more.
+    """
+    used = {volume.pool for volume in seen(facts.volumes) if volume.driver.endswith(DRIVER)}
+    pools = seen(facts.ceph_block_pools, facts.ceph_filesystems)
+    safe = {pool.pool for pool in pools if pool.spares >= _SAFE_SPARES}
+    return used.issubset(safe) and all(volume.is_whole is True for volume in list_redundancy(facts))
 
 
 INTEGRATION = Integration(
@@ -115,4 +148,5 @@ INTEGRATION = Integration(
     ),
     list_redundancy=list_redundancy,
     list_storage_systems=list_storage_systems,
+    list_daemon_groups=_list_daemon_groups,
 )

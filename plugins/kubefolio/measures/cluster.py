@@ -12,11 +12,10 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import known_routes
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.measures.base import Measure, Unit, Value, share
+from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
 
-ONE_ON_EACH = "Talos"
-"""Talos runs etcd on each control-plane node, but not as a pod."""
 FINISHED = frozenset({"Succeeded", "Failed"})
 """These pods don't use resources any more."""
 
@@ -29,17 +28,9 @@ def distinct(values: Iterable[str]) -> Value:
     return counts[0][0] if len(counts) == 1 else ", ".join(f"{value} ({number})" for value, number in counts)
 
 
-def etcd_pods(facts: FactSet) -> tuple[Pod, ...]:
-    return tuple(pod for pod in facts.pods.known if pod.component == "etcd" and pod.namespace == "kube-system")
-
-
 def _etcd_members(facts: FactSet) -> list[bool]:
     """Return whether each etcd member is healthy, by its pod or its node."""
-    nodes = facts.nodes.known
-    members = [pod.ready for pod in etcd_pods(facts)] or [node.ready is True for node in nodes if "etcd" in node.roles]
-    control_plane = [node for node in nodes if node.is_control_plane]
-    if not members and all(ONE_ON_EACH in node.os_image for node in control_plane):
-        members = [node.ready is True for node in control_plane]
+    members = list(find_etcd_members(facts).values())
     if not members:
         raise NotReadError(
             Missing("neither pods of etcd nor nodes with its role are visible: it may be elsewhere", "undecidable")

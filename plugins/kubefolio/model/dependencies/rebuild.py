@@ -1,10 +1,12 @@
 """The order in which a cluster's applications can be brought back, and the circles that stand in its way."""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
+from typing import Literal
 
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.merge import seen
 from kubefolio.facts.software import plain
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.backups import find_backups
@@ -15,6 +17,7 @@ from kubefolio.model.dependencies.graph import list_components
 from kubefolio.model.dependencies.roles import CONTROLLERS, FOUNDATION
 from kubefolio.model.dependencies.start import find_wave, index_awaited
 
+SecretKeeper = Literal["sealed-secrets", "sops", "external-secrets"]
 _NEEDED_TO_START: tuple[Kind, ...] = ("storage", "database", "cache")
 _Rank = tuple[int, int]
 """Sync wave, and position within it."""
@@ -101,3 +104,15 @@ def _index_needs(facts: FactSet, kinds: Collection[Kind]) -> dict[Application, s
         if edge.kind in kinds and isinstance(edge.used, Application) and {edge.user, edge.used} <= local:
             needs[edge.user].add(edge.used)
     return needs
+
+
+def list_secret_keepers(facts: FactSet) -> Iterator[SecretKeeper]:
+    """Yield the tools that need a key of their own before they can restore Secrets."""
+    kinds = {document.kind for document in seen(facts.documents)}
+    if seen(facts.sealed_secrets) or "SealedSecret" in kinds:
+        yield "sealed-secrets"
+    has_encrypted_files = any(problem.kind_of_problem == "encrypted" for problem in seen(facts.document_problems))
+    if has_encrypted_files or any(step.decrypts is True for step in seen(facts.flux_kustomizations)):
+        yield "sops"
+    if seen(facts.external_secrets) or "ExternalSecret" in kinds:
+        yield "external-secrets"

@@ -6,6 +6,7 @@ from typing import Literal
 
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet
+from kubefolio.model.etcd import find_etcd_members
 
 _UNHEALTHY_SHARE = 0.55
 _UNHEALTHY_NODES = 3
@@ -16,13 +17,11 @@ class ControlPlane:
     """The nodes of the API servers and of etcd. If none is visible, they run elsewhere and aren't affected."""
 
     def __init__(self, facts: FactSet) -> None:
-        """Find etcd by its pods, else by the role of nodes, else on the control plane."""
+        """Find etcd. If it isn't visible, it may be on the control plane."""
         nodes = facts.nodes.known
         servers = [node for node in nodes if node.is_control_plane]
-        pods = [pod for pod in facts.pods.known if pod.component == "etcd" and pod.namespace == "kube-system"]
-        members = {pod.node: pod.ready for pod in pods}
-        members = members or {node.name: node.ready is True for node in nodes if "etcd" in node.roles}
-        self._is_etcd_known = bool(members) or all("Talos" in node.os_image for node in servers)
+        members = find_etcd_members(facts)
+        self._is_etcd_known = bool(members)
         self._members = members or {node.name: node.ready is True for node in servers}
         self._servers = {node.name for node in servers if node.ready is True}
         self._zone_sizes = Counter(node.zone for node in nodes)

@@ -18,9 +18,9 @@ from kubefolio.facts.scheduling import Doubt, DownReason, Fate, Fates, NodeTaint
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.kubernetes.scheduling import UNREACHABLE
 from kubefolio.model.failure.affinity import Affinities
-from kubefolio.model.failure.ceph import AT_RISK, Ceph
 from kubefolio.model.failure.contest import Contest, Replacement
 from kubefolio.model.failure.control_plane import ControlPlane
+from kubefolio.model.failure.daemons import AT_RISK, StorageDaemons
 from kubefolio.model.failure.nodes import Demand, NodeIndex, NodeSet, Room, count_demand
 from kubefolio.model.failure.volumes import UNKNOWN_MOUNT, Mount, index_mounts
 from kubefolio.model.ownership import key_of
@@ -107,7 +107,7 @@ class _Cluster:
 
     def __init__(self, facts: FactSet) -> None:
         self._facts = facts
-        self._ceph = Ceph(facts)
+        self._daemons = StorageDaemons(facts)
         self._nodes = NodeIndex(facts.nodes.known)
         pods = [pod for pod in facts.pods.known if pod.node in self._nodes.positions and not pod.is_finished]
         self._room = Room(facts.nodes.known, pods)
@@ -134,7 +134,7 @@ class _Cluster:
         for node in lost:
             for shape, pod in self._pods[node.name]:
                 by_shape[shape].append(pod)
-        daemons = self._ceph.list_needed({node.name for node in lost})
+        daemons = self._daemons.list_needed({node.name for node in lost})
         needed = {(pod.namespace, pod.name) for pod in daemons}
         for pods, fate in self._decide(by_shape.values(), lost):
             for pod in pods:

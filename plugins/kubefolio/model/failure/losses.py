@@ -13,8 +13,8 @@ from kubefolio.facts.scheduling import Doubt, DownReason, Fate
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies.edges import software_id
-from kubefolio.model.failure.ceph import AT_RISK, DRIVER, Ceph
 from kubefolio.model.failure.control_plane import ControlPlane
+from kubefolio.model.failure.daemons import AT_RISK, StorageDaemons
 from kubefolio.model.failure.fates import PodKey, find_fates, group_zones, is_of_database, is_of_operator, rank
 from kubefolio.model.failure.volumes import (
     UNLOCATED_DRIVERS,
@@ -220,11 +220,11 @@ class _Losses:
 
     def add_storage(self, running: Sequence[Application]) -> None:
         """Note the applications whose storage system may stop with each failure."""
-        ceph = Ceph(self._facts)
+        ceph = StorageDaemons(self._facts)
         always = _find_users(running, find_claims(self._facts, *UNLOCATED_DRIVERS))
         with_ceph = always
         if daemons := {(pod.namespace, pod.name) for pod in ceph.list_pods()}:
-            with_ceph |= _find_users(running, find_claims(self._facts, DRIVER))
+            with_ceph |= _find_users(running, find_claims(self._facts, *(group.driver for group, _ in ceph.groups)))
             for application in running:
                 if any((pod.namespace, pod.name) in daemons for pod in application.pods):
                     with_ceph |= {application}

@@ -1,6 +1,5 @@
 """Where the volumes of a pod can be mounted, and where their data is."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
@@ -8,6 +7,8 @@ from kubefolio.facts.base import need
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.scheduling import NodeTerms, Reason, recorded
 from kubefolio.facts.storage import Volume, VolumeClaim
+from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.placement import VolumePlace
 
 _ATTACHED = (
     "cinder.csi.openstack.org",
@@ -75,20 +76,20 @@ def find_claims(facts: FactSet, *drivers: str) -> set[ClaimKey]:
 
 
 @once
-def locate_share_managers(facts: FactSet) -> Mapping[ClaimKey, str]:
-    """Return the node from which Longhorn serves each `ReadWriteMany` claim."""
-    nodes = {pod.owner.name: pod.node for pod in facts.pods.known if pod.owner and pod.owner.kind == "ShareManager"}
+def _index_places(facts: FactSet) -> Mapping[ClaimKey, VolumePlace]:
+    places: dict[str, VolumePlace] = {}
+    for integration in INTEGRATIONS:
+        places.update((place.volume, place) for place in integration.list_volume_places(facts))
     claims = facts.volume_claims.if_installed
-    return {(claim.namespace, claim.name): nodes[claim.volume] for claim in claims if claim.volume in nodes}
+    return {(claim.namespace, claim.name): places[claim.volume] for claim in claims if claim.volume in places}
 
 
-@once
+def locate_share_managers(facts: FactSet) -> Mapping[ClaimKey, str]:
+    """Return the node from which each `ReadWriteMany` claim is served, where the storage system tells."""
+    return {claim: place.server for claim, place in _index_places(facts).items() if place.server}
+
+
 def locate_replicas(facts: FactSet) -> Mapping[ClaimKey, set[str]]:
     """Return the nodes with a healthy replica of each claim, where the storage system tells."""
-    ready = {node.name for node in facts.nodes.known if node.ready is True}
-    by_volume = defaultdict[str, set[str]](set)
-    for replica in facts.longhorn_replicas.if_installed:
-        if replica.healthy and replica.node in ready:
-            by_volume[replica.volume].add(replica.node)
-    claims = facts.volume_claims.if_installed
-    return {(claim.namespace, claim.name): by_volume[claim.volume] for claim in claims if claim.volume in by_volume}
+    ready: set[str] = {node.name for node in facts.nodes.known if node.ready is True}
+    return {claim: ready & place.replica_nodes for claim, place in _index_places(facts).items()}

@@ -8,11 +8,10 @@ from dataclasses import dataclass, replace
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr, trn
-from kubefolio.facts.merge import seen
+from kubefolio.core.language import mark, tr, trn
 from kubefolio.model.applications import Application
 from kubefolio.model.declared_backups import list_declared_backups
-from kubefolio.model.dependencies.rebuild import Stage, list_circles, list_stages
+from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_circles, list_secret_keepers, list_stages
 from kubefolio.model.dependencies.start import find_wave
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.components.encode import format_span
@@ -32,6 +31,11 @@ MAX_LINKS = 200
 MAX_STEPS = 30
 MAX_CIRCLES = 8
 MAX_NAMED = 8
+_SECRET_KEYS: dict[SecretKeeper, str] = {
+    "sealed-secrets": mark("The key of Sealed Secrets"),
+    "sops": mark("The key of SOPS"),
+    "external-secrets": mark("Access to the stores of External Secrets"),
+}
 
 
 @dataclass(frozen=True)
@@ -92,17 +96,9 @@ def plan_rebuild(world: World) -> Rebuild | None:
 
 
 def _list_belongings(world: World) -> Iterator[str]:
-    facts = world.facts
-    kinds = {document.kind for document in seen(facts.documents)}
     if any(application.gitops or application.declared for application in world.application_pages):
         yield tr("Access to the Git repository")
-    if seen(facts.sealed_secrets) or "SealedSecret" in kinds:
-        yield tr("The key of Sealed Secrets")
-    has_encrypted_files = any(problem.kind_of_problem == "encrypted" for problem in seen(facts.document_problems))
-    if has_encrypted_files or any(step.decrypts is True for step in seen(facts.flux_kustomizations)):
-        yield tr("The key of SOPS")
-    if seen(facts.external_secrets) or "ExternalSecret" in kinds:
-        yield tr("Access to the stores of External Secrets")
+    yield from (tr(_SECRET_KEYS[keeper]) for keeper in list_secret_keepers(world.facts))
     if tools := _list_backup_tools(world):
         yield tr("Access to the backups of {tools}", tools=", ".join(tools))
     yield tr("Any Secret that was created by hand")

@@ -1,0 +1,36 @@
+"""What storage systems tell about the nodes that a volume needs."""
+
+from dataclasses import dataclass
+
+from kubefolio.facts.workloads import Workload
+
+
+@dataclass(frozen=True)
+class VolumePlace:
+    """Where a storage system keeps and serves one volume."""
+
+    volume: str
+    replica_nodes: frozenset[str]
+    """Those with a healthy replica."""
+    server: str = ""
+    """The node from which it's shared, if it is."""
+
+
+@dataclass(frozen=True)
+class VolumeRelease:
+    """Which pods a storage system force-deletes on a lost node, so that their volumes can move."""
+
+    driver: str
+    owner_kinds: frozenset[str] | None
+    """None if that wasn't read."""
+
+
+@dataclass(frozen=True)
+class DaemonGroup:
+    """Daemons with one role that serve all volumes of a driver. Each has a Deployment."""
+
+    driver: str
+    """The ending of its name."""
+    deployments: tuple[Workload, ...]
+    needed: int
+    """With so many left, volumes are sure to be served."""

@@ -1,0 +1,24 @@
+"""The members of the cluster's own etcd."""
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.workloads import Pod
+
+ONE_ON_EACH = "Talos"
+"""Talos runs etcd on each control-plane node, but not as a pod."""
+
+
+def etcd_pods(facts: FactSet) -> tuple[Pod, ...]:
+    """Return the static pods of etcd."""
+    return tuple(pod for pod in facts.pods.known if pod.component == "etcd" and pod.namespace == "kube-system")
+
+
+def find_etcd_members(facts: FactSet) -> dict[str, bool]:
+    """Return whether the member on each node is healthy; nothing if etcd isn't visible."""
+    nodes = facts.nodes.known
+    if pods := etcd_pods(facts):
+        return {pod.node: pod.ready for pod in pods}
+    members = [node for node in nodes if "etcd" in node.roles]
+    servers = [node for node in nodes if node.is_control_plane]
+    if not members and all(ONE_ON_EACH in node.os_image for node in servers):
+        members = servers
+    return {node.name: node.ready is True for node in members}
