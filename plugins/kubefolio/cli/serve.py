@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 import re
-import signal
 import socket
 from collections.abc import Callable
 from contextlib import ExitStack
@@ -15,6 +14,7 @@ from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.output import Finding, show, working
 from kubefolio.cli.port import hold_port, port_option
+from kubefolio.cli.signals import stopping_once
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
 
@@ -54,16 +54,7 @@ def serve(when_built: Callable[[str], None] = show_address, listener: socket.soc
         elif level >= logging.WARNING:
             show([Finding("error" if level > logging.WARNING else "warning", text)], err=True)
 
-    for name in ("SIGINT", "SIGTERM", "SIGHUP"):  # Windows has no SIGHUP
-        if hasattr(signal, name):
-            signal.signal(getattr(signal, name), _stop)
-    with listener or hold_port(None) as held, ExitStack() as spinner:
+    with stopping_once(), listener or hold_port(None) as held, ExitStack() as spinner:
         host, port = held.getsockname()
         spinner.enter_context(working("Building the site"))
         load_engine(load_settings(CONFIG).engine).serve_site(CONFIG, f"{host}:{port}", on_log, held)
-
-
-def _stop(*_: object) -> None:
-    """Stop once: a second Ctrl-C would interrupt the clean-up, and the server would go on."""
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    raise KeyboardInterrupt

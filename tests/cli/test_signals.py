@@ -1,0 +1,37 @@
+"""`try` and `serve` stop once, however many signals arrive."""
+
+import os
+import signal
+import subprocess
+import sys
+import time
+from itertools import cycle
+
+import pytest
+
+from tests.real.servers.ports import free_port
+
+
+@pytest.mark.parametrize("arguments", ["try", "serve", "serve --engine zensical"])
+def test_further_signals_do_not_interrupt_the_clean_up(arguments, tmp_path):
+    (tmp_path / "docs").mkdir()
+    (tmp_path / "docs/index.md").write_text("# Home\n")
+    (tmp_path / "mkdocs.yml").write_text("site_name: A\ntheme: material\nplugins: [kubefolio: {only: [measures]}]\n")
+    temporary = tmp_path / "tmp"
+    temporary.mkdir()
+    environment = os.environ | {"TMPDIR": str(temporary), "XDG_CACHE_HOME": str(tmp_path / "cache")}
+    command = [sys.executable, "-m", "kubefolio", *arguments.split(), f"--port={free_port()}"]
+    streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    with subprocess.Popen(command, cwd=tmp_path, env=environment, text=True, **streams) as child:
+        try:
+            assert any("Open http" in line for line in child.stdout)
+            signals = cycle((signal.SIGTERM, signal.SIGHUP, signal.SIGINT))
+            while child.poll() is None:
+                child.send_signal(next(signals))
+                time.sleep(0.002)
+        finally:
+            child.kill()
+        output = child.stdout.read()
+    assert child.returncode in (0, 130), output
+    assert "Traceback" not in output
+    assert list(temporary.iterdir()) == []
