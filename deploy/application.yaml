@@ -30,6 +30,8 @@ kind: AppProject
 metadata:
   name: portfolio
   namespace: argocd
+  # Keeps the project until the Application is gone: Argo CD needs it to delete the site.
+  finalizers: [resources-finalizer.argocd.argoproj.io]
 spec:
   sourceRepos: [https://github.com/example/portfolio]
   destinations:
