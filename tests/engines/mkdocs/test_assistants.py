@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import markdown
 import pytest
+from markdown_it import MarkdownIt
 
 from kubefolio.engines.mkdocs.assistants import to_markdown
 from tests.engines.mkdocs.test_plugins import build_site, write_site
@@ -27,9 +29,9 @@ backup:
 def test_each_public_page_has_a_markdown_file(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {"index.md": PAGE}, ["kubefolio", "kubefolio/gate"]))
     text = (site / "index.md").read_text("utf-8")
-    assert "# Backups\n\nSee [the map](architecture/#nodes), twice.\n" in text
+    assert "# Backups\n\nSee [the map](architecture/#nodes), **twice**.\n" in text
     assert "| Volume | Size |\n| --- | --- |\n| photos | 300 |\n" in text
-    assert "```\nbackup:\n  keep: 7\n```\n" in text
+    assert "```yaml\nbackup:\n  keep: 7\n```\n" in text
     pages = {file.with_suffix("") for file in site.rglob("*.html") if file.name != "404.html"}
     assert pages == {file.with_suffix("") for file in site.rglob("*.md")}
     immich = (site / "applications/immich/index.md").read_text("utf-8")
@@ -54,3 +56,25 @@ def test_exemptions_of_a_page_apply_to_its_markdown(tmp_path: Path) -> None:
     plugins = ["kubefolio", {"kubefolio/gate": {"exempt": [exempt]}}]
     site = build_site(write_site(tmp_path, {"index.md": "# Home\n\nMy node is 10.0.0.7.\n"}, plugins))
     assert "10.0.0.7" in (site / "index.md").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "3. Run `kubectl drain <node> && reboot`\n4. Wait\n   - for `a_b`\n   - for *c*",
+        "The network is ~~Flannel~~ Cilium.",
+        "1. Type:\n\n   ```sh\n   a  <b\n     c\n   ```\n\n2. Done",
+        "````md\n```\ncode\n```\n````",
+        "> Not \\*bold\\*, \\<b> or \\[a](link), and max_pods\n\n![Rack](rack.png)",
+        "| a | b |\n|---|---|\n| c \\| d | `e` |",
+    ],
+)
+def test_commonmark_reads_the_copy_like_the_original(source: str) -> None:
+    render = MarkdownIt().enable(["table", "strikethrough"]).render
+    assert render(to_markdown(render(source))) == render(source)
+
+
+def test_tasks_keep_their_state_and_code_loses_its_line_numbers() -> None:
+    source = '- [x] a\n- [ ] b\n\n```text linenums="1"\nc\nd\n```'
+    html = markdown.markdown(source, extensions=["pymdownx.tasklist", "pymdownx.superfences"])
+    assert to_markdown(html) == "- [x] a\n- [ ] b\n\n```\nc\nd\n```\n"

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-import html
 import re
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
 
+from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.rendering.portfolio.seo import LLMS
 
-_CODE = re.compile(r"<pre\b[^>]*>(.*?)</pre>", re.DOTALL)
+_NEEDS_PARSER = re.compile(r'kf-prose|<pre\b|<ol class="kf-deps')
+"""A note, a README, a block of code, or the steps of a rebuild."""
 _ROW = re.compile(r"<tr\b.*?</tr>", re.DOTALL)
 _CELL = re.compile(r"<t[hd]\b[^>]*>(.*?)</t[hd]>", re.DOTALL)
 _TAG = re.compile(r"<[^>]*>")
@@ -48,7 +50,7 @@ def add_markdown(files: Files, config: MkDocsConfig) -> None:
             continue
         url = f"{root}{file.page.url}"
         path = f"{file.dest_uri.removesuffix('html')}md"
-        texts[url] = to_markdown(file.page.content)
+        texts[url] = _copy_page(file.page)
         twin_urls[url] = f"{root}{path}"
         twin = File.generated(config, f"{path}.txt", content=texts[url])
         twin.dest_uri = path  # a source of this name would be a page
@@ -63,13 +65,20 @@ def add_markdown(files: Files, config: MkDocsConfig) -> None:
 
 def to_markdown(content: str) -> str:
     """Return a page's HTML as Markdown."""
-    parts = _CODE.split(content)
-    parts[::2] = map(_convert, parts[::2])
-    parts[1::2] = (f"```\n{html.unescape(_TAG.sub('', code)).strip()}\n```" for code in parts[1::2])
-    return "\n\n".join(filter(None, parts)) + "\n"
+    from kubefolio.engines.mkdocs.markdown_copy import convert_prose  # noqa: PLC0415  # previews start faster without
+
+    return convert_prose(content)
 
 
-def _convert(text: str) -> str:
+def _copy_page(page: Page) -> str:
+    content = page.content or ""
+    if isinstance(page, GeneratedPage) and not _NEEDS_PARSER.search(content):
+        return _convert_generated(content) + "\n"
+    return to_markdown(content)
+
+
+def _convert_generated(text: str) -> str:
+    """Return the HTML of our own templates as Markdown. Parsing it would take too long with thousands of pages."""
     for pattern, mark in _MARKS:
         text = pattern.sub(mark, text)
     text = " ".join(_TAG.sub(" ", _ROW.sub(_lay_out_row, text)).split())

@@ -1,0 +1,54 @@
+"""Convert HTML that a person wrote back to Markdown."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+
+from bs4 import BeautifulSoup, Tag
+from markdownify import ATX, MarkdownConverter
+
+_DECORATION = "svg, .headerlink, .kf-icon, .linenos, .footnote-backref"
+_CODE_LAYOUT = ".highlighttable, .highlighttable :is(tbody, tr, td)"
+_MARKUP = re.compile(r"[<\[\]`*|\\]|~(?=~)|&(?=#?\w+;)|(?<![^\W_])_|_(?![^\W_])|^[#>]")
+"""Characters of a text that Markdown would act on."""
+
+
+class _Converter(MarkdownConverter):
+    def escape(self, text: str, parent_tags: Collection[str]) -> str:  # noqa: ARG002  # markdownify's signature
+        """Use entities, which every dialect of Markdown leaves alone: the text may be from the cluster."""
+        return _MARKUP.sub(lambda character: f"&#{ord(character[0])};", text)
+
+    def convert_input(self, element: Tag, text: str, parent_tags: Collection[str]) -> str:  # noqa: ARG002  # as above
+        """Keep the boxes of a task list."""
+        if element.get("type") != "checkbox":
+            return ""
+        return "[x]" if element.has_attr("checked") else "[ ]"
+
+    def convert_pre(self, element: Tag, text: str, parent_tags: Collection[str]) -> str:  # noqa: ARG002  # as above
+        """Use a fence that's longer than any in the code."""
+        code = element.get_text().strip("\n")
+        fence = max(["``", *re.findall("`+", code)], key=len) + "`"
+        return f"\n\n{fence}{_find_language(element)}\n{code}\n{fence}\n\n"
+
+
+def convert_prose(html: str) -> str:
+    """Return HTML as Markdown, with its lists, code, tables and deletions."""
+    soup = BeautifulSoup(html, "html.parser")
+    for element in soup.select(_DECORATION):
+        element.extract()
+    for element in soup.select(_CODE_LAYOUT):
+        element.unwrap()
+    for element in soup.select('[class^="kf-"]:not(.kf-prose) :not(pre *, code *), .tabbed-labels > *'):
+        if isinstance(element.next_sibling, Tag):  # a stylesheet keeps them apart
+            element.insert_after(" ")
+    converter = _Converter(heading_style=ATX, bullets="-", sub_symbol="<sub>", sup_symbol="<sup>")
+    return converter.convert_soup(soup).strip() + "\n"
+
+
+def _find_language(block: Tag) -> str:
+    for element in filter(None, (block.code, block, block.parent)):
+        for name in element.get_attribute_list("class"):
+            if name == "mermaid" or name.startswith("language-"):
+                return name.removeprefix("language-")
+    return ""
