@@ -22,7 +22,8 @@ _LABEL_WIDTH = 23
 
 _CHART = '<svg role="group" aria-label="{}">{}</svg>'
 _BAR = '<rect class="{}" x="{}%" width="{}%" y="30" height="50"><title>{}</title></rect>'
-_LINKED_BAR = '<a href="#d{}" aria-label="{}">{}</a>'
+_LINKED_BAR = '<a xlink:href="#d{}" aria-label="{}">{}</a>'
+"""Material's instant navigation assigns to each `href`, which throws in SVG."""
 _BAR_LABEL = '<text x="{}%" y="20" text-anchor="middle">{}</text>'
 _FIRST_LABEL = '<text x="0" y="20">{}</text>'
 _LAST_LABEL = '<text x="100%" y="20" text-anchor="end">{}</text>'
