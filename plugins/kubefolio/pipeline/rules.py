@@ -104,6 +104,8 @@ def judge_claims(verdicts: Sequence[Verdict]) -> Iterator[Problem]:
     for verdict in verdicts:
         if verdict.stops:
             yield Problem(Severity.FAULT, describe(verdict), summary)
+        elif verdict.outcome == "fails" and not verdict.claim.is_target:
+            yield Problem(Severity.ADVICE, describe(verdict))
         elif verdict.outcome in ("fails", "cannot-tell"):
             yield Problem(Severity.NOTE, describe(verdict))
 

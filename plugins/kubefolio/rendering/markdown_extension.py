@@ -3,6 +3,7 @@
 - `[30+ applications](claim:applications)` becomes the claim with its verdict and evidence.
 - `[35](measure:applications.total)` becomes the current value. Other Markdown viewers show the text as written.
 - `[60 services](claim:mine)` is the owner's word, which nothing checks.
+- They also work in HTML blocks, and so do `{{ claim("id") }}` and `{{ measure("id") }}` without the macros plugin.
 - Notices go below the heading, and the time of the data at the end.
 """
 
@@ -10,11 +11,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
-from typing import TypeVar
+from dataclasses import dataclass, field, replace
+from typing import Any, TypeVar
 from xml.etree.ElementTree import Element
 
 from markdown import Extension, Markdown
+from markdown.extensions.toc import strip_tags
 from markdown.postprocessors import Postprocessor
 from markdown.treeprocessors import Treeprocessor
 from markupsafe import Markup
@@ -25,11 +27,12 @@ from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
 from kubefolio.measures import Measurement
-from kubefolio.rendering.components.verdict import MY_WORD, render_claim, render_measure
+from kubefolio.rendering.components.encode import encode
+from kubefolio.rendering.components.verdict import MY_WORD, render_caveat, render_claim, render_measure
+from kubefolio.rendering.mentions import Mention, replace_mentions
 
 T = TypeVar("T")
 
-_LINK = re.compile(r'<a\s[^>]*?href="(claim|measure):([^"]*)"[^>]*>(.*?)</a>', re.DOTALL)
 _OURS = re.compile(r'class="kf-(?!left|center|right)')
 _ALIGNED = re.compile(r"text-align: (left|center|right);")
 
@@ -64,24 +67,35 @@ class Prose:
     """Whether tables stay as Markdown makes them, with inline styles."""
 
     def replace_links(self, html: str, page: str) -> str:
-        def replace(match: re.Match[str]) -> str:
-            kind, name, words = match[1], match[2], Markup(match[3])  # noqa: S704  # HTML of the page itself
-            if name == MY_WORD:
-                return f'<span class="kf-word">{words}</span>'
-            try:
-                if kind == "measure":
-                    taken = find(self.measured, name, "measure", "The page Measures lists them")
-                    return self.adapt(render_measure(taken, page), page)
-                verdict = find(self.verdicts, name, "claim", "Add it to claims.yml")
-            except PageError as error:
-                self.errors.append(str(error))
-                return str(words)
-            if other := find_other_numbers(words.striptags(), verdict.claim):
-                numbers = ", ".join(other)
-                self.warnings.append(f"claim {name!r}: the page says {numbers}, {verdict.claim.place} does not")
-            return self.adapt(render_claim(verdict, words, page), page)
+        """Return HTML with its claims and measures as links to their evidence."""
+        return replace_mentions(html, lambda mention: self._render_mention(mention, page))
 
-        return _LINK.sub(replace, html)
+    def spell_out(self, html: str) -> str:
+        """Return HTML with its claims and measures as text, for a menu or an excerpt."""
+        quiet = replace(self, errors=[], warnings=[])  # the page itself reports them
+        with use_language(self.language):
+            return replace_mentions(html, lambda mention: quiet._render_mention(replace(mention, may_link=False), ""))  # noqa: SLF001
+
+    def _render_mention(self, mention: Mention, page: str) -> str:
+        name = mention.name
+        words = Markup(mention.words)  # noqa: S704  # HTML of the page itself
+        if name == MY_WORD:
+            return f'<span class="kf-word">{words}</span>'
+        try:
+            if mention.kind == "measure":
+                taken = find(self.measured, name, "measure", "The page Measures lists them")
+                return self.adapt(render_measure(taken, page), page) if mention.may_link else encode(taken.text)
+            verdict = find(self.verdicts, name, "claim", "Add it to claims.yml")
+        except PageError as error:
+            self.errors.append(str(error))
+            return str(words)
+        words = words or encode(verdict.claim.sentence)
+        if other := find_other_numbers(words.striptags(), verdict.claim):
+            numbers = ", ".join(other)
+            self.warnings.append(f"claim {name!r}: the page says {numbers}, {verdict.claim.place} does not")
+        if not mention.may_link:
+            return words + render_caveat(verdict)
+        return self.adapt(render_claim(verdict, words, page), page)
 
     def render(self, html: str, page: str, path: str, *, in_parts: bool) -> str:
         """Return a page's HTML with its claims, measures, notices and footer.
@@ -126,18 +140,27 @@ class _Links(Postprocessor):
         self._prose = prose
 
     def run(self, text: str) -> str:
-        if not self.is_whole:
-            return text
+        contents = getattr(self.md, "toc_tokens", [])
+        if not self.is_whole:  # anchors are made before the contents, and mustn't change with a value; the title after
+            return self._prose.spell_out(text) if contents else text
         self.is_whole = False
         if "excerpt" in self.md.treeprocessors:  # the blog's list of posts has no room for evidence
-            return _LINK.sub(r"\3", text)
+            return self._prose.spell_out(text)
         page, path, meta = find_page(self.md)
         if "generated" in meta:
             return text
+        self._spell_out_contents(contents)
         html = self._prose.render(text, page, path, in_parts=meta.get("prose") is False)
         for told in (self._prose.errors, self._prose.warnings):
             told[:] = (message if message.startswith("docs/") else f"docs/{path}: {message}" for message in told)
         return html
+
+    def _spell_out_contents(self, headings: list[dict[str, Any]]) -> None:
+        for heading in headings:
+            html = self._prose.spell_out(heading["html"])
+            if html != heading["html"]:
+                heading.update(html=html, name=strip_tags(html))
+            self._spell_out_contents(heading["children"])
 
 
 def find_page(md: Markdown) -> tuple[str, str, Mapping[str, object]]:

@@ -89,7 +89,7 @@ def test_the_quorum_sentence_fails_and_stops_a_strict_build(tmp_path: Path, capl
 
 def test_failed_claim_is_shown_in_a_non_strict_build(tmp_path: Path) -> None:
     text = about(build_site(write(tmp_path, '# A\n\n{{ claim("quorum") }}\n', QUORUM)))
-    assert "(measured: 0)" in text
+    assert "(not true today. Control-plane failures tolerated: 0)" in text
 
 
 def test_failing_claim_of_severity_warn_does_not_stop_a_strict_build(
@@ -98,8 +98,8 @@ def test_failing_claim_of_severity_warn_does_not_stop_a_strict_build(
     config = write(tmp_path, '# A\n\n{{ claim("quorum") }}\n', QUORUM | {"severity": "warn"}, strict=True)
     with caplog.at_level(logging.INFO):
         site = build_site(config)
-    assert "(measured: 0)" in about(site)
-    assert any("claim 'quorum' failed" in line for line in lines(caplog, logging.INFO))
+    assert "(not true today. Control-plane failures tolerated: 0)" in about(site)
+    assert any("claim 'quorum' failed" in record.message for record in caplog.records if record.levelname == "WARNING")
 
 
 def test_undecidable_claim_does_not_stop_a_strict_build(tmp_path: Path) -> None:

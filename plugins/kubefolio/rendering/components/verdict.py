@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from kubefolio.claims import Outcome, Verdict
 from kubefolio.claims.expectation import parse_amount, parse_terms
-from kubefolio.core.language import format_percent, mark, tr
+from kubefolio.core.language import format_percent, mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, SourceName
 from kubefolio.measures import Measurement
 from kubefolio.measures.base import format_value
@@ -75,14 +75,25 @@ def list_sources(taken: Measurement) -> str:
 
 
 def render_claim(verdict: Verdict, words: Markup, page: str) -> Markup:
-    """Return the words of a claim as a link to its evidence, with the measured value if that contradicts them."""
+    """Return the words of a claim as a link to its evidence, and what the reader must know about them."""
     link = fill('<a class="kf-fact" href="{}">{}</a>', evidence_of(verdict.claim.id, page), words)
+    return link + render_caveat(verdict)
+
+
+def render_caveat(verdict: Verdict) -> Markup:
+    """Return what follows the words of a claim that's missed or can't be checked; empty for any other."""
     if verdict.outcome == "fails" and verdict.taken:
-        measured = tr("measured: {value}", value=verdict.taken.text)
-        return fill('{} <strong class="kf-isbad">({})</strong>', link, encode(measured))
+        return fill(' <strong class="kf-isbad">({})</strong>', encode(_describe_miss(verdict.taken)))
     if verdict.outcome == "cannot-tell":
-        return fill('{} <span class="kf-old">({})</span>', link, encode(tr("not measured")))
-    return link
+        return fill(' <span class="kf-old">({})</span>', encode(tr("not measured")))
+    return Markup()
+
+
+def _describe_miss(taken: Measurement) -> str:
+    if taken.measure.id == "failure.critical_nodes" and isinstance(taken.value, int | float) and not taken.bounds:
+        count = int(taken.value)
+        return trn("not true today: {count} node is critical", "not true today: {count} nodes are critical", count)
+    return tr("not true today. {measure}: {value}", measure=tr_known(taken.measure.title), value=taken.text)
 
 
 def render_measure(taken: Measurement, page: str) -> Markup:

@@ -1,0 +1,63 @@
+"""Find claims and measures in the HTML of a page, also where Markdown and the macros plugin left them as typed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+
+CODE_TAGS = ("pre", "code", "kbd", "samp")
+"""Elements whose text is an example."""
+UNSEEN = r"<!--.*?-->|<(?P<raw>script|style|textarea)\b.*?</(?P=raw)>"
+"""Parts of HTML that aren't prose."""
+
+_KIND = "(?P<kind>claim|measure)"
+_NAME = r"(?P<name>[\w./-]+)"
+_QUOTE = r"""(?:["']|&quot;|&[lr][sd]quo;)"""
+_ANCHOR = re.compile(rf"""<a\s[^>]*?href=["']?{_KIND}:(?P<name>[^"'>\s]+)[^>]*>(?P<words>.*?)</a>""", re.DOTALL)
+_TYPED_LINK = re.compile(rf"\[(?P<words>[^\[\]]*)\]\({_KIND}:{_NAME}\)")
+_TYPED_MACRO = re.compile(rf"\{{\{{\s*{_KIND}\({_QUOTE}{_NAME}{_QUOTE}\)(?P<as_text>\.text)?\s*\}}\}}")
+_TOKEN = re.compile(rf"{UNSEEN}|<(?P<closes>/?)(?P<tag>[a-z][\w-]*)[^>]*>|[\[{{]", re.DOTALL)
+
+
+@dataclass(frozen=True)
+class Mention:
+    """A claim or a measure in a page."""
+
+    kind: str
+    name: str
+    words: str
+    """The owner's HTML for it; empty for a macro."""
+    may_link: bool
+    """False inside another link, such as a card."""
+
+
+def replace_mentions(html: str, render: Callable[[Mention], str]) -> str:
+    """Return HTML with each claim and measure replaced, except for examples in code."""
+    if "claim" not in html and "measure" not in html:
+        return html
+    parts = []
+    open_tags: set[str] = set()
+    done = 0
+    for token in _TOKEN.finditer(html):
+        if token.start() < done:
+            continue
+        is_code = not open_tags.isdisjoint(CODE_TAGS)
+        if match := _match_mention(html, token.start(), is_code=is_code):
+            groups = match.groupdict()
+            may_link = not ("a" in open_tags or groups.get("as_text"))
+            parts.append(html[done : match.start()])
+            parts.append(render(Mention(match["kind"], match["name"], groups.get("words", ""), may_link)))
+            done = match.end()
+        elif token["closes"]:
+            open_tags.discard(token["tag"])
+        elif token["tag"]:
+            open_tags.add(token["tag"])
+    return "".join((*parts, html[done:]))
+
+
+def _match_mention(html: str, at: int, *, is_code: bool) -> re.Match[str] | None:
+    anchor = _ANCHOR.match(html, at)
+    if anchor or is_code:
+        return anchor
+    return _TYPED_LINK.match(html, at) or _TYPED_MACRO.match(html, at)
