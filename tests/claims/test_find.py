@@ -94,6 +94,14 @@ def test_at_least_18_of_20_are_found_with_at_most_2_wrong(name: str) -> None:
         ("storage that survives a node failure", "", ">= 1"),
         ("a cluster with 32 GB of RAM in each machine", "", ">= 32 GB"),
         ("96 GB of RAM in total", "memory.capacity", ">= 96 GB"),
+        ("30+ APPS GESTIONADAS", "applications.total", ">= 30"),
+        ("30+ apps managed by Flux", "applications.total", ">= 30"),
+        ("5 apps managed by hand", "", "== 5"),
+        ("at > 99.5% uptime", "probes.availability.30d", "> 99.5 %"),
+        ("at 35% CPU", "", "== 35 %"),
+        ("a Kafka cluster of 3 nodes", "", "== 3"),
+        ("a 3-node Redis on Kubernetes", "", "== 3"),
+        ("a cluster of 3 nodes, which runs PostgreSQL", "nodes.total", "== 3"),
         ("zero intrusions", "", "== 0"),
     ],
 )
@@ -131,10 +139,24 @@ def test_claim_is_suggested(text: str, measure: str, expect: str) -> None:
         "once nodes are ready",
         "no applications yet",
         "one node at a time",
+        '<a href="claim:nodes">3 nodes</a>',
+        "[3](measure:nodes.total) nodes",
+        "| Signal | Threshold |\n|---|---|\n| Uptime | < 99% |",
+        "Me avisa cuando:\n\n- Un disco falla\n- Quedan 2 nodos",
+        "## Alerts\n\n### Web\n\nAvailability below 99%",
+        "A small one, e.g. 5 nodes",
+        "## Example\n\nThe cluster has 5 nodes.",
+        "You need at least 3 nodes.",
+        "- [ ] Grow to 5 nodes",
     ],
 )
 def test_other_numbers_are_ignored(text: str) -> None:
     assert find(f"{text}\n") == []
+
+
+def test_a_section_about_a_database_is_not_about_the_cluster() -> None:
+    page = "# Lab\n\n## PostgreSQL\n\n### Results\n\n99.9% uptime\n\n## Hardware\n\n> 3 nodes\n"
+    assert [(one.measure, one.expect) for one in find(page)] == [("", ">= 99.9 %"), ("nodes.total", "== 3")]
 
 
 def test_blanking_code_keeps_text_positions() -> None:

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from itertools import takewhile
 
 from kubefolio.claims import vocabulary
 
 NO_MEASURE = ""
-_END = re.compile(r"[.!?;](?=\s)|\n[ \t]*\n|\n(?=[ \t]*[|\-*#\d])")
+_END = re.compile(r"[.!?;](?<!e\.g\.)(?=\s)|[•·]|\n[ \t]*\n|\n(?=[ \t]*[|\-*#\d])")
+_HEADING = re.compile(r"(?m)^ {0,3}(#{1,6}) (.*)|<h([1-6])\b[^>]*>(.*)|^title:(.*)")
+_ITEM = re.compile(r"\s*(?:[-*+|]|\d+[.)])")
+_OPEN_TASK = re.compile(r"\s*[-*+] \[ \]")
 
 
 @dataclass(frozen=True)
@@ -42,6 +46,66 @@ class Sentence:
         return _has(vocabulary.EACH, self.before) or self.goes_on(rf"(?:[\w,]+\s+){{0,5}}(?:{vocabulary.EACH})")
 
 
+@dataclass(frozen=True)
+class Surroundings:
+    """What a reader has seen on the way to a sentence."""
+
+    sentence: Sentence
+    titles: str
+    """Of the page, and of the sections that the sentence is in."""
+    introduction: str
+    """The head of its table, or the line before its list."""
+
+    @classmethod
+    def around(cls, match: re.Match[str], page: str) -> Surroundings:
+        """Return the surroundings of a match; `page` has the same positions, and still has its tags."""
+        before = page[: match.end()]
+        return cls(Sentence.around(match), _find_titles(before), _find_introduction(before.split("\n")))
+
+    @property
+    def states_a_fact(self) -> bool:
+        """Return whether the number says how things are, and isn't a threshold, an example or a plan."""
+        lead = f"{self.introduction}\n{self.sentence.before}"
+        if _has(vocabulary.UNREAL, lead) or _OPEN_TASK.match(self.sentence.before):
+            return False
+        if _has(vocabulary.EXAMPLE, f"{self.titles}\n{lead}") or _has(vocabulary.REQUIREMENT, self.titles):
+            return False
+        is_share = self.sentence.phrase.endswith("%")
+        return not (is_share and _has(vocabulary.THRESHOLD, f"{self.titles}\n{lead} {self.sentence.after}"))
+
+    @property
+    def is_about_other_system(self) -> bool:
+        """Return whether the nearest subject is a database or the like, and not Kubernetes."""
+        next_words = re.split(r"[,:(]", self.sentence.after)[0].split()[:2]
+        noun = " ".join((self.sentence.phrase, *next_words))
+        for text in (noun, self.sentence.before, self.introduction, self.titles):
+            if _has(vocabulary.OTHER_SYSTEM, text):
+                return True
+            if _has(vocabulary.CLUSTER, text):
+                return False
+        return False
+
+
+def _find_titles(before: str) -> str:
+    titles: dict[int, str] = {}
+    for marks, markdown_title, number, html_title, page_title in _HEADING.findall(before):
+        level = int(number or len(marks))
+        titles = {above: title for above, title in titles.items() if above < level}
+        titles[level] = markdown_title or html_title or page_title
+    return "\n".join(titles.values())
+
+
+def _find_introduction(lines: list[str]) -> str:
+    if lines[-1].lstrip().startswith("|"):
+        rows = list(takewhile(lambda line: "|" in line, reversed(lines)))
+        return rows[-1]
+    if _ITEM.match(lines[-1]):
+        for line in reversed(lines):
+            if line.strip() and not _ITEM.match(line):
+                return line if line.rstrip("* ").endswith(":") else ""
+    return ""
+
+
 def _has(words: str, text: str) -> bool:
     return bool(re.search(rf"\b(?:{words})\b", text, re.IGNORECASE))
 
@@ -50,6 +114,8 @@ def narrow_count(measure: str, adjectives: str, sentence: Sentence) -> str:
     """Return the measure for a counted noun, given that of the noun alone: `30 apps running` isn't `30 apps`."""
     is_machine = measure.startswith("nodes.")  # "3 nodes with 32 GB each" are 3 in all
     if sentence.is_about_each and (not is_machine or sentence.goes_on("per|por")):
+        return NO_MEASURE
+    if measure == "cpu.capacity" and not sentence.says(vocabulary.IN_ALL):  # else it may be that of one machine
         return NO_MEASURE
     unexplained = re.sub(rf"\b(?:{vocabulary.NEUTRAL})\b", "", adjectives, flags=re.IGNORECASE).strip(" \n-")
     for total, words, part in vocabulary.PARTS:

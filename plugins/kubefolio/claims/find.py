@@ -2,11 +2,21 @@
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kubefolio.claims import vocabulary as words
-from kubefolio.claims.context import NO_MEASURE, Sentence, choose_resilience, choose_share, narrow_count, narrow_share
+from kubefolio.claims.context import (
+    NO_MEASURE,
+    Sentence,
+    Surroundings,
+    choose_resilience,
+    choose_share,
+    narrow_count,
+    narrow_share,
+)
+from kubefolio.claims.expectation import parse_terms
 from kubefolio.claims.ledger import Ledger, Place
+from kubefolio.core.text import blank_code_blocks
 
 _FLAGS = re.IGNORECASE
 _GAP = r"(?:[^\S\n]+|[^\S\n]*\n(?![^\S\n]*\n)[^\S\n]*)"
@@ -37,6 +47,10 @@ _RESILIENCE = re.compile(
     rf"(?:nodes?|nodos?|machines?|servers?)\b(?:{_GAP}(?:failures?|loss|outages?)\b)?",
     _FLAGS,
 )
+_SYMBOL = re.compile(r"(?<=[^\s>])[ *]*(>=|<=|[<>≥≤])[ *]*\Z")
+"""A comparison before a number. At the start of a line, `>` is a quotation."""
+_SHARE_NAME = re.compile(rf" {words.SHARE_NAME}\b", _FLAGS)
+_LINK = re.compile(r"\[[^\]]*\][(\[]|<a\s.*?</a>", re.DOTALL)
 _LIKE_AVAILABILITY = 90.0
 
 
@@ -52,28 +66,52 @@ class Found:
     expect: str
     claim: str = ""
     """A claim that already says this."""
+    link: tuple[int, int] | None = None
+    """Start and end of the words that can become a link; None inside another link."""
 
 
 def find_numbers(text: str, file: str, ledger: Ledger) -> tuple[Found, ...]:
     """Return the numbers on a page that no claim covers."""
     prose = mask(text)
+    page = blank_code_blocks(text)
     taken = [False] * len(text)
     phrases = []
     for pattern, suggest in _KINDS:
         for match in pattern.finditer(prose):
             span = slice(*match.span())
-            if not any(taken[span]) and (suggestion := suggest(match)):
-                taken[span] = [True] * (match.end() - match.start())
-                phrases.append(_found(match, file, *suggestion, ledger))
+            if any(taken[span]) or not (suggestion := suggest(match)):
+                continue
+            taken[span] = [True] * (match.end() - match.start())
+            surroundings = Surroundings.around(match, page)
+            measure, expect = suggestion
+            if surroundings.is_about_other_system:
+                measure = NO_MEASURE
+            if surroundings.states_a_fact:
+                phrases.append(replace(_found(match, file, measure, expect, ledger), link=_choose_link(match, page)))
     return tuple(sorted(phrases))
+
+
+def _choose_link(match: re.Match[str], page: str) -> tuple[int, int] | None:
+    """Return the span of a phrase, or only of its number if a link around it would cut through other markup."""
+    start, end = match.span()
+    if any(link.start() <= start < link.end() for link in _LINK.finditer(page)):
+        return None
+    if name := _SHARE_NAME.match(page, end):
+        end = name.end()
+    start = end - len(page[start:end].lstrip("*"))
+    if not re.search(r"[*<>`\[\]{}]|\n\s", page[start:end]):
+        return start, end
+    return match.span("number") if match["number"] else None
 
 
 def _found(match: re.Match[str], file: str, measure: str, expect: str, ledger: Ledger) -> Found:
     before = match.string[: match.start()]
     place = Place(file, before.count("\n") + 1)
     text = " ".join(match[0].replace("*", "").split())
-    same = (claim for claim in ledger.claims if measure in (claim.measure, f"{claim.measure}.{claim.window}"))
-    known = next((claim.id for claim in same if claim.expect == expect), "")
+    same = (
+        claim for claim in ledger.claims if measure and measure in (claim.measure, f"{claim.measure}.{claim.window}")
+    )
+    known = next((claim.id for claim in same if parse_terms(claim.expect) == parse_terms(expect)), "")
     return Found(place, match.start() - before.rfind("\n"), text, measure, expect, known)
 
 
@@ -99,6 +137,8 @@ def _share(match: re.Match[str]) -> Suggestion | None:
     sign = _sign(match)
     if sign == "==" and ".availability." in measure:
         sign = ">="
+    if measure.endswith(".usage") and not sign.startswith("<"):  # it changes by the minute
+        measure = NO_MEASURE
     return narrow_share(measure, sentence), f"{sign} {number} %"
 
 
@@ -142,6 +182,9 @@ def _number(text: str) -> str:
 
 
 def _sign(match: re.Match[str]) -> str:
+    line_start = match.string.rfind("\n", 0, match.start()) + 1
+    if symbol := _SYMBOL.search(match.string, line_start, match.start()):
+        return symbol[1].replace("≥", ">=").replace("≤", "<=")
     if re.fullmatch(words.EXCLUSIVE, match["least"] or match["most"] or "", _FLAGS):
         return ">" if match["least"] else "<"
     if match["plus"] or match["least"]:
@@ -156,6 +199,7 @@ _ACROSS_LINES = (
     _FENCE,
     r"<!--.*?-->",
     r"<(script|style|pre|code|svg)\b.*?</\1\s*>",
+    r"""<a\s[^>]*href=["']?(?:claim|measure):.*?</a>""",
     _CODE_BLOCK,
     r"(`+)(?!`).+?(?<!`)\1(?!`)",
     r"\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}",
@@ -163,7 +207,7 @@ _ACROSS_LINES = (
 _IN_A_LINE = (
     r"^[ ]{0,3}\[[^\]\n]+\]:[^\n]*$",  # where a reference link leads
     r"!\[[^\]]*\]\([^)]*\)",
-    r"\[[^\]]*\]\((?:claim:|https?://|//)[^)]*\)",  # a claim is claimed; another site's numbers are not ours
+    r"\[[^\]]*\]\((?:claim:|measure:|https?://|//)[^)]*\)",  # a claim is claimed; another site's numbers are not ours
     r"(?<=\])\([^)]*\)|(?<=\])\[[^\]]*\]",
     r"<[a-zA-Z/][^>]*>",
     r"\b(?:https?|oci|git|ssh)://\S+",
@@ -174,7 +218,15 @@ _NOT_PROSE = (
     *(re.compile(pattern, re.MULTILINE | re.DOTALL | re.IGNORECASE) for pattern in _ACROSS_LINES),
     *(re.compile(pattern, re.MULTILINE) for pattern in _IN_A_LINE),
 )
+_CODE = re.compile(
+    rf"{_FENCE}|<!--.*?-->|<(?P<tag>pre|code)\b.*?</(?P=tag)>|(?P<ticks>`+)[^\n]+?(?P=ticks)", re.MULTILINE | re.DOTALL
+)
 _KEEP = re.compile(r"[^\n]")
+
+
+def blank_code(text: str) -> str:
+    """Replace fenced and inline code, and comments, by spaces."""
+    return _CODE.sub(lambda match: _KEEP.sub(" ", match[0]), text)
 
 
 def mask(text: str) -> str:

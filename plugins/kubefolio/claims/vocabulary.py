@@ -85,13 +85,16 @@ FILLER = rf"(?!(?:{_LITTLE})\b)[a-z][a-z-]*(?:less|ous|[^\Ws])"
 
 NEUTRAL = (
     r"bare[- ]metal|physical|small|mini|tiny|identical|kubernetes|self-hosted|production(?:-grade)?|different|total"
+    r"|(?:gitops-)?managed"
 )
 """Adjectives that don't pick some out of all, as `stateful` does."""
 _RUNNING = r"running|healthy|ready|online|funcionando|corriendo|ejecutándose|en ejecución|activ[oa]s"
+_MANAGED = r"(?:managed|gestionad[oa]s)(?!\s+(?:manual|a mano|(?:by|with|via|con|por)\s+(?!argo|flux|git)))"
 PARTS = (
     ("nodes.total", r"quorum|quórum|(?:de )?etcd", "etcd.members"),
     ("nodes.total", r"(?:ha |highly available )?control[- ]plane|master", "nodes.control_plane"),
     ("nodes.total", r"ready|healthy|online|listos", "nodes.ready"),
+    ("applications.total", _MANAGED, "applications.total"),
     ("applications.total", _RUNNING, "applications.healthy"),
     ("applications.total", r"public|públic[oa]s|(?:open|exposed) to the internet", "applications.internet"),
     ("pods.total", r"running|corriendo|en ejecución", "pods.running"),
@@ -105,10 +108,33 @@ NARROWING = (
 )
 """Words after a noun that say more than a total can test."""
 EACH = r"each|every|per|apiece|cada|por nodo"
-IN_ALL = r"total|in all|together|combined|cl[uú]ster"
+IN_ALL = r"total|in all|together|junt[oa]s|combined|cl[uú]ster"
 CHANGE = r"reduc\w+|redujo|cut|saved?|grew|fell|increased?|improved?|ahorr\w+|aument\w+"
-LONG_TIME = r"years?|months|quarter|since|20\d\d|(?:3[2-9]|[4-9]\d|\d{3}) d[aí][ya]s|años?|meses|desde"
+LONG_TIME = r"years?|yearly|ann?ual|months|quarter|since|20\d\d|(?:3[2-9]|[4-9]\d|\d{3}) d[aí][ya]s|años?|meses|desde"
 """More than the 30 days for which availability is measured."""
+
+THRESHOLD = r"thresholds?|alerts?|alarms?|warn(?:s|ing)|exceeds?|limits?|umbral(?:es)?|alertas?|supera\w*|límites?"
+EXAMPLE = r"examples?|e\.g|for instance|suppose|imagine|assum\w+|ejemplos?|p\. ?ej|supon\w+"
+REQUIREMENT = (
+    r"requirements?|prerequisites?|(?:pre)?r?requisitos?|troubleshooting|plans?|planned|future|futuro|changelog"
+)
+"""Titles of sections that say how things should be, or were."""
+UNREAL = (
+    r"if|when|unless|until|si|cuando"
+    r"|you|your|needs?|requires?|required|recommend\w*|must|should|necesit\w+|requier\w+|recom[ie]\w+|deb[eo]\w*"
+    r"|would|could|will|plan(?:ning)? to|wants?|quiero|tendr\w+"
+    r"|used to|(?:started|began) (?:out )?with|previously|had|tenía\w*|antes|empe[cz]\w+ con"
+    r"|add(?:ed|ing)?|(?:upgrade|update)d? (?:to|from)|creates?|scales?|añadi\w+"
+)
+"""Words before a number that is a condition, advice, a plan, the past or a change."""
+OTHER_SYSTEM = (
+    r"databases?|bases? de datos|postgres\w*|cnpg|cloudnative-?pg|mysql|mariadb|galera|mongo\w*|redis|valkey|cassandra"
+    r"|cockroach\w*|clickhouse|elasticsearch|opensearch|kafka|zookeeper|rabbitmq|nats|minio|ceph|vault|consul|proxmox"
+    r"|swarm|nas|dns|replicas?|réplicas?"
+)
+"""What has nodes, pods or an uptime of its own."""
+CLUSTER = r"kubernetes|k8s|k3s|rke2|talos"
+SHARE_NAME = r"(?:of |de )?(?:uptime|availability|disponibilidad|gitops)"
 
 SURVIVES = r"tolerat\w+|tolerant|surviv\w+|withstands?|resilient|can lose|toleran?|sobreviven?|soportan?|aguantan?"
 LOSS = r"the|any|a|single|loss|losing|failure|outage|of|to|up|al|el|la|caída|pérdida|fallos?|de|un|one|solo|único"

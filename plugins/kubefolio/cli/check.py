@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -11,11 +12,11 @@ import click
 
 from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.expectation import parse_terms
-from kubefolio.claims.find import Found, find_numbers
+from kubefolio.claims.find import blank_code
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.output import Finding, Level, count, show, working
 from kubefolio.cli.site import OwnSite
-from kubefolio.config.load import load_settings
+from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.core.front_matter import find_front_mistakes
@@ -23,7 +24,7 @@ from kubefolio.core.owner_file import suggest
 from kubefolio.facts.base import Missing
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.pipeline.edition import Edition
-from kubefolio.pipeline.written import read_claims, read_pages
+from kubefolio.pipeline.written import read_pages
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN
@@ -33,7 +34,9 @@ from kubefolio.privacy.review import list_groups
 from kubefolio.rendering.components.verdict import MY_WORD
 from kubefolio.rendering.portfolio.profile import claim_targets
 
-REFERENCE = re.compile(r"```.*?```|`[^`\n]*`|(?:\]\(|\{\{\s*)(claim|measure)(?::|\([\"'])([\w./-]+)", re.DOTALL)
+REFERENCE = re.compile(
+    r"```.*?```|`[^`\n]*`|(?:\]\(|href=[\"']?|\{\{\s*)(claim|measure)(?::|\([\"'])([\w./-]+)", re.DOTALL
+)
 """Code, or the name of a claim or measure in a link or macro."""
 WORDS = {
     ">=": "at least ",
@@ -52,7 +55,7 @@ WORDS = {
 @click.command("check")
 @site_options("json", "junit", "sarif")
 @click.option("--strict", is_flag=True, help="Fail if there are names to review.")
-@click.option("--suggest", is_flag=True, help="List sentences that could have a claim.")
+@click.option("--suggest", is_flag=True, help="Propose claims; in a terminal, write those that you accept.")
 @click.argument("folder", required=False, type=click.Path(exists=True, file_okay=False, path_type=Path))
 @click.pass_context
 def check_command(ctx: click.Context, folder: Path | None, *, strict: bool, suggest: bool) -> None:
@@ -64,8 +67,8 @@ def check_command(ctx: click.Context, folder: Path | None, *, strict: bool, sugg
     if not folder:
         need_site(FROM, PROMETHEUS)
     if suggest:
-        suggestions = _suggest()
-        ctx.exit(show(suggestions or [Finding("ok", "Every number in your pages that could have a claim has one")]))
+        asks = sys.stdin.isatty() and sys.stdout.isatty() and not ctx.meta.get("form")
+        ctx.exit(show(ask_about_proposals() if asks and count_proposals() else list_proposals()))
     site = OwnSite()
     unread = {
         line
@@ -111,13 +114,13 @@ def check_own_claims(site: OwnSite) -> Iterator[Finding]:
         "measure": site.prose.measured.keys(),
     }
     for name, text in read_pages(CONFIG):
-        for reference in REFERENCE.finditer(text):
+        for reference in REFERENCE.finditer(blank_code(text)):
             if (kind := reference[1]) and reference[2] not in (MY_WORD, *known[kind]):
                 line = text.count("\n", 0, reference.start()) + 1
                 yield Finding("error", suggest(kind, reference[2], known[kind]), "Claims", name, line)
     verdicts = check_claims(site.claims, site.prose.measured)
     if not verdicts:
-        number = len(_suggest())
+        number = count_proposals()
         some = f". {count(number, 'sentence')} could have one: kubefolio check --suggest" if number else ""
         yield Finding("skipped", f"none yet{some}", "Claims")
         return
@@ -149,22 +152,6 @@ def _compare(verdict: Verdict) -> str:
 def _describe(verdict: Verdict, level: Level, why: str) -> Finding:
     place = verdict.claim.place
     return Finding(level, f'"{verdict.claim.says}"\n{why}', "Claims", place.file, place.line)
-
-
-def _suggest() -> list[Finding]:
-    """Return numbers on the site's pages that look like claims but have none."""
-    claims = read_claims(CONFIG, load_settings(CONFIG).claims)
-    return [_propose(number) for name, text in read_pages(CONFIG) for number in find_numbers(text, name, claims)]
-
-
-def _propose(number: Found) -> Finding:
-    if number.claim:
-        how = f"Link it: [{number.text}](claim:{number.claim})"
-    elif number.measure:
-        how = f'Claim it: measure: {number.measure}, expect: "{number.expect}"'
-    else:
-        how = "There's no measure for this. Add one to measures.yml, or say with 'stated' why it can't be measured."
-    return Finding("skipped", f'"{number.text}"\n{how}', "Claims", number.place.file, number.place.line)
 
 
 # --- names

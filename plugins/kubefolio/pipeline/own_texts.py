@@ -73,10 +73,11 @@ def open_own_files(config_file: Path, known: Iterable[KnownValue], decisions: De
     """Return the files in which the owner can have written what the gate finds."""
     docs = find_published_folders(config_file)[0]
     search = Search(known, Publisher(decisions))
-    return OwnFiles(_read_own_files(config_file), search, _name(docs, config_file.parent))
+    return OwnFiles(read_own_files(config_file), search, _name(docs, config_file.parent))
 
 
-def _read_own_files(config_file: Path) -> Iterator[tuple[str, str]]:
+def read_own_files(config_file: Path) -> Iterator[tuple[str, str]]:
+    """Yield path and text of the owner's pages, templates and settings."""
     base = config_file.parent
     for folder in find_published_folders(config_file):
         for path, text in _read_published(folder, base):

@@ -32,6 +32,16 @@ class Edit:
     before: str
     after: str
 
+    @classmethod
+    def keeping_form(cls, file: Path, text: str) -> Edit:
+        """Return the edit that saves a text as the owner's editor saved the file."""
+        before = file.read_bytes().decode(errors="replace") if file.exists() else ""
+        if "\r\n" in before:
+            text = text.replace("\n", "\r\n")
+        if before.startswith("\N{BYTE ORDER MARK}"):
+            text = f"\N{BYTE ORDER MARK}{text}"
+        return cls(file, before, text)
+
     def list_changed_lines(self) -> list[str]:
         """Return the new lines with `+`, and those that they replace with `-`."""
         lines = difflib.ndiff(self.before.splitlines(), self.after.splitlines())
@@ -40,7 +50,8 @@ class Edit:
     def save(self) -> None:
         """Replace the file, and keep its permissions and any link to it."""
         target = self.file.resolve()
-        write_whole(target, self.after.encode(), mode=stat.S_IMODE(target.stat().st_mode))
+        mode = stat.S_IMODE(target.stat().st_mode) if target.exists() else 0o644
+        write_whole(target, self.after.encode(), mode=mode)
 
 
 def choose_prefix(folder: Path, config: Mapping[str, Any]) -> str:
@@ -72,7 +83,7 @@ def plan_edits(folder: Path, options: Mapping[str, Any]) -> list[Edit]:
         for key, entries in additions.items():
             holder = yaml_file.find_holder(file, key)
             texts[holder] = yaml_file.append(texts.get(holder) or _read_lines(holder), key, entries, holder)
-    return [_keep_line_ends(file, text) for file, text in texts.items()]
+    return [Edit.keeping_form(file, text) for file, text in texts.items()]
 
 
 def _list_new_plugins(config: Mapping[str, Any], options: Mapping[str, Any]) -> dict[str, Any]:
@@ -104,13 +115,3 @@ def _read_lines(file: Path) -> str:
         return file.read_text("utf-8-sig").removesuffix("\n") + "\n"
     except UnicodeDecodeError as error:
         raise SettingsError(f"{file}: isn't UTF-8 text. Save it as UTF-8") from error
-
-
-def _keep_line_ends(file: Path, text: str) -> Edit:
-    """Return the edit that saves a text as the owner's editor saved the file."""
-    before = file.read_bytes().decode()
-    if "\r\n" in before:
-        text = text.replace("\n", "\r\n")
-    if before.startswith("\N{BYTE ORDER MARK}"):
-        text = f"\N{BYTE ORDER MARK}{text}"
-    return Edit(file, before, text)

@@ -48,18 +48,22 @@ def append(text: str, key: str, entries: Mapping[str, Any], file: Path) -> str:
         new: object = {name: value or {} for name, value in entries.items()}
     else:
         new = [name if value is None else {name: value} for name, value in entries.items()]
-    if node is None:
-        changed = f"{text}\n{key}:\n{_dump_block(new, _INDENT)}"
-    elif not isinstance(node, yaml.CollectionNode):
-        changed = _replace_null(text, node, new)
-    elif node.flow_style:
-        changed = _append_flow(text, node, new)
-    else:
-        changed = _append_block(text, node, new)
+    changed = extend(text, node, new) if node else f"{text}\n{key}:\n{_dump_block(new, _INDENT)}"
     if _count_entries(changed, key) != _count_entries(text, key) + len(entries):
         lines = _dump_block(new, _INDENT).rstrip()
         raise SettingsError(f"{file}: '{key}' can't be extended, so nothing was changed. Add this to it:\n{lines}")
     return changed
+
+
+def extend(text: str, node: yaml.Node | None, new: object) -> str:
+    """Return YAML with a list or mapping added to the end of one of its nodes. None stands for an empty document."""
+    if node is None:
+        return text.lstrip("\n") + _dump_block(new, 0)
+    if not isinstance(node, yaml.CollectionNode):
+        return _replace_null(text, node, new)
+    if node.flow_style:
+        return _append_flow(text, node, new)
+    return _append_block(text, node, new)
 
 
 def _count_entries(text: str, key: str) -> int:

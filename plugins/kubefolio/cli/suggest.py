@@ -1,0 +1,135 @@
+"""`kubefolio check --suggest`: propose claims for the numbers in the owner's pages, and write the accepted ones."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from pathlib import Path
+
+import click
+
+from kubefolio.claims import check_claims
+from kubefolio.claims.find import Found, find_numbers
+from kubefolio.claims.ledger import Claim, Ledger
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.output import Finding, count
+from kubefolio.cli.site import OwnSite
+from kubefolio.config.load import load_settings
+from kubefolio.core.language import tr_known, use_language
+from kubefolio.core.terminal import plain
+from kubefolio.pipeline.written import LEDGER, list_pages, read_claims, read_pages
+
+_TAG = re.compile(r"<[a-zA-Z/][^>]*>")
+_AROUND = 50
+"""Characters shown on each side of a number."""
+
+
+def _find_unclaimed() -> list[Found]:
+    """Return the numbers on the site's pages that look like claims and have no link to one."""
+    claims = read_claims(CONFIG, load_settings(CONFIG).claims)
+    return [number for name, text in read_pages(CONFIG) for number in find_numbers(text, name, claims)]
+
+
+def count_proposals() -> int:
+    """Return how many numbers on the site's pages could have a claim."""
+    return sum(bool(number.measure) for number in _find_unclaimed())
+
+
+def list_proposals() -> list[Finding]:
+    """Return what to write for each number that a measure can check."""
+    numbers = _find_unclaimed()
+    findings = [_propose(number) for number in numbers if number.measure]
+    unmeasured = len(numbers) - len(findings)
+    if not findings:
+        findings.append(Finding("ok", "Every number in your pages that could have a claim has one"))
+    if unmeasured:
+        text = f"There's no measure for {count(unmeasured, 'other number')}. You can add your own to measures.yml"
+        findings.append(Finding("skipped", text))
+    return findings
+
+
+def _propose(number: Found) -> Finding:
+    if number.claim:
+        how = f"Link it: [{number.text}](claim:{number.claim})"
+    else:
+        how = f'Claim it: measure: {number.measure}, expect: "{number.expect}"'
+    return Finding("skipped", f'"{number.text}"\n{how}', "Claims", number.place.file, number.place.line)
+
+
+def ask_about_proposals() -> list[Finding]:
+    """Show each proposal with today's value, and save the accepted ones at the end."""
+    site = OwnSite()
+    pages = dict(zip(list_pages(CONFIG), read_pages(CONFIG), strict=True))
+    claims = {claim.id: claim for claim in site.claims.claims}
+    accepted: dict[Path, list[Found]] = {}
+    for page, (name, text) in pages.items():
+        for number in find_numbers(text, name, site.claims):
+            if number.measure and (claim := _ask(number, text, claims, site)):
+                claims[claim.id] = claim
+                accepted.setdefault(page, []).append(replace(number, claim=claim.id))
+    if not accepted:
+        return [Finding("skipped", "Nothing was changed")]
+
+    from kubefolio.scaffold.claims import plan_claims, plan_links  # noqa: PLC0415  # `check` starts faster without
+
+    new = [claim for claim in claims.values() if claim not in site.claims.claims]
+    edits = [plan_claims(CONFIG.parent / (site.settings.claims or LEDGER), new)] if new else []
+    for page, numbers in accepted.items():
+        _, text = pages[page]
+        edits.append(plan_links(page, text, numbers))
+    for edit in edits:
+        edit.save()
+    files = ", ".join(str(edit.file) for edit in edits if edit.after != edit.before)
+    return [Finding("ok", f"Added {count(len(new), 'claim')}. Saved {files}", next="kubefolio build")]
+
+
+def _ask(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -> Claim | None:
+    """Return the claim for a number, if the owner accepts it."""
+    claim = claims.get(number.claim) or _draft_claim(number, text, claims, site)
+    if claim is None:
+        return None
+    (verdict,) = check_claims(Ledger((claim,)), site.prose.measured)
+    today = f"It can't be checked today: {verdict.reason}."
+    if verdict.taken and verdict.outcome == "holds":
+        today = f"True today: {verdict.taken.text}."
+    elif verdict.taken and verdict.outcome == "fails":
+        today = f"Not true today: {verdict.taken.text}. The page will say so."
+        if claim.id not in claims:
+            claim = replace(claim, severity="warn")  # else the next build would stop
+    click.echo(f"\n  {plain(str(number.place))}: {_quote(number, text)}", err=True)
+    click.echo(plain(f"    {claim.measure} {claim.expect}. {today}"), err=True)
+    answer = input(f'  Check "{plain(number.text)}" on every build? [no]  ')
+    return claim if answer.strip().lower() in ("y", "yes") else None
+
+
+def _draft_claim(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -> Claim | None:
+    """Return a new claim for a number, or an accepted one that says the same; None if the site lacks the measure."""
+    measure = number.measure
+    if measure not in site.prose.measured:
+        measure = f"{site.subject.name}/{measure}"  # with several clusters, only sums have a plain name
+    if measure not in site.prose.measured:
+        return None
+    for claim in claims.values():
+        if (claim.measure, claim.expect) == (measure, number.expect):
+            return claim
+    linked = text[slice(*number.link)] if number.link else ""
+    says = max(number.text, " ".join(linked.split()), key=len)
+    if says.endswith("%"):
+        with use_language(site.site.language):
+            says = f"{tr_known(site.prose.measured[measure].measure.title)}: {says}"
+    return Claim(_choose_id(number.measure, claims), says, number.place, measure, number.expect)
+
+
+def _choose_id(measure: str, taken: Collection[str]) -> str:
+    """Return a free ID. It's never the measure's whole name, which has an anchor of its own on the evidence page."""
+    topic, *_ = measure.replace("probes.availability", "uptime").split(".")
+    names = (topic, *(f"{topic}-{number}" for number in range(2, len(taken) + 2)))
+    return next(name for name in names if name not in taken)
+
+
+def _quote(number: Found, text: str) -> str:
+    line = text.split("\n")[number.place.line - 1]
+    before = _TAG.sub("", line[: number.column - 1])[-_AROUND:]
+    rest = _TAG.sub("", line[number.column - 1 :])[: len(number.text) + _AROUND]
+    return plain(f"{before}{rest}".strip())

@@ -1,0 +1,49 @@
+"""Write new claims into the owner's files: the entries of `claims.yml`, and the links in pages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+
+import yaml
+
+from kubefolio.claims.find import Found
+from kubefolio.claims.ledger import Claim, parse_ledger
+from kubefolio.core import bounded_yaml
+from kubefolio.core.errors import LedgerError
+from kubefolio.core.owner_file import child
+from kubefolio.pipeline.written import read_written
+from kubefolio.scaffold.join import Edit, yaml_file
+
+
+def plan_claims(file: Path, claims: Sequence[Claim]) -> Edit:
+    """Return the edit that adds claims to the end of a ledger, which needn't exist."""
+    text = read_written(file) if file.exists() else ""
+    text = text.removesuffix("\n") + "\n"
+    root = bounded_yaml.compose(text)
+    listed = child(root, "claims") if isinstance(root, yaml.MappingNode) else root
+    if listed and listed.start_mark.index == len(text):  # the document has only its `---`
+        listed = None
+    changed = yaml_file.extend(text, listed, [_to_entry(claim) for claim in claims])
+    written = {claim.id for claim in parse_ledger(changed, file.name).claims}
+    if any(claim.id not in written for claim in claims):
+        raise LedgerError(f"{file}: can't be extended, so nothing was changed. Write its claims as a plain list")
+    return Edit.keeping_form(file, changed)
+
+
+def _to_entry(claim: Claim) -> dict[str, str]:
+    entry = {"id": claim.id, "says": claim.says, "measure": claim.measure, "expect": claim.expect}
+    if claim.severity == "warn":
+        entry["severity"] = claim.severity
+    return entry
+
+
+def plan_links(page: Path, text: str, numbers: Iterable[Found]) -> Edit:
+    """Return the edit that links numbers to their claims. `text` is the page in which they were found."""
+    if read_written(page) != text:
+        raise LedgerError(f"{page}: has changed meanwhile, so nothing was saved. Type: kubefolio check --suggest")
+    for number in sorted(numbers, reverse=True):  # from the end, so that the other positions stay
+        if number.link:
+            start, end = number.link
+            text = f"{text[:start]}[{text[start:end]}](claim:{number.claim}){text[end:]}"
+    return Edit.keeping_form(page, text)
