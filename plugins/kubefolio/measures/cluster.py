@@ -189,8 +189,8 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         Measure(
             f"{resource}.requested",
             f"{title} requested",
-            f"Sum of the {resource} requests of all containers of pods that are on a node and have not finished. Init "
-            "containers and pod overhead are not counted.",
+            f"Sum of the {resource} requests of pods that are on a node and have not finished, as the scheduler "
+            "counts them: with sidecars and overhead, and with an init container's request if that is greater.",
             requested,
             unit,
             adds_up=True,
