@@ -9,10 +9,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from decimal import Decimal
 
-from packaging.specifiers import InvalidSpecifier, SpecifierSet
-from packaging.version import InvalidVersion, Version
-
 from kubefolio.core.spelling import read_number, tidy
+from kubefolio.core.version_ranges import Comparison
+from kubefolio.core.versions import VersionNumber
 from kubefolio.facts.base import Missing
 
 _LIST = re.compile(r"in\s*\[(.*)\]", re.DOTALL | re.IGNORECASE)
@@ -167,35 +166,33 @@ _FOUND = re.compile(
     r"(?<![\w.])v?(\d+(?:\.\d+)+)(?:-?(alpha|beta|rc)[.-]?(\d+))?(?![\d.]*\d|[^\s,]*/)", re.IGNORECASE | re.ASCII
 )
 _WRITTEN = re.compile(r"v?(\d+(?:\.\d+)*)(?:-?(alpha|beta|rc)[.-]?(\d+))?(\.\*)?(?:[+-][\w.+-]*)?", re.IGNORECASE)
-_PRE = {"alpha": "a", "beta": "b", "rc": "rc"}
 MAX_CHARACTERS = 2000
 
 
 def _version_test(sign: str, written: re.Match[str]) -> Callable[[str], Answer]:
     """Return a test for every version in a text: if nodes differ, all of them must match."""
-    allowed = _parse_range(sign, written)
+    comparison = _parse_comparison(sign, written)
 
     def test(value: str) -> Answer:
-        versions = [Version(_join(*match.groups())) for match in _FOUND.finditer(value[:MAX_CHARACTERS])]
+        versions = [_build_version(*match.groups()) for match in _FOUND.finditer(value[:MAX_CHARACTERS])]
         if not versions:
             return Missing("the measured value has no version", "undecidable")
-        return all(allowed.contains(version, prereleases=True) for version in versions)
+        return all(comparison.allows(version) for version in versions)
 
     return test
 
 
-def _parse_range(sign: str, written: re.Match[str]) -> SpecifierSet:
-    """Return the allowed versions; `~ 1.34` is `>= 1.34, < 1.35`, and `~ 1` is `>= 1, < 2`."""
-    number, mark, serial, wildcard = written.groups()
-    version = _join(number, mark, serial)
-    try:
-        if sign != "~":
-            return SpecifierSet(f"{sign}{version}{wildcard or ''}")
-        *major, last = number.split(".")[:2]
-        return SpecifierSet(f">={version},<{'.'.join((*major, str(int(last) + 1)))}")
-    except (InvalidSpecifier, InvalidVersion) as error:
-        raise ValueError(f"'{sign} {written[0]}' can't be compared with a version. Write it as in >= 1.34") from error
+def _parse_comparison(sign: str, written: re.Match[str]) -> Comparison:
+    """Return what a claim allows. Unlike in a chart, `1.34` is exactly 1.34.0; its whole line is `1.34.*`."""
+    numbers, stage, serial, wildcard = written.groups()
+    if wildcard and sign != "~" and (stage or sign not in ("==", "!=")):
+        raise ValueError(f"'{sign} {written[0]}' can't be compared with a version. Write it as in >= 1.34")
+    bound = _build_version(numbers, stage, serial)
+    includes_prereleases = sign == "<" or (wildcard and sign != "~")
+    if includes_prereleases and not stage:
+        bound = VersionNumber(bound.numbers, "0")  # the first of them
+    return Comparison(sign.replace("==", "="), bound, is_line=bool(wildcard))
 
 
-def _join(number: str, mark: str | None, serial: str | None) -> str:
-    return f"{number}{_PRE[mark.lower()]}{serial}" if mark else number
+def _build_version(numbers: str, stage: str | None, serial: str | None) -> VersionNumber:
+    return VersionNumber(tuple(map(int, numbers.split("."))), f"{stage.lower()}.{serial}" if stage else "")

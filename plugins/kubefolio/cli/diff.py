@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
-from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
 
@@ -18,6 +17,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings, SourcesSettings, choose_texts
 from kubefolio.core.errors import SettingsError, SnapshotError, SourceError
 from kubefolio.core.terminal import plain
+from kubefolio.core.versions import find_direction
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import History, State, rename
@@ -25,6 +25,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
 from kubefolio.measures.base import format_value
+from kubefolio.model.access import Access, find_access, is_opened
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Dependencies, find_dependencies
 from kubefolio.model.zones import state_exposure
@@ -211,31 +212,54 @@ def _read_commit(settings: Settings, commit: str | None) -> FactSet:
 def _compare(before: Side, after: Side, network: str) -> Iterator[Row]:
     changes = History((before.state, after.state)).changes
     for change in sorted(changes, key=lambda entry: (entry.name != "Kubernetes", entry.name.lower())):
-        area = "Downgraded" if change.kind == "upgraded" and not change.is_upgrade else change.kind.capitalize()
-        users = _list_users(change.name, before, after) if area == "Removed" else ()
-        yield Row(area, change.name, change.before.removeprefix("v"), change.after.removeprefix("v"), users)
-    zones = {"internet": INTERNET, "network": network, "inside": "Inside only"}
+        kind = find_direction(change.before, change.after) if change.kind == "upgraded" else change.kind
+        users = _list_users(change.name, before, after) if kind == "removed" else ()
+        old, new = change.before.removeprefix("v"), change.after.removeprefix("v")
+        yield Row(kind.capitalize(), change.name, old, new, users)
     for name in sorted(after.state.applications or ()):
-        (health, reach, earlier), (new_health, new_reach, other) = (
-            _inspect(name, side, zones) for side in (before, after)
-        )
-        if {health, new_health} <= HEALTH.keys() and health != new_health:
-            area = "Worse" if [*HEALTH].index(new_health) > [*HEALTH].index(health) else "Better"
-            yield Row(area, name, _word_health(health, earlier), _word_health(new_health, other))
-        if "" in ((side.state.applications or {}).get(name) for side in (before, after)):
-            continue  # who could reach it wasn't recorded
-        is_open = new_reach.startswith(INTERNET) and not reach.startswith(INTERNET)  # a new application may be open too
-        is_open = is_open and not reach.startswith(NOT_KNOWN)  # it may have been open before
-        if is_open or (reach and reach != new_reach):
-            yield Row("Opened" if is_open else "Reached", name, reach, new_reach)
-        elif earlier and other and (earlier.charts, earlier.images) == (other.charts, other.images):
-            was, now = (application.declared and application.declared.history for application in (earlier, other))
-            yield from [Row("Changed", name)] if was != now else []
+        yield from _compare_health(name, before, after)
+        yield from _compare_access(name, before, after, network)
+    yield from _compare_shares(before.state, after.state)
+
+
+def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
+    old, _ = _split_state(name, before)
+    new, _ = _split_state(name, after)
+    if {old, new} <= HEALTH.keys() and old != new:
+        area = "Worse" if [*HEALTH].index(new) > [*HEALTH].index(old) else "Better"
+        old_word = _word_health(old, before.applications.get(name))
+        new_word = _word_health(new, after.applications.get(name))
+        yield Row(area, name, old_word, new_word)
+
+
+def _compare_access(name: str, before: Side, after: Side, network: str) -> Iterator[Row]:
+    """Yield a change in who reaches an application; without one, whether its files changed at the same version."""
+    _, old_zone = _split_state(name, before)
+    _, new_zone = _split_state(name, after)
+    existed = name in (before.state.applications or ())
+    if not new_zone or (existed and not old_zone):
+        return  # it wasn't recorded
+    earlier = before.applications.get(name)
+    later = after.applications.get(name)
+    old = find_access(old_zone, earlier) if existed else None
+    new = find_access(new_zone, later)
+    if is_opened(old, new):
+        yield Row("Opened", name, _word_access(old, network), _word_access(new, network))
+    elif old and old != new:
+        yield Row("Reached", name, _word_access(old, network), _word_access(new, network))
+    elif earlier and later and (earlier.charts, earlier.images) == (later.charts, later.images):
+        was, now = (application.declared and application.declared.history for application in (earlier, later))
+        if was != now:
+            yield Row("Changed", name)
+
+
+def _compare_shares(before: State, after: State) -> Iterator[Row]:
     for id_, title in SHARES.items():
-        old, new = ((side.state.measures or {}).get(id_) for side in (before, after))
+        old, new = ((state.measures or {}).get(id_) for state in (before, after))
         if isinstance(old, int | float) and isinstance(new, int | float):
             texts = format_value(old, "ratio"), format_value(new, "ratio")
-            yield from [Row("Better" if new > old else "Worse", title, *texts)] if texts[0] != texts[1] else []
+            if texts[0] != texts[1]:
+                yield Row("Better" if new > old else "Worse", title, *texts)
 
 
 def _list_users(name: str, before: Side, after: Side) -> tuple[str, ...]:
@@ -260,23 +284,19 @@ def _word_health(health: str, application: Application | None) -> str:
     return HEALTH[health]
 
 
-def _inspect(name: str, side: Side, zones: Mapping[str, str]) -> tuple[str, str, Application | None]:
-    """Return an application's health, who can reach it at which hosts, and the application itself."""
+def _split_state(name: str, side: Side) -> tuple[str, str]:
+    """Return an application's health and zone, which a state stores as one text."""
     health, _, zone = str((side.state.applications or {}).get(name, "")).rpartition(" ")
-    application = side.applications.get(name)
-    ways = [way for way in application.ways if way.through] if application else []
-    if zone == "internet":
-        ways = [way for way in ways if way.zone == zone]
-    hosts = ", ".join(f"`{host}`" for host in dict.fromkeys(chain.from_iterable(way.hosts for way in ways)))
-    doors = ", ".join(dict.fromkeys(way.entrance.rpartition("/")[2] for way in ways if way.entrance))
-    if zone in zones:
-        who = zones[zone]
-    elif application and not application.health:  # only Git is known
-        who = f"Through {doors}" if doors else ""
-    else:
-        who = NOT_KNOWN if zone else ""
-    reach = ": ".join(filter(None, (who, hosts)))
-    return health, reach or ("No address" if application else ""), application
+    return health, zone
+
+
+def _word_access(access: Access | None, network: str) -> str:
+    if access is None:
+        return ""
+    zones = {"internet": INTERNET, "network": network, "inside": "Inside only", "unknown": NOT_KNOWN}
+    who = f"Through {', '.join(access.entrances)}" if access.entrances else zones.get(access.zone)
+    hosts = ", ".join(f"`{host}`" for host in access.hosts)
+    return ": ".join(filter(None, (who, hosts))) or "No address"
 
 
 def format_markdown(rows: list[Row]) -> str:
@@ -291,9 +311,9 @@ def format_markdown(rows: list[Row]) -> str:
     for warning in _warn_of_removals(rows):
         lines += [_escape(warning), ""]
     lines += ["| | | Before | After |", "|---|---|---|---|"]
-    for area, *cells, _users in (row for row in rows if row.area != "Changed"):
+    for area, *cells, _users in (row for row in rows if row.area != "Changed" or row.after):
         lines.append(f"| {' | '.join(('**Check**' if area in AREAS[:3] else area, *map(_escape, cells)))} |")
-    others = _escape(", ".join(names["Changed"]))
+    others = _escape(", ".join(row.name for row in rows if row.area == "Changed" and not row.after))
     return "\n".join((*lines, *(("", f"Changed without a new version: {others}.") if others else ())))
 
 

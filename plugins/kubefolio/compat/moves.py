@@ -239,6 +239,16 @@ MOVED_NAMES = {
     "site_files": {
         "pipeline.history": "MAX_HISTORY_BYTES Show read_example_history read_history write_history",
     },
+    "sources.gitops.patches": {
+        "sources.gitops.selectors": "EQUAL_TERM SET_TERM TERM",
+        "compat.templates": "holds",
+    },
+    "sources.gitops.revisions": {
+        "compat.templates": "RANGE",
+    },
+    "sources.gitops.template_functions": {
+        "compat.templates": "CONSTRAINT VERSION parse_version satisfies",
+    },
     "sources.kubernetes.client": {
         "facts.quantity": "parse_quantity",
     },

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -15,6 +14,7 @@ import msgspec
 from kubefolio.core.errors import SnapshotError
 from kubefolio.core.language import tr
 from kubefolio.core.text import decode, naming
+from kubefolio.core.versions import find_direction
 from kubefolio.facts.migrations.histories import is_whole_state, migrate_whole_state
 
 SCHEMA = 3
@@ -211,8 +211,7 @@ class Change(NamedTuple):
 
     @property
     def is_upgrade(self) -> bool:
-        old, new = ([int(part) for part in re.findall(r"\d+", text)] for text in (self.before, self.after))
-        return self.kind == "upgraded" and new > old
+        return self.kind == "upgraded" and find_direction(self.before, self.after) == "upgraded"
 
 
 def describe(change: Change) -> str:

@@ -17,6 +17,7 @@ from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.gotemplate import Library, Parsed, render
 from kubefolio.sources.gitops.patterns import Pattern
 from kubefolio.sources.gitops.repository import Body, Obj, Repo, mapping, mappings, string, strings
+from kubefolio.sources.gitops.selectors import read_labels, read_selector
 from kubefolio.sources.gitops.template_functions import GoTemplateError, go_value, map_strings, merged, sanitize
 
 PLACEHOLDER = re.compile(r"\{\{([^{}]*)\}\}")
@@ -57,17 +58,7 @@ def flatten(value: Plain, prefix: str = "", out: Body | None = None) -> dict[str
 
 def selected(selector: Body, params: Body) -> bool:
     """Return whether parameters or labels match a label selector."""
-    flat = flatten(params) if selector else {}
-    if any(flat.get(key) != string(value) for key, value in mapping(selector.get("matchLabels")).items()):
-        return False
-    for item in mappings(selector.get("matchExpressions")):
-        key = string(item.get("key"))
-        values = strings(item.get("values"))
-        holds = {"In": flat.get(key) in values, "NotIn": flat.get(key) not in values,
-                 "Exists": key in flat, "DoesNotExist": key not in flat}  # fmt: skip
-        if not holds.get(string(item.get("operator"))):
-            return False
-    return True
+    return not selector or read_selector(selector).selects(read_labels(flatten(params)))
 
 
 def kind_of(generator: Body) -> str:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import accumulate
 from typing import NamedTuple
 
+from kubefolio.core.versions import parse_semver
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops import documents, globs
 from kubefolio.sources.gitops.argocd import parse_values
@@ -38,7 +39,7 @@ from kubefolio.sources.gitops.repository import (
     string,
     strings,
 )
-from kubefolio.sources.gitops.template_functions import VERSION, GoTemplateError, map_strings
+from kubefolio.sources.gitops.template_functions import GoTemplateError, map_strings
 from kubefolio.sources.gitops.uncertain import forget_versions
 from kubefolio.sources.gitops.values import Values, as_nulls, parse_parameter
 
@@ -339,7 +340,7 @@ def _pinned_revision(source: Obj | None) -> str:
     ref = mapping(source.spec.get("ref"))
     if source.kind == "OCIRepository":
         tag = string(ref.get("tag"))
-        return string(ref.get("digest")) or (tag if VERSION.match(tag) and not ref.get("semver") else "")
+        return string(ref.get("digest")) or (tag if parse_semver(tag) and not ref.get("semver") else "")
     return next((string(ref[key]) for key in ("commit", "name", "semver", "tag", "branch") if ref.get(key)), "")
 
 

@@ -13,6 +13,7 @@ from kubefolio.sources.gitops.budget import (
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.patterns import Pattern
 from kubefolio.sources.gitops.repository import Body, Obj, mapping, mappings, sequence, string, strings
+from kubefolio.sources.gitops.selectors import parse_selector, read_labels
 
 BUILT_IN_GROUPS = frozenset({"", "apps", "batch", "autoscaling", "policy", "networking.k8s.io"})
 MERGE_KEYS = {
@@ -27,9 +28,6 @@ MERGE_KEYS = {
 MAX_OPERATIONS = 500
 NAME = re.compile(r"(?:[\w-]|\\[.-])*+")
 """A pattern that only matches one text."""
-TERM = re.compile(r"(?:[^,(]|\([^)]*\))+")
-SET_TERM = re.compile(r"(\S+)\s+(in|notin)\s*\(([^)]*)\)")
-EQUAL_TERM = re.compile(r"([^=!]*)(!=|==?|)(.*)", re.DOTALL)
 
 
 class PatchError(Exception):
@@ -158,21 +156,7 @@ def matches(pattern: str, value: str) -> bool:
 
 def selected(selector: str, labels: Body) -> bool:
     spend_characters(len(selector) * (selector.count("(") + 1))
-    return all(holds(term.strip(), labels) for term in TERM.findall(selector) if term.strip())
-
-
-def holds(term: str, labels: Body) -> bool:
-    """Evaluate one term of a label selector, such as `a`, `!a`, `a=b` or `a in (b, c)`."""
-    if term.startswith("!"):
-        return term[1:].strip() not in labels
-    match = SET_TERM.match(term)
-    if match is not None:
-        values = [value.strip() for value in match[3].split(",")]
-        return (string(labels.get(match[1])) in values) == (match[2] == "in")
-    key, sign, value = (part.strip() for part in EQUAL_TERM.match(term).groups())  # type: ignore[union-attr]
-    if not sign:
-        return key in labels
-    return (string(labels.get(key)) == value) != sign.startswith("!")
+    return not selector or parse_selector(selector).selects(read_labels(labels))
 
 
 def replace(objects: list[Obj], item: Body) -> list[Obj]:

@@ -6,16 +6,16 @@ from functools import cached_property
 from pathlib import Path
 
 from kubefolio.core.errors import SourceError
+from kubefolio.core.version_ranges import VersionRange, parse_range
+from kubefolio.core.versions import parse_semver
 from kubefolio.sources.gitops import git
 from kubefolio.sources.gitops.checkout import Checkout, Tree, commit_tree, resolve
 from kubefolio.sources.gitops.settings import GitopsSettings, is_scp_like
-from kubefolio.sources.gitops.template_functions import VERSION, GoTemplateError, parse_version, semver_compare
 from kubefolio.sources.options import read_secret
 
 USUAL_BRANCHES = ("main", "master")
 MAX_REVISIONS = 100
 COMMIT = re.compile(r"[0-9a-f]{7,64}")
-RANGE = re.compile(r"[*^~<>=]|\d\.[xX]\b")
 
 
 class Revisions(ExitStack):
@@ -81,17 +81,18 @@ class Revisions(ExitStack):
                 return self._refs[name]
         if COMMIT.fullmatch(revision):
             return revision
-        if RANGE.search(revision) or VERSION.match(revision):
-            return self._refs.get(f"refs/tags/{self._find_latest_tag(revision)}", "")
+        if allowed := parse_range(revision):
+            return self._refs.get(f"refs/tags/{self._find_latest_tag(allowed)}", "")
         return ""
 
-    def _find_latest_tag(self, constraint: str) -> str:
-        tags = [name.removeprefix("refs/tags/") for name in self._refs]
-        versions = [tag for tag in tags if VERSION.match(tag) and ("-" in constraint or "-" not in tag)]
-        try:
-            return max((tag for tag in versions if semver_compare(constraint, tag)), key=parse_version, default="")
-        except GoTemplateError:
-            return ""
+    def _find_latest_tag(self, allowed: VersionRange) -> str:
+        versions = {}
+        for name in self._refs:
+            tag = name.removeprefix("refs/tags/")
+            version = parse_semver(tag)
+            if version and version in allowed:
+                versions[tag] = version
+        return max(versions, key=versions.__getitem__, default="")
 
     def _read_tree(self, store: Path, commit: str) -> Tree:
         try:

@@ -12,6 +12,8 @@ from functools import partial, reduce
 from typing import NoReturn
 from urllib.parse import quote_plus, urlsplit
 
+from kubefolio.core.version_ranges import parse_range
+from kubefolio.core.versions import VersionNumber, parse_semver
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.budget import (
     LimitError,
@@ -25,8 +27,6 @@ from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.patterns import Pattern
 
 VERB = re.compile(r"%([-+# 0]*+)(\d*)(?:\.(\d+))?([a-zA-Z%])")
-VERSION = re.compile(r"v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z.-]+))?(?:\+.*)?$")
-CONSTRAINT = re.compile(r"(>=|<=|!=|=|>|<|\^|~>?)?\s*v?([0-9xX*][0-9A-Za-z.*+-]*)")
 PLAIN = re.compile(r"[\w./](?:[\w./@+,%-]|:(?=[^\s])| (?=[\w./(]))*\Z", re.ASCII)
 """Strings that don't need quotes in YAML."""
 GROUP = re.compile(r"\$(?:\{(\w+)\}|(\w+))")
@@ -178,37 +178,26 @@ def kind_of(value: Plain) -> str:
     return next((name for kind, name in names if isinstance(value, kind)), "map")
 
 
-def parse_version(text: str) -> tuple[tuple[int, ...], bool, str]:
-    """Return a semantic version as a tuple that sorts correctly."""
-    match = VERSION.match(str(text).strip())
-    if match is None:
+def _need_version(text: str) -> VersionNumber:
+    version = parse_semver(str(text))
+    if version is None:
         raise GoTemplateError("not a semantic version")
-    return tuple(int(match[n] or 0) for n in (1, 2, 3)), not match[4], match[4] or ""
+    return version
 
 
 def semver(text: str) -> dict[str, Plain]:
-    numbers, _, pre = parse_version(text)
-    return dict(zip(("Major", "Minor", "Patch"), numbers, strict=True)) | {"Prerelease": pre, "Original": text}
+    version = _need_version(text)
+    major, minor, patch = version.first(3)
+    return {"Major": major, "Minor": minor, "Patch": patch, "Prerelease": version.prerelease, "Original": text}
 
 
 def semver_compare(constraint: str, version: str) -> bool:
     """Return whether a version satisfies a constraint such as `>=1.2, <2 || ^3`."""
-    choices = (CONSTRAINT.findall(choice) for choice in str(constraint).split("||"))
-    return any(all(satisfies(version, sign or "=", bound) for sign, bound in choice) for choice in choices)
-
-
-def satisfies(version: str, sign: str, bound: str) -> bool:
-    spend(10 + len(str(version)))
-    if bound in ("*", "x", "X"):
-        return True
-    given = [part for part in bound.partition("-")[0].split(".") if part.isdigit()]
-    asked = parse_version(version)
-    low = parse_version(".".join(given) + "".join(bound.partition("-")[1:]))
-    fixed = {"=": len(given), "^": next((i + 1 for i, n in enumerate(given) if int(n)), len(given))}
-    if sign in ("=", "~", "~>", "^"):
-        length = fixed.get(sign, min(len(given), 2))
-        return asked >= low and asked[0][:length] == low[0][:length]
-    return {">=": asked >= low, "<=": asked <= low, ">": asked > low, "<": asked < low, "!=": asked != low}[sign]
+    spend(10 * len(str(constraint)) + len(str(version)))
+    allowed = parse_range(str(constraint))
+    if allowed is None:
+        raise GoTemplateError("not a range of versions")
+    return _need_version(version) in allowed
 
 
 def to_yaml(value: Plain) -> str:

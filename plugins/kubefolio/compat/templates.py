@@ -1,0 +1,27 @@
+"""Released helpers of Go templates, patches and revisions."""
+
+import re
+
+from kubefolio.sources.gitops.patches import selected
+from kubefolio.sources.gitops.repository import Body
+from kubefolio.sources.gitops.template_functions import semver, semver_compare
+
+VERSION = re.compile(r"v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z.-]+))?(?:\+.*)?$")
+CONSTRAINT = re.compile(r"(>=|<=|!=|=|>|<|\^|~>?)?\s*v?([0-9xX*][0-9A-Za-z.*+-]*)")
+RANGE = re.compile(r"[*^~<>=]|\d\.[xX]\b")
+
+
+def parse_version(text: str) -> tuple[tuple[int, ...], bool, str]:
+    """Return the numbers of a semantic version, whether it's a release, and its pre-release."""
+    parts = semver(str(text).strip())
+    return (parts["Major"], parts["Minor"], parts["Patch"]), not parts["Prerelease"], parts["Prerelease"]
+
+
+def satisfies(version: str, sign: str, bound: str) -> bool:
+    """Return whether a version satisfies one comparison."""
+    return semver_compare(sign + bound, version)
+
+
+def holds(term: str, labels: Body) -> bool:
+    """Evaluate one term of a label selector."""
+    return selected(term, labels)
