@@ -405,7 +405,8 @@ class Names:
         if word in names or word in ordinary():
             return True
         stem = word.rstrip("0123456789")
-        return len(stem) > 1 and (stem in names or stem in ordinary())
+        is_attached = not part.rpartition("-")[2].isdigit()
+        return is_attached and len(stem) > 1 and (stem in names or stem in ordinary())
 
     def _show(self, text: str) -> str:
         """Replace all private names in a text."""
