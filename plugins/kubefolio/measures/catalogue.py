@@ -9,7 +9,7 @@ from functools import cached_property, partial
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.owner_file import suggest
 from kubefolio.facts.metrics import Query
-from kubefolio.measures import backups, cluster, delivery, dependencies, failure, gitops, promql, upgrades
+from kubefolio.measures import backups, cluster, crowdsec, delivery, dependencies, failure, gitops, promql, upgrades
 from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.base import Measure, Unit
 from kubefolio.measures.standard.score import SCORER, Scorer
@@ -55,6 +55,7 @@ class Catalogue:
             *failure.MEASURES,
             *gitops.MEASURES,
             *map(self._ask, promql.MEASURES),
+            *map(self._ask, crowdsec.MEASURES),
             *self.scorer.measures,
             *(measure for objective in self.objectives for measure in objective.measures),
             *upgrades.MEASURES,

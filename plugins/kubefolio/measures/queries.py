@@ -26,6 +26,7 @@ _FREE = f"node_filesystem_avail_bytes{_LOCAL}"
 _SIZE = f"node_filesystem_size_bytes{_LOCAL}"
 _RESTARTS = "kube_pod_container_status_restarts_total"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
+_CLOUDFLARE_BOUNCER = "crowdsec_cloudflare_worker_bouncer"
 _FIRING = 'ALERTS{alertstate="firing", alertname!~"Watchdog|InfoInhibitor"}'
 """Those two fire as long as alerting works, so there's no 0 without them."""
 
@@ -70,6 +71,16 @@ def _by_workload(name: str, promql: str, identity: str = _CONTAINER) -> Query:
     return _query(name, f"sum by ({', '.join(WORKLOAD)}) ({joined})", WORKLOAD, STEP_OF_USE_S)
 
 
+def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = ()) -> Query:
+    """Return the blocks in the 24 hours before each hour of a week.
+
+    A counter only appears with its first block. Until then, the `others` of its exporter show that there was none.
+    """
+    increases = " or ".join(f"increase({counter}[24h])" for counter in blocks)
+    zeros = [f"0 * count({counter})" for counter in others]
+    return _query(name, " or ".join([_add_up(increases), *zeros]), (), HOUR_S)
+
+
 INSTANT = (
     _query("volume.used", f"max by ({', '.join(CLAIM)}) (kubelet_volume_stats_used_bytes)", CLAIM),
     _query(
@@ -100,6 +111,17 @@ RANGE = (
     ),
     _query("node.cpu", f"1 - avg by (nodename) ({by_node(_IDLE, 'cpu')})", NODE, HOUR_S),
     _query("node.memory", f"1 - {by_node(f'{_AVAILABLE} / {_MEMORY}')}", NODE, HOUR_S),
+)
+
+BLOCKS = (
+    _count_blocks(
+        "crowdsec.blocked_requests",
+        ('bouncer_requests_total{action="ban"}', f'{_CLOUDFLARE_BOUNCER}_blocked_requests{{remediation="ban"}}'),
+        ('bouncer_requests_total{action="allow"}', f"{_CLOUDFLARE_BOUNCER}_processed_requests"),
+    ),
+    _count_blocks("crowdsec.dropped_packets", ("fw_bouncer_dropped_packets",)),
+    _count_blocks("crowdsec.appsec_blocks", ("cs_appsec_block_total",), ("cs_appsec_reqs_total",)),
+    _count_blocks("crowdsec.matches", ("cs_lapi_decisions_ok_total",), ("cs_lapi_decisions_ko_total",)),
 )
 
 USE = (
