@@ -191,7 +191,10 @@ def test_the_nearest_policy_of_the_mesh_says_whether_encryption_is_required(
     peers: tuple[PeerAuthentication, ...], mode: str
 ) -> None:
     facts = with_(namespaces=found(namespace(**AMBIENT)), peer_authentications=found(*peers))
-    assert Protection(facts).encryption(WEB) == Encryption("Istio ambient", mode)
+    without_switch = mode.replace("DISABLE", "PERMISSIVE")  # ztunnel always offers it
+    assert Protection(facts).encryption(WEB) == Encryption("Istio ambient", without_switch)
+    facts = with_(namespaces=found(namespace(istio_injection="enabled")), peer_authentications=found(*peers))
+    assert Protection(facts).encryption(WEB) == Encryption("Istio sidecar", mode)
 
 
 def test_port_level_mtls_may_allow_plain_text() -> None:

@@ -177,6 +177,13 @@ MOVED_NAMES = {
         "facts.software": "PARTS",
         "model.namespaces": "ALIASED SHARED",
     },
+    "model.mesh": {
+        "compat.protections": "MESHES runs",
+        "integrations.istio": "ISTIOD ROOT_NAMESPACE ZTUNNEL",
+    },
+    "rendering.pages.checks.proof": {
+        "compat.protections": "judge_share",
+    },
     "model.platform": {
         "model.cni": "ENFORCERS FLANNEL IGNORANT NETWORKS OWN_NETWORKS",
     },

@@ -177,6 +177,8 @@ class NetworkPolicy(Tracked, frozen=True):
     selects_all: Public[bool | Missing] = NOT_RECORDED
     ingress_rules: Public[int | Missing] = NOT_RECORDED
     egress_rules: Public[int | Missing] = NOT_RECORDED
+    allows_mesh_ingress: Public[bool | Missing] = NOT_RECORDED
+    """Whether a rule allows all namespaces on port 15008."""
 
     @property
     def selector(self) -> Selector:

@@ -63,6 +63,8 @@ class CiliumRule(msgspec.Struct, frozen=True):
     allows_world_ingress: Public[bool | Missing] = NOT_RECORDED
     blocks: Public[tuple[Untrusted, ...]] = ()
     """Directions in which a deny rule covers all pods, whatever other rules allow."""
+    allows_mesh_ingress: Public[bool | Missing] = NOT_RECORDED
+    """Whether a rule allows all endpoints of the cluster on port 15008."""
 
 
 class CiliumPolicy(msgspec.Struct, frozen=True):

@@ -9,10 +9,14 @@ from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
 from kubefolio.facts.cluster import Resources
 from kubefolio.facts.dependencies import Connection, Mention
 from kubefolio.facts.editions import AliasedImage, AliasedNode, Name, Private, Public
+from kubefolio.facts.image import is_image_of
 from kubefolio.facts.scheduling import Fates, PodRules
 from kubefolio.facts.selector import Requirement, Selector
 
-WorkloadKind = Literal["Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Rollout"]
+WorkloadKind = Literal["Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Rollout", "Pod"]
+"""Pod: one that no workload describes, while the model judges it."""
+TEMPLATE_OWNERS = frozenset({"ReplicaSet", "StatefulSet", "DaemonSet", "Job"})
+"""Owners of pods that are made from a workload's template."""
 Progress = Literal["done", "updating", "paused", "failed", "unreported"]
 """How far a controller has got with the last update; for a Job or a CronJob, with the last run."""
 
@@ -98,7 +102,7 @@ class Workload(Tracked, frozen=True):
     last_change: Public[Change | None] = None
     """Apart from its status and its number of pods."""
     enforces_policies: Public[bool | None] = False
-    """Whether a container has the argument `--enable-network-policy=true`, like the agent of the Amazon VPC CNI."""
+    """The argument `--enable-network-policy`, as of the Amazon VPC CNI's agent; None if its value isn't known."""
     team: Private[Untrusted] = Untrusted("")
     suspended: Public[bool | Missing] = NOT_RECORDED
     host_access: Public[tuple[str, ...] | Missing] = NOT_RECORDED
@@ -128,6 +132,21 @@ class Workload(Tracked, frozen=True):
         if isinstance(self.init_containers, Missing):
             return self.containers
         return (*self.containers, *self.init_containers)
+
+    def runs(self, *repositories: str) -> bool:
+        """Return whether a main container is recognised as one of these images; see `is_image_of`."""
+        return any(is_image_of(container.image, *repositories) for container in self.containers)
+
+
+class PodSpec(msgspec.Struct, frozen=True):
+    """The settings of a pod that has no template. The fields are those of Workload."""
+
+    containers: Public[tuple[Container, ...]]
+    init_containers: Public[tuple[Container, ...]]
+    service_account: Name[Untrusted]
+    automount_token: Public[bool | None]
+    host_access: Public[tuple[str, ...]]
+    root_access: Public[tuple[str, ...]]
 
 
 class Stop(msgspec.Struct, frozen=True):
@@ -171,6 +190,8 @@ class Pod(Namespaced, frozen=True):
     """None in older snapshots and in the public edition."""
     fates: Public[Fates | None] = None
     """Set by `model.failure` for the public edition, which has no rules."""
+    spec: Public[PodSpec | None] = None
+    """None if it's the pod of a workload, and in older snapshots."""
 
     @property
     def is_finished(self) -> bool:

@@ -31,6 +31,7 @@ _MODULES = (
     "other_forwarders",
     "cilium",
     "istio",
+    "linkerd",
     "cert_manager",
     "external_secrets",
     "sealed_secrets",

@@ -1,11 +1,12 @@
 """What the module of a tool declares."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.common import Kind
 from kubefolio.integrations.entrances import Attachment, Detachment, Entrance, Forwarder, Guard
 from kubefolio.integrations.evidence import (
@@ -20,6 +21,7 @@ from kubefolio.integrations.evidence import (
 )
 from kubefolio.integrations.placement import DaemonGroup, VolumePlace, VolumeRelease
 from kubefolio.integrations.running import Delivery, PodOwner
+from kubefolio.integrations.safeguards import Membership, Safeguard, SafeguardKind
 
 
 def _no_evidence(*_subjects: object) -> tuple[()]:
@@ -60,6 +62,12 @@ class Integration:
     list_volume_places: Callable[[FactSet], Iterable[VolumePlace]] = _no_evidence
     list_volume_releases: Callable[[FactSet], Iterable[VolumeRelease]] = _no_evidence
     list_daemon_groups: Callable[[FactSet], Iterable[DaemonGroup]] = _no_evidence
+
+    safeguard_fields: Mapping[SafeguardKind, str] = field(default_factory=dict)
+    """What `list_safeguards` yields, with the field of FactSet that it reads."""
+    list_safeguards: Callable[[FactSet], Iterable[Safeguard]] = _no_evidence
+    list_memberships: Callable[[FactSet, Workload, Sequence[Pod]], Iterable[Membership]] = _no_evidence
+    """The mesh of a workload with these running pods."""
 
     exposure_fields: tuple[str, ...] = ()
     """Fields of FactSet besides routes that must be read before "not open to the internet" can be said."""

@@ -1,6 +1,7 @@
 """Cilium's network policies."""
 
 from collections.abc import Sequence
+from itertools import chain
 
 import msgspec
 
@@ -9,6 +10,7 @@ from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind, SelectorWire, condition, selector
 from kubefolio.integrations.decode import Text, Wire, convert
+from kubefolio.integrations.istio import HBONE_PORT
 
 NAMESPACE_KEYS = frozenset(
     {"io.kubernetes.pod.namespace", "io.cilium.k8s.namespace.labels.kubernetes.io/metadata.name"}
@@ -28,6 +30,13 @@ class CiliumPortWire(Wire):
         is_whole_range = str(self.port) == "1" and self.end_port == LAST_PORT
         return self.protocol in ("ANY", "TCP") and (str(self.port) == "0" or is_whole_range)
 
+    def covers(self, port: int) -> bool:
+        """Return whether it includes a TCP port."""
+        if self.protocol not in ("ANY", "TCP") or not str(self.port).isdecimal():
+            return False
+        first = int(self.port)
+        return self.is_any or first <= port <= (self.end_port or first)
+
 
 class CiliumPortsWire(Wire):
     ports: list[CiliumPortWire] | None = None
@@ -41,6 +50,10 @@ class CiliumRuleWire(Wire):
 class CiliumIngressWire(CiliumRuleWire):
     entities: list[str] | None = msgspec.field(name="fromEntities", default=None)
     endpoints: list[SelectorWire] | None = msgspec.field(name="fromEndpoints", default=None)
+    ranges: list[msgspec.Raw] | None = msgspec.field(name="fromCIDR", default=None)
+    range_sets: list[msgspec.Raw] | None = msgspec.field(name="fromCIDRSet", default=None)
+    from_nodes: list[msgspec.Raw] | None = None
+    from_groups: list[msgspec.Raw] | None = None
 
 
 class CiliumEgressWire(CiliumRuleWire):
@@ -94,7 +107,19 @@ def _cilium_rule(spec: CiliumSpecWire, namespace: str) -> CiliumRule:
         egress_rules=len(spec.egress or ()),
         allows_world_ingress="world" in sources,
         blocks=tuple(blocks),
+        allows_mesh_ingress=any(_allows_mesh(rule, namespace) for rule in spec.ingress or ()),
     )
+
+
+def _allows_mesh(rule: CiliumIngressWire, namespace: str) -> bool:
+    ports = chain.from_iterable(entry.ports or () for entry in rule.to_ports or ())
+    if not any(port.covers(HBONE_PORT) for port in ports):
+        return False
+    sources = (rule.entities, rule.endpoints, rule.ranges, rule.range_sets, rule.from_nodes, rule.from_groups)
+    if all(source is None for source in sources):
+        return True
+    has_every_pod = any(_selects_every_pod(endpoints, namespace) for endpoints in rule.endpoints or ())
+    return has_every_pod or not {"all", "cluster"}.isdisjoint(rule.entities or ())
 
 
 def _find_peers(rules: Sequence[CiliumIngressWire | CiliumEgressWire] | None, namespace: str) -> set[str]:

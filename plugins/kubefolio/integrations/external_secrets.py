@@ -1,11 +1,24 @@
 """External Secrets: whether they were fetched."""
 
+from collections.abc import Iterator
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind, condition, reference
+from kubefolio.integrations.safeguards import Safeguard
+
+
+def _list_safeguards(facts: FactSet) -> Iterator[Safeguard]:
+    for secret in seen(facts.external_secrets):
+        yield Safeguard("External Secrets", works=secret.synced is True)
+
 
 INTEGRATION = Integration(
     name="External Secrets",
     understood=("Whether an ExternalSecret is synced, never what it contains."),
+    safeguard_fields={"vault": "external_secrets"},
+    list_safeguards=_list_safeguards,
     kinds=(
         Kind(
             "external_secrets",

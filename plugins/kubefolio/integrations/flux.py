@@ -25,6 +25,7 @@ from kubefolio.integrations.common import ConditionWire, Kind, find_condition, o
 from kubefolio.integrations.decode import Conversion, Text, Wire, constant, convert
 from kubefolio.integrations.routes import NamedWire
 from kubefolio.integrations.running import Delivery, HealthState
+from kubefolio.integrations.safeguards import Safeguard
 
 INVENTORY_SEPARATORS = 3
 _SOURCES = "source.toolkit.fluxcd.io"
@@ -270,6 +271,13 @@ FLUX: dict[str, str | Conversion] = {
     "objects": convert(inventory, "status.inventory.entries[].id"),
 }
 
+
+def _list_safeguards(facts: FactSet) -> Iterator[Safeguard]:
+    for kustomization in seen(facts.flux_kustomizations):
+        if kustomization.decrypts is True:
+            yield Safeguard("SOPS", works=bool(kustomization.revision))
+
+
 INTEGRATION = Integration(
     name="Flux",
     understood=(
@@ -277,6 +285,8 @@ INTEGRATION = Integration(
         "or a HelmChart is only known by its name."
     ),
     list_deliveries=list_deliveries,
+    safeguard_fields={"decryption": "flux_kustomizations"},
+    list_safeguards=_list_safeguards,
     kinds=(
         _source_kind("flux_git_repositories", "GitRepository"),
         _source_kind("flux_helm_repositories", "HelmRepository"),

@@ -1,11 +1,31 @@
-"""Istio: where mutual TLS is required."""
+"""Istio: which pods are in the mesh, and where mutual TLS is required."""
 
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import find_gap
+from kubefolio.facts.image import is_image_of
+from kubefolio.facts.merge import seen
+from kubefolio.facts.security import PeerAuthentication
 from kubefolio.facts.selector import Selector
+from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind, length
 from kubefolio.integrations.decode import Wire, convert, pairs
+from kubefolio.integrations.safeguards import Membership, Mesh
 
 ISTIO = "security.istio.io/v1 security.istio.io/v1beta1"
+ISTIOD = "istio/pilot"
+ZTUNNEL = "istio/ztunnel"
+ROOT_NAMESPACE = "istio-system"
+"""Where the policies for the whole mesh are, unless istiod runs elsewhere."""
+HBONE_PORT = 15008
+"""All traffic of the ambient mesh arrives here, and is passed to its original port inside the pod."""
+_NO_ZTUNNEL = Missing("pods are in the ambient mesh, but no ztunnel was recognised", "undecidable")
+_NO_ISTIOD = Missing("istiod wasn't recognised, so the policy for the whole mesh isn't known", "undecidable")
 
 
 class PortModeWire(Wire):
@@ -16,9 +36,120 @@ def _count_plain_ports(ports: dict[str, PortModeWire] | None) -> int:
     return sum(port.mode in ("DISABLE", "PERMISSIVE") for port in (ports or {}).values())
 
 
+def _is_component(workload: Workload, name: str, repository: str) -> bool:
+    """Return whether a workload is istiod or ztunnel. Istio's charts set the label, whatever `hub` and `image` are."""
+    return ("app", name) in workload.labels or workload.runs(repository)
+
+
+def _list_ztunnels(facts: FactSet) -> Iterator[Pod]:
+    daemon_sets = [daemon for daemon in seen(facts.daemon_sets) if _is_component(daemon, "ztunnel", ZTUNNEL)]
+    owners = {(daemon.namespace, daemon.name) for daemon in daemon_sets}
+    for pod in seen(facts.pods):
+        is_owned = pod.owner and (pod.namespace, pod.owner.name) in owners
+        if is_owned or any(is_image_of(image, ZTUNNEL) for image, _digest in pod.images):
+            yield pod
+
+
+class _Installation:
+    """Istio's components and policies in a cluster."""
+
+    def __init__(self, facts: FactSet) -> None:
+        self._facts = facts
+        self._namespaces = {namespace.name: namespace for namespace in seen(facts.namespaces)}
+        istiods = [workload for workload in seen(facts.deployments) if _is_component(workload, "istiod", ISTIOD)]
+        self._has_istiod = bool(istiods)
+        self._root = min((istiod.namespace for istiod in istiods), default=ROOT_NAMESPACE)
+        self._policies = defaultdict[str, list[PeerAuthentication]](list)
+        """By namespace, the oldest first: of several with one scope, Istio uses that."""
+        policies = seen(facts.peer_authentications)
+        for policy in sorted(policies, key=lambda policy: policy.created_at.timestamp() if policy.created_at else 0):
+            self._policies[policy.namespace].append(policy)
+
+    def find_by_labels(self, workload: Workload) -> Mesh:
+        """Return the mesh that the labels of a workload ask for, else those of its namespace."""
+        labels = dict[str, str](workload.labels)
+        dataplane = labels.get("istio.io/dataplane-mode")
+        injection = labels.get("sidecar.istio.io/inject")
+        namespace = self._namespaces.get(workload.namespace)
+        namespace_injects = namespace and (namespace.istio_injection == "enabled" or namespace.istio_revision)
+        is_asked_for = namespace_injects or injection == "true" or "istio.io/rev" in labels
+        is_refused = injection == "false" or (namespace and namespace.istio_injection == "disabled")
+        if is_asked_for and not is_refused:
+            return "Istio sidecar"
+        if namespace and not dataplane:
+            dataplane = namespace.istio_dataplane
+        return "Istio ambient" if dataplane == "ambient" else ""
+
+    def find_mode(self, workload: Workload) -> str | Missing:
+        """Return the mode of the workload's own policy, else of its namespace or the mesh."""
+        for namespace in (workload.namespace, self._root):
+            if gap := find_gap(self._facts.peer_authentications, self._facts.deployments, namespace=namespace):
+                return gap
+        own = self._find_own_policy(workload)
+        scopes = (own, self._find_wide_policy(workload.namespace), self._find_wide_policy(self._root))
+        mode = next((str(policy.mode) for policy in scopes if policy and policy.mode), "")
+        if mode == "STRICT" and own and own.port_exceptions and own.plain_ports != 0:
+            return "PERMISSIVE"
+        if not mode and not self._has_istiod and self._has_strict_namespace:
+            return _NO_ISTIOD
+        return mode or "PERMISSIVE"
+
+    @cached_property
+    def _has_strict_namespace(self) -> bool:
+        policies = seen(self._facts.peer_authentications)
+        return any(policy.mode == "STRICT" and policy.selector.selects_all for policy in policies)
+
+    def _find_own_policy(self, workload: Workload) -> PeerAuthentication | None:
+        if workload.namespace == self._root:
+            return None  # Istio ignores policies with a selector there
+        labels = dict(workload.labels)
+        for policy in self._policies[workload.namespace]:
+            if not policy.selector.selects_all and policy.selector.selects(labels):
+                return policy
+        return None
+
+    def _find_wide_policy(self, namespace: str) -> PeerAuthentication | None:
+        return next((policy for policy in self._policies[namespace] if policy.selector.selects_all), None)
+
+    def count_tunnelled(self, pods: Sequence[Pod]) -> int | Missing:
+        """Return how many pods of the ambient mesh have a ztunnel that's ready on their node."""
+        nodes = self._nodes_with_ztunnel
+        if isinstance(nodes, Missing):
+            return nodes
+        return sum(pod.node in nodes for pod in pods)
+
+    @cached_property
+    def _nodes_with_ztunnel(self) -> set[str] | Missing:
+        ztunnels = list(_list_ztunnels(self._facts))
+        return {pod.node for pod in ztunnels if pod.ready} if ztunnels else _NO_ZTUNNEL
+
+
+_find_installation = once(_Installation)
+
+
+def _list_memberships(facts: FactSet, workload: Workload, pods: Sequence[Pod]) -> Iterator[Membership]:
+    if [container.name for container in workload.containers] == ["istio-proxy"]:
+        return  # a gateway, a waypoint or ztunnel itself: no proxy stands before it
+    istio = _find_installation(facts)
+    sidecars = sum(pod.proxy == "istio-proxy" for pod in pods)
+    meshed: int | Missing = sidecars
+    mesh: Mesh = "Istio sidecar" if sidecars else istio.find_by_labels(workload)
+    if redirected := [pod for pod in pods if pod.proxy == "ambient"]:
+        mesh = "Istio ambient"
+        tunnelled = istio.count_tunnelled(redirected)
+        meshed = tunnelled if isinstance(tunnelled, Missing) else tunnelled + sidecars
+    if not mesh:
+        return
+    mode = istio.find_mode(workload)
+    if mesh == "Istio ambient" and mode == "DISABLE":
+        mode = "PERMISSIVE"  # ztunnel can't turn mutual TLS off
+    yield Membership(mesh, meshed, mode)
+
+
 INTEGRATION = Integration(
     name="Istio",
     understood=("Which pods are in the mesh and whether they require mutual TLS."),
+    list_memberships=_list_memberships,
     kinds=(
         Kind(
             "peer_authentications",

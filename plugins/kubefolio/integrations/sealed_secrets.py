@@ -1,12 +1,25 @@
 """Sealed Secrets: whether they were unsealed."""
 
+from collections.abc import Iterator
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind, condition
 from kubefolio.integrations.decode import constant
+from kubefolio.integrations.safeguards import Safeguard
+
+
+def _list_safeguards(facts: FactSet) -> Iterator[Safeguard]:
+    for secret in seen(facts.sealed_secrets):
+        yield Safeguard("Sealed Secrets", works=secret.synced is True)
+
 
 INTEGRATION = Integration(
     name="Sealed Secrets",
     understood=("Whether a SealedSecret is synced, never what it contains."),
+    safeguard_fields={"sealed-secret": "sealed_secrets"},
+    list_safeguards=_list_safeguards,
     kinds=(
         Kind(
             "sealed_secrets",

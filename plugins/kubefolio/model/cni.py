@@ -1,19 +1,21 @@
 """The network plugin of a cluster, and whether it enforces network policies."""
 
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.image import parse_image
+from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
+from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.kubernetes.cluster import K3S_NO_POLICIES, K3S_POLICIES
+from kubefolio.model.software import our_software
 
 NETWORKS = {
     "amazon-k8s-cni": "Amazon VPC CNI",
     "cilium/cilium": "Cilium",
     "containernetworking/azure-cns": "Azure CNI",
     "calico/node": "Calico",
+    "calico/calico": "Calico",
     "flannel/flannel": "Flannel",
-    "flannel-io/flannel": "Flannel",
     "kindest/kindnetd": "kindnet",
-    "antrea/antrea-agent-ubuntu": "Antrea",
+    "antrea/antrea-agent": "Antrea",
     "cloudnativelabs/kube-router": "kube-router",
     "kubeovn/kube-ovn": "Kube-OVN",
 }
@@ -25,9 +27,9 @@ FLANNEL = "flannel.alpha.coreos.com/backend-type"
 ENFORCERS = (
     "cilium/cilium",
     "calico/node",
-    "rancher/hardened-calico",
-    "antrea/antrea-agent-ubuntu",
-    "antrea/antrea-ubuntu",
+    "calico/calico",
+    "antrea/antrea-agent",
+    "antrea/antrea",
     "cloudnativelabs/kube-router",
     "kubeovn/kube-ovn",
     "weaveworks/weave-npc",
@@ -37,6 +39,9 @@ ENFORCERS = (
 """Images of DaemonSets that enforce network policies."""
 IGNORANT = frozenset({"Amazon VPC CNI", "Azure CNI", "Flannel"})
 """Networks that don't enforce network policies themselves."""
+_LABELLED = {"cilium": "cilium/cilium", "calico-node": "calico/node", "canal": "calico/node"}
+"""Images by the label `k8s-app`, which upstream's manifests set whatever the image is called."""
+_AWS_AGENT = "amazon/aws-network-policy-agent"
 
 
 class NetworkPlugin:
@@ -44,9 +49,7 @@ class NetworkPlugin:
 
     def __init__(self, facts: FactSet) -> None:
         self._daemon_sets = [daemon_set for daemon_set in seen(facts.daemon_sets) if daemon_set.ready]
-        self._repositories: set[str] = set()
-        for daemon_set in self._daemon_sets:
-            self._repositories.update(parse_image(container.image).repository for container in daemon_set.containers)
+        self._gap = find_gap(facts.daemon_sets)
         self._marks: set[str] = set()
         for node in seen(facts.nodes):
             self._marks.update(node.marks)
@@ -74,9 +77,23 @@ class NetworkPlugin:
                 return True
             if FLANNEL in self._marks and not self._runs("flannel"):
                 return None  # k3s, but no server says how it was started
-        if any(daemon_set.enforces_policies is None for daemon_set in self._daemon_sets):
-            return None  # an older snapshot doesn't say
+        if self._gap or any(map(_may_enforce, self._daemon_sets)):
+            return None
         return False if self.name in IGNORANT else None
 
     def _runs(self, image: str) -> bool:
-        return any(f"/{repository}".endswith(f"/{image}") for repository in self._repositories)
+        for daemon_set in self._daemon_sets:
+            label = dict[str, str](daemon_set.labels).get("k8s-app", "")
+            if daemon_set.runs(image) or _LABELLED.get(label) == image:
+                return True
+        return False
+
+
+def _may_enforce(daemon_set: Workload) -> bool:
+    """Return whether a DaemonSet could filter a node's traffic, and isn't known to do something else."""
+    if daemon_set.runs(*NETWORKS, _AWS_AGENT):
+        return daemon_set.enforces_policies is not False
+    if any(our_software().of_image(container.image) for container in daemon_set.containers):
+        return False
+    is_privileged = any(container.privileged for container in daemon_set.containers)
+    return daemon_set.host_network or is_privileged or daemon_set.namespace == "kube-system"

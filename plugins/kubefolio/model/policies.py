@@ -1,11 +1,11 @@
 """How network policies, of Kubernetes and of Cilium, isolate a workload."""
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Literal
 
 from kubefolio.facts.base import Missing, NotReadError, Untrusted
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import check_complete
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import NetworkPolicy
@@ -13,6 +13,7 @@ from kubefolio.facts.security import CiliumPolicy, CiliumRule
 from kubefolio.facts.selector import Selector
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.platform import platform
+from kubefolio.model.pod_groups import list_running_pods
 
 Direction = Literal["Ingress", "Egress"]
 Labels = Mapping[Untrusted, Untrusted]
@@ -42,6 +43,8 @@ class Policy:
     """Whether a rule allows all namespaces."""
     blocks: frozenset[str] = frozenset()
     """Directions in which it denies all pods, whatever other policies allow."""
+    opens_mesh: bool = False
+    """Whether a rule allows all namespaces on the port through which the ambient mesh reaches all others."""
 
     def selects(self, labels: Labels) -> bool | None:
         """Return whether it selects a pod with these labels; None if that depends on unknown labels."""
@@ -71,6 +74,8 @@ class Isolation:
 
     enforced: bool | None = None
     """None if unknown."""
+    is_open_to_mesh: bool = False
+    """Whether `opened_by` only open the mesh's port. The mesh's own policies aren't read, and may close it."""
 
     @property
     def is_closed(self) -> bool:
@@ -113,6 +118,7 @@ def _policy(policy: NetworkPolicy | CiliumPolicy, rule: NetworkPolicy | CiliumRu
         opens=frozenset(direction for direction, is_open in opens if is_open),
         opens_cluster=rule.allows_cluster_ingress,
         blocks=frozenset(rule.blocks if isinstance(rule, CiliumRule) else ()),
+        opens_mesh=rule.allows_mesh_ingress is True,
     )
 
 
@@ -140,8 +146,24 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
     if isolation.opened_by:
         return isolation  # only a deny rule could close it again
     could_open = any(policy.allows(direction) for policy in undecided)
+    if direction == "Ingress" and isolation.closed_by and _accepts_tunnels(facts, workload):
+        if for_mesh := tuple(policy for policy in selecting if policy.opens_mesh):
+            return replace(isolation, opened_by=for_mesh, is_open_to_mesh=True)
+        could_open = could_open or any(policy.opens_mesh for policy in undecided)
     could_close = not isolation.closed_by and any(direction in policy.closes for policy in undecided)
     if could_open or could_close:
         raise NotReadError(UNDECIDED)
     check_complete(facts.network_policies, namespace=workload.namespace)
     return isolation
+
+
+def _accepts_tunnels(facts: FactSet, workload: Workload) -> bool:
+    """Return whether its pods listen on the ambient mesh's port. Beside that mesh, sidecars do too."""
+    if not _has_ambient_mesh(facts):
+        return False
+    return any(pod.proxy in ("ambient", "istio-proxy") for pod in list_running_pods(facts, workload))
+
+
+@once
+def _has_ambient_mesh(facts: FactSet) -> bool:
+    return any(pod.proxy == "ambient" for pod in seen(facts.pods))

@@ -12,10 +12,11 @@ from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import check_complete
-from kubefolio.facts.merge import find_missing, seen
+from kubefolio.facts.merge import check_read, find_missing, seen
 from kubefolio.facts.network import Monitor, Service
 from kubefolio.facts.workloads import DisruptionBudget, LimitRange, Quota, Workload
 from kubefolio.model.mesh import Encryption, Meshes
+from kubefolio.model.pod_groups import list_running_pods
 from kubefolio.model.policies import UNDECIDED, Direction, Isolation, Policy, judge_isolation, list_policies
 from kubefolio.model.selection import selects
 
@@ -43,6 +44,12 @@ class Protection:
     def encryption(self, workload: Workload) -> Encryption:
         """Return which mesh a workload is in, and whether it requires mutual TLS."""
         return self._meshes.encryption(workload)
+
+    def requires_encryption(self, workloads: Iterable[Workload]) -> bool:
+        """Return whether these workloads have running pods, and all of those require mutual TLS."""
+        check_read(self._facts.pods)
+        running = [workload for workload in workloads if list_running_pods(self._facts, workload)]
+        return bool(running) and all(self.encryption(workload).is_required for workload in running)
 
     @property
     def namespaces(self) -> Mapping[str, Namespace]:

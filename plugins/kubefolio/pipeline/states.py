@@ -58,7 +58,7 @@ def _list_checks(world: World) -> Values:
     if not world.has_cluster:
         return checks
     for statement, proof in try_statements(world):
-        if isinstance(proof, Proof) and proof.state != "absent":
+        if isinstance(proof, Proof) and proof.state not in ("absent", "unknown"):
             checks[statement.id] = proof.state
     return checks
 

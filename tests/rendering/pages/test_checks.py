@@ -53,9 +53,9 @@ def checks(site: Site, facts: FactSet = EXAMPLE) -> str:
         ("ways-in", "works", "1 more isn't checked"),
         ("replicas", "partly", "23 of 24"),
         ("backups", "partly", "11 of 24"),
-        ("attackers", "written", "No bouncer was found"),
+        ("attackers", "written", "No count of blocks was read"),
         ("policies", "written", "13 of 33"),
-        ("mesh", "written", "29 of 119"),
+        ("mesh", "written", "24 of 119"),
         ("restores", "written", "No restore is recorded"),
     ],
 )

@@ -114,7 +114,7 @@ class LifecycleWire(Wire):
 
 
 class HostPortWire(Wire):
-    host_port: int = 0
+    host_port: int | None = 0
 
 
 class ConfinementWire(Wire):

@@ -7,10 +7,12 @@ import msgspec
 from kubefolio.facts.scheduling import Quantities
 from kubefolio.integrations.common import Amounts, parse_amount
 from kubefolio.integrations.decode import Conversion, Text, Wire, convert
+from kubefolio.integrations.kubernetes.pod_security import HandlerWire, LifecycleWire, SecurityWire
 
 
 class _RequestsWire(Wire):
     requests: Amounts | None = None
+    limits: Amounts | None = None
 
 
 class HostPortWire(Wire):
@@ -22,12 +24,18 @@ class HostPortWire(Wire):
 
 
 class InitContainerWire(Wire):
-    """An init container of a pod; with `restartPolicy: Always`, a sidecar."""
+    """A container of a pod. An init container with `restartPolicy: Always` is a sidecar."""
 
     name: str = ""
     restart_policy: str = ""
-    resources: _RequestsWire | None = None
+    resources: _RequestsWire | None = msgspec.field(default_factory=_RequestsWire)
     ports: list[HostPortWire] | None = None
+    image: str = ""
+    security_context: SecurityWire | None = None
+    liveness_probe: HandlerWire | None = None
+    readiness_probe: HandlerWire | None = None
+    startup_probe: HandlerWire | None = None
+    lifecycle: LifecycleWire | None = None
 
 
 def pod_request(resource: str, number: type[int | float]) -> Conversion:

@@ -9,7 +9,7 @@ import msgspec
 from kubefolio.facts.base import NOT_RECORDED
 from kubefolio.facts.cluster import Resources
 from kubefolio.facts.dependencies import Mention
-from kubefolio.facts.workloads import Change, Container, Stop, Tracking
+from kubefolio.facts.workloads import TEMPLATE_OWNERS, Change, Container, PodSpec, Stop, Tracking
 from kubefolio.integrations import other_backups
 from kubefolio.integrations.common import (
     HELM,
@@ -33,7 +33,14 @@ from kubefolio.integrations.common import (
 )
 from kubefolio.integrations.decode import Conversion, Text, Wire, constant, convert, pairs
 from kubefolio.integrations.kubernetes import progress, scheduling
-from kubefolio.integrations.kubernetes.pod_security import ConfinementWire, SecurityWire, UserWire, read_pod_security
+from kubefolio.integrations.kubernetes.pod_security import (
+    ConfinementWire,
+    SecurityWire,
+    UserWire,
+    find_host_access,
+    find_root_access,
+    read_pod_security,
+)
 from kubefolio.integrations.kubernetes.requests import InitContainerWire, pod_request
 from kubefolio.integrations.mentions import find_mentions
 
@@ -114,7 +121,7 @@ def _count_restarts(statuses: Statuses | None, init_statuses: Statuses | None) -
 
 def _is_of_workload(owners: list[OwnerReference] | None) -> bool:
     owner = controller(owners)
-    return owner is not None and owner.kind in ("ReplicaSet", "StatefulSet", "DaemonSet", "Job", "Node")
+    return owner is not None and (owner.kind in TEMPLATE_OWNERS or owner.kind == "Node")
 
 
 def _read_own_labels(
@@ -197,9 +204,50 @@ def _container(wire: ContainerWire, own: SecurityWire, pod: UserWire) -> Contain
     )
 
 
-def enforces_policies(found: list[ContainerWire] | None) -> bool:
-    """Return whether an argument turns on network policies."""
-    return any(ENFORCES in bytes(container.args) for container in found or ())
+def _read_own_spec(  # one for each path
+    owners: list[OwnerReference] | None,
+    main: list[InitContainerWire] | None,
+    init: list[InitContainerWire] | None,
+    context: UserWire | None,
+    account: str | None,
+    automount: bool | None,  # noqa: FBT001
+    *host_settings: object,
+) -> PodSpec | None:
+    if _is_of_workload(owners):
+        return None
+    main_wires = msgspec.convert(msgspec.to_builtins(main or []), list[ContainerWire])
+    init_wires = msgspec.convert(msgspec.to_builtins(init or []), list[ContainerWire])
+    return PodSpec(
+        containers=containers(main_wires, context),
+        init_containers=containers(init_wires, context),
+        service_account=Text(account or ""),
+        automount_token=automount,
+        host_access=find_host_access(main_wires, init_wires, context, *host_settings),
+        root_access=find_root_access(main_wires, init_wires, context),
+    )
+
+
+_OWN_SPEC = {
+    "metadata.ownerReferences": list[OwnerReference],
+    "spec.containers": list[InitContainerWire],
+    "spec.initContainers": list[InitContainerWire],
+    "spec.securityContext": UserWire,
+    "spec.serviceAccountName": str,
+    "spec.automountServiceAccountToken": bool,
+    "spec.hostNetwork": bool,
+    "spec.hostPID": bool,
+    "spec.hostIPC": bool,
+    "spec.volumes[].hostPath.path": list[str],
+}
+"""The arguments of `_read_own_spec`, with their types."""
+
+
+def enforces_policies(found: list[ContainerWire] | None) -> bool | None:
+    """Return whether an argument turns on network policies; None if a variable decides."""
+    arguments = b"".join(bytes(container.args) for container in found or ())
+    if b'"--enable-network-policy=$(' in arguments:
+        return None
+    return ENFORCES in arguments or b'"--enable-network-policy"' in arguments
 
 
 def _read_mentions(
@@ -326,6 +374,7 @@ KINDS = (
         proxy=convert(proxy, "spec.containers[].name", "spec.initContainers", REDIRECTION),
         rules=scheduling.OF_POD,
         fates=constant(None),
+        spec=convert(_read_own_spec, *_OWN_SPEC, types=list(_OWN_SPEC.values())),
     ),
     workload_kind("deployments", "apps/v1 Deployment", progress=progress.OF_DEPLOYMENT, **REPLICAS),
     workload_kind("stateful_sets", "apps/v1 StatefulSet", progress=progress.OF_STATEFUL_SET, **REPLICAS),

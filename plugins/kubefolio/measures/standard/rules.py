@@ -14,6 +14,7 @@ from kubefolio.facts.network import Route, Service
 from kubefolio.facts.workloads import Container, Workload
 from kubefolio.measures.standard.settings import Thresholds
 from kubefolio.model.applications import Application
+from kubefolio.model.pod_groups import list_pod_groups
 from kubefolio.model.protection import Protection
 
 Outcome = Literal["pass", "fail", "exempt", "unknown", "none"]
@@ -66,14 +67,16 @@ class Subject:
     context: Context
     thresholds: Thresholds
 
-    @property
+    @cached_property
     def workloads(self) -> tuple[Workload, ...]:
-        return self.application.workloads
+        """Return its workloads, and the pods that operators run for it."""
+        return list_pod_groups(self.context.facts, self.application.workloads, self.application.pods)
 
     @property
     def long_running(self) -> tuple[Workload, ...]:
         """Return what runs all the time, and isn't scaled to zero."""
-        return tuple(workload for workload in self.workloads if workload.kind in LONG_RUNNING and workload.desired)
+        workloads = self.application.workloads
+        return tuple(workload for workload in workloads if workload.kind in LONG_RUNNING and workload.desired)
 
 
 @dataclass(frozen=True)
@@ -151,7 +154,13 @@ def check_network_policy(subject: Subject) -> Finding:
         if isolations[0][1].enforced is None:
             return Finding("unknown", UNENFORCED.missing, UNENFORCED.cause)
         return Finding("fail", tr("nothing in this cluster enforces network policies"))
-    return judge((name for name, isolation in isolations if not isolation.is_closed), subject.workloads, NO_WORKLOAD)
+    failing = []
+    for name, isolation in isolations:
+        if isolation.is_open_to_mesh:
+            failing.append(tr("{name} (port 15008 admits the whole mesh)", name=name))
+        elif not isolation.is_closed:
+            failing.append(name)
+    return judge(failing, subject.workloads, NO_WORKLOAD)
 
 
 def check_disruption_budget(subject: Subject) -> Finding:

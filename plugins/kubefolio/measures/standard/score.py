@@ -75,8 +75,8 @@ def score_all(facts: FactSet, standard: Standard) -> Scorecard:
     scored = [candidate for candidate in applications(facts) if candidate.is_local]
     tenants: dict[str, set[str]] = defaultdict(set)
     for application in scored:
-        for workload in application.workloads:
-            tenants[workload.namespace].add(application.name)
+        for running in (*application.workloads, *application.pods):
+            tenants[running.namespace].add(application.name)
     context = Context(facts, Protection(facts), {place: frozenset(names) for place, names in tenants.items()})
     rules = list_rules(standard)
     scores = (

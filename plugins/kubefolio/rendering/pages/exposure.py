@@ -11,6 +11,7 @@ from kubefolio.facts.exposure import Way, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
+from kubefolio.model.pod_groups import list_pod_groups
 from kubefolio.model.zones import locate, most_open
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.notice import Site
@@ -98,9 +99,11 @@ def _name_door(way: Way, application: Application) -> str:
 def list_guards(world: World, application: Application) -> list[str] | None:
     """Return the verified protections of an application; None if unknown."""
     protection = world.protection
-    running = application.workloads
+    running = attempt(lambda: list_pod_groups(world.facts, application.workloads, application.pods))
+    if isinstance(running, Missing):
+        return None
     isolations = attempt(lambda: [protection.isolation(workload, "Ingress") for workload in running])
-    is_encrypted = attempt(lambda: all(protection.encryption(workload).is_required for workload in running))
+    is_encrypted = attempt(lambda: protection.requires_encryption(running))
     if not running or isinstance(isolations, Missing) or isinstance(is_encrypted, Missing):
         return None
     guards = []

@@ -2,43 +2,37 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from markupsafe import Markup
 
-from kubefolio.facts.base import Missing, NotReadError, need
+from kubefolio.facts.base import Missing
 from kubefolio.model.applications import Application
+from kubefolio.model.safeguards.data import judge_backups, judge_restores
 from kubefolio.model.storage import Stored
 from kubefolio.model.verdict import NotKnown, Stated
 from kubefolio.rendering.components.encode import counted, format_day, sentence
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.checks.proof import Proof, judge_share, link_fact, link_share
+from kubefolio.rendering.pages.checks.proof import Proof, link_coverage, link_fact
 from kubefolio.rendering.pages.parts import Note, format_size
 
 
 def find_backups(world: World) -> Proof | None:
     """Return how many volumes have a backup, and how many of those are known to be off-cluster."""
     volumes = [world.storage.of(claim) for claim in world.facts.volume_claims.if_installed if claim.holds_own_data]
-    if not volumes:
+    copied = judge_backups(world.storage, volumes)
+    if not copied:
         return None
-    times = [volume.last_backup for volume in volumes if volume.last_backup]
-    doubts = [volume.backed_up.reason for volume in volumes if isinstance(volume.backed_up, NotKnown)]
-    if len(doubts) == len(volumes):
-        raise NotReadError(doubts[0])
-    share = link_share(len(times), len(volumes))
-    if times:
-        how = sentence("{share} volumes, last backup {day}", share=share, day=format_day(max(times), world.observed_at))
+    share = link_coverage(copied)
+    if copied.at:
+        how = sentence("{share} volumes, last backup {day}", share=share, day=format_day(copied.at, world.observed_at))
     else:
         how = sentence("{share} volumes", share=share)
-    how = Markup("; ").join([how, *_qualify(volumes)])
-    lacking = sum(volume.lacks_backup for volume in volumes)
     step = None
-    if lacking:
-        title = counted("Back up {count} more volume", "Back up {count} more volumes", lacking)
+    if copied.lacking:
+        title = counted("Back up {count} more volume", "Back up {count} more volumes", copied.lacking)
         step = Note(title, sentence("No backup was found."))
-    if lacking == len(volumes) and not world.storage.backups.schedules:
-        return Proof("absent", how, "", step)
-    return judge_share(len(times), len(volumes), how, ", ".join(_list_tools(volumes)), step)
+    return Proof.of(copied, Markup("; ").join([how, *_qualify(volumes)]), step)
 
 
 def _qualify(volumes: list[Stored]) -> Iterator[Markup]:
@@ -54,30 +48,18 @@ def _qualify(volumes: list[Stored]) -> Iterator[Markup]:
         yield sentence("{count} not known", count=count)
 
 
-def _list_tools(volumes: Iterable[Stored]) -> list[str]:
-    tools: set[str] = set()
-    for volume in volumes:
-        tools.update(copy.tool for copy in volume.backups)
-    return sorted(tools)
-
-
 def find_restores(world: World) -> Proof | None:
     """Return when a backup was last restored."""
-    records = [record for record in world.storage.backups.restores if need(record.has_backups)]
-    if not records:
+    restores = judge_restores(world.storage)
+    if not restores:
         return None
-    if restored := [(record.last, record.tool) for record in records if record.last]:
-        time, tool = max(restored)
-        day = format_day(time, world.observed_at)
-        return Proof("works", sentence("Last restored {day}", day=link_fact(day)), tool)
-    for record in records:
-        if record.missing and record.missing.cause != "absent":
-            raise NotReadError(record.missing)
-    tools = ", ".join(record.tool for record in records)
-    if any(record.missing for record in records):
-        return Proof("written", sentence("Restores weren't read"), tools)
+    if restores.at:
+        day = format_day(restores.at, world.observed_at)
+        return Proof.of(restores, sentence("Last restored {day}", day=link_fact(day)))
+    if restores.unknown:
+        return Proof.of(restores, sentence("Restores weren't read"))
     step = Note(sentence("Restore a backup"), _suggest_restore(world))
-    return Proof("written", sentence("No restore is recorded"), tools, step)
+    return Proof.of(restores, sentence("No restore is recorded"), step)
 
 
 def _suggest_restore(world: World) -> Markup:

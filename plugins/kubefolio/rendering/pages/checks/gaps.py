@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from kubefolio.core.language import tr_known
-from kubefolio.facts.base import Missing
-from kubefolio.facts.merge import workloads
+from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.standard.rules import Outcome
 from kubefolio.measures.standard.score import Scorecard
+from kubefolio.model.pod_groups import list_all_pod_groups
 from kubefolio.model.protection import Policy, list_policies
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import CHECKS, relative
@@ -58,7 +58,7 @@ def describe_gaps(world: World) -> Gaps | None:
     if not world.site.shows_gaps or isinstance(scorecard, Missing):
         return None
     by_namespace = defaultdict(list)
-    running = workloads(world.facts)
+    running = attempt(lambda: list_all_pod_groups(world.facts))
     if not isinstance(running, Missing):
         for workload in running:
             by_namespace[workload.namespace].append(workload)

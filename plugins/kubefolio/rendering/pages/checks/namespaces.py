@@ -9,6 +9,7 @@ from functools import partial
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.workloads import Workload
+from kubefolio.model.pod_groups import list_running_pods
 from kubefolio.model.protection import Direction, Encryption, Isolation, Policy
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.tone import State, Tone
@@ -46,6 +47,9 @@ def describe_namespace(world: World, name: str, workloads: Sequence[Workload]) -
     def isolation(workload: Workload, direction: Direction) -> Verdict:
         return describe_isolation(world.protection.isolation(workload, direction), direction)
 
+    # A finished Job has no pod that could lack the proxy.
+    running = [workload for workload in workloads if list_running_pods(world.facts, workload)]
+
     def encryption(workload: Workload) -> Verdict:
         return describe_encryption(world.protection.encryption(workload))
 
@@ -53,7 +57,7 @@ def describe_namespace(world: World, name: str, workloads: Sequence[Workload]) -
         name=name,
         ingress=_find_worst(workloads, partial(isolation, direction="Ingress")),
         egress=_find_worst(workloads, partial(isolation, direction="Egress")),
-        encryption=_find_worst(workloads, encryption),
+        encryption=_find_worst(running or workloads, encryption),
         pod_security=describe_pod_security(world, name),
     )
 
@@ -73,6 +77,8 @@ def describe_isolation(found: Isolation, direction: Direction) -> Verdict:
     """Return whether a workload's ingress or egress is denied by default, and by which policies."""
     if found.beyond:
         return Verdict(tr("Host network"), "warn", tr("policies don't apply to it"))
+    if found.is_open_to_mesh:
+        return Verdict(tr("Open to the mesh"), "warn", _names(found.opened_by))
     if found.opened_by:
         return Verdict(tr("Opened"), "bad", tr("{policy} allows all traffic", policy=_names(found.opened_by)))
     if found.closed_by and not found.enforced:
@@ -90,8 +96,10 @@ def _names(policies: tuple[Policy, ...]) -> str:
 def describe_encryption(found: Encryption) -> Verdict:
     """Return whether a workload's pods are in a mesh, and whether it requires mutual TLS."""
     if not found.mesh:
-        return Verdict(tr("No mesh"), "quiet")
-    if found.meshed < found.pods or not found.pods:
+        return Verdict(tr("No mesh seen"), "quiet")
+    if not found.pods:
+        return Verdict(tr("No running pods"), "quiet", found.mesh)
+    if found.meshed < found.pods:
         reason = tr(
             "{mesh}: {count} of {whole} pods have the proxy", mesh=found.mesh, count=found.meshed, whole=found.pods
         )

@@ -2,40 +2,34 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from dataclasses import replace
 
-from kubefolio.core.language import format_number, tr
+from markupsafe import Markup
+
+from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.base import need
-from kubefolio.facts.factset import FactSet
-from kubefolio.model.applications import Application
+from kubefolio.measures.crowdsec import BLOCK_COUNTS
 from kubefolio.model.platform import platform
-from kubefolio.model.protection import Encryption
-from kubefolio.rendering.components.encode import counted, sentence
+from kubefolio.model.safeguards.network import judge_blocking, judge_default_deny, judge_encryption, judge_ways_in
+from kubefolio.rendering.components.encode import counted, fill, sentence
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.checks.proof import Proof, judge_share, link_fact, link_share
+from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
 from kubefolio.rendering.pages.parts import Note
-
-_ROUTERS = {"http_routes": "Gateway API", "openshift_routes": "OpenShift", "ingress_routes": "Traefik"}
-"""Field of the facts → what serves such routes."""
 
 
 def find_ways_in(world: World) -> Proof | None:
     """Return how many exposed applications are only reached through TLS."""
-    scores = need(world.scorecard).scores
-    outcomes = Counter(score.findings["route"].outcome for score in scores if "route" in score.findings)
-    passed = outcomes["pass"]
-    failed = outcomes["fail"]
-    router = _name_router(world.facts)
-    if not passed and not failed:
+    scorecard = need(world.scorecard)
+    if "route" in scorecard.standard.off:
         return None
-    by_outcome = need(world.scorecard).outcomes("route")
-    unknown = sum(score.application.zone != "inside" for score in by_outcome.get("unknown", ()))
+    by_outcome = scorecard.outcomes("route")
+    undecided = [score.application for score in by_outcome.get("unknown", ())]
+    coverage = judge_ways_in(world.facts, len(by_outcome.get("pass", ())), len(by_outcome.get("fail", ())), undecided)
+    if not coverage:
+        return None
     skipped = (*by_outcome.get("none", ()), *by_outcome.get("exempt", ()))
     unchecked = sum(score.application.zone in ("internet", "network") for score in skipped)
-    whole = passed + failed + unknown
-    how = sentence("{share} exposed applications", share=link_share(passed, whole))
-    if unknown:
-        how = sentence("{evidence}. Can't tell for {count}", evidence=how, count=unknown)
+    how = add_doubt(sentence("{share} exposed applications", share=link_coverage(coverage)), coverage)
     if unchecked:
         how = counted(
             "{evidence}. {count} more isn't checked: it's exempt or exposed without a route, as by a host port",
@@ -48,64 +42,51 @@ def find_ways_in(world: World) -> Proof | None:
         counted(
             "{count} application has a port of its own, or a route without TLS.",
             "{count} applications have a port of their own, or a route without TLS.",
-            failed,
+            coverage.lacking,
         ),
     )
-    if not passed:
-        return Proof("absent", how, router, step)
-    return judge_share(passed, whole, how, router, step if failed else None)
-
-
-def _name_router(facts: FactSet) -> str:
-    for field, name in _ROUTERS.items():
-        if getattr(facts, field).if_installed:
-            return name
-    return "Ingress"
+    return Proof.of(coverage, how, step if coverage.lacking else None)
 
 
 def find_blocked_attackers(world: World) -> Proof | None:
-    """Return how many addresses CrowdSec lists; nothing we read shows whether a bouncer blocks them."""
+    """Return what CrowdSec and its bouncers counted in a day, else how many addresses it lists."""
     names = {recognised.software.id for recognised in world.stack if recognised.software}
-    listed = world.measured["crowdsec.decisions"].value
-    if not isinstance(listed, int | float):
+    listed = read_count(world, "crowdsec.decisions")
+    counts = {}
+    for measure in BLOCK_COUNTS:
+        if (count := read_count(world, measure.id)) is not None:
+            counts[measure.title] = count
+    coverage = judge_blocking(list(counts.values()), is_installed=listed is not None or "crowdsec" in names)
+    if not coverage:
+        return None
+    if counts:
+        parts = [fill("{}: {}", tr_known(title), link_fact(format_number(count))) for title, count in counts.items()]
+        how = Markup(". ").join(parts)
+    elif listed is None:
         how = sentence("It runs. Its list wasn't read")
-        return Proof("written", how, "CrowdSec") if "crowdsec" in names else None
-    count = link_fact(format_number(listed))
-    if "crowdsec-bouncer" in names:
-        how = sentence("{count} addresses listed, and a bouncer runs. No refused request was read", count=count)
     else:
-        how = sentence("{count} addresses listed. No bouncer was found", count=count)
-    return Proof("written", how, "CrowdSec")
+        how = sentence("{count} addresses listed. No count of blocks was read", count=link_fact(format_number(listed)))
+    return Proof.of(coverage, how)
 
 
 def find_isolation(world: World) -> Proof | None:
     """Return how many applications have default deny, and whether network policies are enforced."""
-    applications = need(world.all_applications)
-    running = [application for application in applications if application.is_local and application.workloads]
-    if not running:
-        return None
-    cluster = platform(world.facts)
-    closed = sum(_denies_by_default(world, application) for application in running)
-    share = link_share(closed, len(running))
-    step = _suggest_isolation(world, still_open=len(running) - closed)
-    by = cluster.network if cluster.enforces_policies else tr("Network policies")
+    refused = read_count(world, "network_policies.refused") or 0
+    closed = judge_default_deny(world.facts, refused)
     if not closed:
-        return Proof("absent", sentence("{share} applications", share=share), by, step)
-
-    refused = world.measured["network_policies.refused"].value
-    if isinstance(refused, int | float) and refused >= 1:
+        return None
+    share = link_coverage(closed)
+    if not closed.covered:
+        how = sentence("{share} applications", share=share)
+    elif refused:
         count = link_fact(format_number(refused))
         how = sentence("{share} applications. {count} packets refused in 24 hours", share=share, count=count)
-        return judge_share(closed, len(running), how, by, step)
-    if cluster.enforces_policies:
+    elif platform(world.facts).enforces_policies:
         how = sentence("{share} applications, enforced. No blocked connection was read", share=share)
     else:
         how = sentence("{share} applications. Nothing was seen that enforces it", share=share)
-    return Proof("written", how, by, step)
-
-
-def _denies_by_default(world: World, application: Application) -> bool:
-    return all(world.protection.isolation(workload, "Ingress").is_closed for workload in application.workloads)
+    proof = Proof.of(closed, add_doubt(how, closed), _suggest_isolation(world, still_open=closed.lacking))
+    return replace(proof, by=proof.by or tr("Network policies"))
 
 
 def _suggest_isolation(world: World, still_open: int) -> Note | None:
@@ -125,22 +106,15 @@ def _suggest_isolation(world: World, still_open: int) -> Note | None:
 
 def find_encryption(world: World) -> Proof | None:
     """Return how many pods refuse plain text, and whether encrypted connections were counted."""
-    encryptions: list[Encryption] = []
-    for application in need(world.all_applications):
-        encryptions.extend(map(world.protection.encryption, application.workloads))
-    meshes = [encryption.mesh for encryption in encryptions if encryption.mesh]
-    if not meshes:
+    encrypted = read_count(world, "mesh.encrypted") or 0
+    mesh = judge_encryption(world.facts, encrypted)
+    if not mesh:
         return None
-    mesh = max(sorted(set(meshes)), key=meshes.count)
-    if not any(encryption.meshed for encryption in encryptions):
-        return Proof("written", sentence("Labels ask for it. No pod has the mesh's proxy"), mesh)
-
-    pods = sum(pod.phase == "Running" for pod in world.facts.pods.known)
-    required = sum(encryption.pods for encryption in encryptions if encryption.is_required)
-    share = link_share(required, pods)
-    encrypted = world.measured["mesh.encrypted"].value
-    if isinstance(encrypted, int | float) and encrypted >= 1:
+    share = link_coverage(mesh.coverage)
+    if not mesh.has_proxies:
+        how = sentence("Labels ask for it. No pod has the mesh's proxy")
+    elif encrypted:
         how = sentence("{share} pods refuse plain text. Encrypted connections were counted", share=share)
-        return Proof("works" if required == pods else "partly", how, mesh)
-    how = sentence("{share} pods refuse plain text. No encrypted connection was measured", share=share)
-    return Proof("written", how, mesh)
+    else:
+        how = sentence("{share} pods refuse plain text. No encrypted connection was measured", share=share)
+    return Proof.of(mesh.coverage, add_doubt(how, mesh.coverage))

@@ -9,19 +9,18 @@ from typing import Literal
 from markupsafe import Markup
 
 from kubefolio.core.language import format_number, tr
-from kubefolio.rendering.components.encode import fill
+from kubefolio.model.safeguards.coverage import Coverage, Found
+from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Note
 
-Found = Literal["works", "partly", "written", "absent"]
-"""absent: not found, though recommended; the public edition leaves it out."""
 EVIDENCE = "what-counts"
 """Anchor of the page's section on what counts as evidence."""
 
 
 @dataclass(frozen=True)
 class Proof:
-    """The state of a protection."""
+    """The verdict on a protection, in words. The public edition leaves out those that are absent."""
 
     state: Found
     how: Markup
@@ -30,6 +29,11 @@ class Proof:
     """Software that provides it."""
     step: Note | None = None
     """Next step, and the reason."""
+
+    @classmethod
+    def of(cls, coverage: Coverage, how: Markup, step: Note | None = None) -> Proof:
+        """Return a verdict with its words. What works needs no next step."""
+        return cls(coverage.state, how, ", ".join(coverage.tools), None if coverage.state == "works" else step)
 
 
 @dataclass(frozen=True)
@@ -47,11 +51,22 @@ class Statement:
     """Checks the cluster; None if the protection doesn't apply."""
 
 
-def judge_share(part: int, whole: int, how: Markup, by: str = "", step: Note | None = None) -> Proof:
-    """Return the state of a protection that was seen to work for a part of what it should cover."""
-    if part == whole:
-        return Proof("works", how, by)
-    return Proof("partly" if part else "written", how, by, step)
+def read_count(world: World, measure: str) -> int | None:
+    """Return the value of a measure that counts; None if it wasn't measured."""
+    value = world.measured[measure].value
+    return round(value) if isinstance(value, int | float) else None
+
+
+def add_doubt(how: Markup, coverage: Coverage) -> Markup:
+    """Add to the evidence for how many there's none either way."""
+    if not coverage.unknown:
+        return how
+    return sentence("{evidence}. Can't tell for {count}", evidence=how, count=coverage.unknown)
+
+
+def link_coverage(coverage: Coverage) -> Markup:
+    """Return the share that a protection covers, linked to what counts as evidence."""
+    return link_share(coverage.covered, coverage.total)
 
 
 def link_share(part: int, whole: int) -> Markup:

@@ -63,8 +63,8 @@ STATEMENTS: tuple[Statement, ...] = (
         "attackers",
         "Security",
         mark("Known attackers are blocked"),
-        mark("A refused request. kubefolio can't read one yet, so this is at most written down."),
-        "Written down: the number of addresses that CrowdSec lists, and whether a bouncer runs.",
+        mark("In the last 24 hours, a bouncer counted a block, or CrowdSec answered a bouncer with a decision."),
+        "Written down: the counters that stayed at 0, else the number of addresses that CrowdSec lists.",
         find_blocked_attackers,
     ),
     Statement(

@@ -17,12 +17,13 @@ from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.measures.standard.rules import Rule
+from kubefolio.model.safeguards.coverage import Found
 from kubefolio.rendering.components.encode import counted, format_day
 from kubefolio.rendering.components.links import CHECKS
 from kubefolio.rendering.components.tone import State, Tone
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.checks.gaps import Gaps, describe_gaps
-from kubefolio.rendering.pages.checks.proof import Found, Proof, Statement
+from kubefolio.rendering.pages.checks.proof import Proof, Statement
 from kubefolio.rendering.pages.checks.statements import FIRST_STEPS, try_statements
 from kubefolio.rendering.pages.parts import Note
 
@@ -32,6 +33,7 @@ WORDS: dict[Found, tuple[str, Tone]] = {
     "works": (mark("Seen to work"), "good"),
     "partly": (mark("Works partly"), "warn"),
     "written": (mark("Written down"), "quiet"),
+    "unknown": (mark("Can't tell"), "quiet"),
     "absent": (mark("Not there"), "bad"),
 }
 _Proofs = Mapping[Statement, Proof | Missing]

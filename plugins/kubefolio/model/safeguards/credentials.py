@@ -1,0 +1,51 @@
+"""Whether certificates are valid, and secrets reach the cluster safely."""
+
+from dataclasses import replace
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import check_read, seen
+from kubefolio.facts.repository import DeclaredDocument
+from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.safeguards import Safeguard, SafeguardKind
+from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
+
+
+def judge_safeguards(facts: FactSet, kind: SafeguardKind) -> Coverage | None:
+    """Return how many safeguards of a kind work, and when the next one is renewed."""
+    safeguards: list[Safeguard] = []
+    for integration in INTEGRATIONS:
+        if field := integration.safeguard_fields.get(kind):
+            check_read(getattr(facts, field))
+            safeguards.extend(integration.list_safeguards(facts))
+    if not safeguards:
+        return None
+    working = [safeguard for safeguard in safeguards if safeguard.works]
+    renewals = [safeguard.renews_at for safeguard in working if safeguard.renews_at]
+    coming = [renewal for renewal in renewals if facts.observed_at and renewal > facts.observed_at]
+    tools = [safeguard.tool for safeguard in safeguards]
+    return judge_coverage(len(working), len(safeguards), tools=tools, at=min(coming, default=None))
+
+
+def list_declared_secrets(facts: FactSet) -> list[DeclaredDocument]:
+    """Return the Secrets in Git, encrypted or not."""
+    return [document for document in seen(facts.documents) if document.kind == "Secret"]
+
+
+def judge_encrypted_files(facts: FactSet) -> Coverage | None:
+    """Return how many secrets are encrypted in a repository that uses SOPS, sealed ones included."""
+    problems = seen(facts.document_problems)
+    encrypted = {(problem.file, problem.line) for problem in problems if problem.kind_of_problem == "encrypted"}
+    secrets = list_declared_secrets(facts)
+    with_sops = sum((secret.file, secret.line) in encrypted for secret in secrets)
+    if not with_sops:
+        return None
+    sealed = judge_safeguards(facts, "sealed-secret") or Coverage("absent")
+    return judge_coverage(with_sops + sealed.covered, len(secrets) + sealed.total, tools=("SOPS", *sealed.tools))
+
+
+def judge_decryption(facts: FactSet) -> Coverage | None:
+    """Return how much of what a controller decrypts was applied. Beside unencrypted Secrets, that proves nothing."""
+    coverage = judge_safeguards(facts, "decryption")
+    if coverage and list_declared_secrets(facts):
+        return replace(coverage, state="written")
+    return coverage

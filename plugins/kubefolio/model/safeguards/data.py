@@ -1,0 +1,68 @@
+"""Whether data and the control plane survive a loss."""
+
+from collections.abc import Sequence
+
+from kubefolio.facts.base import NotReadError, need
+from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
+from kubefolio.model.storage import Storage, Stored
+from kubefolio.model.verdict import NotKnown, Stated
+
+_MIN_MEMBERS = 3
+"""A smaller etcd can't lose a member."""
+
+
+def judge_replicas(storage: Storage) -> Coverage | None:
+    """Return how many volumes of replicating storage have all their replicas."""
+    volumes = storage.redundancy
+    if not volumes:
+        return None
+    return judge_coverage(
+        sum(need(volume.is_whole) for volume in volumes),
+        len(volumes),
+        tools=[volume.tool for volume in volumes],
+        is_set_up=any(volume.is_replicated for volume in volumes),
+    )
+
+
+def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | None:
+    """Return how many of these volumes have a completed backup, and when the last one was."""
+    if not volumes:
+        return None
+    doubts = [volume.backed_up.reason for volume in volumes if isinstance(volume.backed_up, NotKnown)]
+    if len(doubts) == len(volumes):
+        raise NotReadError(doubts[0])
+    times = [volume.last_backup for volume in volumes if volume.last_backup]
+    unseen = [volume for volume in volumes if not volume.last_backup and not volume.lacks_backup]
+    tools: set[str] = set()
+    for volume in volumes:
+        tools.update(copy.tool for copy in volume.backups)
+    return judge_coverage(
+        len(times),
+        len(volumes),
+        unknown=len(unseen),
+        tools=tools,
+        is_set_up=bool(storage.backups.schedules) or any(isinstance(volume.backed_up, Stated) for volume in unseen),
+        at=max(times, default=None),
+    )
+
+
+def judge_restores(storage: Storage) -> Coverage | None:
+    """Return when a backup was last restored. `unknown` counts the tools whose restores aren't read."""
+    records = [record for record in storage.backups.restores if need(record.has_backups)]
+    if not records:
+        return None
+    if restored := [(record.last, record.tool) for record in records if record.last]:
+        time, tool = max(restored)
+        return Coverage("works", tools=(tool,), at=time)
+    reasons = [record.missing for record in records if record.missing]
+    for reason in reasons:
+        if reason.cause != "absent":
+            raise NotReadError(reason)
+    return Coverage("written", 0, len(records), len(reasons), tuple(record.tool for record in records))
+
+
+def judge_quorum(members: int, failures_tolerated: int) -> Coverage | None:
+    """Return whether etcd can lose a member."""
+    if members < _MIN_MEMBERS:
+        return None
+    return Coverage("works" if failures_tolerated else "written", total=members, tools=("etcd",))

@@ -1,0 +1,110 @@
+"""Whether traffic into the cluster and between its pods is protected."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from kubefolio.facts.base import Missing, NotReadError, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.model.applications import Application, applications
+from kubefolio.model.platform import platform
+from kubefolio.model.pod_groups import list_all_pod_groups, list_pod_groups, list_running_pods
+from kubefolio.model.protection import Protection
+from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
+
+_ROUTERS = {"http_routes": "Gateway API", "openshift_routes": "OpenShift", "ingress_routes": "Traefik"}
+"""Field of the facts → what serves such routes."""
+_WITH_OWN_POLICIES = frozenset({"Calico", "Antrea", "Kube-OVN"})
+"""Networks with kinds of policies that aren't read."""
+
+
+@dataclass(frozen=True)
+class MeshCoverage:
+    """How many running pods refuse plain text."""
+
+    coverage: Coverage
+    has_proxies: bool
+    """False if only labels ask for the mesh."""
+
+
+def judge_ways_in(facts: FactSet, passed: int, failed: int, undecided: Iterable[Application]) -> Coverage | None:
+    """Return how many exposed applications are only reached through TLS, from the results of their checks."""
+    router = next((name for field, name in _ROUTERS.items() if getattr(facts, field).if_installed), "Ingress")
+    if not passed and not failed:
+        return None
+    unknown = sum(application.zone != "inside" for application in undecided)
+    return judge_coverage(passed, passed + failed + unknown, unknown=unknown, tools=[router], is_set_up=False)
+
+
+def judge_blocking(counts: Sequence[int], *, is_installed: bool) -> Coverage | None:
+    """Return whether attackers were blocked, from those of CrowdSec's counters that were read."""
+    if not counts and not is_installed:
+        return None
+    return Coverage("works" if any(counts) else "written", tools=("CrowdSec",))
+
+
+def judge_default_deny(facts: FactSet, refused_packets: int) -> Coverage | None:
+    """Return how many applications deny traffic by default."""
+    protection = Protection(facts)
+    answers = [
+        attempt(partial(_denies_by_default, facts, protection, application))
+        for application in applications(facts)
+        if application.is_local and (application.workloads or application.pods)
+    ]
+    if not answers:
+        return None
+    reasons = [answer for answer in answers if isinstance(answer, Missing)]
+    if len(reasons) == len(answers):
+        raise NotReadError(reasons[0])
+    cluster = platform(facts)
+    return judge_coverage(
+        answers.count(True),
+        len(answers),
+        unknown=len(reasons) + answers.count(None),
+        tools=[cluster.network] if cluster.enforces_policies else [],
+        is_set_up=False,
+        has_effect=refused_packets > 0,
+    )
+
+
+def _denies_by_default(facts: FactSet, protection: Protection, application: Application) -> bool | None:
+    """Return whether all its pods do; None if that's up to policies of a kind that isn't read."""
+    groups = list_pod_groups(facts, application.workloads, application.pods)
+    if not groups:
+        return None
+    isolations = [protection.isolation(workload, "Ingress") for workload in groups]
+    if all(isolation.is_closed for isolation in isolations):
+        return True
+    if all(isolation.is_closed or isolation.is_open_to_mesh for isolation in isolations):
+        return None
+    return None if platform(facts).network in _WITH_OWN_POLICIES else False
+
+
+def judge_encryption(facts: FactSet, encrypted_connections: int) -> MeshCoverage | None:
+    """Return how many running pods refuse plain text."""
+    protection = Protection(facts)
+    running = [pod for pod in seen(facts.pods) if pod.phase == "Running"]
+    undecided = {(pod.namespace, pod.name) for pod in running if pod.proxy}
+    has_proxies = False
+    meshes = Counter[str]()
+    required = 0
+    for workload in list_all_pod_groups(facts):
+        encryption = protection.encryption(workload)
+        if encryption.mesh:
+            meshes[encryption.mesh] += 1
+            has_proxies = has_proxies or encryption.meshed > 0
+            if not encryption.mode or isinstance(encryption.mode, Missing):
+                continue
+        if encryption.mode == "STRICT":
+            required += encryption.meshed
+        undecided -= {(pod.namespace, pod.name) for pod in list_running_pods(facts, workload)}
+    if not meshes:
+        return None
+    mesh = max(sorted(meshes), key=meshes.__getitem__)
+    has_effect = encrypted_connections > 0
+    coverage = judge_coverage(required, len(running), unknown=len(undecided), tools=[mesh], has_effect=has_effect)
+    if has_effect and has_proxies and not required:
+        coverage = replace(coverage, state="partly")  # it encrypts, but takes plain text too
+    return MeshCoverage(coverage, has_proxies)

@@ -1,0 +1,135 @@
+"""Protections are judged on pods, by Istio's rules, and what isn't recognised is never "no"."""
+
+import pytest
+
+from benchmarks.facts import read_objects
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.model.platform import platform
+from kubefolio.model.safeguards.coverage import judge_coverage
+from kubefolio.model.safeguards.network import judge_default_deny, judge_encryption
+from tests.model.manifests import thing
+from tests.model.upstream import AMBIENT, HARDENED, check_shop, cilium, istio, pod, pod_spec, policy, running, shop
+
+EDGE = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "edge"}}}
+AZURE = running("DaemonSet", "kube-system/azure-cns", pod_spec("mcr.microsoft.com/containernetworking/azure-cns:v1"))
+
+
+def database(owner="Cluster/db", annotations=None, **spec):
+    spec = pod_spec("ghcr.io/cloudnative-pg/postgresql:17", **{"context": HARDENED, "serviceAccountName": "db"} | spec)
+    return pod("shop/db-1", owner, spec, labels={"cnpg.io/cluster": "db"}, annotations=annotations)
+
+
+@pytest.mark.parametrize(
+    ("covered", "unknown", "has_effect", "state"),
+    [
+        (8, 0, True, "works"),
+        (8, 0, False, "written"),
+        (3, 5, True, "partly"),
+        (0, 5, True, "unknown"),
+        (0, 0, True, "absent"),
+    ],
+)
+def test_protection_is_only_absent_if_nothing_is_unknown(covered, unknown, has_effect, state):
+    assert judge_coverage(covered, 8, unknown=unknown, is_set_up=False, has_effect=has_effect).state == state
+
+
+def test_policy_must_select_the_pods_of_a_database_too():
+    finding = check_shop(*cilium(), *shop(), database(), policy(app="shop"))["network-policy"]
+    assert (finding.outcome, finding.detail) == ("fail", "db-1")
+    assert check_shop(*cilium(), *shop(), database(), policy())["network-policy"].outcome == "pass"
+
+
+@pytest.mark.parametrize(
+    ("rule", "spec", "detail"),
+    [
+        ("non-root", {"context": {}}, "db-1 (runAsNonRoot)"),
+        ("read-only-root", {"context": {}}, "db-1"),
+        ("service-account", {"serviceAccountName": "default"}, "db-1"),
+        ("no-host-access", {"hostPID": True}, "db-1 (hostPID)"),
+        ("no-host-access", {"volumes": [{"hostPath": {"path": "/"}}]}, "db-1 (hostPath)"),
+        ("no-host-access", {"initContainers": [{"securityContext": {"privileged": True}}]}, "db-1 (privileged)"),
+    ],
+)
+def test_pod_security_covers_the_pods_of_operators(rule, spec, detail):
+    assert check_shop(*shop(), database())[rule].outcome == "pass"
+    finding = check_shop(*shop(), database(**spec))[rule]
+    assert (finding.outcome, finding.detail) == ("fail", detail)
+
+
+def test_pods_of_an_unread_workload_do_not_pass_unseen():
+    assert check_shop(*shop(), database("ReplicaSet/other-5d8"))["non-root"].outcome == "unknown"
+
+
+@pytest.mark.parametrize(
+    ("rule", "in_mesh", "outside"),
+    [
+        ({"ports": [{"port": 15008}]}, "fail", "pass"),
+        ({"ports": [{"port": 15000, "endPort": 15100}]}, "fail", "pass"),
+        ({"ports": [{"port": 15008}], "from": [{"namespaceSelector": {}}]}, "fail", "pass"),
+        ({"ports": [{"port": 15008}], "from": [EDGE]}, "pass", "pass"),
+        ({"ports": [{"port": 15008, "protocol": "UDP"}, {"port": "http"}]}, "pass", "pass"),
+        ({"ports": [{"protocol": "TCP"}]}, "fail", "fail"),
+    ],
+    ids=str,
+)
+def test_port_15008_opens_every_port_of_a_pod_in_the_mesh(rule, in_mesh, outside):
+    assert check_shop(*cilium(), *shop(AMBIENT), policy(rule))["network-policy"].outcome == in_mesh
+    assert check_shop(*cilium(), *shop(), policy(rule))["network-policy"].outcome == outside
+
+
+@pytest.mark.parametrize(
+    ("sources", "outcome"),
+    [
+        ({}, "fail"),
+        ({"fromEntities": ["cluster"]}, "fail"),
+        ({"fromEndpoints": [{}]}, "pass"),
+        ({"fromCIDR": ["169.254.7.127/32"]}, "pass"),
+    ],
+    ids=str,
+)
+def test_cilium_policy_can_open_port_15008_too(sources, outcome):
+    spec = {"endpointSelector": {}, "ingress": [{"toPorts": [{"ports": [{"port": "15008"}]}], **sources}]}
+    rules = thing("cilium.io/v2", "CiliumNetworkPolicy", "shop/in", spec)
+    assert check_shop(*cilium(), *shop(AMBIENT), rules)["network-policy"].outcome == outcome
+
+
+@pytest.mark.parametrize(
+    ("objects", "state"),
+    [
+        ([*cilium(), *shop(), policy()], "works"),
+        ([*cilium(), *shop()], "absent"),
+        ([*cilium(), *shop(AMBIENT), policy({"ports": [{"port": 15008}]})], "unknown"),
+        ([*cilium("quay.io/calico/node:v3"), *shop()], "unknown"),
+    ],
+)
+def test_policies_of_unread_kinds_may_isolate(objects, state):
+    assert judge_default_deny(read_objects(objects), refused_packets=1).state == state
+
+
+@pytest.mark.parametrize(
+    ("agent", "enforces"),
+    [
+        (cilium("mcr.microsoft.com/containernetworking/cilium/cilium-distroless:v1.18"), True),
+        (cilium("example.com/image-17", {"k8s-app": "cilium"}), True),
+        (cilium("example.com/image-17"), None),
+        (cilium("registry.k8s.io/kube-proxy:v1.34.0"), False),
+    ],
+)
+def test_unrecognised_agent_may_enforce_policies(agent, enforces):
+    assert platform(read_objects([*AZURE, *agent])).enforces_policies is enforces
+
+
+@pytest.mark.parametrize("mesh", [istio(), istio(labels={}), istio("example.com/our", "mesh")])
+def test_strict_mesh_counts_databases_and_not_its_own_proxies(mesh):
+    coverage = judge_encryption(read_objects([*mesh, *shop(AMBIENT), database(annotations=AMBIENT)]), 1).coverage
+    assert (coverage.covered, coverage.unknown, coverage.total) == (2, 0, 4)
+
+
+def test_mesh_with_an_unrecognised_ztunnel_is_not_known():
+    facts = read_objects([*istio("example.com/our", labels={}), *shop(AMBIENT)])
+    assert isinstance(attempt(lambda: judge_encryption(facts, 1)), Missing)
+
+
+def test_policy_beside_an_unrecognised_istiod_may_be_for_the_whole_mesh():
+    coverage = judge_encryption(read_objects([*istio(namespace="mesh", labels={}), *shop(AMBIENT)]), 1).coverage
+    assert (coverage.covered, coverage.unknown) == (0, 1)
