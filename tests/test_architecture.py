@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import importlib
 import subprocess
+from graphlib import TopologicalSorter
 from pathlib import Path
 
+import grimp
 import pytest
 
 from kubefolio import integrations, measures
@@ -114,3 +116,9 @@ def test_no_tracked_file_has_local_paths() -> None:
         pytest.skip("not a git checkout")
     files = [ROOT / name for name in listed.stdout.decode().split("\0") if name]
     assert [name_of(file) for file in files if file.is_file() and place.encode() in file.read_bytes()] == []
+
+
+def test_no_modules_import_each_other_in_a_circle():
+    graph = grimp.build_graph("kubefolio", cache_dir=None)
+    imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
+    assert set(TopologicalSorter(imports).static_order()) == graph.modules  # a circle raises, and is named

@@ -17,8 +17,8 @@ from tests.compat.signatures import accepts, describe_parameters
 PACKAGE = Path(kubefolio.__file__).parent
 
 
-def read_names(release):
-    return yaml.load((Path(__file__).parent / f"releases/{release}/python.yml").read_bytes(), yaml.CSafeLoader)
+def read_names(release, file="python.yml"):
+    return yaml.load((Path(__file__).parent / f"releases/{release}/{file}").read_bytes(), yaml.CSafeLoader)
 
 
 def advise(module, name):
@@ -42,9 +42,10 @@ def test_every_released_name_imports(release):
     assert not problems, "\n".join(problems)
 
 
-def test_every_released_call_still_fits():
+@pytest.mark.parametrize(("release", "file"), [("1.0.0", "methods.yml"), ("1.1.0", "python.yml")])
+def test_every_released_call_still_fits(release, file):
     problems = []
-    for module, names in read_names("1.1.0").items():
+    for module, names in read_names(release, file).items():
         imported = import_module(f"kubefolio.{module}")
         for name, released in names.items():
             try:
@@ -63,6 +64,19 @@ def test_every_released_call_still_fits():
 )
 def test_parameters_may_only_be_added_with_a_default(today, fits):
     assert accepts(today, "a b= * c=") is fits
+
+
+def test_a_subclass_of_the_plugin_can_take_the_steps_of_its_content(tmp_path):
+    class Plugin(import_module("kubefolio.mkdocs_plugins.plugin").KubefolioPlugin):
+        def mark(self, output):
+            return super().mark(output).upper()
+
+    plugin = Plugin()
+    plugin.places = import_module("kubefolio.views.links").Places(above="es/")
+    plugin.begin(tmp_path / "mkdocs.yml", {"edition": "private"}, "en", None)
+    assert plugin.site.places.above == "es/"
+    assert "NOINDEX" in plugin.mark("<head>")
+    assert list(plugin.variables) == ["facts"]
 
 
 def test_no_old_path_hides_a_module():

@@ -7,7 +7,7 @@ from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from types import ModuleType
 
-from kubefolio.compat.moves import MOVED_MODULES, MOVED_NAMES
+from kubefolio.compat.moves import MOVED_MODULES, MOVED_NAMES, OLD_METHODS
 
 _PREFIX = "kubefolio."
 
@@ -34,8 +34,17 @@ def _list_names(module: str) -> list[str]:
     return [name for name in names if not name.startswith("_")]
 
 
+def _lend_methods(borrower: type, lender_path: str) -> None:
+    """Give a class those members of another one that it lacks."""
+    home, _, name = lender_path.rpartition(".")
+    lender = getattr(import_module(_PREFIX + home), name)
+    for member in set(dir(lender)) - set(dir(borrower)):
+        if not member.startswith("__"):
+            setattr(borrower, member, getattr(lender, member))
+
+
 class _Loader(SourceFileLoader):
-    """Loads a module, if it still has a file, and lets it find the names that moved out."""
+    """Loads a module, if it still has a file, and lets it find the names and methods that moved out."""
 
     def exec_module(self, module: ModuleType) -> None:
         name = self.name.removeprefix(_PREFIX)
@@ -44,6 +53,8 @@ class _Loader(SourceFileLoader):
         else:
             super().exec_module(module)
         vars(module).setdefault("__getattr__", partial(_find_name, name))
+        for class_name, lender in OLD_METHODS.get(name, {}).items():
+            _lend_methods(getattr(module, class_name), lender)
 
 
 class OldPathFinder:
@@ -61,7 +72,7 @@ class OldPathFinder:
         module = name.removeprefix(_PREFIX)
         if module in MOVED_MODULES:
             return ModuleSpec(name, _Loader(name, ""), is_package=True)
-        spec = PathFinder.find_spec(name, path) if module in MOVED_NAMES else None
+        spec = PathFinder.find_spec(name, path) if module in MOVED_NAMES or module in OLD_METHODS else None
         if spec and isinstance(spec.loader, SourceFileLoader):
             spec.loader = _Loader(name, spec.loader.path)
         return spec

@@ -298,3 +298,10 @@ MOVED_NAMES = {
     },
 }
 """A module, gone or not → another module → the names that moved there."""
+
+OLD_METHODS = {
+    "engines.mkdocs.plugin": {"KubefolioPlugin": "compat.content.PluginMethods"},
+    "engines.zensical.language": {"Language": "compat.content.ContentMethods"},
+    "measures.availability.objective": {"Objective": "measures.availability.summaries.SummaryQueries"},
+}
+"""A module → one of its classes → the class with the released methods that it no longer has itself."""

@@ -11,7 +11,6 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import API_SERVERS
 from kubefolio.measures.availability.periods import Window
-from kubefolio.measures.availability.summaries import SummaryQueries
 from kubefolio.measures.availability.timeline import read_host_window, read_window
 from kubefolio.measures.availability.wording import describe_coverage, qualify
 from kubefolio.measures.base import Bounds, Measure, Measurement, Windowed, take
@@ -34,7 +33,7 @@ _SUMMARISED = {_PROBES: "avg(probe_success)", _API: 'max(up{job="apiserver"})'}
 
 
 @dataclass(frozen=True)
-class Objective(SummaryQueries):
+class Objective:
     """Something that should be available, and its target."""
 
     id: str

@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import TYPE_CHECKING
+from typing import Protocol
 
+from kubefolio.facts.metrics import Query
 from kubefolio.measures.base import DAY_MIN, Bounds
-
-if TYPE_CHECKING:
-    from kubefolio.measures.availability.objective import Objective
 
 SLACK_MIN = 5
 """Missing minutes that aren't worth a line on a page: a server restarts, a scrape is late."""
@@ -18,11 +16,26 @@ DAYS_SHOWN = 90
 """Including today."""
 
 
+class Watched(Protocol):
+    """What periods need to know of an `Objective`, which describes each of these."""
+
+    @property
+    def id(self) -> str: ...
+    @property
+    def target(self) -> float: ...
+    @property
+    def uptime(self) -> Query: ...
+    @property
+    def summarised(self) -> str: ...
+    @property
+    def places(self) -> str: ...
+
+
 @dataclass(frozen=True)
 class Window:
     """The last days of an objective."""
 
-    objective: Objective
+    objective: Watched
     days: int
     end: datetime
     share: float

@@ -2,37 +2,29 @@
 
 from __future__ import annotations
 
-from abc import ABC, abstractmethod
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from functools import cached_property
 from itertools import pairwise, starmap
-from typing import TYPE_CHECKING
 
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import NO_SERIES, NOT_A_SHARE, SEVERAL_SERIES, Query
-from kubefolio.measures.availability.periods import DAYS_SHOWN, SLACK_MIN, Day, Outage, Window, merge_outages
+from kubefolio.measures.availability.periods import DAYS_SHOWN, SLACK_MIN, Day, Outage, Watched, Window, merge_outages
 from kubefolio.measures.base import DAY_MIN
 from kubefolio.measures.promql import answer, known_answer, latest
-
-if TYPE_CHECKING:
-    from kubefolio.measures.availability.objective import Objective
 
 DAY_S = 86400
 _LONGEST_DAYS = 90
 
 
-class SummaryQueries(ABC):
+class SummaryQueries:
     """The queries that these snapshots have for an objective."""
 
     id: str
     places: str
-
-    @property
-    @abstractmethod
-    def summarised(self) -> str:
-        """The query for the share that's up."""
+    summarised: str = ""
+    """The query for the share that's up."""
 
     def share(self, days: int) -> Query:
         """Query for the availability in a window."""
@@ -76,24 +68,35 @@ class SummaryQueries(ABC):
         return Query(f"{self.id}.{name}", promql, (), (DAYS_SHOWN - 2) * DAY_S, DAY_S, aligned=True)
 
 
-def read_window(facts: FactSet, objective: Objective, days: int) -> Window:
+class RecordedQueries(SummaryQueries):
+    """Those of one objective."""
+
+    def __init__(self, objective: Watched) -> None:
+        self.id = objective.id
+        self.places = objective.places
+        self.summarised = objective.summarised
+
+
+def read_window(facts: FactSet, objective: Watched, days: int) -> Window:
     """Return the last days of an objective, or raise NotReadError."""
+    queries = RecordedQueries(objective)
     recorded_days = min(days, _LONGEST_DAYS)
-    share = latest(facts, objective.share(recorded_days))
+    share = latest(facts, queries.share(recorded_days))
     if not 0 <= share <= 1:
         raise NotReadError(NOT_A_SHARE)
-    minutes = latest(facts, objective.minutes(recorded_days))
-    since = latest(facts, objective.since)
-    last = max(_points(facts, objective.share(recorded_days)))
+    minutes = latest(facts, queries.minutes(recorded_days))
+    since = latest(facts, queries.since)
+    last = max(_points(facts, queries.share(recorded_days)))
     first = max(last.timestamp() - days * DAY_S, min(since, last.timestamp()))
     return Window(objective, days, last, share, minutes, datetime.fromtimestamp(first, UTC))
 
 
-def list_days(facts: FactSet, objective: Objective) -> tuple[Day, ...]:
+def list_days(facts: FactSet, objective: Watched) -> tuple[Day, ...]:
     """Return the last days, oldest first, including today."""
-    shares = _points(facts, objective.each_day)
-    minutes = _points(facts, objective.each_day_minutes)
-    runs = _list_runs(facts, objective.by_minute)
+    queries = RecordedQueries(objective)
+    shares = _points(facts, queries.each_day)
+    minutes = _points(facts, queries.each_day_minutes)
+    runs = _list_runs(facts, queries.by_minute)
     if not (shares or runs):
         raise NotReadError(NO_SERIES)
     now = facts.queries.origin.observed_at or max((*shares, *(run.end for run in runs)))
@@ -135,12 +138,12 @@ def _list_runs(facts: FactSet, query: Query) -> tuple[Run, ...]:
     return tuple(Run(first.at.astimezone(UTC), last.at.astimezone(UTC) + _MINUTE, first.value) for first, last in pairs)
 
 
-def list_outages(facts: FactSet, objective: Objective) -> tuple[Outage, ...]:
+def list_outages(facts: FactSet, objective: Watched) -> tuple[Outage, ...]:
     """Return the outages, and the times without data, oldest first.
 
     Two outages with less than five minutes between them count as one. Days without any data aren't listed.
     """
-    runs = _list_runs(facts, objective.by_minute)
+    runs = _list_runs(facts, RecordedQueries(objective).by_minute)
     if not runs:
         return ()
     now = (facts.queries.origin.observed_at or runs[-1].end).astimezone(UTC)
@@ -169,8 +172,8 @@ def _find_gap(before: Run, after: Run) -> tuple[datetime, datetime] | None:
     return (start, end) if _minutes(start, end) > SLACK_MIN else None
 
 
-def _list_places(facts: FactSet, objective: Objective, outage: Outage) -> tuple[str, ...]:
-    failed = answer(facts, objective.failed) if objective.places and outage.is_measured else NO_SERIES
+def _list_places(facts: FactSet, objective: Watched, outage: Outage) -> tuple[str, ...]:
+    failed = answer(facts, RecordedQueries(objective).failed) if objective.places and outage.is_measured else NO_SERIES
     if isinstance(failed, Missing) or isinstance(failed.series, Missing):
         return ()
     return tuple(

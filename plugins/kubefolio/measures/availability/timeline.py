@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.factset import FactSet
@@ -22,16 +21,13 @@ from kubefolio.facts.uptime import (
     time_of,
 )
 from kubefolio.measures.availability import summaries
-from kubefolio.measures.availability.periods import DAYS_SHOWN, SLACK_MIN, Day, Outage, Window, merge_outages
+from kubefolio.measures.availability.periods import DAYS_SHOWN, SLACK_MIN, Day, Outage, Watched, Window, merge_outages
 from kubefolio.measures.promql import find_result
-
-if TYPE_CHECKING:
-    from kubefolio.measures.availability.objective import Objective
 
 NOT_OBSERVED = Missing("there's no data for these days", "not-reported")
 
 
-def _read_uptime(facts: FactSet, objective: Objective) -> Uptime | None:
+def _read_uptime(facts: FactSet, objective: Watched) -> Uptime | None:
     """Return an objective's minutes, or raise NotReadError; None for an older snapshot, which only has summaries."""
     if not any(result.id == objective.uptime.id for result in facts.queries.known):
         return None
@@ -42,7 +38,7 @@ def _read_uptime(facts: FactSet, objective: Objective) -> Uptime | None:
     raise NotReadError(NO_SERIES)
 
 
-def read_window(facts: FactSet, objective: Objective, days: int) -> Window:
+def read_window(facts: FactSet, objective: Watched, days: int) -> Window:
     """Return the last days of an objective, or raise NotReadError."""
     uptime = _read_uptime(facts, objective)
     if uptime is None:
@@ -50,7 +46,7 @@ def read_window(facts: FactSet, objective: Objective, days: int) -> Window:
     return _cut_window(objective, uptime.spans, minute_of(uptime.until), days)
 
 
-def read_host_window(facts: FactSet, objective: Objective, hosts: Collection[str], days: int) -> Window:
+def read_host_window(facts: FactSet, objective: Watched, hosts: Collection[str], days: int) -> Window:
     """Return the last days of something that's down while one of its hosts is, or raise NotReadError."""
     uptime = _read_uptime(facts, objective)
     if uptime is None:
@@ -59,7 +55,7 @@ def read_host_window(facts: FactSet, objective: Objective, hosts: Collection[str
     return _cut_window(objective, timeline, minute_of(uptime.until), days)
 
 
-def _cut_window(objective: Objective, timeline: Timeline, end: int, days: int) -> Window:
+def _cut_window(objective: Watched, timeline: Timeline, end: int, days: int) -> Window:
     start = end - days * DAY_MIN
     spans = clip(timeline, start, end)
     if not spans:
@@ -68,7 +64,7 @@ def _cut_window(objective: Objective, timeline: Timeline, end: int, days: int) -
     return Window(objective, days, time_of(end), average(spans), count_observed(spans), time_of(first))
 
 
-def list_days(facts: FactSet, objective: Objective) -> tuple[Day, ...]:
+def list_days(facts: FactSet, objective: Watched) -> tuple[Day, ...]:
     """Return the last days, oldest first, including today."""
     uptime = _read_uptime(facts, objective)
     if uptime is None:
@@ -85,7 +81,7 @@ def list_days(facts: FactSet, objective: Objective) -> tuple[Day, ...]:
     return tuple(days)
 
 
-def list_outages(facts: FactSet, objective: Objective) -> tuple[Outage, ...]:
+def list_outages(facts: FactSet, objective: Watched) -> tuple[Outage, ...]:
     """Return the outages, and the times without data since the first minute with data, oldest first."""
     uptime = _read_uptime(facts, objective)
     if uptime is None:

@@ -58,7 +58,7 @@ def summarise_budgets(windows: Windows, availabilities: Availabilities) -> str:
     """Return the page's heading: a missed target, else one that's in doubt, else the most used error budget."""
     measured = [window for window in windows.values() if isinstance(window, Window)]
     measured.sort(key=lambda window: window.down_min / (window.budget_min or 1), reverse=True)
-    verdicts = {window: window.objective.is_met(availabilities[window.objective]) for window in measured}
+    verdicts = {windows[objective]: objective.is_met(taken) for objective, taken in availabilities.items()}
     if not measured or any(availability.is_incomplete for availability in availabilities.values()):
         return tr("Reliability")
     worst = min(measured, key=lambda window: (False, None, True).index(verdicts[window]))

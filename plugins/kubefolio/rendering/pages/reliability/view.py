@@ -11,6 +11,7 @@ from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import fields_of
 from kubefolio.measures.availability import Day, Objective, Outage, read_window
+from kubefolio.measures.availability.summaries import RecordedQueries
 from kubefolio.rendering.components.links import MEASURES, RELIABILITY, relative
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.measures.view import read_promql
@@ -111,5 +112,5 @@ def _list_outages(world: World, objective: Objective, days: tuple[Day, ...]) -> 
 
 
 def _describe_method(world: World, objective: Objective) -> Method:
-    promql = read_promql(world, objective.uptime) or read_promql(world, objective.by_minute)
+    promql = read_promql(world, objective.uptime) or read_promql(world, RecordedQueries(objective).by_minute)
     return Method(tr_known(objective.title), tr_known(objective.down), promql)
