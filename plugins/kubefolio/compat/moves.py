@@ -246,6 +246,9 @@ MOVED_NAMES = {
     "site_files": {
         "pipeline.history": "MAX_HISTORY_BYTES Show read_example_history read_history write_history",
     },
+    "sources.gitops.documents": {
+        "core.go_yaml": "BOOLEANS CONTROL ENDS INTEGER NULLS TYPES mapping resolve",
+    },
     "sources.gitops.patches": {
         "sources.gitops.selectors": "EQUAL_TERM SET_TERM TERM",
         "compat.templates": "holds",

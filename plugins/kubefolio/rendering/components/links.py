@@ -35,17 +35,17 @@ CLUSTERS = "clusters/"
 
 PageName = Literal[
     "architecture",
+    "checks",
     "applications",
     "environments",
     "dependencies",
     "delivery",
     "reliability",
     "evidence",
-    "checks",
     "measures",
     "data",
 ]
-"""What the option `only` may list. The page of an application belongs to `applications`."""
+"""The folders in `pages`, in the order in which a cluster's first page lists them; the option `only` names them."""
 _PAGES = get_args(PageName)
 _FILES = ("badges", "clusters", "evidence.json", "facts.json", "facts.signature.json")
 _LINK = re.compile(r'<a\b([^>]*?) href="([^"]+)"([^>]*)>(.*?)</a>', re.DOTALL)

@@ -12,6 +12,7 @@ from functools import partial, reduce
 from typing import NoReturn
 from urllib.parse import quote_plus, urlsplit
 
+from kubefolio.core import go_yaml
 from kubefolio.core.version_ranges import parse_range
 from kubefolio.core.versions import VersionNumber, parse_semver
 from kubefolio.sources.gitops import documents
@@ -218,7 +219,7 @@ def yaml_lines(value: Plain) -> list[str]:
         return lines
     if isinstance(value, list) and value:
         return [("  " if at else "- ") + line for item in value for at, line in enumerate(yaml_lines(item))]
-    if isinstance(value, str) and PLAIN.match(value) and documents.resolve(value) is value:
+    if isinstance(value, str) and PLAIN.match(value) and go_yaml.resolve(value) is value:
         return [value]
     return [json.dumps(plain(value), ensure_ascii=False)]
 

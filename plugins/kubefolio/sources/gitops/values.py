@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from kubefolio.core.go_yaml import resolve
 from kubefolio.sources.gitops.budget import spend
-from kubefolio.sources.gitops.documents import Plain, resolve
+from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.repository import Body, mapping, sequence
 from kubefolio.sources.gitops.template_functions import merged
 

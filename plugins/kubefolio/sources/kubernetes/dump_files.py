@@ -11,7 +11,7 @@ import yaml
 from yaml.cyaml import CParser  # type: ignore[attr-defined]
 
 from kubefolio.core.errors import SourceError
-from kubefolio.sources.gitops.documents import Builder, Plain, YamlError, decode
+from kubefolio.core.go_yaml import Builder, Plain, YamlError, decode
 
 SUFFIXES = (".yaml", ".yml", ".json")
 MAX_FILE_BYTES = 500_000_000
