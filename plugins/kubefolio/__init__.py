@@ -2,6 +2,7 @@
 
 Data flows one way: `sources` read `facts`, `privacy` redacts them, `model` and `measures` draw conclusions, and
 `rendering` writes pages. `pipeline` runs these steps for `cli` and for each site generator in `engines`.
+Your own programs import `kubefolio.api`.
 """
 
 from kubefolio.compat.imports import OldPathFinder
