@@ -1,7 +1,7 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: engines help serve manual guide build test test-nightly servers programs lint format example world messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test pin-images lock newest audit sbom
+.PHONY: engines help serve manual guide build quick mutations test test-nightly servers programs lint format example world messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test pin-images lock newest audit sbom
 
 PYTHON ?= python3
 BIN := .venv/bin
@@ -37,6 +37,13 @@ guide: .venv/site ## show the manual at http://127.0.0.1:8001
 
 build: .venv/site ## build the site into site/, strictly
 	$(BIN)/kubefolio build
+
+quick: .venv/test ## run the tests that need no server, browser or other process
+	$(BIN)/python -m pytest -p tests.quick -W ignore::ResourceWarning -rfE -n auto --maxprocesses 4 --dist loadfile
+
+SEED ?= 1
+mutations: .venv/test ## see how many of 40 random mistakes the quick tests notice (SEED=2: others)
+	$(BIN)/python -m tests.mutations $(SEED)
 
 test: .venv/test servers ## run the tests, on real servers where they are there
 	$(BIN)/python -m pytest -n auto --maxprocesses 4 --dist loadgroup --no-loadscope-reorder

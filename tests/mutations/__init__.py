@@ -1,0 +1,1 @@
+"""Measure the quick tests by the mistakes that they notice."""
