@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.isolated.manifests import web_application
 from tests.model.manifests import thing
 from tests.real.servers.argocd import build_application
 from tests.real.servers.etcd import removing_new_objects
@@ -9,21 +10,8 @@ from tests.real.servers.network import playing_pods
 from tests.real.servers.process import run_tool, wait_until
 from tests.real.servers.traefik import build_gateway, build_traefik, running_traefik
 
-WEB = """
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec: {containers: [{name: web, image: "nginx:1.29"}]}
----
-apiVersion: v1
-kind: Service
-metadata: {name: web}
-spec: {selector: {app: web}, ports: [{port: 80}]}
----
+WEB = web_application("web", "nginx:1.29")
+ROUTES = """
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata: {name: web}
@@ -66,7 +54,7 @@ def test_new_objects_are_removed_despite_finalizers(cluster):
 
 
 def test_traefik_serves_what_argo_cd_syncs_from_git(cluster, git, argocd, tmp_path):
-    git.commit("homelab", {"web/web.yaml": WEB})
+    git.commit("homelab", {"web/web.yaml": WEB, "web/routes.yaml": ROUTES})
     cluster.apply([*build_traefik("traefik"), *build_gateway("traefik")])
     cluster.assign_address("traefik", "traefik", "192.168.7.200")
     cluster.apply([build_application("web", git.url("homelab"), "web")])

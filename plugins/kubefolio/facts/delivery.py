@@ -83,6 +83,10 @@ class GitopsApplication(msgspec.Struct, frozen=True):
     """Whether Flux decrypts its manifests with SOPS."""
     depends_on: Name[tuple[Untrusted, ...] | Missing] = NOT_RECORDED
     """Flux's objects of the same kind that it waits for, as `namespace/name`."""
+    compared_at: Public[datetime | None] = None
+    """When Argo CD last compared it with the newest commit, if that was recorded."""
+    ignores_fields: Public[bool | Missing] = NOT_RECORDED
+    """Whether its controller is told to overlook some differences."""
 
     @property
     def is_local(self) -> bool:
@@ -114,6 +118,8 @@ class ApplicationSet(Namespaced, frozen=True):
     """Whether progressive syncs update its applications step by step."""
     applications_count: Public[int | Missing] = NOT_RECORDED
     generators: Public[tuple[Untrusted, ...] | Missing] = NOT_RECORDED
+    has_error: Public[bool | Missing] = NOT_RECORDED
+    """Whether it fails to generate or update its Applications, which then stay as they were."""
 
 
 class Project(Namespaced, frozen=True):

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import chain
 
 import msgspec
@@ -23,7 +23,7 @@ from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import Kind, OwnerReference
+from kubefolio.integrations.common import ConditionWire, Kind, OwnerReference, find_condition, moment
 from kubefolio.integrations.decode import Text, Wire, constant, convert
 from kubefolio.integrations.running import Delivery, HealthState
 
@@ -47,6 +47,12 @@ _STATES: Mapping[str, HealthState] = {
     "Missing": "missing",
 }
 _NOT_COMPARED = Missing(mark("Argo CD hasn't been able to compare it"), "not-reported")
+_MAX_AGE = timedelta(hours=1)
+"""By default, Argo CD compares every three minutes. Its last status stays when it stops or hangs."""
+_STALE = Missing("Argo CD hasn't compared it for over an hour", "not-reported")
+_STOPPED = Missing("Argo CD's application controller isn't running", "not-reported")
+_SKIPPED = Missing("an annotation tells Argo CD to skip it", "not-reported")
+_FAILING_SET = Missing("its ApplicationSet has an error", "not-reported")
 
 
 class SourceWire(Wire):
@@ -118,6 +124,14 @@ def _read_last_sync(phase: str | None, conditions: list[str]) -> SyncResult:
     return _RESULTS.get(phase or "", "unreported")
 
 
+def _is_skipped(annotation: str | None) -> bool:
+    return (annotation or "").lower() in ("1", "t", "true")
+
+
+def _has_error(conditions: list[ConditionWire] | None) -> bool:
+    return find_condition(conditions, "ErrorOccurred").status == "True"
+
+
 def revision(one: str | None, several: list[str] | None) -> Text:
     return Text(one or ", ".join(several or ()))
 
@@ -168,11 +182,41 @@ def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
     applications = seen(facts.argocd_applications)
     tracked_here = set(_find_tracked_here(facts))
     own_names = {application.destination_cluster for application in tracked_here} - {REMOTE}
+    is_stopped = _is_controller_stopped(facts)
+    failing_sets = {(item.namespace, item.name) for item in seen(facts.application_sets) if item.has_error is True}
     for application in applications:
         located = application
         if application.destination_cluster in own_names or (tracked_here and application in tracked_here):
             located = msgspec.structs.replace(application, destination_cluster=IN_CLUSTER)
-        yield Delivery(located, _STATES.get(application.health), watches_health=True, not_compared=_NOT_COMPARED)
+        outdated = _STOPPED if is_stopped else _find_outdated(application, facts.argocd_applications.origin.observed_at)
+        if outdated:
+            yield _distrust(msgspec.structs.replace(located, health=Text("Unknown")), outdated)
+        elif application.sync == "Unknown" or application.last_sync == "no-source":
+            yield _distrust(located, _NOT_COMPARED)
+        elif application.sync == "Synced" and (application.namespace, application.owner) in failing_sets:
+            yield _distrust(located, _FAILING_SET)
+        else:
+            yield Delivery(located, _STATES.get(application.health), watches_health=True, not_compared=_NOT_COMPARED)
+
+
+def _distrust(application: GitopsApplication, reason: Missing) -> Delivery:
+    unknown = msgspec.structs.replace(application, sync=Text("Unknown"))
+    return Delivery(unknown, _STATES.get(application.health), watches_health=True, not_compared=reason, is_faulty=True)
+
+
+def _find_outdated(application: GitopsApplication, now: datetime | None) -> Missing | None:
+    if application.suspended is True:
+        return _SKIPPED
+    if now and application.compared_at and now - application.compared_at > _MAX_AGE:
+        return _STALE
+    return None
+
+
+def _is_controller_stopped(facts: FactSet) -> bool:
+    """Return whether it has workloads, and none has a ready pod. It may also run outside the cluster."""
+    workloads = seen(facts.stateful_sets, facts.deployments)
+    controllers = [workload for workload in workloads if workload.tracking.name == "argocd-application-controller"]
+    return bool(controllers) and all(controller.ready == 0 for controller in controllers)
 
 
 def _find_tracked_here(facts: FactSet) -> Iterator[GitopsApplication]:
@@ -242,7 +286,9 @@ INTEGRATION = Integration(
             source_object=constant(None),
             depends_on=constant(()),
             app_version=constant(""),
-            suspended=constant(value=False),
+            suspended=convert(_is_skipped, "metadata.annotations[argocd.argoproj.io/skip-reconcile]"),
+            compared_at=moment("status.reconciledAt"),
+            ignores_fields=convert(bool, "spec.ignoreDifferences", types=[list[Wire]]),
         ),
         Kind(
             "application_sets",
@@ -250,6 +296,7 @@ INTEGRATION = Integration(
             applications=convert(made, "status.resources"),
             rolling_sync=convert(is_rolling, "spec.strategy", "status.applicationStatus"),
             applications_count=convert(_count_applications, "status.resourcesCount", "status.resources"),
+            has_error=convert(_has_error, "status.conditions"),
             generators=convert(name_generators, "spec.generators", types=[list[dict[str, msgspec.Raw]]]),
         ),
         Kind(

@@ -7,7 +7,7 @@ import msgspec
 from msgspec.structs import replace
 
 from kubefolio.core.language import mark
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.delivery import (
     IN_CLUSTER,
     REMOTE,
@@ -262,6 +262,8 @@ FLUX: dict[str, str | Conversion] = {
     "project": constant(""),
     "destination_namespace": convert(namespace, "spec.targetNamespace", "metadata.namespace"),
     "destination_cluster": convert(_name_cluster, "spec.kubeConfig"),
+    "compared_at": constant(None),
+    "ignores_fields": constant(NOT_RECORDED),
     "last_sync": convert(_read_last_sync, "status.conditions"),
     "health": convert(health, "status.conditions", "spec.suspend"),
     "sync_wave": constant(0),

@@ -54,3 +54,5 @@ class Delivery:
     """Whether `state` is about the objects as they are now, and not about the last deployment."""
     not_compared: Missing
     """Why its sync status is neither Synced nor OutOfSync, in case it isn't."""
+    is_faulty: bool = False
+    """Whether it should compare and doesn't, for the reason in `not_compared`. Equal versions then prove nothing."""

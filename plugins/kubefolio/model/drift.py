@@ -1,22 +1,25 @@
 """Whether an application runs as Git declares it. That's only said if something compared the two."""
 
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
+from kubefolio.facts.delivery import ApplicationSet, GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import find_gap, pick
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.merge import APPLICATION_FIELDS
+from kubefolio.facts.merge import APPLICATION_FIELDS, seen
 from kubefolio.integrations.evidence import Reference
 from kubefolio.model.draft import Draft
-from kubefolio.model.ownership import identify, index_deliveries
+from kubefolio.model.ownership import identify, index_deliveries, key_of
 from kubefolio.model.verdict import NotKnown, Shown
 from kubefolio.model.version import EXACT, list_charts
 
 NO_CONTROLLER = NotKnown(Missing(mark("no GitOps controller was seen to deploy it"), "not-reported"))
+_UNSEEN = NotKnown(Missing(mark("it runs an image that its controller hasn't seen yet"), "not-reported"))
 
 
 @dataclass(frozen=True)
@@ -39,6 +42,8 @@ class Comparison:
     mismatches: tuple[Mismatch, ...] = ()
     unread: Missing | None = None
     """Why some of its pods or workloads may not have been looked at."""
+    ignores_fields: bool = False
+    """Whether its controller is told to overlook some differences."""
 
 
 def compare_with_git(draft: Draft, facts: FactSet, main_image: str) -> Shown[Comparison] | NotKnown:
@@ -59,12 +64,41 @@ def compare_with_git(draft: Draft, facts: FactSet, main_image: str) -> Shown[Com
             Comparison(is_same=False, by_controller=gitops.sync == "OutOfSync", mismatches=mismatches), evidence
         )
     if gitops.sync == "Synced":
-        return Shown(Comparison(is_same=True, by_controller=True), evidence)
+        same = Comparison(is_same=True, by_controller=True, ignores_fields=gitops.ignores_fields is True)
+        return _UNSEEN if _runs_unseen_image(draft, gitops) else Shown(same, evidence)
+    delivery = index_deliveries(facts)[identify(gitops)]
     compared = tuple(running.subject for running in draft.images if running.image == main_image)
-    is_applied = gitops.last_sync == "succeeded" and gitops.automated
+    is_applied = gitops.last_sync == "succeeded" and gitops.automated and not delivery.is_faulty
     if is_applied and compared and parse_image(main_image).repository in declared:
         return Shown(Comparison(is_same=True, by_controller=False), (*evidence, *compared))
-    return NotKnown(index_deliveries(facts)[identify(gitops)].not_compared)
+    return NotKnown(delivery.not_compared)
+
+
+def list_uncompared(facts: FactSet) -> dict[Missing, list[str]]:
+    """Return the names of all that a controller should compare and doesn't, parents too, by the reason."""
+    names = defaultdict(list)
+    for delivery in index_deliveries(facts).values():
+        if delivery.is_faulty:
+            names[delivery.not_compared].append(str(delivery.application.name))
+    return names
+
+
+def list_generators(facts: FactSet) -> Sequence[ApplicationSet]:
+    """Return what generates applications in the cluster."""
+    return seen(facts.application_sets)
+
+
+def _runs_unseen_image(draft: Draft, gitops: GitopsApplication) -> bool:
+    """Return whether a workload has rolled out a version since its controller last listed the images of the pods."""
+    listed = _index_versions(gitops.images)
+    children = {(str(child.kind), child.namespace, child.name) for child in gitops.objects}
+    for workload in draft.workloads:
+        is_rolled_out = workload.kind not in ("Job", "CronJob") and workload.progress == "done" and workload.ready
+        if is_rolled_out and key_of(workload) in children:
+            running = _index_versions(container.image for container in workload.containers)
+            if any(name in listed and tags - listed[name] for name, tags in running.items()):
+                return True
+    return False
 
 
 def _compare_charts(draft: Draft) -> Iterator[Mismatch]:

@@ -6,7 +6,9 @@ from datetime import timedelta
 from typing import Any
 
 import msgspec
+import pytest
 
+from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Change
 from kubefolio.pipeline.read import read_example
@@ -14,6 +16,8 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.delivery.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
+from tests.model.running import argo_application, workload
+from tests.privacy import public
 from tests.rendering.pages.rendered import pages, seen
 from tests.scenarios import SITE, without
 from tests.scenarios.objects import U, found
@@ -44,7 +48,7 @@ def test_difference_has_both_versions_and_its_likely_cause() -> None:
 
 def test_differences_without_a_version_are_a_list_after_the_others() -> None:
     text = show(with_("argocd_applications", "loki", sync=U("OutOfSync")))
-    assert text.index("jellyfin differs") < text.index("Argo CD reports a difference, but no version differs. loki")
+    assert text.index("jellyfin differs") < text.index("Its own diff shows what changed. loki")
 
 
 def test_manual_change_after_a_deployment_names_the_tool() -> None:
@@ -105,3 +109,21 @@ def test_node_addresses_are_private() -> None:
 def test_page_lists_unread_resources() -> None:
     shown = {name: seen(pages(name)["delivery/index.md"]).text for name in ("missing", "forbidden", "empty")}
     assert [name for name, text in shown.items() if "Not read" in text] == ["missing", "forbidden"]
+
+
+def test_equal_versions_do_not_replace_a_stale_comparison():
+    stale = with_(
+        "argocd_applications", "vaultwarden", compared_at=SITE.now - timedelta(days=30), last_sync="succeeded"
+    )
+    assert "Not compared: Argo CD hasn't compared it for over an hour vaultwarden" in show(stale)
+    assert "1 more wasn't compared" in show(stale)
+
+
+@pytest.mark.parametrize("ready", [0, 1])
+def test_a_controller_without_a_ready_pod_compares_nothing(ready):
+    labels = {"app.kubernetes.io/name": "argocd-application-controller"}
+    controller = workload("StatefulSet", "controller", ready=ready, labels=labels)
+    private = read_objects([argo_application(), workload(), controller])
+    for facts in (private, public(private)):
+        assert ("application controller isn't running" in show(facts)) == (ready == 0)
+        assert ("Nothing was compared with Git" in show(facts)) == (ready == 0)

@@ -62,6 +62,8 @@ def _word_comparison(comparison: Comparison) -> str:
 
 
 def _describe_comparison(comparison: Comparison, controller: str) -> str:
+    if comparison.ignores_fields:
+        return tr("According to {controller}, which is told to ignore some fields.", controller=controller)
     if comparison.by_controller:
         return tr("According to {controller}.", controller=controller)
     return tr("By the versions of its images and charts only.")

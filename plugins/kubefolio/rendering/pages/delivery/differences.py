@@ -9,7 +9,7 @@ from functools import partial
 
 from markupsafe import Markup
 
-from kubefolio.core.language import format_number, tr
+from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
@@ -17,6 +17,7 @@ from kubefolio.facts.merge import gitops_applications, seen
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
+from kubefolio.model.drift import list_generators, list_uncompared
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.rendering.components.drift import Difference, list_differences
 from kubefolio.rendering.components.encode import format_day, sentence
@@ -68,7 +69,7 @@ class NameList:
 
 
 def describe_drift(world: World) -> Drift:
-    """Return the applications that differ, by whether a version does."""
+    """Return the applications that differ, by whether a version is known to."""
     differing = [application for application, condition in world.conditions.items() if condition.git == "other"]
     rows = [_describe_drifted(world, application) for application in differing]
     in_version = [row for row in rows if row.version][:MAX_DIFFERENCES]
@@ -136,6 +137,14 @@ def _find_cause(
             day=day,
         )
     return sentence("{by} last deployed it on {day}.", by=by, day=day)
+
+
+def list_faults(facts: FactSet) -> Iterator[NameList]:
+    """Yield what keeps a controller from comparing applications with Git."""
+    failing = [generator.name for generator in list_generators(facts) if generator.has_error is True]
+    yield from _list_names(tr("ApplicationSets with an error"), failing)
+    for reason, names in list_uncompared(facts).items():
+        yield from _list_names(tr("Not compared: {reason}", reason=tr_known(reason.missing)), names)
 
 
 def describe_unmanaged(facts: FactSet) -> Unmanaged | None:

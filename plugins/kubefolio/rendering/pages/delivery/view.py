@@ -26,6 +26,7 @@ from kubefolio.rendering.pages.delivery.differences import (
     Unmanaged,
     describe_drift,
     describe_unmanaged,
+    list_faults,
     list_other_differences,
 )
 from kubefolio.rendering.pages.delivery.waves import StartOrder, describe_start_order
@@ -51,6 +52,7 @@ class DeliveryView:
     others: tuple[NameList, ...]
     recovery: tuple[Detail, ...]
     """Nodes with their addresses."""
+    faults: tuple[NameList, ...] = ()
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -79,6 +81,7 @@ def _build_view(world: World) -> DeliveryView:
         metrics=metrics,
         order=describe_start_order(world),
         others=tuple(list_other_differences(world.facts, has_git=has_git)),
+        faults=tuple(list_faults(world.facts)),
         recovery=tuple(_list_node_addresses(world)),
     )
 
@@ -129,11 +132,15 @@ def _summarise_comparison(world: World, repository: Repository | None) -> Note:
         len(states) - unknown,
         same=format_number(states.count("same")),
     )
+    controllers = sorted({application.deployed_by for application in world.conditions if application.gitops})
     if repository and repository.commit:
-        commit = _format_commit(repository)
-        text = sentence("Compared with commit {commit} on {branch}.", commit=commit, branch=repository.ref or "HEAD")
+        text = sentence(
+            "According to {controller}, and to the versions in commit {commit} on {branch}.",
+            controller=", ".join(controllers),
+            commit=_format_commit(repository),
+            branch=repository.ref or "HEAD",
+        )
     else:
-        controllers = sorted({application.deployed_by for application in world.conditions if application.gitops})
         text = sentence("According to {controller}; the repository wasn't read.", controller=", ".join(controllers))
     if unknown:
         text += " " + counted("{count} more wasn't compared.", "{count} more weren't compared.", unknown)

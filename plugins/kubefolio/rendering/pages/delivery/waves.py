@@ -11,6 +11,7 @@ from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
+from kubefolio.model.drift import list_generators
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
 from kubefolio.rendering.components.tone import State
@@ -130,7 +131,7 @@ def _explain_order(world: World, applications: Sequence[Application]) -> Note:
             "which isn't read."
         )
         return Note(sentence("Argo CD creates them in this order."), text)
-    is_progressive = {str(generator.name): generator.rolling_sync for generator in seen(world.facts.application_sets)}
+    is_progressive = {str(generator.name): generator.rolling_sync for generator in list_generators(world.facts)}
     if all(is_progressive.get(name) for name in generators):
         text = sentence(
             "Progressive syncs are on, so it follows the steps of its ApplicationSets and ignores sync waves."
