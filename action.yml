@@ -13,6 +13,15 @@ inputs:
 runs:
   using: composite
   steps:
+    - name: Know the command
+      shell: bash
+      env:
+        COMMAND: ${{ inputs.command }}
+      run: |
+        case "$COMMAND" in
+          check | readme | diff) ;;
+          *) echo "::error::command: choose check, readme or diff" && exit 2 ;;
+        esac
     - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
       with:
         python-version: "3.13"
@@ -61,6 +70,16 @@ runs:
         # shellcheck disable=SC2086  # several words
         "$RUNNER_TEMP/kubefolio/bin/kubefolio" diff -o markdown $ARGUMENTS >"$RUNNER_TEMP/changes.md"
         cat "$RUNNER_TEMP/changes.md" >>"$GITHUB_STEP_SUMMARY"
-        [ -z "$PULL_REQUEST" ] ||
-          gh pr comment "$PULL_REQUEST" --repo "$GITHUB_REPOSITORY" --edit-last --create-if-none --body-file "$RUNNER_TEMP/changes.md" ||
+        # All workflows comment as the same user, so ours is found by its first line.
+        MARKER="<!-- kubefolio diff /$(git rev-parse --show-prefix) -->"
+        export MARKER
+        comment() {
+          issues="repos/$GITHUB_REPOSITORY/issues"
+          ours='.[] | select(.user.type == "Bot" and (.body | startswith(env.MARKER))) | .id'
+          id=$(gh api --paginate "$issues/$PULL_REQUEST/comments" --jq "$ours" | tail -n 1) || return
+          request=(--method POST "$issues/$PULL_REQUEST/comments")
+          [ -z "$id" ] || request=(--method PATCH "$issues/comments/$id")
+          { echo "$MARKER" && cat "$RUNNER_TEMP/changes.md"; } | gh api --silent "${request[@]}" --field body=@-
+        }
+        [ -z "$PULL_REQUEST" ] || comment ||
           echo "::notice::To have this as a comment, give the job the permission pull-requests: write"
