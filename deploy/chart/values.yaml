@@ -18,6 +18,8 @@ git:
   ref: HEAD
   # The folder of mkdocs.yml in it.
   path: .
+  # How many commits to fetch. 0: all, for plugins that read the history.
+  depth: 1
 # How often `live` builds the site again.
 interval: 15m
 persistence:
@@ -80,6 +82,9 @@ istio:
   ambient: false
   # Accept a gateway or a Prometheus from outside the mesh, though the mesh requires mTLS.
   permissive: false
+
+# What your pages may load from elsewhere, as in {font-src: [https://fonts.gstatic.com]}. `kubefolio doctor --deploy` prints it.
+contentSecurityPolicy: {}
 
 # Pods that serve the site.
 replicaCount: 2

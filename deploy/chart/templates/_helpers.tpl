@@ -141,3 +141,18 @@ istio.io/dataplane-mode: ambient
 {{- $isShared := and (not (empty .Values.history)) (gt (int .Values.replicaCount) 1) }}
 {{- (.Values.persistence).accessMode | default ($isShared | ternary "ReadWriteMany" "ReadWriteOnce") }}
 {{- end }}
+
+{{- /* nginx.conf, with the owner's sources in its Content-Security-Policy. */}}
+{{- define "kubefolio.nginx" -}}
+{{- $conf := .Files.Get "nginx.conf" }}
+{{- range $directive, $sources := .Values.contentSecurityPolicy }}
+  {{- $rule := printf "; %s %s" $directive (join " " $sources) }}
+  {{- $usual := printf "; %s( 'none')?" $directive }}
+  {{- if regexMatch $usual $conf }}
+    {{- $conf = regexReplaceAllLiteral $usual $conf $rule }}
+  {{- else }}
+    {{- $conf = replace "default-src 'none'" (print "default-src 'none'" $rule) $conf }}
+  {{- end }}
+{{- end }}
+{{- $conf }}
+{{- end }}

@@ -11,7 +11,9 @@ metadata:
     {{- include "kubefolio.labels" . | nindent 4 }}
 data:
   nginx.conf: |
-    {{- .Files.Get "nginx.conf" | nindent 4 }}
+    {{- include "kubefolio.nginx" . | nindent 4 }}
+  nginx-ipv6.conf: |
+    {{- include "kubefolio.nginx" . | replace "listen 8080;" "listen 8080; listen [::]:8080;" | nindent 4 }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -35,7 +37,7 @@ spec:
       labels:
         {{- include "kubefolio.podLabels" . | nindent 8 }}
       annotations:
-        checksum/nginx: {{ .Files.Get "nginx.conf" | sha256sum }}
+        checksum/nginx: {{ include "kubefolio.nginx" . | sha256sum }}
     spec:
       {{- include "kubefolio.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: 40
@@ -61,7 +63,14 @@ spec:
         - name: nginx
           image: {{ $live | ternary .Values.images.nginx (include "kubefolio.image" .) }}
           {{- include "kubefolio.container" . | nindent 10 }}
-          command: [nginx, -e, stderr, -c, /etc/kubefolio/nginx.conf, -g, daemon off;]
+          # nginx doesn't start with an IPv6 address on a kernel without IPv6.
+          command:
+            - sh
+            - -c
+            - |
+              conf=nginx.conf
+              [ ! -e /proc/net/if_inet6 ] || conf=nginx-ipv6.conf
+              exec nginx -e stderr -c "/etc/kubefolio/$conf" -g 'daemon off;'
           ports:
             - name: http
               containerPort: 8080
@@ -153,6 +162,7 @@ spec:
           args:
             - --repo={{ required "git.repository: which repository has your mkdocs.yml?" .Values.git.repository }}
             - --ref={{ .Values.git.ref }}
+            - --depth={{ dig "depth" 1 .Values.git }}
             - --root=/git
             - --link=site
             - --period=60s

@@ -27,7 +27,10 @@ MIN_BYTES = 1024
 _LOADED = re.compile(
     r'(<(?:link|script|img)\b[^>]*?\s(?:href|src)=")([^":?#]+\.(?:css|js|svg|png|jpe?g|webp|avif|ico))(?=")'
 )
-_INLINE = re.compile(r"<script>(.*?)</script>", re.DOTALL)
+_INLINE = re.compile(
+    r"""<script((?:\s+(?:id=[^\s>]+|data-[\w-]+="[^"]*"|type=["']?(?:module|\w+/javascript)["']?))*)>(.*?)</script>""",
+    re.DOTALL,
+)
 
 
 def finish_site(site: Path) -> None:
@@ -46,12 +49,12 @@ def finish_site(site: Path) -> None:
 
 def _move_script(page: Path, site: Path, match: re.Match[str]) -> str:
     """Move an inline script to a file: the Content-Security-Policy doesn't allow it in the page."""
-    content = match[1].encode("utf-8", "surrogateescape")
+    content = match[2].encode("utf-8", "surrogateescape")
     file = site / "assets" / f"inline.{sha256(content).hexdigest()[:16]}.js"
     file.parent.mkdir(exist_ok=True)
     file.write_bytes(content)
     root = "/" if page.name == "404.html" else "../" * (len(page.relative_to(site).parts) - 1)
-    return f'<script src="{root}assets/{file.name}"></script>'
+    return f'<script{match[1]} src="{root}assets/{file.name}"></script>'
 
 
 def _rename(page: Path, site: Path, names: dict[Path, str], match: re.Match[str]) -> str:

@@ -21,6 +21,8 @@ from kubefolio.pipeline.publish.record import read_record
 
 _RETRY_S = 60.0
 """Longest wait after a failed build, and the first wait after a failed source."""
+_ALL_ADDRESSES = "::" if Path("/proc/net/if_inet6").exists() else "0.0.0.0"  # noqa: S104  # in a pod
+"""On Linux, a socket for IPv6 takes IPv4 too."""
 
 
 class Status(msgspec.Struct, frozen=True):
@@ -74,7 +76,7 @@ def build_again(
     every_s: float,
     port: int | None,
     *,
-    address: str = "0.0.0.0",  # noqa: S104  # in a pod
+    address: str = _ALL_ADDRESSES,
 ) -> NoReturn:
     """Build `folder` now, at each interval, and when `folder` is a link that changes, as git-sync does for a commit."""
     signal.signal(signal.SIGTERM, lambda _number, _frame: sys.exit(0))
