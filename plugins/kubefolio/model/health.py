@@ -1,10 +1,11 @@
 """Whether an application is healthy. What runs decides: a GitOps controller can only make the verdict worse."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
+from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.image import parse_image
@@ -79,6 +80,8 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     delivery = index_deliveries(facts)[identify(draft.gitops)] if draft.gitops else None
     if draft.declared and draft.declared.is_part:
         delivery = None  # its Kustomization also fails for the other parts
+    if delivery and delivery.state == "starting" and waits_for_address(delivery.application, facts):
+        delivery = replace(delivery, watches_health=False)
     is_watched = bool(delivery and delivery.watches_health and delivery.state)
     parts = list(_judge_parts(draft, facts))
     doubt = None if is_watched else _find_doubt(draft, facts, has_parts=bool(parts))
@@ -94,6 +97,17 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     if doubt and health.status != "Degraded":
         return doubt
     return Shown(health, tuple(part.subject for part in parts if part.state == health.state))
+
+
+def waits_for_address(application: GitopsApplication, facts: FactSet) -> bool:
+    """Return whether an Ingress without an address keeps an application Progressing. Behind a tunnel, it needs none."""
+    children = ((child.kind, child.namespace, child.name) for child in application.objects)
+    return application.health == "Progressing" and not _list_ingresses_without_address(facts).isdisjoint(children)
+
+
+@once
+def _list_ingresses_without_address(facts: FactSet) -> frozenset[Key]:
+    return frozenset(("Ingress", route.namespace, route.name) for route in seen(facts.ingresses) if not route.addresses)
 
 
 def _judge_parts(draft: Draft, facts: FactSet) -> Iterator[PartHealth]:
