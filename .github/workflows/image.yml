@@ -11,7 +11,7 @@ on:
   workflow_dispatch:
 permissions: {}
 concurrency:
-  group: image
+  group: image-${{ github.ref }}
   cancel-in-progress: false
 jobs:
   image:

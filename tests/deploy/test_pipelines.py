@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fnmatch
 import os
 import re
 import subprocess
@@ -12,11 +13,16 @@ import pytest
 import yaml
 
 from tests.deploy.rendered import DEPLOY, containers_of, render, workloads_of
+from tests.deploy.written import render_all
 
 ROOT = DEPLOY.parent
 WORKFLOWS = sorted((ROOT / ".github/workflows").glob("*.yml"))
 TEMPLATES = ROOT / "plugins/kubefolio/assets/deploy"
-EVERY = [*WORKFLOWS, *TEMPLATES.glob("github-*.yml")]
+WRITTEN = render_all()
+GITLAB = {".gitlab-ci.yml": (ROOT / ".gitlab-ci.yml").read_text()}
+GITLAB |= {name: WRITTEN[name] for name in fnmatch.filter(WRITTEN, "gitlab-*.yml")}
+EVERY = {path.name: path.read_text() for path in WORKFLOWS}
+EVERY |= {name: WRITTEN[name] for name in fnmatch.filter(WRITTEN, "github-*.yml")}
 """Workflows of this repository, and those that `kubefolio init` writes."""
 TARGETS = set(re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE))
 
@@ -26,21 +32,22 @@ def workflow(path: Path) -> dict[str, Any]:
     return loaded
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.name)
-def test_every_action_is_pinned_by_commit_with_a_version_comment(path: Path) -> None:
-    used = re.findall(r"uses: ([^.].+)", path.read_text())  # what begins with a dot is ours
-    assert used or "uses: ./" in path.read_text()
+@pytest.mark.parametrize("name", EVERY)
+def test_every_action_is_pinned_by_commit_with_a_version_comment(name) -> None:
+    used = re.findall(r"uses: ([^.].+)", EVERY[name])  # what begins with a dot is ours
+    assert used or "uses: ./" in EVERY[name]
     assert [one for one in used if not re.fullmatch(r"[\w.-]+/[\w.-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+", one)] == []
 
 
 def test_each_action_is_pinned_to_a_single_version() -> None:
-    used = {one for path in (*EVERY, ROOT / "action.yml") for one in re.findall(r"uses: (\S+)", path.read_text())}
+    texts = "".join(EVERY.values()) + (ROOT / "action.yml").read_text()
+    used = set(re.findall(r"uses: (\S+)", texts))
     assert len(used) == len({one.partition("@")[0] for one in used})
 
 
-@pytest.mark.parametrize("path", EVERY, ids=lambda path: path.name)
-def test_permissions_are_set_per_job_only(path: Path) -> None:
-    loaded = workflow(path)
+@pytest.mark.parametrize("name", EVERY)
+def test_permissions_are_set_per_job_only(name) -> None:
+    loaded = yaml.safe_load(EVERY[name])
     assert loaded["permissions"] == {}
     for job in loaded["jobs"].values():
         assert job["permissions"]["contents"] in {"read", "write"}
@@ -72,7 +79,7 @@ def test_base_images_are_pinned_by_digest() -> None:
     assert pins[1] in (DEPLOY / "chart/values.yaml").read_text(), "the chart's nginx is the one that the image has"
     assert all(re.fullmatch(r"[\w./-]+:[\w.-]+@sha256:[0-9a-f]{64}", pin) for pin in pins)
     written = "".join(one.read_text() for one in TEMPLATES.iterdir())
-    assert set(re.findall(r"(?:FROM|image:) (\S+@sha256:\S+)", written)) == {pins[0]}
+    assert set(re.findall(r"(?:_IMAGE=|image: )(\S+@sha256:\S+)", written)) == set(pins)
     assert set(re.findall(r"^FROM (\S+)", text, re.MULTILINE)) == {"${PYTHON_IMAGE}", "${NGINX_IMAGE}", "install"}
     assert re.findall(r"^USER (.+)", text, re.MULTILINE) == ["10101:10101", "10101:10101"]
 
@@ -85,13 +92,16 @@ def test_docker_context_excludes_what_git_ignores() -> None:
     assert [one for one in copied if not any(one.startswith(name) or name.startswith(one) for name in allowed)] == []
 
 
-@pytest.mark.parametrize(
-    "path", [ROOT / ".gitlab-ci.yml", *sorted(TEMPLATES.glob("gitlab-*"))], ids=lambda path: path.name
-)
-def test_gitlab_jobs_have_valid_names_and_scripts(path):
+@pytest.mark.parametrize("name", fnmatch.filter(EVERY, "github-*"))
+def test_a_push_to_another_branch_cancels_no_waiting_deployment(name):
+    assert "${{ github.ref }}" in yaml.safe_load(EVERY[name])["concurrency"]["group"]
+
+
+@pytest.mark.parametrize("file", GITLAB)
+def test_gitlab_jobs_have_valid_names_and_scripts(file):
     """See https://docs.gitlab.com/ci/jobs/#job-names."""
     reserved = {"image", "services", "stages", "before_script", "after_script", "variables", "cache", "include"}
-    jobs = {name: job for name, job in workflow(path).items() if "script" in job}
+    jobs = {name: job for name, job in yaml.safe_load(GITLAB[file]).items() if "script" in job}
     assert jobs
     assert not reserved & jobs.keys()
     for job in jobs.values():

@@ -117,15 +117,12 @@ def test_without_argo_cd_init_writes_nothing(bare_apiserver: ApiServer, tmp_path
     assert not (tmp_path / "site").exists()
 
 
-def test_doctor_lists_the_steps_of_the_first_deployment(deployed: Deployed) -> None:
+def test_doctor_lists_only_the_commands_of_the_next_step(deployed: Deployed) -> None:
     name = deployed.name
     commands = [line.split("  ")[0] for line in textwrap.dedent(deployed.steps).splitlines()]
-    assert [re.sub("key=.*", "key=…", one) for one in commands[:5]] == [
+    assert commands == [
         "git add . && git commit --message 'Update my site'",
         f"gh repo create {name} --public --source . --push",
-        f"kubectl create namespace {name}",
-        f"kubectl -n {name} create secret generic kubefolio-aliases --from-file=key=…",
-        "kubectl apply -f deploy/application.yaml",
     ]
 
 

@@ -55,7 +55,7 @@ def test_requirements_keep_the_owners_lines_and_lose_our_old_ones(own, ours, new
 def test_an_upgrade_refreshes_untouched_files_and_names_the_others(site):
     current = build_deploy("argocd", "me.example.net", FactSet())
     (site / "hooks/todo.py").unlink()
-    write_deploy(current | {"Dockerfile": b"# an older kubefolio\n", "hooks/todo.py": b"# older\n"})
+    write_deploy(current | {"Dockerfile": b'ENTRYPOINT ["kubefolio"]\n', "hooks/todo.py": b"# older\n"})
     for path in (".github/workflows/image.yml", "deploy/values.yaml"):
         append(site / path, "# mine\n")
     append(site / "requirements.txt", "glightbox\n")
@@ -107,7 +107,7 @@ def test_doctor_notices_an_old_vendor_and_an_ignored_history(site):
 )
 def test_doctor_says_where_the_history_would_be_lost(site, values, survives):
     (site / "deploy").mkdir()
-    (site / "deploy/values.yaml").write_text(values)
+    (site / "deploy/values.yaml").write_text(f"# All values are in vendor/kubefolio/values.yaml.\n{values}")
     assert ("won't survive a restart" not in list_warnings()) is survives
 
 

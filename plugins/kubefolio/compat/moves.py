@@ -138,7 +138,7 @@ MOVED_NAMES = {
     "deploy": {
         "scaffold.cluster": "PORT find_prometheus",
         "scaffold.entrances": "find_open_routes suggest_address",
-        "scaffold.repository": "REGISTRIES",
+        "scaffold.repository": "REGISTRIES find_remote",
         "scaffold.vendor": "pack_wheel",
     },
     "gitops.documents": {
@@ -237,6 +237,16 @@ MOVED_NAMES = {
     "portfolio.incidents": {
         "rendering.portfolio.incident_charts": "AROUND draw_bars",
         "rendering.portfolio.incident_events": "BEFORE LEAST MINUTE NEAR",
+    },
+    "scaffold.cluster": {
+        "compat.deploy": "PORT find_prometheus",
+    },
+    "scaffold.deploy": {
+        "compat.deploy": "APPLICATION FILES GITHUB_PAGES GITLAB_CI PAGES VALUES build_deploy write_deploy",
+        "scaffold.packages": "read_own_requirements",
+    },
+    "scaffold.values": {
+        "compat.deploy": "APPLICATION VALUES",
     },
     "settings": {
         "config.environment": "ENGINE ONE_URL_ONLY OVERRIDES SHORT_FORM apply_environment find_source list_contexts",

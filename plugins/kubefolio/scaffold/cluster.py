@@ -6,18 +6,8 @@ from statistics import mode
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.network import Service
 from kubefolio.facts.storage import StorageClass
 from kubefolio.sources.prometheus.discovery import list_candidates
-
-PORT = 9090
-"""Default port of Prometheus."""
-
-
-def find_prometheus(facts: FactSet) -> Service | None:
-    """Return the Service of the cluster's Prometheus."""
-    candidates = list_candidates(seen(facts.services))
-    return next((candidate.service for candidate in candidates if candidate.port == PORT), None)
 
 
 def find_prometheus_url(facts: FactSet) -> str:

@@ -3,34 +3,19 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
-from hashlib import sha256
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import find_asset, package_path, write_whole
-from kubefolio.facts.factset import FactSet
-from kubefolio.scaffold import vendor
-from kubefolio.scaffold.entrances import list_entrances
+from kubefolio.config.load import load_settings
+from kubefolio.core.files import write_whole
+from kubefolio.scaffold import layout, vendor
+from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_lock, render_requirements
+from kubefolio.scaffold.pipelines import render_pipelines
 from kubefolio.scaffold.record import Record, digest_of, read_record, write_record
-from kubefolio.scaffold.repository import find_remote, name_image, run, to_https
-from kubefolio.scaffold.requirements import Line, find_own_lines, merge_requirements, split_lines
-from kubefolio.scaffold.routing import Routing, plan_routing
+from kubefolio.scaffold.release import choose_image, name_release
+from kubefolio.scaffold.repository import find_repository, name_image, run, to_https
 from kubefolio.scaffold.starter import read_support_files
-from kubefolio.scaffold.values import APPLICATION, VALUES, Target, render_settings
-
-REQUIREMENTS = "requirements.txt"
-GITHUB_PAGES = ".github/workflows/site.yml"
-GITLAB_CI = ".gitlab-ci.yml"
-PAGES = (GITHUB_PAGES, GITLAB_CI)
-"""Pipelines that publish a site on GitHub Pages or GitLab Pages."""
-FILES = {
-    ("argocd", "github"): {"Dockerfile": "Dockerfile", ".github/workflows/image.yml": "github-image.yml"},
-    ("argocd", "gitlab"): {"Dockerfile": "Dockerfile", GITLAB_CI: "gitlab-image.yml"},
-    ("pages", "github"): {GITHUB_PAGES: "github-pages.yml"},
-    ("pages", "gitlab"): {GITLAB_CI: "gitlab-pages.yml"},
-}
-"""(target, code host) → path of each file → our template for it."""
+from kubefolio.scaffold.values import Target, render_settings
 
 
 @dataclass(frozen=True)
@@ -45,68 +30,54 @@ class Changes:
     """Kept, because they were there before kubefolio."""
 
 
-def name_release() -> str:
-    """Return the name of the site's Helm release and namespace, which is also valid for a Service."""
-    name = re.sub(r"[^a-z0-9]+", "-", Path.cwd().name.lower()).strip("-")
-    if not name[:1].isalpha():
-        name = f"portfolio-{name}"
-    return name[:52].rstrip("-")
-
-
-def build_deploy(way: str, address: str, facts: FactSet) -> dict[str, bytes]:
-    """Return the files that deploy the site in this folder through the cluster's likeliest entrance."""
-    entrances = list_entrances(facts, address)
-    routing = plan_routing(entrances[0], address, name_release(), None) if entrances else Routing()
-    return build_files(way, Target(address, facts, routing))
-
-
 def build_files(way: str, target: Target) -> dict[str, bytes]:
     """Return the files that deploy the site in this folder, with kubefolio itself in `vendor/`."""
-    remote = find_remote(Path())
-    templates = FILES[way, "gitlab" if "gitlab" in remote else "github"]
-    files = {path: package_path(f"assets/deploy/{name}").read_bytes() for path, name in templates.items()}
-    files |= {path: text.encode() for path, text in read_support_files().items() if Path(path).parent.is_dir()}
-
+    repository = find_repository()
+    repository = replace(repository, url=repository.url or _guess_remote(repository.root))
     wheel_path, wheel = vendor.pack_wheel()
-    wheel_line = Line(f"./{wheel_path} --hash=sha256:{sha256(wheel).hexdigest()}")
-    files[wheel_path] = wheel
-    files[REQUIREMENTS] = merge_requirements([*_read_lock(), wheel_line], read_own_requirements()).encode()
+    requirements = render_requirements(wheel_path, wheel)
 
-    if way == "argocd":
-        settings = render_settings(target, name_release(), remote or _guess_remote())
-        files |= {path: text.encode() for path, text in settings.items()}
-    if way == "argocd" or Path(vendor.CHART).exists():
-        files |= vendor.copy_chart(wheel + files[REQUIREMENTS])
+    texts = render_pipelines(way, repository, load_settings(Path("mkdocs.yml")))
+    gitlab_ci = (repository.root / layout.GITLAB_CI).as_posix()
+    if repository.is_gitlab and not Path(gitlab_ci).exists():
+        texts.setdefault(gitlab_ci, f"include:\n  - {repository.locate(layout.find_pipeline(repository, way))}\n")
+    if Path(".schemas").is_dir() or Path("hooks/todo.py").exists():  # other sites have hooks of their own
+        texts |= {path: text for path, text in read_support_files().items() if Path(path).parent.is_dir()}
+    texts[find_requirements()] = requirements
+    if way != "pages":
+        target = replace(target, image=target.image or choose_image(repository))
+        texts |= render_settings(target, name_release(target.facts), repository.url, repository.folder, way)
+
+    files = {path: text.encode() for path, text in texts.items()}
+    files[wheel_path] = wheel
+    if way != "pages" or Path(vendor.CHART).exists():
+        files |= vendor.copy_chart(wheel + requirements.encode() + _foresee_dockerfile(files))
     return files
 
 
-def _guess_remote() -> str:
-    """Return the URL that `gh repo create` will give this folder."""
+def _foresee_dockerfile(files: dict[str, bytes]) -> bytes:
+    """Return what the builder's Dockerfile will be once these files are written."""
+    path = layout.find_builder_dockerfile()
+    current = layout.read_if_there(path).encode()
+    is_edited = current and digest_of(current) not in read_record().digests
+    return current if is_edited else files.get(path, current)
+
+
+def is_up_to_date(wheel: Path) -> bool:
+    """Return whether `vendor/` is from after the last change to the site's requirements and Dockerfile."""
+    content = wheel.read_bytes()
+    requirements = layout.read_if_there(find_requirements())
+    if requirements != render_requirements(wheel.as_posix(), content):
+        return False
+    dockerfile = layout.read_if_there(layout.find_builder_dockerfile())
+    chart = layout.read_if_there(f"{vendor.CHART}/Chart.yaml")
+    return not chart or vendor.name_contents(content + requirements.encode() + dockerfile.encode()) in chart
+
+
+def _guess_remote(root: Path) -> str:
+    """Return the URL that `gh repo create` will give a folder."""
     account = run("gh", "api", "user", "--jq", ".login") or "your-name"
-    return f"https://github.com/{account}/{Path.cwd().name}"
-
-
-def _read_lock() -> list[Line]:
-    lock = find_asset("assets/requirements.txt", "requirements/site.txt")
-    return [line for line in split_lines(lock.read_text("utf-8")) if line.requirement]
-
-
-def read_own_requirements() -> list[Line]:
-    """Return the lines that the owner added to `requirements.txt`."""
-    try:
-        text = Path(REQUIREMENTS).read_text("utf-8-sig")
-    except FileNotFoundError:
-        return []
-    except UnicodeDecodeError as error:
-        raise SettingsError(f"{REQUIREMENTS}: isn't UTF-8 text. Save it as UTF-8") from error
-    locked = {line.requirement for line in _read_lock()}
-    return find_own_lines(text, locked.union(read_record().requirements))
-
-
-def write_deploy(files: dict[str, bytes]) -> tuple[list[str], list[str]]:
-    """Write the files as `update_site` does; return the added files, and unrelated ones that were kept."""
-    changes = update_site(files)
-    return changes.added, changes.unrelated
+    return f"https://github.com/{account}/{root.resolve().name}"
 
 
 def update_site(files: dict[str, bytes]) -> Changes:
@@ -119,8 +90,9 @@ def update_site(files: dict[str, bytes]) -> Changes:
         write_whole(Path(path), files[path], mode=0o644)
     vendor.remove_stale(files)
 
-    digests = {digest_of(others[path]) for path in others.keys() - {APPLICATION, VALUES, REQUIREMENTS}}
-    requirements = tuple(line.requirement for line in _read_lock())
+    merged = {layout.find_application(), layout.find_values(), REQUIREMENTS}
+    digests = {digest_of(others[path]) for path in others.keys() - merged}
+    requirements = tuple(line.requirement for line in read_lock())
     write_record(Record(tuple(sorted(digests.union(record.digests))), requirements))
     _follow_remote()
     return changes
@@ -130,12 +102,13 @@ def _compare(files: dict[str, bytes], record: Record) -> Changes:
     """Return what to do with each file. The Application and the values are the owner's settings, and always stay."""
     changes = Changes()
     support_files = read_support_files()
+    settings = (layout.find_application(), layout.find_values())
     for path, content in files.items():
         if not Path(path).exists():
             changes.added.append(path)
             continue
         current = Path(path).read_bytes()
-        if path in (APPLICATION, VALUES) or digest_of(current) == digest_of(content):
+        if path in settings or digest_of(current) == digest_of(content):
             continue
         if b"kubefolio" not in current and path not in support_files:
             changes.unrelated.append(path)
@@ -148,15 +121,22 @@ def _compare(files: dict[str, bytes], record: Record) -> Changes:
 
 def _follow_remote() -> None:
     """Set the repository URL in `deploy/` to this folder's Git remote, which may be newer than the files."""
-    remote = find_remote(Path())
-    if not (remote and Path(APPLICATION).exists() and Path(VALUES).exists()):
+    repository = find_repository()
+    files = (Path(layout.find_application()), Path(layout.find_values()))
+    if not (repository.url.startswith("http") and all(file.exists() for file in files)):
         return
-    urls = re.findall(r"repoURL: [\"']?([^\s\"']+)", Path(APPLICATION).read_text("utf-8"))
-    if len(urls) != 1 or to_https(urls[0]) == remote:
+    urls = re.findall(r"repoURL: [\"']?([^\s\"']+)", files[0].read_text("utf-8"))
+    if len(urls) != 1:
         return
-    replacements = {urls[0]: remote, name_image(urls[0]): name_image(remote)}
-    for file in (Path(APPLICATION), Path(VALUES)):
+    lacks_suffix = repository.is_gitlab and f"{urls[0]}.git" == repository.url
+    if to_https(urls[0]) == to_https(repository.url) and not lacks_suffix:
+        return
+    replacements = {
+        rf"{re.escape(urls[0])}(?![\w./-])": repository.url,
+        rf"(?<!/){re.escape(name_image(urls[0]))}(?![\w.-])": name_image(repository.url),
+    }
+    for file in files:
         text = file.read_text("utf-8")
         for old, new in replacements.items():
-            text = re.sub(rf"{re.escape(old)}(?![\w./-])", new.replace("\\", r"\\"), text)
+            text = re.sub(old, new.replace("\\", r"\\"), text)
         write_whole(file, text.encode(), mode=0o644)

@@ -6,6 +6,9 @@ import re
 from collections.abc import Collection
 from dataclasses import dataclass
 
+from packaging.requirements import InvalidRequirement, Requirement
+from packaging.specifiers import SpecifierSet
+
 _LINE_END = re.compile(r"(?<!\\)\n")
 _COMMENT = re.compile(r"(^|\s)#.*")
 _HASH = re.compile(r"--hash[= ]\S+")
@@ -31,10 +34,23 @@ class Line:
     @property
     def package(self) -> str:
         """Return the normalized name of the package; empty for comments and options."""
-        if _VENDORED.match(self.requirement):
+        if self.is_vendored:
             return "kubefolio"
         name = _PACKAGE.match(self.requirement)
         return re.sub(r"[-_.]+", "-", name[0]).lower() if name else ""
+
+    @property
+    def is_vendored(self) -> bool:
+        """Return whether the line installs the kubefolio in `vendor/`."""
+        return bool(_VENDORED.match(self.requirement))
+
+    @property
+    def versions(self) -> SpecifierSet:
+        """Return the versions that the line allows."""
+        try:
+            return Requirement(self.requirement).specifier
+        except InvalidRequirement:
+            return SpecifierSet()
 
     @property
     def lacks_hash(self) -> bool:
@@ -55,13 +71,25 @@ def find_own_lines(text: str, ours: Collection[str]) -> list[Line]:
     return [line for line in split_lines(text) if line.package != "kubefolio" and line.requirement not in ours]
 
 
-def merge_requirements(locked: list[Line], own: list[Line]) -> str:
-    """Return a requirements file with both; a version that the owner pins replaces ours.
+def contradict(first: Line, second: Line) -> bool:
+    """Return whether two lines ask for the same package, and no version fits both."""
+    if first.package != second.package:
+        return False
+    both = first.versions & second.versions
+    bounds = [specifier.version.removesuffix(".*") for specifier in both]
+    candidates = ["0", *bounds, *(f"{bound}.0.1" for bound in bounds if bound.replace(".", "").isdigit())]
+    return not any(both.contains(version, prereleases=True) for version in candidates)
 
-    pip refuses a file in which only some requirements have a hash, so ours are left out if the owner's have none.
+
+def merge_requirements(locked: list[Line], own: list[Line]) -> str:
+    """Return a requirements file with both; the versions that the owner asks for replace ours.
+
+    pip refuses a file in which only some requirements have a hash, so if one lacks it, all are left out.
     """
     pinned = {line.package for line in own if re.match(r"[^;]*(==|@)", line.requirement)}
     kept = [line for line in locked if line.package not in pinned]
+    kept = [line for line in kept if not any(contradict(line, other) for other in own)]
     if any(line.lacks_hash for line in own):
         kept = [Line(line.requirement) for line in kept]
+        own = [Line(line.requirement) if _HASH.search(line.text) else line for line in own]
     return "".join(f"{line.text}\n" for line in (*kept, *own))

@@ -17,11 +17,13 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.scaffold import cluster
-from kubefolio.scaffold.repository import find_remote, name_image, to_https
+from kubefolio.scaffold.layout import find_application, find_values
+from kubefolio.scaffold.pipelines import needs_history
+from kubefolio.scaffold.repository import Repository, find_remote, name_image, to_https
 from kubefolio.scaffold.routing import Routing
 
-APPLICATION = "deploy/application.yaml"
-VALUES = "deploy/values.yaml"
+NO_TAG = "not-built-yet"
+"""The tag of a site's image until CI commits one."""
 PLACEHOLDER_ADDRESS = "portfolio.example.net"
 _HTTP = ("https://", "http://")
 
@@ -34,19 +36,30 @@ class Target:
     facts: FactSet
     routing: Routing = field(default_factory=Routing)
     sources: SourcesSettings = field(default_factory=SourcesSettings)
+    image: str = ""
+    """Where CI pushes; empty to name it after the repository."""
 
 
-def render_settings(target: Target, name: str, repository: str) -> dict[str, str]:
-    """Return the Application and the values of a release by path."""
-    prometheus = choose_prometheus(target.sources, target.facts)
+def render_settings(
+    target: Target, name: str, repository: str, folder: str = ".", way: str = "argocd"
+) -> dict[str, str]:
+    """Return the Application and the values of a release by path. `folder` is the site's in its repository."""
+    is_live = way != "image"
+    prometheus = choose_prometheus(target.sources, target.facts) if is_live else ""
+    paths = {"application": find_application(), "values": find_values()}
     istio = _choose_istio(target, prometheus)
     labels = {"pod-security.kubernetes.io/enforce": "restricted", **target.routing.namespace_labels}
     if istio:
         labels["istio.io/dataplane-mode"] = "ambient"
     context = {
+        **paths,
+        "locate": Repository(repository, folder).locate,
+        "is_live": is_live,
+        "no_tag": NO_TAG,
+        "needs_history": needs_history(),
         "name": name,
         "repository": repository,
-        "image": name_image(repository),
+        "image": target.image or name_image(repository),
         "address": target.address or PLACEHOLDER_ADDRESS,
         "argocd_namespace": cluster.find_argocd_namespace(target.facts),
         "namespace_labels": labels,
@@ -59,13 +72,13 @@ def render_settings(target: Target, name: str, repository: str) -> dict[str, str
         "storage_class": cluster.find_storage_class(target.facts),
     }
     templates = jinja2.Environment(  # noqa: S701  # YAML, not HTML
-        loader=jinja2.FileSystemLoader(package_path("assets")),
+        loader=jinja2.FileSystemLoader(package_path("assets/deploy")),
         undefined=jinja2.StrictUndefined,
         trim_blocks=True,
         keep_trailing_newline=True,
     )
     templates.filters["yaml"] = _to_yaml
-    return {path: templates.get_template(f"{path}.j2").render(context) for path in (APPLICATION, VALUES)}
+    return {path: templates.get_template(f"{kind}.yaml.j2").render(context) for kind, path in paths.items()}
 
 
 def _to_yaml(value: object) -> str:
@@ -130,5 +143,5 @@ def read_section(values: dict[str, Any], key: str) -> dict[str, Any]:
     """Return a section of the owner's values; empty if it isn't there."""
     section = values.get(key) or {}
     if not isinstance(section, dict):
-        raise SettingsError(f"{VALUES}: {key}: write its values as 'key: value'")
+        raise SettingsError(f"{find_values()}: {key}: write its values as 'key: value'")
     return section

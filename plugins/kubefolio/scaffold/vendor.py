@@ -11,6 +11,7 @@ from importlib import metadata
 from pathlib import Path
 
 from kubefolio.core.files import find_asset, package_path
+from kubefolio.scaffold.record import digest_of
 
 VENDOR = Path("vendor")
 CHART = "vendor/kubefolio"
@@ -64,10 +65,15 @@ def copy_chart(installed: bytes) -> dict[str, bytes]:
     for file in sorted(chart.rglob("*")):
         if file.is_file():
             files[f"{CHART}/{file.relative_to(chart).as_posix()}"] = file.read_bytes()
-    suffix = sha256(installed).hexdigest()[:8].encode()
+    suffix = name_contents(installed).encode()
     manifest = f"{CHART}/Chart.yaml"
     files[manifest] = re.sub(rb"(appVersion: \S+)", rb"\1-" + suffix, files[manifest])
     return files
+
+
+def name_contents(installed: bytes) -> str:
+    """Return the end of the tag of an image with these contents."""
+    return digest_of(installed)[:8]
 
 
 def list_wheels() -> list[Path]:

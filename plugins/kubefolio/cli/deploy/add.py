@@ -5,34 +5,36 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from textwrap import indent
+from urllib.parse import urlsplit
 
 from kubefolio.cli.deploy.argocd import read_application
-from kubefolio.cli.deploy.files import check_history
+from kubefolio.cli.deploy.files import check_history, check_pipeline, find_way
 from kubefolio.cli.deploy.values import check_values
+from kubefolio.cli.disclosure import warn_of_disclosure
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, choose, shorten, show
 from kubefolio.cli.site import OwnSite
 from kubefolio.config.environment import list_contexts
 from kubefolio.config.load import load_settings
+from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override
+from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import is_failure
-from kubefolio.scaffold.deploy import (
-    GITHUB_PAGES,
-    GITLAB_CI,
-    REQUIREMENTS,
-    Changes,
-    build_files,
-    name_release,
-    read_own_requirements,
-    update_site,
-)
+from kubefolio.scaffold.deploy import Changes, build_files, update_site
 from kubefolio.scaffold.entrances import Entrance, is_ambiguous, list_entrances
+from kubefolio.scaffold.layout import find_pipeline, find_values
+from kubefolio.scaffold.own_build import list_line_changes
+from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_own_requirements
+from kubefolio.scaffold.pipelines import name_build
+from kubefolio.scaffold.release import name_release
+from kubefolio.scaffold.repository import REGISTRIES, find_repository
 from kubefolio.scaffold.routing import Routing, plan_routing
-from kubefolio.scaffold.values import PLACEHOLDER_ADDRESS, VALUES, Target
+from kubefolio.scaffold.values import PLACEHOLDER_ADDRESS, Target
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 
@@ -57,29 +59,48 @@ def read_target_cluster() -> TargetCluster:
         name = (connection and connection.context) or next(iter(list_contexts()), "")
         raise SettingsError(f"The cluster {name} has no Argo CD. Without it: kubefolio init --deploy pages")
     if is_failure(applications):
-        text = f"The cluster can't be read: {applications.missing}.\nCheck {VALUES} yourself."
+        text = f"The cluster can't be read: {applications.missing}.\nCheck {find_values()} yourself."
         show([Finding("warning", text)], err=True)
     return TargetCluster(facts, connection)
 
 
-def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool) -> list[Finding]:
+def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, image: str = "") -> list[Finding]:
     """Add or upgrade the deployment of this folder's site; return a summary, followed by warnings."""
-    with override(sources=[]):  # the pod only has what mkdocs.yml says
+    with override(sources=[]):  # the pod and CI only have what mkdocs.yml says
         settings = load_settings(CONFIG)
+    values = find_values()
     routing = Routing()
-    problems = []
-    if way == "argocd" and not Path(VALUES).exists():
+    doubts = []
+    if way == "image" and any(member.sources.is_live for member in settings.clusters.values()):
+        raise SettingsError("CI can't reach your clusters. Give each a 'snapshot' instead of 'sources'")
+    if way == "argocd" and find_way() == "image":
+        way = "image"
+        doubts = ["has mode: image. To build in the cluster instead, delete the file and run this again"]
+    elif way != "pages" and not Path(values).exists():
         routing, doubts = _choose_routing(address, cluster, asks=asks)
-        problems = [Finding("warning", doubt, file=VALUES) for doubt in doubts]
+        doubts += _doubt_code_host()
 
-    changes = update_site(build_files(way, Target(address, cluster.facts, routing, settings.sources)))
+    with override(sources=[]):
+        changes = update_site(build_files(way, Target(address, cluster.facts, routing, settings.sources, image)))
 
-    if way == "argocd":
+    problems = [Finding("warning", doubt, file=values) for doubt in doubts]
+    if way != "pages":
         problems += check_values(read_application(), cluster.facts, settings.sources, cluster.connection)
+    if way != "argocd":
+        problems += warn_of_disclosure(settings)
     problems += check_history(settings)
+    problems += check_pipeline(way)
     problems += _describe_kept(changes)
+    problems += _describe_own_build(settings)
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
     return [_summarize(way, changes), *warnings]
+
+
+def _doubt_code_host() -> Iterator[str]:
+    repository = find_repository()
+    host = urlsplit(repository.url).hostname
+    if host and host not in REGISTRIES and not repository.is_gitlab:
+        yield f"check image.repository.\n{host} has to run GitHub's workflows, with the secret REGISTRY_TOKEN"
 
 
 def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tuple[Routing, list[str]]:
@@ -98,7 +119,7 @@ def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tupl
     elif is_ambiguous(entrances):
         others = ", ".join(entrance.label for entrance in entrances[1:])
         doubts.append(f"check that visitors come through {chosen.label}. The cluster also has: {others}")
-    routing = plan_routing(chosen, address, name_release(), cluster.connection)
+    routing = plan_routing(chosen, address, name_release(cluster.facts), cluster.connection)
     if routing.warning:
         doubts.append(routing.warning)
     return routing, doubts
@@ -109,17 +130,20 @@ def _list_hosts(entrance: Entrance) -> str:
 
 
 def _summarize(way: str, changes: Changes) -> Finding:
-    if VALUES in changes.added:
-        text = f"Added {VALUES}, which you edit, and what Argo CD and CI need"
-    elif way == "pages" and {GITHUB_PAGES, GITLAB_CI}.intersection(changes.added):
-        host = "GitLab" if GITLAB_CI in changes.added else "GitHub"
-        text = f"Added {changes.added[0]}. {host} can't reach a cluster,\nso it builds from public data in a snapshot"
+    values = find_values()
+    repository = find_repository()
+    if values in changes.added:
+        others = [path for path in changes.added if path != values]
+        text = "\n".join((f"Added {values}, which you edit, and what Argo CD and CI need:", *others, "vendor/"))
+    elif way == "pages" and find_pipeline(repository, "site") in changes.added:
+        host = "GitLab" if repository.is_gitlab else "GitHub"
+        text = f"Added {changes.added[0]}. {host} can't reach a cluster,\nso it builds from a snapshot"
     elif changes.added:
         text = f"Added {', '.join(changes.added)}"
     else:
         text = "Everything is there, and vendor/ is up to date"
     if changes.refreshed:
-        text += f".\nUpdated {', '.join(changes.refreshed)}"
+        text += f"\nUpdated {', '.join(changes.refreshed)}"
     if way == "pages":
         steps = "kubefolio review  # choose what's public\nkubefolio snapshot  # save it, then commit and push"
         return Finding("ok", text, next=steps)
@@ -127,9 +151,7 @@ def _summarize(way: str, changes: Changes) -> Finding:
 
 
 def _describe_kept(changes: Changes) -> Iterator[Finding]:
-    for path in changes.unrelated:
-        yield Finding("warning", "wasn't changed, because it's yours. Add vendor/kubefolio-*.whl to it", file=path)
-    for path in changes.edited:
+    for path in (*changes.unrelated, *changes.edited):
         text = "wasn't updated, because it has changes of yours. For this version's, delete it and run this again"
         yield Finding("warning", text, file=path)
     if REQUIREMENTS in changes.refreshed and any(line.lacks_hash for line in read_own_requirements()):
@@ -138,3 +160,12 @@ def _describe_kept(changes: Changes) -> Iterator[Finding]:
             "To have pip check them, add --hash to your lines and run this again"
         )
         yield Finding("warning", text, file=REQUIREMENTS)
+
+
+def _describe_own_build(settings: Settings) -> Iterator[Finding]:
+    """Yield the lines to change in the owner's own Dockerfile or pipeline, which builds without kubefolio."""
+    command = f"pip install -r {find_requirements()} && {name_build(settings)}"
+    site_dir = str(read_config(CONFIG).get("site_dir") or "site")
+    for change in list_line_changes(find_repository(), command, site_dir):
+        text = f"if you keep your own build, change this line\n- {change.old}\n{indent(change.new, '+ ')}"
+        yield Finding("warning", text, file=change.file, line=change.number)

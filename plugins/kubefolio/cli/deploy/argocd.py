@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -10,6 +11,7 @@ from pathlib import Path
 import msgspec
 import yaml
 
+from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.deploy.rights import check_rights
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding
@@ -19,9 +21,12 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
+from kubefolio.model.health import waits_for_address
+from kubefolio.model.workload_health import judge_replicas
 from kubefolio.privacy.aliases import key_path, read_key
-from kubefolio.scaffold.repository import to_https
-from kubefolio.scaffold.values import APPLICATION
+from kubefolio.scaffold.layout import find_application
+from kubefolio.scaffold.release import has_source
+from kubefolio.scaffold.repository import run, to_https
 
 
 @dataclass(frozen=True)
@@ -33,12 +38,14 @@ class SiteApplication:
     namespace: str
     """Where the site runs."""
     repository: str
+    path: str = ""
+    """Of the chart in the repository."""
 
 
 def read_application() -> SiteApplication:
     """Return the Application of this folder's site, or raise a SettingsError."""
     try:
-        documents = yaml.safe_load_all(Path(APPLICATION).read_bytes())
+        documents = yaml.safe_load_all(Path(find_application()).read_bytes())
         manifest = next(document for document in documents if document and document["kind"] == "Application")
         spec = manifest["spec"]
         sources = spec.get("sources") or [spec["source"]]
@@ -48,10 +55,19 @@ def read_application() -> SiteApplication:
             argocd_namespace=manifest["metadata"].get("namespace", ""),
             namespace=msgspec.convert(spec["destination"]["namespace"], str),
             repository=to_https(git_source["repoURL"]),
+            path=msgspec.convert(git_source.get("path", ""), str),
         )
-    except (yaml.YAMLError, msgspec.ValidationError, StopIteration, KeyError, TypeError, AttributeError) as error:
+    except (
+        FileNotFoundError,
+        yaml.YAMLError,
+        msgspec.ValidationError,
+        StopIteration,
+        KeyError,
+        TypeError,
+        AttributeError,
+    ) as error:
         text = "has no valid Argo CD Application. Correct it, or delete it and run: kubefolio init --deploy argocd"
-        raise SettingsError(f"{APPLICATION}: {text}") from error
+        raise SettingsError(f"{find_application()}: {text}") from error
 
 
 def check_application(site: SiteApplication, facts: FactSet, kubectl: list[str]) -> Iterator[Finding]:
@@ -62,33 +78,62 @@ def check_application(site: SiteApplication, facts: FactSet, kubectl: list[str])
         step = f"{command} get applications -A  # has to work first"
         yield Finding("error", applications.missing, "Argo CD", next=step)
         return
-    live = next((application for application in applications if application.name == site.name), None)
+    namesakes = [application for application in applications if application.name == site.name]
+    live = next((other for other in namesakes if site.argocd_namespace in ("", other.namespace)), None)
+    if live and not has_source(live, site.repository, site.path):
+        sources = ", ".join(f"{source.repository} {source.path or source.chart}" for source in live.sources)
+        text = (
+            f"Application {site.name} deploys something else: {sources}.\n"
+            f"Applying {find_application()} would replace it. For a free name:"
+        )
+        steps = f"rm {find_application()}\nkubefolio init --deploy {find_way()}"
+        yield Finding("error", text, "Argo CD", next=steps)
+        return
     if live is None:
         steps = "\n".join(f"{command} {step}" for step in _list_first_steps(site, facts))
         yield Finding("error", f"Application {site.name} isn't in the cluster yet", "Argo CD", next=steps)
         return
     yield _check_health(live, facts, command)
-    yield check_rights(kubectl, site.namespace, site.name, facts)
+    if read_mode() != "image":  # which has no role, and no token
+        yield check_rights(kubectl, site.namespace, site.name, facts)
 
 
 def _list_first_steps(site: SiteApplication, facts: FactSet) -> Iterator[str]:
     """Yield the arguments of kubectl for the first deployment."""
+    if read_mode() != "image":
+        yield from _list_key_steps(site, facts)
+    yield f"apply -f {find_application()}"
+
+
+def _list_key_steps(site: SiteApplication, facts: FactSet) -> Iterator[str]:
     if all(namespace.name != site.namespace for namespace in seen(facts.namespaces)):
         yield f"create namespace {site.namespace}"
     aliases = load_settings(CONFIG).aliases
     read_key(aliases, lambda _: None)  # creates it if it doesn't exist
     key_file = shlex.quote(str(key_path(aliases)))
     yield f"-n {site.namespace} create secret generic kubefolio-aliases --from-file=key={key_file}"
-    yield f"apply -f {APPLICATION}"
 
 
 def _check_health(live: GitopsApplication, facts: FactSet, kubectl: str) -> Finding:
     if live.sync == "Synced" and live.health == "Healthy":
+        is_commit = re.fullmatch(r"[0-9a-f]{40,64}", live.revision)
+        if is_commit and run("git", "rev-list", f"{live.revision}..HEAD", "--", "."):
+            return Finding("warning", f"Application {live.name} is healthy, but at an older commit", "Argo CD")
         return Finding("ok", f"Application {live.name} is synced and healthy", "Argo CD")
+    if live.sync == "Synced" and waits_for_address(live, facts) and _is_rolled_out(live, facts):
+        text = f"Application {live.name} runs, but stays Progressing while its Ingress has no address"
+        return Finding("warning", text, "Argo CD")
     pods = [pod for pod in seen(facts.pods) if pod.namespace == live.destination_namespace]
     reasons = sorted({pod.reason for pod in pods if pod.reason})
     states = ", ".join((live.sync or "Unknown", live.health or "Unknown", *reasons))
     text = f"Application {live.name} is {states}"
     if any("Image" in reason for reason in reasons):
         text += ".\nHas CI built the image? On GitHub it's private, until you change that in its settings."
+    elif live.sync == "Unknown":
+        text += ".\nIf the repository is private, give Argo CD its credentials."
     return Finding("error", text, "Argo CD", next=f"{kubectl} -n {live.namespace} describe application {live.name}")
+
+
+def _is_rolled_out(live: GitopsApplication, facts: FactSet) -> bool:
+    deployments = [workload for workload in seen(facts.deployments) if workload.namespace == live.destination_namespace]
+    return {judge_replicas(deployment, facts).state for deployment in deployments} == {"healthy"}

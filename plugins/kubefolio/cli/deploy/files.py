@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shlex
 from collections.abc import Iterator
 from importlib import metadata
@@ -11,12 +12,38 @@ from pathlib import Path
 from kubefolio.cli.output import Finding
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
-from kubefolio.scaffold.deploy import PAGES
-from kubefolio.scaffold.repository import run
-from kubefolio.scaffold.values import APPLICATION, VALUES, read_section
-from kubefolio.scaffold.vendor import has_installed_code, list_wheels
+from kubefolio.scaffold.deploy import is_up_to_date
+from kubefolio.scaffold.layout import (
+    GITLAB_CI,
+    find_application,
+    find_pipeline,
+    find_values,
+    list_own_pipelines,
+    read_if_there,
+)
+from kubefolio.scaffold.packages import find_requirements
+from kubefolio.scaffold.pipelines import list_snapshots
+from kubefolio.scaffold.repository import find_repository, run
+from kubefolio.scaffold.values import NO_TAG, read_section
+from kubefolio.scaffold.vendor import CHART, has_installed_code, list_wheels
 
 COMMIT = "git add . && git commit --message 'Update my site'"
+_PUBLISHES_PAGES = re.compile(r"actions/deploy-pages|actions-gh-pages|gh-deploy|^pages:", re.MULTILINE)
+
+
+def read_mode() -> str:
+    """Return the chart's mode; empty if the site has no values."""
+    values = read_config(Path(find_values()))
+    return str(values.get("mode", "live")) if values else ""
+
+
+def find_way() -> str:
+    """Return how this folder's site is published, as `init --deploy` calls it; empty if it isn't."""
+    if mode := read_mode():
+        return "image" if mode == "image" else "argocd"
+    if Path(find_application()).exists():
+        return "argocd"
+    return "pages" if Path(find_pipeline(find_repository(), "site")).exists() else ""
 
 
 def check_files(settings: Settings) -> Iterator[Finding]:
@@ -27,27 +54,28 @@ def check_files(settings: Settings) -> Iterator[Finding]:
 
 def _check_vendor() -> Iterator[Finding]:
     installed = metadata.version("kubefolio")
-    way = "argocd" if Path(VALUES).exists() else "pages"
     for wheel in list_wheels():
         vendored = wheel.name.split("-")[1]
         if vendored != installed:
             text = f"vendor/ has kubefolio {vendored}, and you run {installed}"
         elif not has_installed_code(wheel):
             text = f"vendor/ has another build of kubefolio {vendored} than the one you run"
+        elif not is_up_to_date(wheel):
+            text = "vendor/ is from before your last change to plugins, requirements or the Dockerfile"
         else:
             continue
-        yield Finding("warning", text, "Version", next=f"kubefolio init --deploy {way}  # deploy the one you run")
+        way = find_way() or "pages"
+        yield Finding("warning", text, "Version", next=f"kubefolio init --deploy {way}  # updates vendor/")
 
 
 def check_history(settings: Settings) -> Iterator[Finding]:
     """Yield a warning if the deployed site would lose its history. A collector keeps it on its branch."""
-    values = read_config(Path(VALUES))
-    mode = values.get("mode", "live") if values else ""
-    if mode == "live":
+    values = read_config(Path(find_values()))
+    if read_mode() == "live":
         if not values.get("history") and not read_section(values, "persistence").get("enabled"):
-            text = f"won't survive a restart of the pod. Set persistence.enabled in {VALUES}"
+            text = f"won't survive a restart of the pod. Set persistence.enabled in {find_values()}"
             yield Finding("warning", text, "History")
-    elif mode == "image" or any(Path(pipeline).exists() for pipeline in PAGES):
+    elif find_way() in ("image", "pages"):
         yield from _check_committed_history(Path(settings.history))
 
 
@@ -62,18 +90,68 @@ def _check_committed_history(history: Path) -> Iterator[Finding]:
         yield Finding("warning", text, "History", next=f"git add --force {shlex.quote(name)}")
 
 
-def check_pushed(remote: str, wanted: str) -> Finding:
+def check_pipeline(way: str) -> Iterator[Finding]:
+    """Yield what would keep CI from running our jobs, or from finding their files."""
+    repository = find_repository()
+    pipeline = find_pipeline(repository, "site" if way == "pages" else "image")
+    from_root = repository.locate(pipeline)
+    gitlab_ci = repository.root / GITLAB_CI
+    if repository.is_gitlab and from_root != GITLAB_CI and from_root not in read_if_there(gitlab_ci):
+        text = f"GitLab doesn't run the site's jobs until you add\ninclude:\n  - {from_root}"
+        yield Finding("error", text, file=gitlab_ci.as_posix())
+    for own in list_own_pipelines(repository):
+        if way == "pages" and _PUBLISHES_PAGES.search(read_if_there(own)):
+            yield Finding("warning", f"also publishes on Pages. Keep that job or {pipeline}", file=own.as_posix())
+    needed = [pipeline, find_requirements(), find_values(), CHART, *map(str, list_wheels()), "public.yml"]
+    if ignored := run("git", "check-ignore", *filter(os.path.exists, needed)).splitlines():
+        yield Finding("error", "ignores files that CI needs", "Git", next=f"git add --force {shlex.join(ignored)}")
+
+
+def check_snapshots(settings: Settings) -> Iterator[Finding]:
+    """Yield an error for each cluster whose data CI wouldn't find."""
+    for cluster, file, _ in list_snapshots(settings):
+        branch = run("git", "for-each-ref", f"refs/remotes/origin/snapshots/{cluster}")
+        if branch and read_mode() == "image":
+            continue
+        if not Path(file).exists():
+            steps = "kubefolio review  # choose what's public\nkubefolio snapshot  # or, with a collector: git fetch"
+            yield Finding("error", f"the site needs {file}", "Data", next=steps)
+        elif run("git", "check-ignore", file):
+            yield Finding("error", f"Git ignores {file}", "Data", next=f"git add --force {shlex.quote(file)}")
+
+
+def check_tag() -> Iterator[Finding]:
+    """Yield an error until CI has committed the tag of the site's image."""
+    image = read_section(read_config(Path(find_values())), "image")
+    if (image.get("tag") or NO_TAG) == NO_TAG:
+        text = "CI hasn't committed its tag yet"
+        if find_repository().is_gitlab:
+            text += ".\nAllow job tokens to push, in Settings > CI/CD > Job token permissions."
+        yield Finding("error", text, "Image", next="git pull  # when the pipeline has passed")
+
+
+def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Finding:
     """Return whether everything is pushed, to the repository that Argo CD reads."""
     steps = [] if run("git", "rev-parse", "--git-dir") else ["git init"]
-    if steps or run("git", "status", "--porcelain"):
+    if steps or run("git", "status", "--porcelain", "."):
         steps.append(COMMIT)
+    repository = find_repository()
+    if repository.slug:
+        pipelines = [find_pipeline(repository, name) for name in ("image", "site-image", "site")]
+        outside = sorted(filter(os.path.exists, {*pipelines, (repository.root / GITLAB_CI).as_posix()}))
+        if outside and run("git", "status", "--porcelain", *outside):
+            steps = [*(f"git add {path}" for path in outside), COMMIT]
     if not remote:
-        steps.append(f"gh repo create {shlex.quote(Path.cwd().name)} --public --source . --push  # or elsewhere")
+        name = shlex.quote(repository.root.resolve().name)
+        visibility = "--public" if may_be_public else "--private"
+        steps.append(f"gh repo create {name} {visibility} --source {repository.root} --push  # or elsewhere")
         return Finding("error", "not pushed to a repository yet", "Git", next="\n".join(steps))
     if wanted != remote:
-        text = f"pushed to {remote}, but {APPLICATION} names {wanted}"
-        return Finding("error", text, "Git", next=f"kubefolio init --deploy argocd\n{COMMIT}\ngit push")
+        text = f"pushed to {remote}, but {find_application()} names {wanted}"
+        return Finding("error", text, "Git", next=f"kubefolio init --deploy {find_way()}\n{COMMIT}\ngit push")
     if steps or run("git", "rev-list", "--count", "@{push}..HEAD") != "0":
-        steps.append("git push")
+        steps.append("git push" if run("git", "rev-parse", "@{push}") else "git push --set-upstream origin HEAD")
         return Finding("error", "your last changes aren't pushed", "Git", next="\n".join(steps))
+    if run("git", "rev-list", "origin/HEAD..HEAD"):
+        return Finding("warning", "your last changes aren't on the default branch, which CI builds", "Git")
     return Finding("ok", f"pushed to {remote.removeprefix('https://')}", "Git")

@@ -5,23 +5,26 @@ from __future__ import annotations
 import json
 import socket
 from collections.abc import Iterator
-from datetime import datetime
+from datetime import UTC, datetime
 from http import HTTPStatus
 from pathlib import Path
 from urllib.parse import urlsplit
 
 import urllib3
 
+from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import PUBLIC_FILE, read_snapshot
 from kubefolio.model.zones import TUNNEL
-from kubefolio.scaffold.deploy import GITHUB_PAGES
 from kubefolio.scaffold.entrances import find_open_routes
+from kubefolio.scaffold.layout import find_pipeline
+from kubefolio.scaffold.repository import find_repository
 from kubefolio.sources.http import Connection, FetchError, Limits
 
 
@@ -38,7 +41,7 @@ def check_online(url: str, remote: str, facts: FactSet) -> Iterator[Finding]:
     """Yield whether the URL serves the site, and whether it's the latest build."""
     host = urlsplit(url).hostname
     if not host:
-        needed = "site_url in mkdocs.yml" if remote else "a repository"
+        needed = "the site's address" if remote else "a repository"
         yield Finding("skipped", f"not checked: it needs {needed}", "Site")
         return
     try:
@@ -47,15 +50,16 @@ def check_online(url: str, remote: str, facts: FactSet) -> Iterator[Finding]:
         yield Finding("error", f"{host} isn't in DNS", "Address", next=_explain_dns(host, facts))
         yield Finding("skipped", "not checked: it needs the address", "Site")
         return
-    yield Finding("ok", host, "Address")
-    yield _check_data(url, remote, is_live=facts.observed_at is not None)
+    yield Finding("ok", f"{host} is in DNS", "Address")
+    yield _check_data(url, remote, is_live=read_mode() == "live")
 
 
 def _check_data(url: str, remote: str, *, is_live: bool) -> Finding:
-    status_url = f"{url}{load_settings(CONFIG).prefix}data/status.json"
+    settings = load_settings(CONFIG)
+    status_url = f"{url}{settings.prefix}data/status.json"
     try:
         status = json.loads(Connection(status_url, urllib3.PoolManager(), {}, Limits(total_s=15)).get(""))
-        latest = datetime.fromisoformat(status["latest"])
+        latest = datetime.fromisoformat(status["latest"]).astimezone(UTC)
     except FetchError as error:
         return Finding("error", f"{url} can't be read: {error.reason}", "Site", next=_explain_pages(error, remote))
     except (ValueError, KeyError, TypeError):
@@ -64,16 +68,20 @@ def _check_data(url: str, remote: str, *, is_live: bool) -> Finding:
     if not is_live and Path(PUBLIC_FILE).exists():
         saved_at = read_snapshot(Path(PUBLIC_FILE)).observed_at
         if saved_at and saved_at > latest:
-            return Finding("warning", f"{text}, and your snapshot is newer", "Site", next="gh run list  # did it fail?")
+            return Finding("warning", f"{text}, and your snapshot is newer. Did CI fail?", "Site")
+    if is_live and datetime.now(UTC) - latest > read_duration(settings.max_age):
+        return Finding("warning", f"{text}. Read the builder's log: it should be newer", "Site")
     return Finding("ok", text, "Site")
 
 
 def _explain_pages(error: FetchError, remote: str) -> str:
     """Return the commands that switch on GitHub Pages; empty if that isn't the problem."""
-    if error.status != HTTPStatus.NOT_FOUND or not Path(GITHUB_PAGES).exists():
+    repository = find_repository()
+    if error.status != HTTPStatus.NOT_FOUND or repository.is_gitlab or find_way() != "pages":
         return ""
-    repository = urlsplit(remote).path.strip("/")
-    return f"gh api repos/{repository}/pages -f build_type=workflow  # switch on GitHub Pages\ngh workflow run site.yml"
+    name = urlsplit(remote).path.strip("/")
+    workflow = Path(find_pipeline(repository, "site")).name
+    return f"gh api repos/{name}/pages -f build_type=workflow  # switch on GitHub Pages\ngh workflow run {workflow}"
 
 
 def _explain_dns(host: str, facts: FactSet) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Collection
 
 import msgspec
 
-from kubefolio.cli.output import Finding, shorten
+from kubefolio.cli.output import Finding, count, shorten
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.integrations import KINDS
@@ -23,16 +23,20 @@ _ROW = re.compile(r"^(\S+) +\[\] +\[(.*?)\] +\[(.*)\]$", re.MULTILINE)
 
 def check_rights(kubectl: list[str], namespace: str, name: str, facts: FactSet) -> Finding:
     """Return whether a service account may list exactly what the site shows. Only admins can check that."""
-    table = run(*kubectl, "auth", "can-i", "--list", f"--as=system:serviceaccount:{namespace}:{name}")
+    table = run(*kubectl, "-n", namespace, "auth", "can-i", "--list", f"--as=system:serviceaccount:{namespace}:{name}")
     if not table:
-        return Finding("skipped", "not checked: that needs an admin", "Rights")
+        return Finding("skipped", "not checked: that needs kubectl, as an admin", "Rights")
     granted = _parse_rights(table, name)
     needed = _list_needed()
+    if not granted:
+        step = f"{shlex.join(kubectl)} describe clusterrolebinding {name}"
+        return Finding("error", "the site may list nothing yet", "Rights", next=step)
     if surplus := sorted(granted - needed.keys()):
         step = f"{shlex.join(kubectl)} describe clusterrole {name}"
         return Finding("error", f"may also {shorten(surplus, MAX_NAMED)}", "Rights", next=step)
     if lacking := needed.keys() - granted:
-        lines = ["the site's role lacks permissions that this version uses:", *_describe_gains(lacking, facts)]
+        lines = [f"the site's role lacks {count(len(lacking), 'permission')} that this version uses, such as:"]
+        lines += _describe_gains(sorted(lacking)[:MAX_NAMED], facts)
         step = "kubefolio init --deploy argocd  # updates the role; then commit and push"
         return Finding("warning", "\n".join(lines), "Rights", next=step)
     return Finding("ok", "may list what the site shows, and nothing else", "Rights")

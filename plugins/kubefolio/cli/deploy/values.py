@@ -16,10 +16,9 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.scaffold.cluster import find_argocd_namespace, is_ambient
 from kubefolio.scaffold.entrances import list_entrances
+from kubefolio.scaffold.layout import find_application, find_values
 from kubefolio.scaffold.routing import plan_routing
 from kubefolio.scaffold.values import (
-    APPLICATION,
-    VALUES,
     can_pod_read,
     choose_gitops,
     choose_prometheus,
@@ -34,14 +33,15 @@ def check_values(
     site: SiteApplication, facts: FactSet, sources: SourcesSettings, cluster: KubernetesSettings | None
 ) -> Iterator[Finding]:
     """Yield what would keep the site offline, or without its data."""
-    values = read_config(Path(VALUES))
+    values = read_config(Path(find_values()))
     namespaces = {namespace.name for namespace in seen(facts.namespaces)}
     argocd = find_argocd_namespace(facts)
     if site.argocd_namespace and site.argocd_namespace not in namespaces and argocd in namespaces:
         text = f"there's no namespace {site.argocd_namespace}. Argo CD is in {argocd}"
-        yield Finding("error", text, file=APPLICATION)
+        yield Finding("error", text, file=find_application())
     if values.get("mode") != "collector":
         yield from _check_route(values, site, facts, cluster)
+        yield from _check_host(str(values.get("host")), site, facts)
     if values.get("mode", "live") == "live":
         yield from _check_gitops(values, sources)
         yield from _check_prometheus(values, sources, facts)
@@ -54,7 +54,7 @@ def _check_route(
     if not any(read_section(values, key).get("enabled") for key in ("gateway", "ingress", "ingressRoute")):
         service = f"http://{site.name}.{site.namespace}.svc"
         text = f"no route leads to the site.\nEnable gateway, ingress or ingressRoute, or point a tunnel at {service}"
-        yield Finding("warning", text, file=VALUES)
+        yield Finding("warning", text, file=find_values())
     gateway = read_section(values, "gateway")
     is_unread = isinstance(facts.gateways.value, Missing) and facts.gateways.value.cause != "absent"
     if not gateway.get("enabled") or is_unread:
@@ -64,9 +64,17 @@ def _check_route(
     entrances = {entrance.label: entrance for entrance in list_entrances(facts, address)}
     if label not in entrances:
         text = f"{label} doesn't exist. The cluster has: {', '.join(entrances) or 'no Gateway or Ingress'}"
-        yield Finding("error", text, file=VALUES)
+        yield Finding("error", text, file=find_values())
     elif warning := plan_routing(entrances[label], address, site.namespace, cluster).warning:
-        yield Finding("warning", warning, file=VALUES)
+        yield Finding("warning", warning, file=find_values())
+
+
+def _check_host(host: str, site: SiteApplication, facts: FactSet) -> Iterator[Finding]:
+    for route in seen(facts.http_routes, facts.ingresses, facts.ingress_routes):
+        if host in route.hosts and route.namespace != site.namespace:
+            other = f"{route.kind} {route.namespace}/{route.name}"
+            text = f"{other} already serves {host}.\nRemove it once the new site is healthy, or set another host."
+            yield Finding("warning", text, "Route")
 
 
 def _check_gitops(values: dict[str, Any], sources: SourcesSettings) -> Iterator[Finding]:
@@ -77,9 +85,9 @@ def _check_gitops(values: dict[str, Any], sources: SourcesSettings) -> Iterator[
     elif not can_pod_read(sources.gitops.url):
         url = choose_gitops(sources) or "its HTTPS URL"
         text = f"a pod can't read the GitOps repository as mkdocs.yml names it. Set gitops to {url}"
-        yield Finding("error", text, file=VALUES)
+        yield Finding("error", text, file=find_values())
     elif read_section(values, "networkPolicy").get("cilium"):
-        yield Finding("warning", "Cilium only allows the servers in this file. Set gitops", file=VALUES)
+        yield Finding("warning", "Cilium only allows the servers in this file. Set gitops", file=find_values())
 
 
 def _check_prometheus(values: dict[str, Any], sources: SourcesSettings, facts: FactSet) -> Iterator[Finding]:
@@ -89,9 +97,9 @@ def _check_prometheus(values: dict[str, Any], sources: SourcesSettings, facts: F
     if values.get("prometheus"):
         yield from _check_override("prometheus", values, sources)
     elif is_loopback(sources.prometheus.url):
-        yield Finding("error", f"a pod can't reach Prometheus on your computer. {step}", file=VALUES)
+        yield Finding("error", f"a pod can't reach Prometheus on your computer. {step}", file=find_values())
     elif read_section(values, "networkPolicy").get("enabled", True):
-        yield Finding("warning", f"the network policy doesn't know your Prometheus. {step}", file=VALUES)
+        yield Finding("warning", f"the network policy doesn't know your Prometheus. {step}", file=find_values())
 
 
 def _check_override(name: str, values: dict[str, Any], sources: SourcesSettings) -> Iterator[Finding]:
@@ -100,7 +108,7 @@ def _check_override(name: str, values: dict[str, Any], sources: SourcesSettings)
     dropped = [option for option in ONE_URL_ONLY[name] if getattr(source, option)]
     if dropped and values[name] != source.url:
         text = f"{name} differs from mkdocs.yml, so the pod ignores {', '.join(dropped)}. Use this URL in both files"
-        yield Finding("warning", text, file=VALUES)
+        yield Finding("warning", text, file=find_values())
 
 
 def _check_mesh(values: dict[str, Any], site: SiteApplication, facts: FactSet) -> Iterator[Finding]:
@@ -109,5 +117,5 @@ def _check_mesh(values: dict[str, Any], site: SiteApplication, facts: FactSet) -
     for namespace in (site.namespace, namespace_of(str(values.get("prometheus") or ""))):
         if is_ambient(facts, namespace):
             text = f"the namespace {namespace} is in Istio's ambient mesh. Set istio.ambient"
-            yield Finding("warning", text, file=VALUES)
+            yield Finding("warning", text, file=find_values())
             return

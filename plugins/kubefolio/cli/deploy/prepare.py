@@ -1,0 +1,65 @@
+"""What `init --deploy` asks for or refuses, before anything is written."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import click
+
+from kubefolio.cli.deploy.files import read_mode
+from kubefolio.core.errors import SettingsError
+from kubefolio.scaffold.layout import find_values
+from kubefolio.scaffold.packages import copy_own_requirements
+from kubefolio.scaffold.release import choose_image
+from kubefolio.scaffold.repository import Repository, find_repository
+from kubefolio.scaffold.values import NO_TAG
+
+_IMAGE = re.compile(r"[a-z0-9.-]+(:\d+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)+")
+
+
+def prepare_deploy(way: str, image: str, *, asks: bool) -> str:
+    """Return the image that the owner names, if any; raise a SettingsError if this folder can't be deployed."""
+    repository = find_repository()
+    if not re.fullmatch(r"[\w.][\w./-]*", repository.folder, re.ASCII):
+        raise SettingsError(f"CI can't use the folder {repository.folder}. Rename it, with letters, digits and -")
+    copy_own_requirements()
+    if way == "pages":
+        return ""
+    if Path(find_values()).exists():
+        _refuse_other_values(way, image)
+        return ""
+    if repository.url and not repository.url.startswith(("https://", "http://")):
+        step = "git remote set-url origin https://…"
+        raise SettingsError(f"Your cluster can't clone {repository.url}. Name the repository's web address: {step}")
+    if repository.has_unknown_registry and not image:
+        return check_image(_ask_image(repository, asks=asks))
+    return image
+
+
+def check_image(image: str) -> str:
+    """Return the name of an image, or raise a SettingsError."""
+    if image and not _IMAGE.fullmatch(image):
+        raise SettingsError(f"{image[:80]} isn't an image without a tag. Write it as in registry.example.net/me/site")
+    return image
+
+
+def _refuse_other_values(way: str, image: str) -> None:
+    """The values are the owner's, and are never written again."""
+    values = find_values()
+    if way == "image" and read_mode() != "image":
+        step = f"set mode: image and image.tag: {NO_TAG} there, or delete the file"
+        raise SettingsError(f"{values} has mode: {read_mode()}.\nTo switch, {step}. Then run this again")
+    if image and image not in Path(values).read_text("utf-8"):
+        raise SettingsError(f"{values} names another image. Set image.repository there")
+
+
+def _ask_image(repository: Repository, *, asks: bool) -> str:
+    host = urlsplit(repository.url).hostname
+    path = choose_image(repository).partition("/")[2]
+    example = f"{host}:5050/{path}"
+    where = "Your GitLab shows its registry's address in Deploy > Container registry."
+    if not asks:
+        raise SettingsError(f"{where}\nName your site's image, as in: --image {example}")
+    return str(click.prompt(f"  {where}\n  Image", example))

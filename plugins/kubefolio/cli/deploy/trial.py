@@ -1,0 +1,73 @@
+"""Build the site as its pod or CI will, and say what nginx would block in it."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+import yaml
+
+from kubefolio.cli.output import Finding, working
+from kubefolio.config.overrides import export_overrides, override
+from kubefolio.config.settings import Settings
+from kubefolio.scaffold.blocked import find_blocked
+from kubefolio.scaffold.layout import find_values
+from kubefolio.scaffold.pipelines import list_snapshots, name_build
+from kubefolio.scaffold.values import read_section
+
+_SETTING = "contentSecurityPolicy"
+_KINDS = {
+    "connect-src": "requests",
+    "font-src": "fonts",
+    "form-action": "forms",
+    "frame-src": "frames",
+    "img-src": "pictures",
+    "media-src": "videos",
+    "script-src": "scripts",
+    "style-src": "styles",
+}
+
+
+def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[Finding]:
+    """Yield whether the site builds on this computer, and what its pages won't be allowed to load."""
+    has_snapshots = all(Path(file).exists() for _, file, _ in list_snapshots(settings))
+    if values.get("mode") != "image":
+        command = "kubefolio build --no-strict"
+    else:
+        command = name_build(settings) if has_snapshots else "kubefolio build"
+    with TemporaryDirectory(prefix="kubefolio-") as folder:
+        if not _build(command, folder):
+            yield Finding("error", "the public site doesn't build", "Build", next=f"{command}  # says why")
+            yield Finding("skipped", "not checked: it needs the build", "Policy")
+            return
+        yield Finding("ok", "the public site builds on this computer", "Build")
+        yield _check_policy(Path(folder, "www/current/site"), values)
+
+
+def _build(command: str, folder: str) -> bool:
+    """Return whether a build succeeds. The owner's site and history stay as they are."""
+    arguments = [sys.executable, "-m", *command.split(), f"--into={folder}/www"]
+    with working("Building the site"), override(edition="public", history=f"{folder}/history.jsonl"):
+        build = subprocess.run(arguments, env=export_overrides(), capture_output=True, check=False)  # noqa: S603  # ours
+    return build.returncode == 0
+
+
+def _check_policy(site: Path, values: dict[str, Any]) -> Finding:
+    allowed = {}
+    for directive, sources in read_section(values, _SETTING).items():
+        if not isinstance(sources, list):
+            return Finding("error", f"{_SETTING}.{directive}: write a list, in [ ]", file=find_values())
+        allowed[directive] = list(map(str, sources))
+    blocked = find_blocked(site, str(values.get("host")), allowed)
+    if not blocked:
+        return Finding("ok", "found nothing in your pages that nginx blocks", "Policy")
+    for directive, sources in blocked.items():
+        allowed[directive] = [*allowed.get(directive, ()), *sources]
+    kinds = ", ".join(_KINDS[directive] for directive in blocked)
+    setting = yaml.safe_dump({_SETTING: allowed}, default_flow_style=None, width=sys.maxsize)
+    text = f"nginx will block some {kinds}.\nTo allow them, set in {find_values()}:\n{setting.rstrip()}"
+    return Finding("warning", text, "Policy")

@@ -1,0 +1,103 @@
+"""Write the Dockerfiles of a site, and the pipelines that build them on GitHub or GitLab."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+from typing import Any
+
+import jinja2
+
+from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_config_file
+from kubefolio.config.settings import Settings
+from kubefolio.core.files import package_path
+from kubefolio.facts.snapshot import PUBLIC_FILE
+from kubefolio.scaffold import layout
+from kubefolio.scaffold.packages import find_requirements
+from kubefolio.scaffold.repository import Repository
+
+_SCRIPT = "vendor/kubefolio-ci.sh"
+_TEMPLATES = jinja2.Environment(  # noqa: S701  # not HTML
+    loader=jinja2.FileSystemLoader(package_path("assets/deploy")),
+    variable_start_string="[[",  # GitHub has the usual ones
+    variable_end_string="]]",
+    undefined=jinja2.StrictUndefined,
+    trim_blocks=True,
+    keep_trailing_newline=True,
+)
+_TEMPLATES.filters["shell"] = shlex.join
+
+
+def render_pipelines(way: str, repository: Repository, settings: Settings) -> dict[str, str]:
+    """Return the files with which CI builds the site in this folder, by path."""
+    config = read_config(Path("mkdocs.yml"))
+    context: dict[str, Any] = {
+        "way": way,
+        "repository": repository,
+        "locate": repository.locate,
+        "values": layout.find_values(),
+        "requirements": find_requirements(),
+        "script": repository.locate(_SCRIPT),
+        "builder_dockerfile": layout.find_builder_dockerfile(),
+        "site_dockerfile": layout.find_site_dockerfile(),
+        "build": name_build(settings),
+        "snapshots": list_snapshots(settings),
+        "site_dir": str(config.get("site_dir") or "site"),
+        "draws_cards": "social" in list_plugins(config),
+        "needs_history": needs_history(),
+        "stage": _choose_stage(repository),
+    }
+    files = {}
+    for path, name in _choose_templates(way, repository).items():
+        files[path] = _TEMPLATES.get_template(f"{name}.j2").render(context, path=path)
+    return files
+
+
+def _choose_templates(way: str, repository: Repository) -> dict[str, str]:
+    """Return the name of each file's template."""
+    host = "gitlab" if repository.is_gitlab else "github"
+    if way == "pages":
+        return {layout.find_pipeline(repository, "site"): f"{host}-pages.yml"}
+    builder = layout.find_builder_dockerfile()
+    templates = {
+        builder: "Dockerfile",
+        layout.find_pipeline(repository, "image"): f"{host}-image.yml",
+        _SCRIPT: "ci.sh",
+    }
+    if Path(".dockerignore").exists():  # it may leave out vendor/
+        templates[f"{builder}.dockerignore"] = "dockerignore"
+    if way == "image":
+        site = layout.find_site_dockerfile()
+        templates[site] = "site.Dockerfile"
+        templates[f"{site}.dockerignore"] = "site.dockerignore"
+        templates.setdefault(layout.find_pipeline(repository, "site-image"), "github-site-image.yml")
+    return templates
+
+
+def _choose_stage(repository: Repository) -> str:
+    """Return a stage that the owner's pipeline on GitLab has."""
+    pipeline = read_config_file(repository.root / layout.GITLAB_CI) if repository.is_gitlab else {}
+    stages = pipeline.get("stages")
+    return str(stages[-1]) if isinstance(stages, list) and stages else "deploy"
+
+
+def name_build(settings: Settings) -> str:
+    """Return the command that builds the site where no cluster can be reached."""
+    return "kubefolio build" if settings.clusters else f"kubefolio build --from {PUBLIC_FILE}"
+
+
+def list_snapshots(settings: Settings) -> list[tuple[str, str, str]]:
+    """Return each cluster's name with the paths of its snapshot and history. The only one has any name: `*`."""
+    if not settings.clusters:
+        return [("*", PUBLIC_FILE, Path(settings.history).as_posix())]
+    snapshots = []
+    for name in settings.clusters:
+        cluster = settings.of_cluster(name)
+        if cluster.snapshot:
+            snapshots.append((name, Path(cluster.snapshot).as_posix(), Path(cluster.history).as_posix()))
+    return snapshots
+
+
+def needs_history() -> bool:
+    """Return whether a plugin takes dates or authors from Git's history."""
+    return any(name.startswith("git-") or name == "rss" for name in list_plugins(read_config(Path("mkdocs.yml"))))
