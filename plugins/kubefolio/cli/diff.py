@@ -33,6 +33,7 @@ from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_redactor, write_aliases
 from kubefolio.pipeline.history import read_example_history, read_history
 from kubefolio.pipeline.read import collect, read_example
+from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.pipeline.states import take_state
 from kubefolio.rendering.components.condition import describe_condition
@@ -121,6 +122,7 @@ class Side(NamedTuple):
 
 
 def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
+    facts = state_applications(facts, settings.applications)
     facts = state_exposure(facts, settings.exposure)
     return state_dependencies(facts, settings.dependencies, may_be_old=True)
 

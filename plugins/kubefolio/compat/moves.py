@@ -40,6 +40,7 @@ MOVED_MODULES = {
     "mkdocs_plugins.run": "engines.mkdocs.run",
     "mkdocs_plugins.theme": "engines.mkdocs.theme",
     "model.failure.ceph": "compat.ceph",
+    "model.namespaces": "compat.namespaces",
     "owner_file": "core.owner_file",
     "pages": "rendering.pages",
     "pages.application": "rendering.pages.application",
@@ -175,7 +176,7 @@ MOVED_NAMES = {
     },
     "model.gathering": {
         "facts.software": "PARTS",
-        "model.namespaces": "ALIASED SHARED",
+        "compat.namespaces": "ALIASED SHARED",
     },
     "model.mesh": {
         "compat.protections": "MESHES runs",
@@ -268,6 +269,17 @@ MOVED_NAMES = {
     },
     "sources.gitops.template_functions": {
         "compat.templates": "CONSTRAINT VERSION parse_version satisfies",
+    },
+    "sources.gitops.folders": {
+        "facts.kinship": "is_store",
+    },
+    "sources.gitops.grouping": {
+        "facts.grouping.members": "WORKLOADS",
+        "facts.kinship": "is_product",
+        "sources.gitops.members": "is_workload",
+    },
+    "sources.gitops.network": {
+        "sources.gitops.volumes": "claims",
     },
     "sources.kubernetes.client": {
         "facts.quantity": "parse_quantity",

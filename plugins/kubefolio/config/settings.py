@@ -13,6 +13,7 @@ from kubefolio.core.conversion import Duration, checked_by
 from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.grouping.corrections import StatedApplications
 from kubefolio.facts.software import Software
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import Decisions
@@ -64,6 +65,8 @@ class ClusterSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Replaces the site's `hardware` for this cluster."""
     dependencies: StatedDependencies | None = None
     """Replaces the site's `dependencies` for this cluster."""
+    applications: StatedApplications | None = None
+    """Replaces the site's `applications` for this cluster."""
 
 
 class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -129,6 +132,8 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """What Kubernetes can't see, such as CPU models, a NAS or a UPS. It's shown with the nodes, as stated by you."""
     dependencies: StatedDependencies = msgspec.field(default_factory=StatedDependencies)
     """Your corrections to what uses what."""
+    applications: StatedApplications = msgspec.field(default_factory=StatedApplications)
+    """Your corrections to the list of applications: split, merge, rename, and the image that gives the version."""
 
     @property
     def hardware_by_cluster(self) -> Hardware:
@@ -159,6 +164,7 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             exposure=cluster.exposure or self.exposure,
             backups=cluster.backups or self.backups,
             dependencies=cluster.dependencies or self.dependencies,
+            applications=cluster.applications or self.applications,
         )
 
 

@@ -39,6 +39,8 @@ class Offer(msgspec.Struct, frozen=True):
     service: Private[str]
     store: Public[Store] = ""
     store_name: Private[str] = ""
+    is_prefix: Public[bool] = False
+    """Whether it's what a chart's Services begin with."""
 
 
 class Edge(msgspec.Struct, frozen=True):

@@ -16,6 +16,7 @@ from kubefolio.core.language import tr
 from kubefolio.core.text import decode, naming
 from kubefolio.core.versions import find_direction
 from kubefolio.facts.migrations.histories import is_whole_state, migrate_whole_state
+from kubefolio.facts.software import plain
 
 SCHEMA = 3
 """Version of the format, in the first line. 0.1.0 and 1.0.0 wrote no number."""
@@ -50,6 +51,8 @@ class State(msgspec.Struct, frozen=True, omit_defaults=True):
     """Each day's minutes up, down and unobserved: see `facts.uptime_history`."""
     unknown: dict[str, Any] | None = None
     """Keys of a line that this version doesn't know. They're written back as they are."""
+    regrouped: Values | None = None
+    """Each application with a former name, as `gitea (workloads)`: `stated` by the owner, or `found`."""
 
 
 GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))
@@ -57,7 +60,7 @@ GROWING_GROUPS = ("down", "uptime")
 """Groups that never lose a key: the metrics server forgets days, we don't."""
 VERSION_GROUPS = ("versions", "revisions")
 """Groups whose values can contain a private name."""
-NAMED_GROUPS = ("applications", *VERSION_GROUPS)
+NAMED_GROUPS = ("applications", "regrouped", *VERSION_GROUPS)
 """Groups whose keys can be private names."""
 
 
@@ -239,15 +242,37 @@ class History(tuple[State, ...]):  # noqa: SLOT001  # it keeps something
 NO_HISTORY = History()
 
 
+def _list_regrouped(before: State, after: State) -> set[str]:
+    """Return the names that came, went or changed their meaning only because objects are grouped differently."""
+    names: set[str] = set()
+    if before.regrouped is after.regrouped:
+        return names
+    for state, other in ((before, after), (after, before)):
+        other_pairs = other.regrouped or {}
+        other_formers = {pair.partition(" ")[2] for pair in other_pairs}
+        for pair, cause in (state.regrouped or {}).items():
+            name, _, bracketed = pair.partition(" ")
+            former = bracketed.strip("()")
+            is_whole_there = former in (other.applications or {})
+            is_beside_it = cause != "stated" and state is before and former in (state.applications or {})
+            is_restated = cause == "stated" and bracketed in other_formers
+            if pair not in other_pairs and (is_restated or (is_whole_there and not is_beside_it)):
+                names |= {name, former}
+    return names
+
+
 def _compare(before: State, after: State, down: Values) -> Iterator[Change]:
     old = before.applications
     new = after.applications
+    regrouped = _list_regrouped(before, after)
     if old is not new and old is not None and new is not None:
-        yield from (Change(after.at, "added", name) for name in new.keys() - old.keys())
-        yield from (Change(after.at, "removed", name) for name in old.keys() - new.keys())
+        yield from (Change(after.at, "added", name) for name in new.keys() - old.keys() - regrouped)
+        yield from (Change(after.at, "removed", name) for name in old.keys() - new.keys() - regrouped)
     old = before.versions or {}
     new = after.versions or {}
     for name in () if old is new else [name for name, value in new.items() if old.get(name, value) != value]:
+        if plain(name) in map(plain, regrouped):  # the version is that of another image
+            continue
         days = range(before.at.toordinal(), after.at.toordinal() + 1)
         minutes = [down.get(date.fromordinal(day).isoformat()) for day in days]
         hit = True if any(minutes) else None if None in minutes else False

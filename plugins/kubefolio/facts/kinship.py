@@ -1,7 +1,12 @@
-"""Compare the names of applications, charts and images."""
+"""Compare the names of applications, folders, charts and images."""
 
+import posixpath
 import re
+from collections.abc import Iterable
 from functools import lru_cache
+
+from kubefolio.facts.software import PARTS, list_known_names, plain
+from kubefolio.facts.stages import STAGES
 
 GENERAL_CHARTS = frozenset({"app-template", "common", "base", "raw", "generic", "application", "onechart"})
 """Charts that can install anything."""
@@ -17,7 +22,26 @@ RUNTIMES = frozenset(
     | {"pause", "netshoot", "aws-cli", "git-sync"}
 )
 """Images that run the owner's scripts or serve the owner's files."""
+ALIASED = re.compile(r"\b(name|hidden)-[b-df-hjkmnp-tv-xz2-9]{7,}\b")
+"""An alias of the public edition."""
+_WORD = re.compile(rf"{ALIASED.pattern}|[^-]+")
+_MAX_WORDS = 12
 _MIN_LETTERS = 4
+_LAYOUT = re.compile(
+    "app|bases?|overlays?|manifests?|resources?|templates|deploy|deployments?|statefulsets?|daemonsets?|cronjobs?|jobs?"
+    "|k8s|k3s|kube|kubernetes|kustomize|helm|charts?|ya?mls?|configs?|install|releases?|upstream|src|components"
+)
+_COLLECTION = re.compile(
+    "apps|applications|services|workloads|stacks?|projects|tenants?|namespaces|clusters?|infra|infrastructure|platform"
+    "|core|system|controllers|operators|addons|common|shared|default|all|root|main|my|flux|gitops|sync|bootstrap|home"
+    "|homelab|lab|self|hosted|selfhosted|media|downloads?|monitoring|observability|network|networking|storage|security"
+    "|databases?|data|tools|utils|utilities|misc|games|automation|productivity|dependencies"
+)
+_STORE = re.compile(
+    "postgres|postgresql|pg|cnpg|pgbouncer|mysql|mariadb|mongo|mongodb|redis|valkey|dragonfly|memcached|db|database"
+)
+_STAGE_NAMES = frozenset[str]().union(*STAGES)
+_ORDINAL = re.compile(r"^\d+[-_.]")
 
 
 @lru_cache(maxsize=4096)
@@ -43,3 +67,53 @@ def is_companion(name: str, *applications: str) -> bool:
     words = COMPANIONS.intersection(_split_words(name))
     own_names = " ".join(applications).lower()
     return any(word not in own_names for word in words)
+
+
+def name_folder(folder: str) -> str:
+    """Return a folder's name without the number that orders it, as in `10-traefik`."""
+    return _ORDINAL.sub("", posixpath.basename(folder))
+
+
+@lru_cache(maxsize=4096)
+def is_collection(name: str) -> bool:
+    """Return whether a name is that of a group, like `apps` or `infra-controllers`, and not of an application."""
+    words = re.findall("[a-z][a-z0-9]*", name.lower())
+    return all(_COLLECTION.fullmatch(word) or is_layout(word) for word in words)
+
+
+def is_store(name: str) -> bool:
+    """Return whether a name is that of a database or a cache, like `redis` or `notes-db`."""
+    return any(_STORE.fullmatch(word) for word in name.split("-"))
+
+
+def is_component(name: str) -> bool:
+    """Return whether a name only makes sense within an application, like `worker` or `postgres`."""
+    return bool(PARTS.fullmatch(name) or _STORE.fullmatch(name))
+
+
+def is_layout(name: str) -> bool:
+    """Return whether a name only says how files are arranged, like `base` or `prod`."""
+    return bool(_LAYOUT.fullmatch(name)) or name in _STAGE_NAMES
+
+
+def is_product(name: str, parts: Iterable[str]) -> bool:
+    """Return whether a name is that of known software, or the beginning of one of its parts' names."""
+    if is_collection(name):
+        return False
+    product = plain(name.removesuffix("-system"))
+    return product in list_known_names() or any(plain(part).startswith(product) for part in parts)
+
+
+def list_runs(name: str) -> list[str]:
+    """Return each run of a name's words, the longest first: `a-b`, `a` and `b`. An alias is one word."""
+    words = [word[0] for word in _WORD.finditer(name)][:_MAX_WORDS]
+    runs = [name]
+    for length in range(len(words) - 1, 0, -1):
+        runs += ["-".join(words[start : start + length]) for start in range(len(words) - length + 1)]
+    return runs
+
+
+def list_prefixes(name: str) -> list[str]:
+    """Return `a-b-c`, `a-b` and `a`."""
+    ends = [word.end() for word in _WORD.finditer(name)][:_MAX_WORDS]
+    return [name, *(name[:end] for end in reversed(ends) if end < len(name))]

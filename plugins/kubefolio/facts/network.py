@@ -1,5 +1,7 @@
 """Services, Gateways, routes, network policies, and monitors."""
 
+from collections.abc import Iterator
+
 import msgspec
 
 from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
@@ -147,6 +149,12 @@ class Route(Tracked, frozen=True):
     """By annotations, as are `clients` and `funnel`."""
     clients: Private[Clients | None] = None
     funnel: Public[bool | None] = None
+
+    def list_served(self) -> Iterator[tuple[tuple[str, str], tuple[str, ...]]]:
+        """Yield namespace and name of each Service that it leads to, with the hosts that lead there."""
+        for rule in self.rules or (RouteRule(self.hosts, self.backends),):
+            for backend in rule.backends:
+                yield (backend.namespace, backend.service), rule.hosts or self.hosts
 
 
 class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):

@@ -10,6 +10,7 @@ from kubefolio.facts.base import NOT_RECORDED, Missing, Untrusted
 from kubefolio.facts.dependencies import Connection, Mention, Offer
 from kubefolio.facts.editions import AliasedImage, AliasedUrl, Message, Name, Private, Public, ReadmeText, Reason
 from kubefolio.facts.exposure import Way
+from kubefolio.facts.grouping.members import Bond
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.storage import VolumeClaim
 
@@ -148,11 +149,28 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     main_tag: Name[Untrusted] = Untrusted("")
     """Set if values give the main image a tag, and leave its name to the chart."""
     object_names: Name[tuple[Untrusted, ...]] = ()
-    """Of a part of a Kustomization; they tell which objects in the cluster are its own."""
+    """Of its objects and releases that its parent applies; they tell which ones in the cluster are its own."""
     connections: Public[tuple[Connection, ...] | Missing] = NOT_RECORDED
     mentions: Private[tuple[Mention, ...]] = ()
     """Empty once its source has looked them up, like `offers`."""
     offers: Private[tuple[Offer, ...]] = ()
+    bonds: Public[tuple[Bond, ...]] = ()
+    former_names: Name[tuple[Untrusted, ...]] = ()
+    """What it, or a part of it, is called in another grouping: after its folder, or the unit that applies it."""
+    backends: Public[tuple[Backend, ...]] = ()
+    """Its Services that routes lead to, whoever declares those."""
+    is_rendered: Public[bool | Missing] = NOT_RECORDED
+    """False if charts or remote bases may add objects that Git doesn't show."""
+
+    @property
+    def cluster(self) -> object:
+        """Return what's equal for all applications that are deployed to one cluster."""
+        return self.destination or "in-cluster"
+
+    @property
+    def is_application(self) -> bool:
+        """Return `listed`, or what its role says where that wasn't recorded."""
+        return self.role == "app" if isinstance(self.listed, Missing) else self.listed
 
 
 class EnvironmentVersion(msgspec.Struct, frozen=True, order=True):

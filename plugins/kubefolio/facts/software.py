@@ -1,6 +1,7 @@
 """Software that's known by name."""
 
 import re
+from collections.abc import Iterable
 from functools import cache
 from typing import Literal
 
@@ -8,6 +9,7 @@ import msgspec
 
 from kubefolio.core.files import package_path
 from kubefolio.facts.editions import Public
+from kubefolio.facts.image import parse_image
 
 TABLE = package_path("assets/software.tsv")
 _PUNCTUATION = re.compile(r"[^a-z0-9]+")
@@ -58,7 +60,21 @@ def read_rows() -> tuple[Software, ...]:
 @cache
 def list_known_names() -> frozenset[str]:
     """Return all names of that catalogue's software, made plain."""
-    names: set[str] = set()
+    return frozenset(_index_by_name())
+
+
+@cache
+def _index_by_name() -> dict[str, Software]:
+    by_name: dict[str, Software] = {}
     for row in read_rows():
-        names.update(map(plain, (row.id, row.name, *row.aliases)))
-    return frozenset(names)
+        for name in (row.id, row.name, *row.aliases):
+            by_name.setdefault(plain(name), row)
+    return by_name
+
+
+def find_known(name: str, images: Iterable[str] = ()) -> Software | None:
+    """Return that catalogue's software of this name, else the one that an image is named after."""
+    for candidate in (name, *(parse_image(image).name for image in images)):
+        if software := _index_by_name().get(plain(candidate)):
+            return software
+    return None

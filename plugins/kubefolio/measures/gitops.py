@@ -64,7 +64,7 @@ def _count_on_internet(facts: FactSet) -> Value:
 
 def _count_declared(facts: FactSet) -> int:
     declared = facts.declared_applications.known
-    count = sum(application.role == "app" or application.listed is True for application in declared)
+    count = sum(application.is_application for application in declared)
     check_unread(facts, count)
     return count
 

@@ -1,30 +1,28 @@
 """The applications of a cluster, whoever deployed them.
 
-An application is what an Argo CD Application or a Flux object deploys; else a Helm release; else what shares the
-recommended labels; else a namespace. Without a cluster, it's what Git declares.
+`facts.grouping` has the rules, for a cluster as for Git. The owner's corrections come last.
 """
 
 from collections import Counter
-from collections.abc import Iterator
 from dataclasses import dataclass
 
 from kubefolio.facts.base import NOT_RECORDED
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.grouping.members import Bond
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service, Zone
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.software import Software
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.workloads import Pod, Workload
-from kubefolio.model.declared import Declared, check_unread, index_declared, list_declared_applications
-from kubefolio.model.draft import ENGINES, Deployer, Draft
+from kubefolio.model.declared import Declared
+from kubefolio.model.draft import Deployer, Draft
+from kubefolio.model.drafts import list_drafts
 from kubefolio.model.drift import NO_CONTROLLER, Comparison, compare_with_git
 from kubefolio.model.exposure import judge_ways, list_ways
-from kubefolio.model.gathering import gather
 from kubefolio.model.health import NO_CLUSTER, Health, judge_health, name_status
-from kubefolio.model.images import list_side_images
 from kubefolio.model.ownership import Key, identify
 from kubefolio.model.partial_look import qualify, qualify_version
 from kubefolio.model.software import software_catalogue
@@ -34,11 +32,11 @@ from kubefolio.model.version import (
     NO_VERSION,
     Version,
     judge_version,
+    list_all_images,
     list_charts,
-    list_images,
     list_telling_images,
 )
-from kubefolio.model.zones import has_only_git, locate
+from kubefolio.model.zones import locate
 
 __all__ = ["COMMIT", "SHARED_BY", "Application", "applications"]
 
@@ -83,13 +81,34 @@ class Application:
     health_verdict: Shown[Health] | NotKnown = NO_CLUSTER
     version_verdict: Shown[Version] | NotKnown = NO_VERSION
     git_verdict: Shown[Comparison] | NotKnown = NO_CONTROLLER
+    bonds: tuple[Bond, ...] = ()
+    """Why its objects are one application."""
+    former: tuple[tuple[str, str], ...] = ()
+    """Namespace and name of the applications that its objects are in without a division or a correction."""
+    is_part: bool = False
+    """Whether its unit applies other applications, too."""
+    declarations: tuple[Declared, ...] = ()
+    """Its own, and those of the applications that the owner has merged into it."""
+
+    @property
+    def may_have_more(self) -> bool:
+        """Return whether only Git is known, and its charts may add volumes, routes and images."""
+        is_rendered = all(declared.application.is_rendered is True for declared in self.declarations)
+        return not (self.is_local or is_rendered)
+
+    @property
+    def former_names(self) -> tuple[str, ...]:
+        """Return the other names by which addresses, notes and options may still refer to it."""
+        return tuple(sorted({name for _, name in self.former} - {self.name}))
 
     @property
     def key(self) -> Key:
         """Return kind, namespace and name, which are unique."""
-        if self.gitops and not (self.declared and self.declared.is_part):
+        if self.gitops and not self.is_part:
             return identify(self.gitops)
         place = self.declared.place if self.declared else ""
+        if self.gitops and not self.gitops.is_local:  # each cluster may have one
+            return (self.gitops.name, self.namespace, self.name)
         return (self.deployed_by or place, self.namespace or place, self.name)
 
     @property
@@ -124,7 +143,7 @@ class Application:
 def applications(facts: FactSet) -> tuple[Application, ...]:
     """Return every application, sorted by name, without those that only contain others (app-of-apps)."""
     facts = locate(facts)
-    drafts = list(_draft_declared(facts)) if has_only_git(facts) else gather(facts, index_declared(facts))
+    drafts = list_drafts(facts)
     first_words = Counter(draft.name.partition("-")[0] for draft in drafts)
     namespace_teams = {str(namespace.name): namespace.team for namespace in seen(facts.namespaces)}
     finished = []
@@ -139,16 +158,18 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
 
 def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application:
     catalogue = software_catalogue(facts)
-    images = list_images(draft)
     charts = list_charts(draft)
     software = catalogue.find(draft.name, [chart.name for chart in charts], list_telling_images(draft), prefix)
     ways = list_ways(draft, facts)
     exposure = judge_ways(ways, draft, facts)
-    health = judge_health(draft, facts)
+    health = _judge_whole_health(draft, facts)
     version_verdict = qualify_version(judge_version(draft, software, catalogue), draft, facts)
     version = version_verdict.value if isinstance(version_verdict, Shown) else Version("")
+    if draft.stated_name:
+        draft.former.append((draft.namespace, draft.name))
+        software = software or catalogue.find(draft.stated_name, (), ())
     return Application(
-        name=draft.name,
+        name=draft.stated_name or draft.name,
         namespace=draft.namespace,
         deployed_by=draft.deployed_by,
         gitops=draft.gitops,
@@ -161,17 +182,35 @@ def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application
         claims=tuple(draft.claims),
         health=name_status(health),
         health_verdict=health,
-        images=tuple(dict.fromkeys((*images, *list_side_images(draft)))),
+        images=list_all_images(draft),
         charts=charts,
         version="" if version.is_pending else version.number,
         version_verdict=version_verdict,
-        git_verdict=qualify(compare_with_git(draft, facts, version.image), draft, facts),
+        git_verdict=qualify(_compare_whole(draft, facts, version.image), draft, facts),
         software=software,
         zone="unknown" if isinstance(exposure, NotKnown) else exposure.value,
         ways=ways,
         exposure=exposure,
         team=team,
+        bonds=tuple(sorted(draft.bonds)),
+        former=tuple(dict.fromkeys(draft.former)),
+        is_part=draft.is_part,
+        declarations=tuple(part.declared for part in (draft, *draft.merged) if part.declared),
     )
+
+
+def _judge_whole_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
+    """Return its health. What the owner has merged into it has a controller of its own, which may know worse."""
+    verdicts = [judge_health(part, facts) for part in (draft, *draft.merged)]
+    return min(verdicts, key=lambda verdict: name_status(verdict) not in ("Degraded", "Missing"))
+
+
+def _compare_whole(draft: Draft, facts: FactSet, main_image: str) -> Shown[Comparison] | NotKnown:
+    """Return whether it's as in Git, with all that the owner has merged into it."""
+    verdicts = [compare_with_git(part, facts, main_image) for part in (draft, *draft.merged)]
+    differing = [verdict for verdict in verdicts if isinstance(verdict, Shown) and not verdict.value.is_same]
+    unknown = [verdict for verdict in verdicts if isinstance(verdict, NotKnown)]
+    return (differing or unknown or verdicts)[0]
 
 
 def _find_team(draft: Draft) -> str:
@@ -181,18 +220,3 @@ def _find_team(draft: Draft) -> str:
         if workload.team:
             return workload.team
     return draft.declared.application.team if draft.declared else ""
-
-
-def _draft_declared(facts: FactSet) -> Iterator[Draft]:
-    """Yield the applications that Git declares."""
-    listed = list(list_declared_applications(facts))
-    check_unread(facts, len(listed))
-    for declared, parts in listed:
-        application = declared.application
-        namespace = application.runs_in or application.namespace
-        draft = Draft(application.name, namespace, ENGINES[application.engine], declared=declared)
-        for part in parts:
-            draft.routes.extend(part.routes)
-            draft.ways.extend(part.ways)
-            draft.claims.extend(part.claims)
-        yield draft

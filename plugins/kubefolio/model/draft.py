@@ -6,6 +6,7 @@ from typing import Literal
 
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.exposure import Way
+from kubefolio.facts.grouping.members import Bond
 from kubefolio.facts.network import Route, Service
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.workloads import Pod, Workload
@@ -51,19 +52,48 @@ class Draft:
     loose_pods: list[Pod] = field(default_factory=list)
     """Those of its pods whose owner wasn't read, or that have none."""
     images: tuple[RunningImage, ...] = ()
+    bonds: set[Bond] = field(default_factory=set)
+    former: list[tuple[str, str]] = field(default_factory=list)
+    """Namespace and name of the applications that its objects are in without a division or a correction."""
+    is_part: bool = False
+    """Whether its unit applies other applications, too."""
+    is_divided: bool = False
+    """Whether other applications have taken what it runs."""
+    merged: list["Draft"] = field(default_factory=list)
+    """The applications that the owner has added to it, as they were."""
+    stated_name: str = ""
+    version_image: str = ""
+    """The image that gives its version, by the owner's word."""
+
+    def declare(self, declared: Declared | None) -> None:
+        """Add what Git says about it."""
+        if declared:
+            self.declared = declared
+            self.is_part = declared.is_part
+            self.bonds.update(declared.application.bonds)
+            self.former += [(self.namespace, name) for name in declared.application.former_names]
+
+    def make_part(self, name: str, namespace: str) -> "Draft":
+        """Return a new application for some of its objects."""
+        former = [(self.namespace, self.name), *self.former]
+        return Draft(name, namespace, self.deployed_by, self.gitops, former=former, is_part=True)
+
+    def make_declared_part(self, declared: Declared) -> "Draft":
+        """Return a new application for those of its objects that are one in Git."""
+        part = Draft(declared.application.name, declared.application.namespace, self.deployed_by, self.gitops)
+        part.declare(declared)
+        return part
 
     @property
     def is_step(self) -> bool:
-        """Return whether it's a Kustomization that runs nothing itself."""
-        if self.declared and self.declared.is_part:
+        """Return whether it only applies other applications, or what they need."""
+        if self.is_divided:
+            return not self.pod_owners and all(workload.kind == "Job" for workload in self.workloads)
+        if self.is_part or self.gitops is None or self.gitops.kind != "Kustomization":
             return False
-        return (
-            self.gitops is not None
-            and self.gitops.kind == "Kustomization"
-            and not (self.workloads or self.pods or self.pod_owners)
-        )
+        return not (self.workloads or self.pods or self.pod_owners)
 
     @property
     def is_leftover(self) -> bool:
         """Return whether it was applied by hand, and has no Service and no volume."""
-        return not (self.gitops or self.deployed_by or self.services or self.claims)
+        return not (self.gitops or self.deployed_by or self.services or self.claims or self.is_part)

@@ -3,27 +3,33 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import chain
+from itertools import starmap
+from typing import NamedTuple
 
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
 from kubefolio.facts.base import NotReadError
 from kubefolio.facts.delivery import GitopsApplication
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import permitted
+from kubefolio.facts.grouping.corrections import list_split_parts
+from kubefolio.facts.grouping.members import Bond, Group, MemberKey
+from kubefolio.facts.grouping.rules import group_unmarked, split_off
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, known, seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Tracked, Workload
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.running import PodOwner
-from kubefolio.model.declared import Declared, list_declared
-from kubefolio.model.draft import ENGINES, Deployer, Draft
+from kubefolio.model.declared import Declared, index_declared
+from kubefolio.model.draft import Deployer, Draft
+from kubefolio.model.group_record import GroupRecord
 from kubefolio.model.images import list_running_images
-from kubefolio.model.namespaces import is_shared, name_of
-from kubefolio.model.ownership import Key, Register, identify, key_of, resolve, stateful_sets_of
+from kubefolio.model.members import Members, describe_application
+from kubefolio.model.ownership import Key, Register, key_of, resolve, stateful_sets_of
 from kubefolio.model.selection import index_pods, index_selected, index_selected_owners, selects
+from kubefolio.model.units import Units
 
-__all__ = ["ADDONS", "PLATFORM", "VERSION", "gather", "index_pods", "selects"]
+__all__ = ["ADDONS", "PLATFORM", "VERSION", "Outline", "gather", "index_pods", "outline", "selects"]
 
 PLATFORM = re.compile(r"kube-(system|public|node-lease)|openshift(-.*)?|gke-.*|gmp-.*|aks-.*")
 """Namespaces of the platform: without a name of its own, nothing there is an application."""
@@ -39,6 +45,30 @@ def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> list
 
     If Argo CD or Flux deploys others, a single workload without them doesn't count, such as a pod for debugging.
     """
+    grouping = _start(facts, declared)
+    drafts = [draft for draft in grouping.collect() if not draft.is_step]
+    for draft in drafts:
+        draft.images = list_running_images(draft, facts)
+    if grouping.has_controller:
+        return [draft for draft in drafts if not draft.is_leftover]
+    return drafts
+
+
+class Outline(NamedTuple):
+    """The applications of a cluster without their objects, and the groups that they were made of."""
+
+    drafts: Sequence[Draft]
+    groups: tuple[Group, ...]
+
+
+@once
+def outline(facts: FactSet) -> Outline:
+    """Return what the public edition needs to know before names are replaced."""
+    grouping = _start(facts, index_declared(facts))
+    return Outline(grouping.list_drafts(), tuple(sorted(grouping.record.used, key=lambda group: group.members)))
+
+
+def _start(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> "_Grouping":
     delivered = permitted(*(getattr(facts, name) for name in APPLICATION_FIELDS))
     kinds = [getattr(facts, name) for name in WORKLOAD_FIELDS]
     try:
@@ -47,13 +77,7 @@ def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> list
         if not delivered:
             raise
         workloads = ()
-    grouping = _Grouping(facts, resolve(facts, delivered), declared, _fill_templates(workloads))
-    drafts = [draft for draft in grouping.collect() if not draft.is_step]
-    for draft in drafts:
-        draft.images = list_running_images(draft, facts)
-    if delivered:
-        return [draft for draft in drafts if not draft.is_leftover]
-    return drafts
+    return _Grouping(facts, resolve(facts, delivered), declared, _fill_templates(workloads))
 
 
 def _fill_templates(workloads: Sequence[Workload]) -> Iterable[Workload]:
@@ -68,6 +92,13 @@ def _fill_templates(workloads: Sequence[Workload]) -> Iterable[Workload]:
             if not template.desired:
                 filled.pop(key_of(template), None)
     return filled.values()
+
+
+def _list_presumed(namespace: str, neighbours: Sequence[Draft]) -> list[tuple[str, str]]:
+    """Return the application that an unmarked workload would be in, if sharing a namespace were enough."""
+    if len(neighbours) == 1:
+        return [(neighbours[0].namespace, neighbours[0].name), *neighbours[0].former]
+    return [] if neighbours or namespace == "default" else [(namespace, namespace)]
 
 
 class _Grouping:
@@ -85,8 +116,6 @@ class _Grouping:
         self._pods = index_pods(facts)
         self._workloads = {key_of(workload): workload for workload in workloads}
         self._selected = index_selected(seen(facts.services), self._workloads.values())
-        self._served = {keys[0] for keys in self._selected.values() if len(keys) == 1}
-        """Workloads with a Service of their own."""
         self._objects: dict[Key, Tracked] = dict(self._workloads)
         """What was read and can own other objects."""
         for gateway in seen(facts.gateways):
@@ -96,87 +125,58 @@ class _Grouping:
             for owner in integration.list_pod_owners(facts):
                 self._pod_owners[owner.kind, owner.namespace, owner.name] = owner
         self._objects |= self._pod_owners
-        self._selected_owners = index_selected_owners(facts)
+        for service, owners in index_selected_owners(facts).items():
+            self._selected[service] += owners
+        self._members = Members(facts, self._workloads, self._selected)
 
+        self.has_controller = bool(delivered)
+        self.record = GroupRecord(facts)
+        self._units = Units(facts, delivered, declared, self._members, self.record)
+        self._split_off: list[Draft] = []
         self._by_object: dict[Key, Draft | None] = {}
         self._by_name: dict[tuple[str, str], Draft] = {}
-        self._by_gitops: dict[Key, Draft] = {}
-        for gitops in delivered:
-            if not gitops.is_parent:
-                self._add_delivered(gitops, declared.get((gitops.kind, gitops.name)))
-        for gitops in delivered:
-            if gitops.kind == "Kustomization":
-                self._join_only_release(gitops)
-        self._by_part: dict[tuple[Key, str, str], Draft] = {}
-        """By Kustomization, and namespace and name of an object."""
-        self._add_parts(delivered)
+        for draft in self._units.list_drafts():
+            self._add_names(draft)
+        self._assign_workloads()
+        self._split()
+
+    def list_drafts(self) -> list[Draft]:
+        """Return all applications."""
+        return list(dict.fromkeys((*self._units.list_drafts(), *self._by_name.values(), *self._split_off)))
 
     def collect(self) -> Iterable[Draft]:
         """Return all applications with their objects."""
-        self._assign_workloads()
         self._add_workloads()
         mounted_by = self._add_pods()
         self._add_claims(mounted_by)
         by_service = self._add_services()
         self._add_routes(by_service)
-        return dict.fromkeys((*self._by_gitops.values(), *self._by_part.values(), *self._by_name.values()))
+        return self.list_drafts()
 
-    def _add_delivered(self, gitops: GitopsApplication, declared: Declared | None) -> None:
-        namespace = gitops.destination_namespace
-        draft = Draft(gitops.name, namespace, ENGINES.get(gitops.engine, ""), gitops, declared)
-        self._by_gitops[identify(gitops)] = draft
-        if not gitops.is_local:  # what has its name here is something else
+    def _add_names(self, draft: Draft) -> None:
+        if draft.is_divided or not (draft.gitops and draft.gitops.is_local):  # else its name is another's here
             return
-        self._by_name.setdefault((namespace, gitops.name), draft)
-        if gitops.kind == "HelmRelease":
-            self._by_name.setdefault((namespace, f"{namespace}-{gitops.name}"), draft)  # what Flux calls its release
-
-    def _add_parts(self, delivered: Sequence[GitopsApplication]) -> None:
-        """Divide Kustomizations as their folders in Git are. A part counts if Flux lists one of its objects."""
-        parts = defaultdict[str, list[Declared]](list)
-        for declared in list_declared(self._facts):
-            if declared.is_part:
-                parts[declared.application.parent].append(declared)
-        for step in delivered:
-            if step.kind == "Kustomization" and step.is_local:
-                for declared in parts[f"Kustomization/{step.name}"]:
-                    self._add_part(step, declared)
-
-    def _add_part(self, step: GitopsApplication, declared: Declared) -> None:
-        part = declared.application
-        draft = Draft(part.name, part.namespace, "Flux", step, declared)
-        for child in step.objects:
-            if child.namespace == part.namespace and child.name in part.object_names:
-                owner = self._by_part.setdefault((identify(step), child.namespace, child.name), draft)
-                self._by_name.setdefault((owner.namespace, owner.name), owner)
-
-    def _join_only_release(self, kustomization: GitopsApplication) -> None:
-        """Make a Kustomization part of its only release: it applies what the release needs."""
-        releases = [child for child in kustomization.objects if child.kind == "HelmRelease"]
-        if len(releases) != 1:
-            return
-        release = releases[0]
-        if draft := self._by_gitops.get((release.kind, release.namespace, release.name)):
-            self._by_gitops[identify(kustomization)] = draft
+        self._by_name.setdefault((draft.namespace, draft.name), draft)
+        if draft.gitops.kind == "HelmRelease":  # what Flux calls its release
+            self._by_name.setdefault((draft.namespace, f"{draft.namespace}-{draft.name}"), draft)
 
     def _assign_workloads(self) -> None:
-        """Find the application of everything that has pods: by its marks, else by its namespace."""
-        neighbours = defaultdict[str, set[Draft]](set)
+        """Find the application of everything that has pods: by its marks, else by the rules."""
+        neighbours = defaultdict[str, dict[str, Draft]](dict)
         unmarked = defaultdict[str, list[Key]](list)
         other_pod_owners = [key for key in self._pods if key not in self._objects and key[0] != "Node"]
-        behind_services = set(chain.from_iterable(self._selected_owners.values()))
         for key in (*self._workloads, *self._pod_owners, *other_pod_owners):
             kind, namespace, _ = key
             if draft := self._find(key):
-                neighbours[namespace].add(draft)
-            elif kind == "Pod" and key not in behind_services:
+                neighbours[namespace][draft.name] = draft
+            elif kind == "Pod" and not self._members.has_service(key):
                 continue  # such as a pod for debugging
             elif not PLATFORM.fullmatch(namespace):
                 unmarked[namespace].append(key)
         for service in seen(self._facts.services):
             self._find_by_marks("Service", service)  # a release of which no workload was read still has a name
         for namespace, keys in unmarked.items():
-            self._assign_unmarked(namespace, keys, tuple(neighbours[namespace]))
+            self._assign_unmarked(namespace, keys, neighbours[namespace])
 
     def _find(self, key: Key) -> Draft | None:
         """Return the application of an object, and remember it."""
@@ -191,25 +191,20 @@ class _Grouping:
     def _find_unread(self, key: Key) -> Draft | None:
         """Return the application of an object that wasn't read: the one that lists it, else by its pods' marks."""
         if gitops := self._register.listed.get(key):
-            return self._find_by_gitops(gitops, key)
+            return self._units.find(gitops, key)
         for pod in self._pods.get(key, ()):
             if pod.tracking:
                 return self._find_by_marks("Pod", Tracked(pod.namespace, pod.name, tracking=pod.tracking))
         return None
 
-    def _find_by_gitops(self, gitops: GitopsApplication | None, key: Key) -> Draft | None:
-        if gitops is None:
-            return None
-        _, namespace, name = key
-        part = self._by_part.get((identify(gitops), namespace, name))
-        return part or self._by_gitops.get(identify(gitops))
-
     def _find_by_marks(self, kind: str, item: Tracked) -> Draft | None:
         """Return the application of an object, by its controller, owner, Helm release or labels."""
-        if gitops := self._register.owner_of(kind, item):
-            return self._find_by_gitops(gitops, (kind, item.namespace, item.name))
-        if item.owner and (draft := self._find((item.owner.kind, item.namespace, item.owner.name))):
+        gitops = self._register.owner_of(kind, item)
+        asks_owner = gitops is None or self._units.is_divided(gitops)  # operators copy the marks of the whole unit
+        if asks_owner and item.owner and (draft := self._find((item.owner.kind, item.namespace, item.owner.name))):
             return draft
+        if gitops:
+            return self._units.find(gitops, (kind, item.namespace, item.name))
         return self._find_by_release(item) or self._find_by_labels(item)
 
     def _find_by_release(self, item: Tracked) -> Draft | None:
@@ -219,7 +214,7 @@ class _Grouping:
             return None
         namespace, _, release = marks.helm_release.partition("/")
         name = release or marks.instance.removesuffix(f"-{item.namespace}")
-        return self._get_or_add(namespace or item.namespace, name, "Helm")
+        return self._get_or_add(namespace or item.namespace, name, ["release"], "Helm")
 
     def _find_by_labels(self, item: Tracked) -> Draft | None:
         name = item.tracking.part_of or item.tracking.instance or item.tracking.name
@@ -227,49 +222,55 @@ class _Grouping:
             return draft
         stands_alone = isinstance(item, Workload) and not item.owner and not PLATFORM.fullmatch(item.namespace)
         if name and stands_alone:
-            return self._get_or_add(item.namespace, name)
+            return self._get_or_add(item.namespace, name, ["label"])
         return None
 
-    def _find_in_name(self, namespace: str, name: str) -> Draft | None:
-        """Return the application with the longest name that's part of an object's name."""
-        words = name.split("-")
-        for length in range(len(words), 0, -1):
-            for start in range(len(words) - length + 1):
-                part = "-".join(words[start : start + length])
-                if draft := self._by_name.get((namespace, part)):
-                    return draft
-        return None
-
-    def _get_or_add(self, namespace: str, name: str, deployed_by: Deployer = "") -> Draft:
+    def _get_or_add(self, namespace: str, name: str, bonds: Iterable[Bond], deployed_by: Deployer = "") -> Draft:
         if VERSION.fullmatch(name):
             name = namespace
         draft = self._by_name.setdefault((namespace, name), Draft(name, namespace))
         draft.deployed_by = draft.deployed_by or deployed_by
+        draft.bonds.update(bonds)
         return draft
 
-    def _assign_unmarked(self, namespace: str, keys: Sequence[Key], neighbours: Sequence[Draft]) -> None:
-        """Assign objects without labels to the only application in their namespace.
+    def _assign_unmarked(self, namespace: str, keys: Sequence[Key], neighbours: Mapping[str, Draft]) -> None:
+        """Assign objects that no controller, release or label accounts for. What another one made follows that."""
+        made = [key for key in keys if self._has_known_owner(key)]
+        roots = sorted(set(keys).difference(made))
+        members = [describe_application(draft, namespace) for draft in neighbours.values()]
+        members += [self._members.describe(key) for key in roots if not self.record.has(key)]
+        for group in self.record.use((*self.record.recall(roots), *group_unmarked(members, namespace))):
+            draft = neighbours.get(group.name) or self._get_or_add(namespace, group.name, ())
+            draft.bonds.update(group.bonds)
+            if not (group.joins or draft.gitops):
+                draft.former += _list_presumed(namespace, list(neighbours.values()))
+            self._by_object |= dict.fromkeys(map(astuple, group.members), draft)
+        for key in made:
+            del self._by_object[key]
+        for key in made:
+            self._find(key)
 
-        Without one, the namespace is the application, unless it's shared, like `media` or `team-a`. Then, and with
-        several applications, names decide: `web-redis` belongs to `web`.
-        """
-        workloads = {key: self._workloads[key] for key in keys if key in self._workloads}
-        owners = {key: workload.owner for key, workload in workloads.items() if workload.owner}
-        names_decide = bool(neighbours) or is_shared(self._facts, namespace, list(workloads.values()), self._served)
-        owned_last = sorted(keys, key=lambda key: (key in owners, key[2]))
-        for key in owned_last:
-            _, _, name = key
-            owner = owners.get(key)
-            if owner and (of_owner := self._by_object.get((owner.kind, namespace, owner.name))):
-                draft = of_owner
-            elif len(neighbours) == 1:
-                draft = neighbours[0]
-            elif names_decide:
-                new_name = name_of(workloads[key]) if key in workloads else name
-                draft = self._find_in_name(namespace, name) or self._get_or_add(namespace, new_name)
-            else:
-                draft = self._get_or_add(namespace, namespace)
-            self._by_object[key] = draft
+    def _has_known_owner(self, key: Key) -> bool:
+        workload = self._workloads.get(key)
+        if workload is None or workload.owner is None:
+            return False
+        owner = (workload.owner.kind, workload.namespace, workload.owner.name)
+        return owner in self._workloads or owner in self._pod_owners
+
+    def _split(self) -> None:
+        """Take out of each application what the owner names."""
+        by_draft = defaultdict[Draft, list[Key]](list)
+        for key, draft in self._by_object.items():
+            if draft:
+                by_draft[draft].append(key)
+        for whole, keys in by_draft.items():
+            groups = self.record.recall(keys, stated=True)
+            if not groups and (names := list_split_parts(self._facts.splits or (), whole.namespace, whole.name)):
+                groups = split_off(starmap(MemberKey, keys), names)
+            for group in self.record.use(groups):
+                part = self._units.split(whole, group)
+                self._split_off.append(part)
+                self._by_object |= dict.fromkeys(map(astuple, group.members), part)
 
     def _add_workloads(self) -> None:
         for key, workload in self._workloads.items():
@@ -323,14 +324,12 @@ class _Grouping:
         return by_service
 
     def _find_for_service(self, service: Service) -> Draft | None:
-        owner = self._register.owner_of("Service", service)
-        if draft := self._find_by_gitops(owner, ("Service", service.namespace, service.name)):
-            return draft
-        place = (service.namespace, service.name)
-        for key in (*self._selected[place], *self._selected_owners[place]):
-            if draft := self._find(key):
-                return draft
-        return self._find_by_marks("Service", service)
+        """Return the application whose pods it selects, else the one that it has the marks of."""
+        marked = self._find_by_marks("Service", service)
+        selected = [self._find(key) for key in self._selected[service.namespace, service.name]]
+        if marked and marked in selected:
+            return marked
+        return next(filter(None, selected), marked)
 
     def _add_routes(self, by_service: Mapping[tuple[str, str], Draft]) -> None:
         """Add routes to the applications that they lead to, else to the one that owns them."""

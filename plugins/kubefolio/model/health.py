@@ -78,8 +78,8 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     if draft.declared and not draft.gitops:
         return NO_CLUSTER
     delivery = index_deliveries(facts)[identify(draft.gitops)] if draft.gitops else None
-    if draft.declared and draft.declared.is_part:
-        delivery = None  # its Kustomization also fails for the other parts
+    if draft.is_part:
+        delivery = None  # its unit also fails for the other parts
     if delivery and delivery.state == "starting" and waits_for_address(delivery.application, facts):
         delivery = replace(delivery, watches_health=False)
     is_watched = bool(delivery and delivery.watches_health and delivery.state)

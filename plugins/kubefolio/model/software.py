@@ -7,6 +7,7 @@ from functools import cache
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
+from kubefolio.facts.kinship import is_store
 from kubefolio.facts.software import TABLE, Software, plain, read_rows
 
 __all__ = [
@@ -29,6 +30,12 @@ MIRRORED = "mirrored-"
 MIN_LETTERS = 4
 """The first words of a name must have this many letters to tell its software."""
 _STORES = frozenset({"postgresql", "mysql", "mariadb", "mongodb", "redis", "valkey", "memcached"})
+_STORE_IMAGES = {
+    **{name: name for name in (*_STORES, "dragonfly")},
+    **dict.fromkeys(("postgres", "postgis", "pgvector", "pgvecto-rs", "cloudnative-vectorchord"), "postgresql"),
+    "mongo": "mongodb",
+}
+"""The catalogue doesn't list these: beside an application, they don't say what it is."""
 _OF_A_STORE = re.compile(
     r"sql|postgres|^pg|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
 )
@@ -89,6 +96,7 @@ class SoftwareCatalogue:
             self.by_name.get(plain(name))
             or self.by_name.get(plain(short_name))
             or self._find_by_chart(charts)
+            or self._find_store(images)
             or self._find_by_images(name, images)
             or self._find_by_first_words(short_name)
         )
@@ -97,6 +105,16 @@ class SoftwareCatalogue:
         """Return whether a database in an application only serves its other images."""
         others = (image for image in images if not _is_store(self.of_image(image)))
         return not _OF_A_STORE.search(name) and any(not _OF_A_STORE.search(parse_image(image).name) for image in others)
+
+    def _find_store(self, images: Iterable[str]) -> Software | None:
+        """Return the database that these images run, if the others only help it."""
+        names = [parse_image(image).name for image in images]
+        stores = {_STORE_IMAGES.get(name) for name in names if name in _STORE_IMAGES or not _OF_A_STORE.search(name)}
+        return self.by_name.get(stores.pop() or "") if len(stores) == 1 else None
+
+    def is_image_of(self, image: str, software: Software | None) -> bool:
+        """Return whether an image is known to run this software."""
+        return software is not None and software in (self.of_image(image), self._find_store([image]))
 
     def _find_by_chart(self, charts: Iterable[str]) -> Software | None:
         names = {plain(chart) for chart in charts} - GENERAL
@@ -116,6 +134,8 @@ class SoftwareCatalogue:
 
     def _find_by_first_words(self, name: str) -> Software | None:
         words = re.findall(r"[a-z0-9]+", name.lower())
+        if words and is_store(words[-1]):  # `notes-db` isn't Notes
+            return self._find_store(words[-1:])
         for count in range(len(words), 0, -1):
             beginning = "".join(words[:count])
             if len(beginning) >= MIN_LETTERS and beginning in self.by_name:

@@ -12,6 +12,7 @@ from kubefolio.facts.repository import Chart, DeclaredApplication
 from kubefolio.facts.software import Software
 from kubefolio.integrations.evidence import Reference
 from kubefolio.model.draft import Draft
+from kubefolio.model.images import list_side_images
 from kubefolio.model.ownership import identify
 from kubefolio.model.software import MIN_LETTERS, SoftwareCatalogue, plain
 from kubefolio.model.verdict import NotKnown, Shown
@@ -53,8 +54,26 @@ def list_images(draft: Draft) -> tuple[str, ...]:
 
 def list_telling_images(draft: Draft) -> tuple[str, ...]:
     """Return the images that tell its software. Git may name only that of its database, so there only the main ones."""
+    if stated := _find_stated_image(draft):
+        return (stated,)
     declared = _find_sole_declaration(draft)
     return need(declared.main_images) if declared else list_images(draft)
+
+
+def list_all_images(draft: Draft) -> tuple[str, ...]:
+    """Return its images with those of its sidecars, and of what the owner has merged into it."""
+    images: list[str] = []
+    for part in (draft, *draft.merged):
+        images += list_images(part)
+    return tuple(dict.fromkeys((*images, *list_side_images(draft))))
+
+
+def _find_stated_image(draft: Draft) -> str:
+    """Return the image that gives its version by the owner's word; empty if there's none."""
+    if not draft.version_image:
+        return ""
+    repository = parse_image(draft.version_image).repository
+    return next((image for image in list_all_images(draft) if parse_image(image).repository == repository), "")
 
 
 def _find_sole_declaration(draft: Draft) -> DeclaredApplication | None:
@@ -103,7 +122,7 @@ def judge_version(draft: Draft, software: Software | None, catalogue: SoftwareCa
         evidence = [Reference.to(workload.kind, workload) for workload in labelled]
         if draft.gitops and not evidence:
             evidence.append(Reference(*identify(draft.gitops)))
-        return Shown(Version(number), tuple(evidence))
+        return Shown(Version(number, _find_stated_image(draft)), tuple(evidence))
     coming = {parse_image(running.asked).tag for running in tagged} - {number}
     is_pending = all(running.is_pending for running in tagged)
     version = Version(number, tagged[0].image, min(coming, default=""), is_pending)
@@ -112,6 +131,8 @@ def judge_version(draft: Draft, software: Software | None, catalogue: SoftwareCa
 
 def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
     """Return the tag of its main image, else what labels or Flux say; a moving tag only if there's nothing better."""
+    if stated := _find_stated_image(draft):
+        return parse_image(stated).tag
     if declared := _find_sole_declaration(draft):
         if declared.main_tag and not COMMIT.fullmatch(declared.main_tag):
             return declared.main_tag
@@ -133,7 +154,7 @@ def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCat
 def _find_main_images(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> list[str]:
     """Return the images that the catalogue lists for its software, else those of a similar name, else the only one."""
     images = [image for image in list_images(draft) if "-plugin" not in image or "plugin" in draft.name]
-    listed = [image for image in images if software and catalogue.of_image(image) is software]
+    listed = [image for image in images if catalogue.is_image_of(image, software)]
     if listed:
         return listed
     name = plain(draft.name)
@@ -158,7 +179,7 @@ def _find_declared_version(
     name: str, images: tuple[str, ...], software: Software | None, catalogue: SoftwareCatalogue
 ) -> str:
     """Return the tag of the main images in Git, if they agree."""
-    own = [image for image in images if software and catalogue.of_image(image) is software]
+    own = [image for image in images if catalogue.is_image_of(image, software)]
     own = own or [image for image in images if _may_be_own(image, name, software, catalogue)]
     tags = {parse_image(image).tag for image in own}
     tag = tags.pop() if len(tags) == 1 else ""

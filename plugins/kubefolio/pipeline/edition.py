@@ -90,8 +90,9 @@ class Edition:
 
 def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Edition:
     """Return the public edition of a single cluster's facts, and write the owner's table of aliases."""
+    facts = add_statements(facts, settings, warn=warn)
     redactor = make_redactor(settings, (facts,), warn)
-    public = redactor.redact(add_statements(facts, settings))
+    public = redactor.redact(facts)
     write_aliases(settings, redactor, warn)
     refuse_unapproved(public, redactor.names)
     return Edition((Cluster("", public),), names=redactor.names, recall=redactor.recall)

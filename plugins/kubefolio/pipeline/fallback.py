@@ -61,7 +61,9 @@ def fall_back(live: FactSet, snapshot: FactSet, warn: Warn) -> FactSet:
     for name, reading in readings(live):
         if is_failure(reading.value):
             replacements[name] = stand_in(getattr(snapshot, name), reading.value) or reading
-    return msgspec.structs.replace(live, **replacements)
+    groups = live.groups if snapshot.groups is None else (*snapshot.groups, *(live.groups or ()))
+    corrections = live.corrections or snapshot.corrections
+    return msgspec.structs.replace(live, groups=groups, corrections=corrections, **replacements)
 
 
 def stand_in(recorded: Reading[Any], missing: Missing) -> Reading[Any] | None:

@@ -14,6 +14,7 @@ from kubefolio.core.files import cache_folder
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.uptime_history import NO_MEMORY, Memory
 from kubefolio.measures import Catalogue
@@ -62,6 +63,7 @@ def read_sources(
     warn: Warn,
     *,
     recall: Callable[[FactSet], Memory] | None = None,
+    splits: tuple[Split, ...] = (),
 ) -> FactSet:
     """Return what the sources report as of `now`; a failed reading is Missing, with its reason.
 
@@ -71,7 +73,7 @@ def read_sources(
     if sources.kubernetes:
         fields |= kubernetes.read(sources.kubernetes, now, progress, warn)
     if sources.gitops:
-        fields |= _read_gitops(sources.gitops, now, progress, warn)
+        fields |= _read_gitops(sources.gitops, now, progress, warn, splits)
     if sources.prometheus:
         cluster = msgspec.structs.replace(FactSet(), **fields)
         fields |= prometheus.read(
@@ -86,12 +88,14 @@ def read_sources(
     return _shorten(msgspec.structs.replace(FactSet(), **fields))
 
 
-def _read_gitops(source: GitopsSettings, now: datetime, progress: Progress, warn: Warn) -> dict[str, Reading[Any]]:
+def _read_gitops(
+    source: GitopsSettings, now: datetime, progress: Progress, warn: Warn, splits: tuple[Split, ...]
+) -> dict[str, Reading[Any]]:
     from kubefolio.sources.gitops.reader import read as read_repository  # noqa: PLC0415  # slow to import
 
     origin = Origin("gitops", source.path or "/", now)
     try:
-        repository = read_repository(source, cache_folder(), warn)
+        repository = read_repository(source, cache_folder(), warn, splits)
     except SourceError as error:
         warn(SourceProblem.of_error("gitops", error))
         return {field: Reading(Missing(error.reason, "failed"), origin) for field in GITOPS_FIELDS}

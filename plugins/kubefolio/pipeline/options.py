@@ -10,6 +10,7 @@ from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.grouping.corrections import StatedApplications
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import Decisions
 
@@ -40,6 +41,8 @@ class Statements(Protocol):
     def backups(self) -> StatedBackups: ...
     @property
     def dependencies(self) -> StatedDependencies: ...
+    @property
+    def applications(self) -> StatedApplications: ...
 
 
 class PublishingOptions(PrivacyOptions, Statements, Protocol):
@@ -53,3 +56,5 @@ class CollectingOptions(PrivacyOptions, Protocol):
     def sources(self) -> SourcesSettings: ...
     @property
     def history(self) -> str: ...
+    @property
+    def applications(self) -> StatedApplications: ...

@@ -184,7 +184,7 @@ def _read_cluster(
     else:
         facts = read_example()
 
-    facts = add_statements(facts, own)
+    facts = add_statements(facts, own, warn=warn)
     if fallback:
         fallback = add_statements(fallback, own, may_be_old=True)
     read = _Unredacted(Cluster(name, facts, read_duration(own.max_age), own.sources.is_live), fallback)
@@ -232,7 +232,9 @@ def collect(
 ) -> FactSet:
     """Read all live sources of a single cluster, as of `now`; a failed reading is Missing, with its reason."""
     recall = partial(recall_uptime, settings, warn) if settings.history else None
-    return read_sources(settings.sources, catalogue, now, progress, warn, recall=recall)
+    return read_sources(
+        settings.sources, catalogue, now, progress, warn, recall=recall, splits=settings.applications.splits
+    )
 
 
 def read_example() -> FactSet:

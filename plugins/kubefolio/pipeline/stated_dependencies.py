@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from itertools import product
 
 from msgspec.structs import replace
 
@@ -12,7 +13,7 @@ from kubefolio.facts.dependencies import Edge, StatedDependencies
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Target, find_dependencies
 from kubefolio.model.zones import has_only_git
 from kubefolio.privacy.aliases import ALIAS
@@ -39,10 +40,9 @@ def state_dependencies(facts: FactSet, stated: StatedDependencies, *, may_be_old
 
     edges = [edge for edge in facts.stated_edges if ALIAS.search("/".join((*edge.user, *edge.used)))]
     for action, user_name, used_name in _list_entries(stated):
-        user = users.find(user_name, f"dependencies.{action}")
+        using = users.find(user_name, f"dependencies.{action}")
         used = targets.find(used_name, f"dependencies.{action}.{user_name}")
-        if user and used:
-            edges.append(Edge(user, used, is_removed=action == "remove"))
+        edges += [Edge(*ends, is_removed=action == "remove") for ends in product(using, used)]
     return replace(facts, stated_edges=tuple(dict.fromkeys(edges)))
 
 
@@ -63,19 +63,24 @@ class _Names:
     def __init__(self, targets: Iterable[Target], *, is_complete: bool) -> None:
         self._is_complete = is_complete
         self._places = defaultdict[str, set[_Place]](set)
+        self._successors = defaultdict[str, set[_Place]](set)
         for target in targets:
             place = (Untrusted(target.namespace), Untrusted(target.name))
             self._places[target.name].add(place)
             self._places["/".join(place)].add(place)
+            for namespace, name in target.former if isinstance(target, Application) else ():
+                self._successors[name].add(place)
+                self._successors[f"{namespace}/{name}"].add(place)
 
-    def find(self, name: str, where: str) -> _Place | None:
-        """Return namespace and name; None if it may be among those that can't be seen."""
+    def find(self, name: str, where: str) -> list[_Place]:
+        """Return namespace and name: of each successor for a former name, of none if it may be one that's unseen."""
         places = sorted(self._places.get(name, ()))
         if len(places) > 1:
             choices = " or ".join(map("/".join, places[:3]))
             raise SettingsError(f"{where}: several applications are called '{name}'. Write {choices}")
+        places = places or sorted(self._successors.get(name, ()))
         if not places and self._is_complete:
             problem = suggest("application", name, self._places)
             hint = "" if problem.endswith("?") else ". Use its name on the Applications page"
             raise SettingsError(f"{where}: {problem}{hint}")
-        return places[0] if places else None
+        return places

@@ -5,12 +5,15 @@ from __future__ import annotations
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.stated_backups import state_backups
 from kubefolio.model.zones import state_exposure
+from kubefolio.pipeline.callbacks import Warn, ignore
 from kubefolio.pipeline.options import Statements
+from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 
 
-def add_statements(facts: FactSet, stated: Statements, *, may_be_old: bool = False) -> FactSet:
-    """Return the facts with the stated exposure, backups and dependencies. Old facts may lack what those name."""
+def add_statements(facts: FactSet, stated: Statements, *, may_be_old: bool = False, warn: Warn = ignore) -> FactSet:
+    """Return the facts with all statements. Old facts may lack what those name."""
+    facts = state_applications(facts, stated.applications, warn)
     facts = state_exposure(facts, stated.exposure)
     facts = state_backups(facts, stated.backups)
     return state_dependencies(facts, stated.dependencies, may_be_old=may_be_old)

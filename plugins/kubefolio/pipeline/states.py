@@ -35,6 +35,7 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
         cluster_of(facts),
         applications=None if is_partial else _list_applications(world),
         versions=None if is_partial else _list_versions(world, last),
+        regrouped=None if is_partial else _list_regrouped(world),
         measures=_list_measures(world),
         checks=_list_checks(world),
         down=_list_downtime(world, catalogue),
@@ -46,6 +47,22 @@ def _list_applications(world: World) -> Values | None:
     if isinstance(world.applications, Missing):
         return None
     return {application.name: f"{application.health} {application.zone}".strip() for application in world.applications}
+
+
+def _list_regrouped(world: World) -> Values | None:
+    if isinstance(world.applications, Missing):
+        return None
+    corrections = {correction.name or correction.application[1]: correction for correction in world.facts.corrections}
+    pairs: Values = {}
+    for application in world.applications:
+        correction = corrections.get(application.name)
+        renamed = correction.application[1] if correction else ""
+        for name in application.former_names:
+            is_stated = name == renamed or "stated" in application.bonds
+            pairs[f"{application.name} ({name})"] = "stated" if is_stated else "found"
+        if correction and correction.image:  # its version has another meaning
+            pairs[f"{application.name} ({application.name})"] = "stated"
+    return pairs
 
 
 def _list_measures(world: World) -> Values:

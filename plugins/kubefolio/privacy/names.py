@@ -8,8 +8,9 @@ from functools import cache, lru_cache
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet, fields_of
 from kubefolio.facts.image import parse_image
+from kubefolio.model.lineage import Descent
 from kubefolio.model.software import our_software, plain, read_rows
-from kubefolio.privacy.aliases import ALIAS, Aliases
+from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.hosts import LISTS, URL, WELL_KNOWN, is_address_of_host
 from kubefolio.privacy.known import MIN_LENGTH, Found, KnownValue, collect, is_distinctive
@@ -156,8 +157,15 @@ def _list_suffixes(objects: Mapping[str, str]) -> frozenset[str]:
 class Names:
     """Replaces names that aren't approved by aliases."""
 
-    def __init__(self, decisions: Decisions, aliases: Aliases, found: Found, approved: Collection[str] = ()) -> None:
-        """Take the owner's decisions, the texts of all facts, and names that are public already."""
+    def __init__(
+        self,
+        decisions: Decisions,
+        aliases: Aliases,
+        found: Found,
+        approved: Collection[str] = (),
+        lineage: Iterable[Descent] = (),
+    ) -> None:
+        """Take the owner's decisions, the texts of all facts, names that are public already, and how they regrouped."""
         self.decisions = decisions
         self.approved = frozenset(approved)
         self.found = found
@@ -176,6 +184,7 @@ class Names:
         """The entries of `alias` and `hide` that only the right key can match."""
         self._kept_aliases = self._resolve(listed)
         self._hidden_aliases = self._resolve(decisions.names.hide)
+        self._heirs = self._inherit(lineage)
 
         self.own = self._find_own()
         """The owner's names, with those parts that nobody else has."""
@@ -206,6 +215,22 @@ class Names:
             else:
                 aliases.add(self.alias_of(entry))
         return frozenset(aliases)
+
+    def _inherit(self, lineage: Iterable[Descent]) -> frozenset[str]:
+        """Keep private what has objects of a private application, and return the keys of those names."""
+        heirs = set()
+        for name, (namespace, former) in lineage:
+            was_hidden = any(
+                is_hidden(text) or any(map(self.is_hidden, _list_runs(text))) for text in (namespace, former)
+            )
+            if not (was_hidden or self.is_kept_private(former)):
+                continue
+            if not self.is_kept_private(name):
+                heirs.add(key_of(name))
+            self._kept_aliases |= {self.alias_of(name)}
+            if was_hidden:
+                self._hidden_aliases |= {self.alias_of(name)}
+        return frozenset(heirs)
 
     def _find_own(self) -> dict[str, tuple[str, ...]]:
         own: dict[str, tuple[str, ...]] = {}
@@ -379,6 +404,8 @@ class Names:
         """Return the names under `alias` and `hide` that no text may have; with `everything`, undecided ones too."""
         keys = self._list_keys(lambda name: everything or self.is_kept_private(name))
         searched = {key for key in self._hidden if len(key) >= MIN_LENGTH} | set(filter(is_distinctive, keys))
+        if not everything:
+            searched -= self._heirs  # the owner's own pages may well name them
         return tuple(KnownValue("name", key, FILE) for key in sorted(searched & self.refused) if not key.isdigit())
 
     def _is_generic(self, key: str, known: Collection[str] = ()) -> bool:

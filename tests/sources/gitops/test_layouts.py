@@ -43,7 +43,7 @@ FLUX = {"cluster/apps.yaml": kustomization("apps", "./apps")}
     ("workloads", "names"),
     [
         ({"notes/a": "notes", "recipes/a": "recipes"}, "notes recipes"),
-        ({"blog/a": "ghost mysql"}, "blog"),
+        ({"blog/a": "nginx mysql"}, "blog"),
         ({"10-notes/base/a": "notes-deployment"}, "notes"),
         ({"media/a": "sonarr", "media/b": "radarr"}, "radarr sonarr"),
         ({"a": "notes redis", "b": "wiki", "c": "wiki-worker"}, "notes wiki"),
@@ -59,6 +59,12 @@ def test_workloads_are_grouped_as_their_owner_names_them(world, root, workloads,
     facts = world(root | files)
     assert sorted(listed(facts)) == names.split()
     assert unread(facts) == {}
+
+
+def test_a_synced_application_has_the_name_that_the_cluster_knows_too(world):
+    files = {"apps/blog/a.yaml": deployment("ghost") + deployment("mysql")}
+    assert list(listed(world(files))) == ["blog"]
+    assert {name: item.former_names for name, item in listed(world(FLUX | files)).items()} == {"ghost": ("blog",)}
 
 
 def test_a_deployment_beside_its_database_keeps_its_name_and_host(world):

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from kubefolio.facts.base import Missing
-from kubefolio.sources.gitops import network
+from kubefolio.sources.gitops import network, volumes
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.repository import Body, Obj
 
@@ -67,7 +67,7 @@ def test_claims_come_from_manifests_templates_and_values() -> None:
             "cache": {"size": "as much as there is"},
         }
     }
-    found = {claim.name: claim.requested_bytes for claim in network.claims(objects, [values], SHOP)}
+    found = {claim.name: claim.requested_bytes for claim in volumes.claims(objects, [values], SHOP)}
     assert isinstance(found.pop("shop-cache"), Missing)
     assert found == {"shop": 2 * GIBIBYTE, "data-shop-0": 2 * GIBIBYTE, "shop-media": GIBIBYTE}
 
@@ -81,5 +81,5 @@ def test_only_tunnels_have_targets() -> None:
 
 def test_manifests_may_name_another_namespace() -> None:
     objects = [one.with_metadata(namespace="store") for one in (manifest("PersistentVolumeClaim"), GATEWAY)]
-    (claim,), (route,) = network.claims(objects, [], SHOP), network.routes(objects, [], SHOP)
+    (claim,), (route,) = volumes.claims(objects, [], SHOP), network.routes(objects, [], SHOP)
     assert (claim.namespace, route.namespace, route.parents) == ("store", "store", ("store/lan",))

@@ -95,7 +95,8 @@ def _check(
             finding = rule.check(Subject(application, context, standard.of(rule.id)))
         except NotReadError as error:
             finding = Finding("unknown", error.missing.missing, error.missing.cause)
-        exempt = standard.exemption(application.name, rule.id) if finding.outcome == "fail" else None
+        exemptions = (standard.exemption(name, rule.id) for name in (application.name, *application.former_names))
+        exempt = next(filter(None, exemptions), None) if finding.outcome == "fail" else None
         findings[rule.id] = Finding("exempt", exempt.reason) if exempt else finding
     return findings
 

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import Connection
@@ -63,9 +64,8 @@ class Evidence:
                     yield _describe(user, Resource(connection.namespace, owner.name), connection, "cluster")
 
     def _read_git(self, user: Application) -> Iterator[Dependency]:
-        if user.declared is None:
-            return
-        for connection in _recorded(user.declared.application.connections):
+        in_git = (_recorded(declared.application.connections) for declared in user.declarations)
+        for connection in chain.from_iterable(in_git):
             namespace = connection.namespace
             used: Target | None = self._find(_IN_GIT, namespace, connection.name)
             if used is None and connection.store:
@@ -121,8 +121,8 @@ class Evidence:
 
 def _list_keys(application: Application) -> Iterator[tuple[str, ...]]:
     """Yield everything by which others refer to an application."""
-    if application.declared:
-        declared = application.declared.application
+    for declaration in application.declarations:
+        declared = declaration.application
         yield _IN_GIT, declared.runs_in or declared.namespace, declared.name
     if application.gitops and not application.is_local:
         return

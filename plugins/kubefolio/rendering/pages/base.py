@@ -125,11 +125,22 @@ class World:
 
     @cached_property
     def by_name(self) -> Mapping[str, list[Application]]:
-        """Applications by name, which several may share."""
-        named: dict[str, list[Application]] = {}
+        """Applications by name, which several may share. A former name stands for its successors."""
+        named = dict(self.successors)
         for application in self._visible:
             named.setdefault(application.name, []).append(application)
         return named
+
+    @cached_property
+    def successors(self) -> Mapping[str, list[Application]]:
+        """Applications by those former names that none has any more."""
+        current = {application.name for application in self._visible}
+        successors: dict[str, list[Application]] = {}
+        for application in self._visible:
+            for name in application.former_names:
+                if name not in current:
+                    successors.setdefault(name, []).append(application)
+        return successors
 
     @cached_property
     def by_wave(self) -> Mapping[int, list[Application]]:

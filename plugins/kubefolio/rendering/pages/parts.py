@@ -71,3 +71,14 @@ def name_namespace(application: Application) -> str:
     if application.namespace:
         return application.namespace
     return tr("Not known") if application.declared and not application.gitops else tr("Several")
+
+
+def describe_total_size(application: Application) -> str:
+    """Return what an application's claims ask for together; "at least" if there may be more."""
+    sizes = [claim.requested_bytes for claim in application.claims if not isinstance(claim.requested_bytes, Missing)]
+    if not sizes:
+        return tr("Size not known")
+    size = format_size(sum(sizes))
+    if application.may_have_more or len(sizes) < len(application.claims):
+        return tr("At least {size}", size=size)
+    return size

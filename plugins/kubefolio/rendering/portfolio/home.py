@@ -190,10 +190,9 @@ def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
         return ()
     running = []
     if profile.everyday:
-        by_name = {application.name: application for application in world.applications}
         for name, words in profile.everyday.items():
-            if name in by_name:
-                running.append(_running(world, by_name[name], words))
+            if name in world.by_name:
+                running.append(_running(world, world.by_name[name][-1], words))
     else:
         for application in world.applications:
             software = application.software

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from msgspec.structs import replace
 
 from kubefolio.facts.dependencies import Connection, Mention, Rule
-from kubefolio.facts.network import DeclaredNetwork
+from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.integrations.mentions import list_services_meant
 from kubefolio.sources.gitops.repository import text
@@ -16,13 +16,10 @@ def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[D
     """Return the applications with their connections in place of their mentions. None leads to another cluster."""
     directories = defaultdict[object, _Directory](_Directory)
     for application in applications:
-        directories[_name_cluster(application)].add(application)
-    connected = []
+        directories[application.cluster].add(application)
     for application in applications:
-        directory = directories[_name_cluster(application)]
-        connections = set(directory.list_connections(application)) if application.listed is True else set()
-        connected.append(replace(forget_mentions(application), connections=tuple(sorted(connections))))
-    return tuple(connected)
+        directories[application.cluster].add_routes(application)
+    return tuple(forget_mentions(directories[application.cluster].connect(application)) for application in applications)
 
 
 def forget_mentions(application: DeclaredApplication) -> DeclaredApplication:
@@ -30,8 +27,8 @@ def forget_mentions(application: DeclaredApplication) -> DeclaredApplication:
     return replace(application, mentions=(), offers=())
 
 
-def _name_cluster(application: DeclaredApplication) -> object:
-    return application.destination or "in-cluster"
+def _as_target(application: DeclaredApplication) -> Connection:
+    return Connection(application.runs_in or application.namespace, application.name, "address")
 
 
 class _Directory:
@@ -44,6 +41,8 @@ class _Directory:
         self._releases = defaultdict[tuple[str, str], set[Connection]](set)
         self._hosts = defaultdict[str, set[Connection]](set)
         self._gateways = defaultdict[str, set[Connection]](set)
+        self._routes = defaultdict[Connection, list[Route]](list)
+        self._backends = defaultdict[Connection, set[Backend]](set)
         self._middlewares: dict[str, Mention] = {}
 
     def add(self, application: DeclaredApplication) -> None:
@@ -55,21 +54,48 @@ class _Directory:
                     store = Connection(text(offer.namespace), text(offer.store_name), "address", offer.store)
                     self._stores[offer.namespace, offer.service].add(store)
             return
-        target = Connection(application.runs_in or application.namespace, application.name, "address")
+        target = _as_target(application)
         for offer in application.offers:
-            self._services[offer.namespace, offer.service].add(replace(target, store=offer.store))
-        if application.charts:
+            index = self._releases if offer.is_prefix else self._services
+            index[offer.namespace, offer.service].add(replace(target, store=offer.store))
+        if application.charts or not application.is_rendered:
             self._releases[target.namespace, target.name].add(target)
-        for route in application.routes:
-            for host in route.hosts:
-                self._hosts[host].add(target)
         for gateway in (application.network or DeclaredNetwork()).gateways:
             self._gateways[f"{gateway.namespace}/{gateway.name}"].add(target)
 
-    def list_connections(self, application: DeclaredApplication) -> Iterator[Connection]:
-        """Yield what an application uses."""
+    def add_routes(self, declarer: DeclaredApplication) -> None:
+        """Note each route for the applications that it leads to, else for the one that declares it."""
+        for route in declarer.routes:
+            for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
+                if target := self._find_server(service, declarer):
+                    self._backends[target].add(Backend(*map(text, service)))
+                elif declarer.listed is True:
+                    target = _as_target(declarer)
+                else:
+                    continue
+                self._routes[target].append(route)
+                for host in hosts:
+                    self._hosts[host].add(target)
+
+    def _find_server(self, service: tuple[str, str], declarer: DeclaredApplication) -> Connection | None:
+        """Return the application with a Service. A name is only a guess, so a declarer's own chart comes first."""
+        targets: Collection[Connection] = self._services[service]
+        may_be_own = declarer.listed and not declarer.is_rendered and service[0] == _as_target(declarer).namespace
+        if not targets:
+            targets = self._releases[service] if may_be_own else self._find_release(*service)
+        return replace(next(iter(targets)), store="") if len(targets) == 1 else None
+
+    def connect(self, application: DeclaredApplication) -> DeclaredApplication:
+        """Return an application with what it uses, and with its Services that routes lead to."""
+        if application.listed is not True:
+            return replace(application, connections=())
+        connections = tuple(sorted(set(self._list_connections(application))))
+        backends = tuple(sorted(self._backends[_as_target(application)]))
+        return replace(application, connections=connections, backends=backends)
+
+    def _list_connections(self, application: DeclaredApplication) -> Iterator[Connection]:
         mentions = [mention for mention in application.mentions if not mention.middleware]
-        for route in application.routes:
+        for route in self._routes[_as_target(application)]:
             for parent in route.parents:
                 yield from _choose(self._gateways[parent], "gateway", application)
             for rule in route.rules:

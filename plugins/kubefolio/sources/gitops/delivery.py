@@ -13,7 +13,7 @@ from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationS
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.integrations.argocd import cluster, name_generators
-from kubefolio.sources.gitops import applicationset, flux, network, storage
+from kubefolio.sources.gitops import applicationset, flux, network, storage, volumes
 from kubefolio.sources.gitops.applicationset import selected
 from kubefolio.sources.gitops.argocd import ArgoCD, chart_name, sources_of
 from kubefolio.sources.gitops.checkout import OwnRepository, join
@@ -25,7 +25,7 @@ from kubefolio.sources.gitops.helm import Helm
 from kubefolio.sources.gitops.images import of_build
 from kubefolio.sources.gitops.kustomize import Kustomize
 from kubefolio.sources.gitops.main_images import find_main_images
-from kubefolio.sources.gitops.mentions import list_mentions, list_offers
+from kubefolio.sources.gitops.mentions import list_mentions, list_offers, list_referenced
 from kubefolio.sources.gitops.repository import FLUX_SOURCE, Body, Build, Obj, Repo, mapping, mappings, string, text
 from kubefolio.sources.gitops.uncertain import UNREAD_REVISION, forget_versions
 
@@ -161,7 +161,8 @@ class Delivery:
             seen[key] = node
             for source in node.build.objects:
                 if source.kind in SOURCE_KINDS and source.group in ("", FLUX_SOURCE):
-                    self.deployed[source.kind, source.namespace, source.name] = source
+                    namespace = source.namespace or string(mapping(obj.spec.get("destination")).get("namespace"))
+                    self.deployed[source.kind, namespace, source.name] = source
             queue.extend((child, f"{obj.kind}/{obj.name}") for child in node.children)
         return list(seen.values())
 
@@ -210,7 +211,11 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     place = network.Place(flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"])
     runs_in = find_home(node.build, place.namespace)
     home = place._replace(namespace=runs_in or place.namespace)
-    routes = network.routes(node.build.objects, node.build.values, place)
+    routes = network.routes(node.build.objects, (), place)
+    claims = volumes.claims(node.build.objects, (), place)
+    for chart in node.build.unrendered:
+        routes += network.routes((), [chart.values], place.of_chart(chart))
+        claims += volumes.claims((), [chart.values], place.of_chart(chart)._replace(name=chart.full_name))
     return DeclaredApplication(
         name=text(obj.name),
         runs_in=text(runs_in),
@@ -220,12 +225,13 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         images=tuple(sorted(images)),
         main_images=main.images,
         main_tag=main.tag,
-        routes=routes,
-        mentions=list_mentions(node.build, routes, home),
+        routes=tuple(dict.fromkeys(routes)),
+        mentions=(*list_mentions(node.build, routes, home), *list_referenced(node.build, home, delivery.deployed)),
         offers=tuple(list_offers(node.build, home)),
         backups=storage.find_backups(node.build.objects, node.build.values, node.build.charts, place),
         nfs_mounts=storage.count_nfs_mounts(node.build.objects, node.build.values),
-        claims=network.claims(node.build.objects, node.build.values, place),
+        claims=tuple(dict.fromkeys(claims)),
+        is_rendered=not (node.build.unrendered or node.build.unknown),
         tunnel=network.tunnel(images, node.build.objects, node.build.values, place),
         network=read_network(node.build.objects, node.build.values, place),
         sync_wave=parse_wave(string(obj.annotations.get(WAVE))),

@@ -178,7 +178,7 @@ def versions(
     rows: dict[tuple[str, str], dict[str, DeclaredApplication]] = defaultdict(dict)
     for environment, applications in found.items():
         for application in applications:
-            if application.role == "app" or application.listed is True:
+            if application.is_application:
                 rows[name_of(application.name), without_stage(application.namespace)][environment] = application
     return tuple(sorted(
         ApplicationVersions(
@@ -206,7 +206,7 @@ def group_by_stage(applications: Sequence[DeclaredApplication]) -> dict[str, lis
     for application in applications:
         word = stage_word(application.name) or stage_word(application.namespace)
         name = without_stage(application.name)
-        if (application.role == "app" or application.listed is True) and word and name:
+        if application.is_application and word and name:
             groups[name, without_stage(application.namespace)][word] = application
     by_stage: dict[str, list[DeclaredApplication]] = defaultdict(list)
     for group in groups.values():

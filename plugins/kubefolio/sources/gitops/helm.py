@@ -6,6 +6,7 @@ import hashlib
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
 from kubefolio.sources.gitops import documents, globs
@@ -154,6 +155,7 @@ class Helm:
         manifests = self._find_rendered({"": archive}, {}, values.known, release, build)
         if manifests is None:
             _add_unrendered(build, posixpath.basename(archive.chart.name), values.known)
+            _set_release(build, release, place[0])
             build.objects = embedded_objects(archive.chart.name, build.values, *place)
         else:
             build.objects = [Obj(manifest.body, *place) for manifest in manifests]
@@ -191,6 +193,7 @@ class Helm:
         lacks_templates = not (build.charts or any(name.endswith(YAML) for name in library.defined))
         if printed.unknown or (lacks_templates and not printed.objects):  # they're in a library that we don't have
             _add_unrendered(build, name, under(self.repo.value(posixpath.join(folder, "values.yaml")), values))
+        _set_release(build, release, posixpath.join(folder, "values.yaml"))
         return build
 
     def _render_by_helm(self, folder: str, values: Body, release: Release, build: Build) -> list[Obj] | None:
@@ -250,7 +253,7 @@ class Helm:
                 _import_values(item, part, values)
             elif not string(item.get("repository")).startswith("file:") and item.get("repository"):
                 build.charts.append(remote_chart(item.get("name"), item.get("version"), item.get("repository")))
-                _add_unrendered(build, string(item.get("name")), inner)
+                _add_unrendered(build, string(item.get("name")), inner, key)
                 file = posixpath.join(folder, "values.yaml")
                 build.objects += embedded_objects(string(item.get("name")), [inner], file, 1)
         return chart
@@ -388,10 +391,16 @@ def _import_values(dependency: Body, part: Chart, values: Body) -> None:
         values.update(merged(imported, values))
 
 
-def _add_unrendered(build: Build, name: str, values: Body) -> None:
+def _add_unrendered(build: Build, name: str, values: Body, alias: str = "") -> None:
     spend_on_values(values)
     build.values.append(values)
-    build.unrendered.append(UnrenderedChart(name, tuple(find_in_values(values))))
+    build.unrendered.append(UnrenderedChart(name, tuple(find_in_values(values)), values, alias=alias))
+
+
+def _set_release(build: Build, release: Release, file: str) -> None:
+    build.unrendered = [
+        replace(chart, release=release.name, namespace=release.namespace, file=file) for chart in build.unrendered
+    ]
 
 
 def _with_parts(chart: Chart, context: Body) -> Iterator[tuple[Chart, Body]]:

@@ -10,6 +10,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import is_same_name
 from kubefolio.sources.gitops.budget import spend, spend_on_values
 from kubefolio.sources.gitops.documents import Plain
+from kubefolio.sources.gitops.operated import name_operated_image
 from kubefolio.sources.gitops.repository import (
     Body,
     Build,
@@ -76,6 +77,8 @@ def of_objects(objects: Iterable[Obj]) -> set[Untrusted]:
     """Return the images of all containers."""
     images: set[str] = set()
     for obj in objects:
+        if ":" in (operated := name_operated_image(obj)):
+            images.add(read_image(operated))
         for spec in pod_specs(obj):
             for key in CONTAINERS:
                 images.update(read_image(container.get("image")) for container in mappings(spec.get(key)))

@@ -1,59 +1,134 @@
 """Turn what Argo CD and Flux apply into applications: a step that applies many is divided among them."""
 
 import dataclasses
-from collections import defaultdict
-from collections.abc import Sequence
+import posixpath
+import re
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from kubefolio.facts.repository import DeclaredApplication, DeclaredSource
+from kubefolio.facts.grouping import members as rules
+from kubefolio.facts.grouping.corrections import Split
+from kubefolio.facts.grouping.rules import group_synced
+from kubefolio.facts.kinship import is_collection, is_product, name_folder
+from kubefolio.facts.repository import Chart, DeclaredApplication, DeclaredSource
 from kubefolio.sources.gitops.delivery import Delivery, Node, declared
-from kubefolio.sources.gitops.folders import is_collection, name_folder
-from kubefolio.sources.gitops.grouping import Group, divide, is_product
-from kubefolio.sources.gitops.images import POD_PARENTS
-from kubefolio.sources.gitops.repository import Build, Obj, text
+from kubefolio.sources.gitops.grouping import Group, distribute
+from kubefolio.sources.gitops.members import Members, is_workload
+from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, mapping, string, text
 from kubefolio.sources.gitops.unread import is_remote
 
 _CARRIERS = frozenset({"argocd-apps", "raw", "common"})
 """Charts that run nothing of their own."""
+_DEFINITIONS = re.compile(r"\bcrds?\b|-api$")
 
 
 def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[DeclaredApplication, ...]:
     """Return the applications and steps of one environment, whose nodes come parents first."""
-    companions: dict[bytes, list[Obj]] = defaultdict(list)
-    applications = []
+    companions: dict[bytes, Group] = {}
+    applications: list[DeclaredApplication] = []
     for node in nodes:
-        if node.obj.kind == "ApplicationSet":
-            continue
-        objects = node.build.objects + companions[delivery.key_of(node.obj)]
-        whole = declared(_with_objects(node, objects), delivery)
-        if whole.role == "app" or _installs_software(node, whole):
-            applications.append(replace(whole, listed=True))
-            continue
-        groups, rest = divide(objects, whole.name)
-        if _is_one_application(node, whole, groups):
-            applications.append(replace(whole, listed=True))
-            continue
-        step = declared(_with_objects(node, rest), delivery)
-        applications.append(replace(whole, listed=False, routes=step.routes, network=step.network))
-        for group in groups:
-            if group.release:
-                companions[delivery.key_of(group.release)] += [
-                    obj for obj in group.objects if obj.kind not in POD_PARENTS
-                ]
-            else:
-                applications.append(_declare_part(group, whole, delivery))
+        if node.obj.kind != "ApplicationSet":
+            applications += _divide(node, companions, delivery)
     return tuple(applications)
 
 
-def _with_objects(node: Node, objects: list[Obj]) -> Node:
-    return dataclasses.replace(node, build=dataclasses.replace(node.build, objects=objects))
+def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> Iterator[DeclaredApplication]:
+    """Yield a unit and its parts. What accompanies one of its releases is added to `companions`."""
+    beside = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
+    build = dataclasses.replace(node.build, objects=node.build.objects + beside.objects)
+    whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), beside)
+    groups, rest = _find_groups(node, build, whole, delivery.repo.splits)
+    own = next((group for group in groups if group.is_unit), None)
+    if own and whole.role != "app" and (len(own.former_names) > 1 or not any(map(is_workload, own.objects))):
+        whole = _with_origin(whole, own)
+    others = [group for group in groups if group is not own]
+    if not others:
+        runs_something = not (node.children or is_collection(whole.name)) and (is_remote(whole) or whole.images)
+        yield replace(whole, listed=bool(own or whole.role == "app" or runs_something))
+        return
+
+    if own:
+        own.objects += rest
+        kept = declared(dataclasses.replace(node, build=_narrow(build, own)), delivery)
+        yield replace(kept, listed=True, paths=whole.paths, former_names=whole.former_names)
+    else:
+        step = declared(dataclasses.replace(node, build=Build(rest)), delivery)
+        yield replace(whole, listed=False, routes=step.routes, network=step.network, claims=step.claims)
+    is_in_one_place = len({group.namespace for group in groups}) == 1 and not node.children
+    for group in others:
+        if group.release:
+            companions[delivery.key_of(group.release)] = group
+            continue
+        if whole.role == "app" or (is_in_one_place and not is_collection(whole.name)):
+            group.former_names.add(whole.name)
+        yield _declare_part(group, build, whole, delivery)
+
+
+def _find_groups(
+    node: Node, build: Build, whole: DeclaredApplication, splits: tuple[Split, ...]
+) -> tuple[list[Group], list[Obj]]:
+    members = Members(build, whole.namespace)
+    charts = [source for source in whole.sources if source.chart]
+    is_release = whole.kind == "HelmRelease" or (whole.role == "app" and len(charts) == 1)
+    if is_release or (whole.role == "app-of-apps" and _installs_software(node, whole)):
+        found = [rules.Group(whole.name, whole.runs_in or whole.namespace, tuple(members.by_key), ("unit",))]
+    else:
+        running = [
+            member for key, member in members.by_key.items() if not _is_carrier(members.charts.get(key, ()), node)
+        ]
+        found = group_synced(running, whole.name, is_step=whole.role != "app")
+    return distribute(found, members, whole.name, splits)
+
+
+def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:
+    """Return whether charts only bring other applications or definitions."""
+    for chart in charts:
+        is_local = any(local.name == chart.name for local in node.build.local_charts)
+        if chart.release and node.children and (chart.name in _CARRIERS or is_local):
+            return True
+        is_software = is_product(chart.name, ()) and not _DEFINITIONS.search(f"{chart.file} {chart.name}")
+        if not chart.release and (node.children or not is_software):
+            return True
+    return False
+
+
+def _with_origin(application: DeclaredApplication, group: Group) -> DeclaredApplication:
+    """Return an application with what tells how it was grouped."""
+    names = {obj.name for obj in group.objects if "Secret" not in obj.kind}
+    names.update(chart.release for chart in group.charts if chart.release)
+    return replace(
+        application,
+        bonds=group.bonds,
+        former_names=tuple(map(text, sorted(group.former_names - {application.name}))),
+        object_names=tuple(map(text, sorted(names))),
+    )
+
+
+def _narrow(build: Build, group: Group) -> Build:
+    """Return a group's share of a build."""
+    names = {chart.name for chart in group.charts}
+    labels = {string(mapping(obj.metadata.get("labels")).get("helm.sh/chart")) for obj in group.objects}
+
+    def is_own(chart: Chart) -> bool:
+        return posixpath.basename(chart.name) in names or f"{chart.name}-{chart.version}" in labels
+
+    paths = {obj.file for obj in group.objects} | {chart.file for chart in group.charts}
+    if name_folder(group.folder) in (group.name, *group.former_names):
+        paths.add(group.folder)
+    return Build(
+        group.objects,
+        charts=list(filter(is_own, build.charts)),
+        local_charts=list(filter(is_own, build.local_charts)),
+        values=[chart.values for chart in group.charts],
+        unrendered=group.charts,
+        paths=paths,
+        unknown=build.unknown if group.is_unit else [],
+    )
 
 
 def _installs_software(node: Node, application: DeclaredApplication) -> bool:
     """Return whether an app-of-apps is an application too, like an Argo CD that manages itself."""
-    if application.engine != "argocd":
-        return False
     if any(chart.repository and chart.name not in _CARRIERS for chart in application.charts):
         return True
     declares_its_parent = any(f"{child.kind}/{child.name}" == node.parent for child in node.children)
@@ -61,37 +136,29 @@ def _installs_software(node: Node, application: DeclaredApplication) -> bool:
     return (declares_its_parent or is_remote(application)) and is_product(application.name, ()) and not has_namesake
 
 
-def _is_one_application(node: Node, step: DeclaredApplication, groups: Sequence[Group]) -> bool:
-    if node.children or is_collection(step.name):
-        return False
-    if not groups:
-        return is_remote(step) or bool(step.images)
-    if len({group.namespace for group in groups}) > 1:
-        return False
-    return len(groups) == 1 or is_product(step.name, [group.name for group in groups])
-
-
-def _declare_part(group: Group, step: DeclaredApplication, delivery: Delivery) -> DeclaredApplication:
-    part = declare_group(group, delivery)
+def _declare_part(group: Group, build: Build, unit: DeclaredApplication, delivery: Delivery) -> DeclaredApplication:
+    part = declare_group(group, delivery, build)
     return replace(
         part,
-        engine=step.engine,
-        namespace=part.namespace or step.namespace,
-        parent=text(f"{step.kind}/{step.name}"),
-        team=part.team or step.team,
-        automated=step.automated,
-        suspended=step.suspended,
-        object_names=tuple(sorted({text(obj.name) for obj in group.objects if "Secret" not in obj.kind})),
+        engine=unit.engine,
+        parent=text(f"{unit.kind}/{unit.name}"),
+        team=part.team or unit.team,
+        automated=unit.automated,
+        suspended=unit.suspended,
+        sync_wave=unit.sync_wave,
+        project=unit.project,
+        destination=unit.destination,
     )
 
 
-def declare_group(group: Group, delivery: Delivery) -> DeclaredApplication:
-    """Return the application that a group of manifests makes."""
-    head = group.objects[0].with_metadata(name=group.name, namespace=group.namespace)
-    paths = {obj.file for obj in group.objects}
-    if name_folder(group.folder) == group.name:
-        paths.add(group.folder)
-    return declare_manifests(head, Build(group.objects, paths=paths), delivery)
+def declare_group(group: Group, delivery: Delivery, build: Build | None = None) -> DeclaredApplication:
+    """Return the application that a group makes; `build` is the one that it's from."""
+    if group.charts:
+        first = Obj({}, group.charts[0].file, 0)
+    else:
+        first = min(group.objects, key=lambda obj: (not is_workload(obj), obj.name != group.name))
+    head = first.with_metadata(name=group.name, namespace=group.namespace)
+    return _with_origin(declare_manifests(head, _narrow(build or Build(), group), delivery), group)
 
 
 def declare_manifests(head: Obj, build: Build, delivery: Delivery, *, listed: bool = True) -> DeclaredApplication:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
 from kubefolio.facts.image import repository_path
 from kubefolio.sources.gitops import documents, patches
@@ -145,7 +146,7 @@ class Kustomize:
             self.repo.problem(file, 0, "not-read", f"a remote base belongs to another repository: {shown}")
             build.unknown.append(f"a remote base isn't read: {shown}")
             project = shown.partition("/")[2].partition("/")[0]
-            build.unrendered.append(UnrenderedChart(project.removesuffix(".git")))
+            build.unrendered.append(UnrenderedChart(project.removesuffix(".git"), file=file))
         elif not entry.endswith((".enc.yaml", ".sops.yaml")):
             self.repo.problem(file, 0, "not-found", f"a resource isn't in the repository: {entry}")
 
@@ -217,6 +218,8 @@ class Kustomize:
         """Apply a kustomization's changes in kustomize's order."""
         self._apply_patches(folder, file, spec | {"patchesJson6902": []}, build)
         build.objects = [renamed(obj, spec) for obj in build.objects]
+        if namespace := string(spec.get("namespace")):
+            build.unrendered = [replace(chart, namespace=namespace) for chart in build.unrendered]
         self._apply_patches(folder, file, {"patches": spec.get("patchesJson6902")}, build)
         for entry in strings(spec.get("configurations")):
             build.image_fields += mappings(self.repo.value(self.repo.tree.file(folder, entry)).get("images"))

@@ -7,6 +7,7 @@ from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name
 from kubefolio.sources.gitops.images import pod_specs, read_image
+from kubefolio.sources.gitops.operated import find_operator, name_operated_image
 from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, ValueImage, mappings, string
 
 LONG_RUNNING = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Rollout", "ReplicaSet", "ReplicationController"})
@@ -39,6 +40,12 @@ def find_main_images(name: str, build: Build) -> MainImages:
     chart_names = _name_own_charts(name, build)
     names = [name, *sorted(chart_names - GENERAL_CHARTS)]
     own_charts = [chart for chart in build.unrendered if chart.name in chart_names]
+    operated = [
+        _Container(read_image(name_operated_image(obj)), obj.name) for obj in build.objects if find_operator(obj)
+    ]
+    if containers or build.unrendered:
+        operated = [container for container in operated if is_same_name(parse_image(container.image).name, name)]
+    containers += operated
     if build.unrendered:
         containers = [container for container in containers if _is_named_exactly(container, names)]
     elif not containers:  # a job often runs a general tool

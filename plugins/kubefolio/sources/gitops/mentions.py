@@ -1,7 +1,7 @@
 """Find the Services that an application's manifests and Helm values name, and those that it offers."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -13,6 +13,7 @@ from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.images import POD_PARENTS
 from kubefolio.sources.gitops.network import Place
+from kubefolio.sources.gitops.operated import find_operator
 from kubefolio.sources.gitops.repository import Body, Build, Obj, dotted, mapping, mappings, nested, string
 
 _ALIAS = re.compile(r"[\s\[{,:]\*[\w-]")
@@ -27,12 +28,30 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
         namespace = place.of(obj).namespace
         mentions.update(find_mentions(_prepare(_read_settings(obj), place), namespace))
         mentions.update(_list_guards(obj, routes, namespace))
-    for values in build.values:
-        mentions.update(find_mentions(_prepare(values, place), place.namespace))
+    for chart in build.unrendered:
+        values = chart.values
+        release = place.of_chart(chart)
+        mentions.update(find_mentions(_prepare(values, release), release.namespace))
         if any(route.sign_in for route in routes):
             for section in nested(values):
                 mentions.update(_read_guard(section.get(_AUTH_URL), place.namespace))
     return tuple(sorted(mentions))
+
+
+def list_referenced(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
+    """Yield the names in the variables that its pods take from ConfigMaps, whoever declares those."""
+    sources = [(obj.spec, place.of(obj)) for obj in build.objects if obj.kind in POD_PARENTS]
+    sources += [(chart.values, place.of_chart(chart)) for chart in build.unrendered]
+    for settings, (_, namespace) in sources:
+        for section in nested(settings):
+            reference = mapping(section.get("configMapRef") or dotted(section, "valueFrom.configMapKeyRef"))
+            holder = deployed.get(("ConfigMap", namespace, string(reference.get("name"))))
+            if holder is None:
+                continue
+            data = mapping(holder.body.get("data"))
+            if key := string(reference.get("key")):
+                data = {string(section.get("name")) or key: data.get(key)}
+            yield from find_mentions(data, namespace)
 
 
 def _read_settings(obj: Obj) -> Plain:
@@ -41,7 +60,7 @@ def _read_settings(obj: Obj) -> Plain:
         return {name: content for name, content in files.items() if "values" not in name}  # those are a release's
     if obj.kind == "ExternalSecret":
         return dotted(obj.spec, "target.template.data")
-    return obj.spec if obj.kind in POD_PARENTS else None
+    return obj.spec if obj.kind in POD_PARENTS or find_operator(obj) else None
 
 
 def _prepare(settings: Plain, place: Place) -> Plain:
@@ -91,18 +110,17 @@ def _targets_any(policy: Body, routes: Sequence[Route]) -> bool:
 
 
 def list_offers(build: Build, place: Place) -> Iterator[Offer]:
-    """Yield an application's Services, with those that CloudNativePG and Dragonfly's operator create."""
+    """Yield an application's Services, with those that operators and charts create."""
     for obj in build.objects:
         namespace = place.of(obj).namespace
         if obj.kind == "Service":
             yield Offer(namespace, place.fill(obj.name))
-        elif obj.kind == "Dragonfly":
-            yield Offer(namespace, obj.name, "cache", obj.name)
         elif obj.group == _POSTGRES and obj.kind == "Pooler":
             yield Offer(namespace, obj.name, "database", string(dotted(obj.spec, "cluster.name")) or obj.name)
-        elif obj.group == _POSTGRES and obj.kind == "Cluster":
-            for suffix in ("rw", "ro", "r"):
-                yield Offer(namespace, f"{obj.name}-{suffix}", "database", obj.name)
-    for values in build.values:
-        if name := string(mapping(values).get("fullnameOverride")):
-            yield Offer(place.namespace, name)
+        elif operated := find_operator(obj):
+            for service in operated.services:
+                yield Offer(namespace, service.format(obj.name), operated.store, obj.name)
+    for chart in build.unrendered:
+        namespace = place.of_chart(chart).namespace
+        for name in {chart.full_name, chart.release or chart.name.replace("-", "")}:
+            yield Offer(namespace, name, is_prefix=True)

@@ -1,4 +1,4 @@
-"""Find routes, volume claims and tunnels in manifests and Helm values.
+"""Find routes and tunnels in manifests and Helm values.
 
 Values are turned into the manifest that a chart usually makes of them. The integrations parse both.
 """
@@ -9,15 +9,27 @@ from typing import Any, NamedTuple, Self
 
 from kubefolio import integrations
 from kubefolio.facts.network import Backend, Route
-from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import Kind, cloudflare_tunnel
 from kubefolio.integrations.manifest import parse_manifest
-from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, sequence, string, text
+from kubefolio.sources.gitops.repository import (
+    Body,
+    Obj,
+    UnrenderedChart,
+    dotted,
+    mapping,
+    mappings,
+    sequence,
+    string,
+    text,
+)
 
 RELEASE = re.compile(r"\{\{-?\s*\.Release\.(Name|Namespace)\s*-?\}\}")
 KINDS = frozenset(kind.name for kind in integrations.KINDS if kind.fact is Route)
 """The names of all kinds of routes."""
 _BY_FIELD = {kind.field: kind for kind in integrations.KINDS}
+_INGRESS_KEY = re.compile(r"ingress(es)?|[a-z]+Ingress")
+_ROUTE_KEY = re.compile(r"httproute|gatewayapi", re.IGNORECASE)
+_OWN_HOSTS = ("hostname", "host", "global.domain", "nextcloud.host")
 
 
 class Place(NamedTuple):
@@ -35,6 +47,10 @@ class Place(NamedTuple):
     def of(self, obj: Obj) -> Self:
         """Return the place of an object, which may name another namespace."""
         return self._replace(namespace=self.fill(obj.namespace) or self.namespace)
+
+    def of_chart(self, chart: UnrenderedChart) -> Self:
+        """Return the place of a chart's release, which may have another name than what installs it."""
+        return self._replace(name=chart.release or self.name, namespace=chart.namespace or self.namespace)
 
 
 def parse_declared(kind: Kind, metadata: Body, spec: Body, place: Place) -> Any:  # noqa: ANN401
@@ -57,7 +73,7 @@ def routes(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple
         if kind:
             declared.append(parse_object(kind, obj, place))
     for chart_values in values:
-        declared.extend(_routes_in_values(chart_values, place))
+        declared.extend(_routes_in_values(chart_values, _find_own_host(chart_values), place))
     return tuple(dict.fromkeys(declared))
 
 
@@ -71,73 +87,61 @@ def _find_route_kind(obj: Obj) -> Kind | None:
     return None
 
 
-def _routes_in_values(values: Body, place: Place) -> Iterator[Route]:
+def _routes_in_values(values: Body, own_host: str, place: Place) -> Iterator[Route]:
     """Yield the routes that Helm values define by `hostnames` or an enabled `ingress`."""
-    if sequence(values.get("hostnames")) and values.get("enabled") is not False:
-        yield parse_declared(
-            _BY_FIELD["http_routes"], {"name": place.name, "labels": values.get("labels")}, values, place
-        )
+    if sequence(values.get("hostnames")):
+        metadata = {"name": place.name, "labels": values.get("labels")}
+        yield parse_declared(_BY_FIELD["http_routes"], metadata, values, place)
     for key, section in values.items():
-        if not isinstance(section, dict):
+        if not isinstance(section, dict) or section.get("enabled") is False or "apiVersion" in section:
             continue
-        if key == "ingress":
-            candidates = (section, *mappings(list(section.values())))
-            yield from (_ingress(candidate, place) for candidate in candidates if _is_ingress(candidate))
+        if _INGRESS_KEY.fullmatch(key):
+            yield from _list_ingresses(section, own_host, place)
+        elif _ROUTE_KEY.fullmatch(key) and "hostnames" not in section and (hosts := _list_hosts(section)):
+            yield from _routes_in_values(section | {"hostnames": hosts}, "", place)
+        elif section.get("enabled") is True and "matchRule" in section:  # Traefik's dashboard
+            spec = section | {"routes": [{"match": section["matchRule"], "middlewares": section.get("middlewares")}]}
+            yield parse_declared(_BY_FIELD["ingress_routes"], {"name": f"{place.name}-{key}"}, spec, place)
         else:
-            yield from _routes_in_values(section, place)
+            yield from _routes_in_values(section, own_host if key == "server" else "", place)
 
 
-def _is_ingress(values: Body) -> bool:
-    return values.get("enabled", True) is True and any(values.get(key) for key in ("hosts", "host", "hostname"))
+def _find_own_host(values: Body) -> str:
+    """Return the host that a chart takes for an Ingress that names none."""
+    return next(filter(None, (string(dotted(values, path)) for path in _OWN_HOSTS)), "")
 
 
-def _ingress(values: Body, place: Place) -> Route:
-    hosts = [entry.get("host") if isinstance(entry, dict) else entry for entry in sequence(values.get("hosts"))]
-    hosts += [values.get("host"), values.get("hostname")]
+def _list_ingresses(section: Body, own_host: str, place: Place) -> list[Route]:
+    """Return the routes of a chart's `ingress`, which is one or several by name."""
+    ingresses = []
+    by_name = [child for key, child in section.items() if key not in ("tls", "hosts")]
+    for candidate in (section, *mappings(by_name)):
+        hosts = _list_hosts(candidate)
+        if hosts and candidate.get("enabled", True) is True:
+            ingresses.append(_ingress(candidate, hosts, place))
+    if not ingresses and own_host and section.get("enabled") is True:
+        ingresses.append(_ingress(section, [own_host], place))
+    return ingresses
+
+
+def _list_hosts(values: Body) -> list[str]:
+    entries = [values.get(key) for key in ("host", "hostname", "hostName", "domain")]
+    for key in ("hosts", "extraHosts"):
+        entries += [*sequence(values.get(key)), *mapping(values.get(key)).values()]
+    entries += [rule.get("host") for rule in mappings(values.get("rules"))]
+    hosts = (entry.get("host") or entry.get("name") if isinstance(entry, dict) else entry for entry in entries)
+    return [host for host in hosts if host and isinstance(host, str)]
+
+
+def _ingress(values: Body, hosts: Sequence[str], place: Place) -> Route:
     spec: Body = {
-        "rules": [{"host": host} for host in hosts if host],
+        "rules": [{"host": host} for host in hosts],
         "ingressClassName": values.get("className") or values.get("ingressClassName") or values.get("ingressClass"),
         "tls": [{}] if values.get("tls") else [],
     }
     metadata = {"name": place.name, "annotations": values.get("annotations")}
     route: Route = parse_declared(_BY_FIELD["ingresses"], metadata, spec, place)
     return route
-
-
-def claims(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple[VolumeClaim, ...]:
-    """Return the volume claims that an application declares; of a StatefulSet, those of its first pod."""
-    declared: list[VolumeClaim] = []
-    for obj in objects:
-        if obj.kind == "PersistentVolumeClaim":
-            declared.append(_claim(obj.name, obj.spec, place.of(obj)))
-        elif obj.kind == "StatefulSet":
-            for template in mappings(obj.spec.get("volumeClaimTemplates")):
-                prefix = string(dotted(template, "metadata.name"))
-                declared.append(_claim(f"{prefix}-{obj.name}-0", mapping(template.get("spec")), place.of(obj)))
-    for chart_values in values:
-        for section in nested(chart_values):
-            declared.extend(_claims_in_values(mapping(section.get("persistence")), place))
-    return tuple(dict.fromkeys(declared))
-
-
-def _claims_in_values(persistence: Body, place: Place) -> Iterator[VolumeClaim]:
-    """Yield the claims of a chart's `persistence`, which is one volume or several by name."""
-    volumes = {place.name: persistence}
-    volumes |= {f"{place.name}-{name}": mapping(volume) for name, volume in persistence.items()}
-    for name, volume in volumes.items():
-        if string(volume.get("size")) and volume.get("enabled", True) is True and not volume.get("existingClaim"):
-            resources = {"requests": {"storage": volume["size"]}}
-            yield _claim(name, {"resources": resources, "storageClassName": volume.get("storageClass")}, place)
-
-
-def _claim(name: str, spec: Body, place: Place) -> VolumeClaim:
-    kind = _BY_FIELD["volume_claims"]
-    claim: VolumeClaim
-    try:
-        claim = parse_declared(kind, {"name": name}, spec, place)
-    except ValueError:  # the size is a placeholder
-        claim = parse_declared(kind, {"name": name}, {**spec, "resources": None}, place)
-    return claim
 
 
 def tunnel(images: Iterable[str], objects: Sequence[Obj], values: Iterable[Any], place: Place) -> tuple[Backend, ...]:

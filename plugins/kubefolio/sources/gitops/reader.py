@@ -12,6 +12,7 @@ import msgspec
 
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
+from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.repository import (
     ApplicationVersions,
     DeclaredApplication,
@@ -76,7 +77,12 @@ class GitopsFacts(msgspec.Struct, frozen=True, kw_only=True):
     """None without Git, or if its log can't be read; then there's a problem."""
 
 
-def read(settings: GitopsSettings, cache_dir: Path | None, warn: Callable[[str], None] = lambda _: None) -> GitopsFacts:
+def read(
+    settings: GitopsSettings,
+    cache_dir: Path | None,
+    warn: Callable[[str], None] = lambda _: None,
+    splits: tuple[Split, ...] = (),
+) -> GitopsFacts:
     """Read a repository, or raise SourceError.
 
     `cache_dir` keeps fetched objects, parsed files and charts between runs. `warn` gets what Helm says when it fails.
@@ -91,6 +97,7 @@ def read(settings: GitopsSettings, cache_dir: Path | None, warn: Callable[[str],
             charts = RemoteCharts(folder / "charts", settings.chart_timeout_s, warn)
         for _ in range(MAX_PASSES):
             repo = Repo(opened.tree, cache, settings, revisions, charts)
+            repo.splits = splits
             files = list(repo.list_paths())
             facts = _read_deployed(repo, files, opened)
             in_use = set(chain.from_iterable(application.charts for application in facts.declared))

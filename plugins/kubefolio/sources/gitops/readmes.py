@@ -7,13 +7,14 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Untrusted
+from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication, Readme
 from kubefolio.facts.software import plain
 from kubefolio.facts.urls import strip_credentials_in
 from kubefolio.sources.gitops.checkout import Tree
 from kubefolio.sources.gitops.documents import decode
 from kubefolio.sources.gitops.environments import without_stage
-from kubefolio.sources.gitops.folders import find_own_folder, is_collection, is_within, list_parents, name_folder
+from kubefolio.sources.gitops.folders import find_own_folder, is_within, list_parents
 
 MAX_CHARACTERS = 20_000
 _NAMES = ("readme.md", "readme.markdown", "readme")

@@ -16,6 +16,8 @@ import msgspec
 from kubefolio.core.errors import SourceError
 from kubefolio.core.files import write_whole
 from kubefolio.facts.base import Untrusted
+from kubefolio.facts.grouping.corrections import Split
+from kubefolio.facts.kinship import GENERAL_CHARTS
 from kubefolio.facts.repository import Chart, DocumentProblem, ProblemKind
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.sources.gitops import documents
@@ -153,6 +155,23 @@ class UnrenderedChart:
 
     name: str
     images: tuple[ValueImage, ...] = ()
+    values: Body = field(default_factory=dict, compare=False)
+    release: str = ""
+    """Empty for a remote base."""
+    namespace: str = ""
+    file: str = ""
+    alias: str = ""
+    """What a parent chart calls it."""
+
+    @property
+    def full_name(self) -> str:
+        """Return what the names of its objects begin with, by Helm's convention."""
+        if override := string(self.values.get("fullnameOverride") or dotted(self.values, "global.fullnameOverride")):
+            return override
+        name = string(self.values.get("nameOverride")) or self.alias or self.name
+        if self.release and (name in self.release or name in GENERAL_CHARTS):
+            return self.release
+        return f"{self.release}-{name}".lstrip("-")
 
 
 @dataclass(slots=True)
@@ -254,6 +273,7 @@ class Repo:
         self.settings = settings
         self.remote_charts = remote_charts
         """None unless the owner lets Helm pull charts."""
+        self.splits: tuple[Split, ...] = ()
         self._revisions = revisions
         self._by_tree = {tree: self}
         self.parsed: dict[str, ParsedFile] = {}

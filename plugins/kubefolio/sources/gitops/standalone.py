@@ -6,18 +6,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.stages import production, promotion
 from kubefolio.sources.gitops import environments
 from kubefolio.sources.gitops.delivery import Delivery
-from kubefolio.sources.gitops.folders import (
-    find_own_folder,
-    is_collection,
-    is_retired_path,
-    is_within,
-    list_parents,
-    name_folder,
-)
+from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_within, list_parents
 from kubefolio.sources.gitops.grouping import divide
 from kubefolio.sources.gitops.helm import Release
 from kubefolio.sources.gitops.inventory import declare_group, declare_manifests
@@ -102,7 +96,7 @@ class _Reader:
         return self._builds.keys().isdisjoint(list_parents(obj.file))
 
     def _divide(self, objects: Sequence[Obj]) -> list[DeclaredApplication]:
-        groups, rest = divide(objects)
+        groups, rest = divide(objects, splits=self._repo.splits)
         applications = [declare_group(group, self._delivery) for group in groups if group.release is None]
         if applications and rest:
             shared = Obj({"metadata": {"name": "shared"}}, *rest[0].place)

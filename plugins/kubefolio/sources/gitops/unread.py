@@ -12,7 +12,7 @@ from kubefolio.sources.gitops.checkout import join
 from kubefolio.sources.gitops.delivery import Node
 from kubefolio.sources.gitops.documents import decode
 from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_within, list_parents
-from kubefolio.sources.gitops.grouping import is_workload
+from kubefolio.sources.gitops.members import is_workload
 from kubefolio.sources.gitops.repository import Obj, Repo, text
 
 OTHER_REPOSITORY = "its source is another repository"
@@ -144,7 +144,7 @@ def find_dead_ends(
     remote = []
     unrendered = []
     for application in applications:
-        is_step = application.listed is False
+        is_step = application.listed is False and application.role != "app"
         if is_remote(application) and (is_step or OTHER_REPOSITORY in application.unknown):
             remote.append(application.file)
         elif is_step and any(_hides_objects(reason) for reason in application.unknown):

@@ -19,7 +19,7 @@ from kubefolio.rendering.components.condition import Condition
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import list_access, list_hosts
-from kubefolio.rendering.pages.parts import Detail, Note, format_chart, name_namespace
+from kubefolio.rendering.pages.parts import Detail, Note, describe_total_size, format_chart, name_namespace
 
 MAX_CHANGES = 6
 MAX_COMMITS = 2
@@ -66,6 +66,8 @@ def list_declared_facts(world: World, application: Application) -> Iterator[Deta
         yield Detail(tr("Chart"), ", ".join(map(format_chart, application.charts)))
     if application.namespace:
         yield Detail(tr("Namespace"), application.namespace)
+    if application.claims:
+        yield Detail(tr("Storage"), describe_total_size(application))
     history = application.declared.history if application.declared else None
     if history and history.last_changed_at:
         yield Detail(tr("Last changed in Git"), format_day(history.last_changed_at, world.observed_at))

@@ -27,6 +27,7 @@ from kubefolio.rendering.pages.application.delivery import (
     warn_of_sync,
 )
 from kubefolio.rendering.pages.application.grounds import Grounds
+from kubefolio.rendering.pages.application.grouping import explain_grouping
 from kubefolio.rendering.pages.application.health import (
     Clue,
     RestartChart,
@@ -60,6 +61,7 @@ _EXPLAINERS: tuple[Callable[[World, Application], Iterator[Grounds]], ...] = (
     explain_running,
     explain_exposure,
     explain_backups,
+    explain_grouping,
 )
 
 

@@ -84,7 +84,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
 
 
 def _build_view(world: World, applications: Sequence[ApplicationVersions], columns: Columns) -> EnvironmentsView:
-    links = {application.name: relative(ENVIRONMENTS, page) for application, page in world.application_pages.items()}
+    links = {name: relative(ENVIRONMENTS, world.application_pages[named[-1]]) for name, named in world.by_name.items()}
     differing: dict[Progress, list[Row]] = {"waiting": [], "tried": [], "absent": []}
     same = []
     unnamed = []

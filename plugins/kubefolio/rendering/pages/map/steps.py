@@ -6,14 +6,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from kubefolio.core.language import tr, trn
-from kubefolio.facts.storage import VolumeClaim
-from kubefolio.measures.base import total
 from kubefolio.model.applications import Application
 from kubefolio.model.verdict import Stated
 from kubefolio.rendering.components.encode import format_time
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import Access, list_guards, name_doors, name_zone
-from kubefolio.rendering.pages.parts import format_more, format_size
+from kubefolio.rendering.pages.parts import describe_total_size, format_more
 
 _MAX_NAMES = 2
 """Hosts or nodes that fit in a row."""
@@ -46,7 +44,7 @@ def list_steps(
         yield Step(tr("Protected by"), " + ".join(guards) or tr("None found"))
     yield from _list_pod_steps(first)
     if first.claims:
-        yield from _list_storage_steps(world, first.claims)
+        yield from _list_storage_steps(world, first)
 
 
 def _explain_inside(members: Iterable[Application]) -> str:
@@ -79,8 +77,9 @@ def _list_pod_steps(application: Application) -> Iterator[Step]:
         yield Step(tr("Nodes"), ", ".join(nodes))
 
 
-def _list_storage_steps(world: World, claims: Sequence[VolumeClaim]) -> Iterator[Step]:
-    size = format_size(total(claim.requested_bytes for claim in claims))
+def _list_storage_steps(world: World, application: Application) -> Iterator[Step]:
+    claims = application.claims
+    size = describe_total_size(application)
     yield Step(tr("Storage"), size, trn("{count} volume", "{count} volumes", len(claims)))
     if not world.site.shows_gaps:
         return

@@ -1,0 +1,58 @@
+"""The objects for which an operator runs a program."""
+
+from typing import NamedTuple
+
+from kubefolio.facts.dependencies import Store
+
+
+class Operated(NamedTuple):
+    """What an operator makes of an object. Paths are below `spec`; in names, `{}` is the object's."""
+
+    image: str
+    """Its default image, without a tag."""
+    version: str = "version"
+    """Where the version is, if the object names no image."""
+    services: tuple[str, ...] = ("{}",)
+    store: Store = ""
+    replicas: str = "replicas"
+
+
+_POSTGRES = Operated(
+    "cloudnative-pg/postgresql", "", ("{}-rw", "{}-ro", "{}-r"), store="database", replicas="instances"
+)
+_REDIS = Operated("redis", store="cache", replicas="clusterSize")
+_VICTORIA = "operator.victoriametrics.com"
+
+OPERATED = {
+    ("postgresql.cnpg.io", "Cluster"): _POSTGRES,
+    ("postgresql.k8s.enterprisedb.io", "Cluster"): _POSTGRES,
+    ("acid.zalan.do", "postgresql"): Operated(
+        "postgres", "postgresql.version", ("{}", "{}-repl", "{}-pooler"), store="database", replicas="numberOfInstances"
+    ),
+    ("postgres-operator.crunchydata.com", "PostgresCluster"): Operated(
+        "postgres", "postgresVersion", ("{}-primary", "{}-replicas", "{}-pgbouncer"), store="database"
+    ),
+    ("k8s.mariadb.com", "MariaDB"): Operated("mariadb", services=("{}", "{}-primary"), store="database"),
+    ("mysql.oracle.com", "InnoDBCluster"): Operated("mysql", store="database", replicas="instances"),
+    ("mongodbcommunity.mongodb.com", "MongoDBCommunity"): Operated(
+        "mongo", services=("{}-svc",), store="database", replicas="members"
+    ),
+    ("dragonflydb.io", "Dragonfly"): Operated("dragonflydb/dragonfly", store="cache"),
+    ("redis.redis.opstreelabs.in", "Redis"): _REDIS,
+    ("redis.redis.opstreelabs.in", "RedisReplication"): _REDIS,
+    ("rabbitmq.com", "RabbitmqCluster"): Operated("rabbitmq"),
+    ("kafka.strimzi.io", "Kafka"): Operated("apache/kafka", "kafka.version", ("{}-kafka-bootstrap",)),
+    ("apps.emqx.io", "EMQX"): Operated("emqx/emqx", services=("{}-listeners", "{}-dashboard")),
+    ("elasticsearch.k8s.elastic.co", "Elasticsearch"): Operated("elasticsearch", services=("{}-es-http",)),
+    ("kibana.k8s.elastic.co", "Kibana"): Operated("kibana/kibana", services=("{}-kb-http",)),
+    ("minio.min.io", "Tenant"): Operated("minio/minio", services=("minio", "{}-hl", "{}-console")),
+    ("k8s.keycloak.org", "Keycloak"): Operated("keycloak/keycloak", services=("{}-service",)),
+    ("awx.ansible.com", "AWX"): Operated("ansible/awx", "image_version", ("{}-service",)),
+    ("grafana.integreatly.org", "Grafana"): Operated("grafana/grafana", services=("{}-service",)),
+    ("monitoring.coreos.com", "Prometheus"): Operated("prometheus/prometheus", services=("prometheus-operated",)),
+    ("monitoring.coreos.com", "Alertmanager"): Operated("prometheus/alertmanager", services=("alertmanager-operated",)),
+    ("opentelemetry.io", "OpenTelemetryCollector"): Operated("opentelemetry-collector", services=("{}-collector",)),
+    (_VICTORIA, "VMSingle"): Operated("victoriametrics/victoria-metrics", "image.tag", ("vmsingle-{}",)),
+    (_VICTORIA, "VLSingle"): Operated("victoriametrics/victoria-logs", "image.tag", ("vlsingle-{}",)),
+}
+"""By API group and kind."""

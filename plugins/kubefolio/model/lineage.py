@@ -1,0 +1,39 @@
+"""What the public edition must know about grouping, before it replaces names."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.model.gathering import outline
+
+Descent = tuple[str, tuple[str, str]]
+"""The name of an application, with namespace and name of another that it has objects of."""
+
+
+def record_groups(facts: FactSet) -> FactSet:
+    """Return the facts with what the rules made of the cluster's objects."""
+    cluster = attempt(lambda: outline(facts))
+    return facts if isinstance(cluster, Missing) else replace(facts, groups=cluster.groups)
+
+
+def list_lineage(facts: FactSet) -> Iterator[Descent]:
+    """Yield where applications have their objects from, in the order of regrouping."""
+    declarations = seen(facts.declared_applications)
+    units = {f"{unit.kind}/{unit.name}": unit for unit in declarations}
+    for declared in declarations:
+        unit = units.get(declared.parent)
+        for name in declared.former_names:
+            home = unit if unit and unit.name == name else declared
+            yield declared.name, (home.namespace, name)
+            yield declared.name, (home.runs_in, name)
+    cluster = attempt(lambda: outline(facts))
+    for draft in () if isinstance(cluster, Missing) else cluster.drafts:
+        yield from ((draft.name, place) for place in draft.former)
+    for correction in facts.corrections:
+        _, whole = correction.application
+        yield from ((whole, place) for place in correction.merged)
+        if correction.name:
+            yield correction.name, correction.application

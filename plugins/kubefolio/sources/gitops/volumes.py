@@ -1,0 +1,134 @@
+"""Find the volume claims that manifests, operators' objects and Helm values ask for."""
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import Any, NamedTuple
+
+from kubefolio.facts.grouping.operated import Operated
+from kubefolio.facts.storage import VolumeClaim
+from kubefolio.integrations import KINDS
+from kubefolio.sources.gitops.documents import Plain
+from kubefolio.sources.gitops.network import Place, parse_declared
+from kubefolio.sources.gitops.operated import find_operator
+from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, string
+
+_KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
+_MAX_REPLICAS = 32
+_STORAGE_KEY = re.compile(r"persist|storage(spec)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
+_CLAIM_KEY = re.compile(r"persistence|persistentvolume(claim)?|pvc|datastorage", re.IGNORECASE)
+"""Switched on, these make a claim even if its size is left to the chart."""
+_OTHER_KEY = re.compile(r"ephemeral|workvolume|emptydir|^(resources|env|config[mM]aps?|annotations)$", re.IGNORECASE)
+_SIZES = ("resources.requests.storage", "size", "storageSize", "storage", "requestedSize", "capacity")
+_SIZE = re.compile(r"[\d.]+[KMGTP]i?|\$\{.*")
+_CLASSES = ("storageClassName", "storageClass", "className", "class")
+_CLAIM_TYPES = ("", "pvc", "persistentvolumeclaim", "persistent-claim", "statefulset", "sts", "dynamic")
+_EXISTING = ("existingClaim", "existingClaimName", "existingVolume", "useExisting", "hostPath")
+_WRAPPERS = ("spec", "pvcTemplate", "volumeClaimTemplate")
+
+
+class _Request(NamedTuple):
+    """A volume that settings ask for."""
+
+    words: tuple[str, ...]
+    """The keys that tell it from others."""
+    spec: Body
+    replicas: int
+
+
+def claims(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple[VolumeClaim, ...]:
+    """Return the volume claims that an application declares. Those of charts have the names that are usual."""
+    declared: list[VolumeClaim] = []
+    for obj in objects:
+        declared += [_parse(name, spec, place.of(obj)) for name, spec in _list_of_object(obj)]
+    for chart_values in values:
+        for request in _find_requests(chart_values, (), 1):
+            name = "-".join((place.name, *request.words))
+            declared.append(_parse(name, request.spec, place))
+    return tuple(dict.fromkeys(declared))
+
+
+def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
+    if obj.kind == "PersistentVolumeClaim":
+        yield obj.name, obj.spec
+    elif obj.kind == "StatefulSet":
+        for template in mappings(obj.spec.get("volumeClaimTemplates")):
+            prefix = string(dotted(template, "metadata.name"))
+            for number in range(_count(obj.spec.get("replicas"))):
+                yield f"{prefix}-{obj.name}-{number}", mapping(template.get("spec"))
+    elif operated := find_operator(obj):
+        yield from _list_of_operator(obj, operated)
+
+
+def _list_of_operator(obj: Obj, operated: Operated) -> Iterator[tuple[str, Body]]:
+    is_cloudnative_pg = obj.kind == "Cluster"
+    for request in _find_requests(obj.spec, (), _count(obj.spec.get(operated.replicas))):
+        for number in range(request.replicas):
+            words = (str(number + 1), *request.words) if is_cloudnative_pg else (*request.words, str(number))
+            yield "-".join((obj.name, *words)), request.spec
+
+
+def _count(replicas: Plain, default: int = 1) -> int:
+    """Return how many pods have a claim. One that's scaled to zero keeps its data."""
+    return min(max(replicas, 1), _MAX_REPLICAS) if isinstance(replicas, int) else default
+
+
+def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Iterator[_Request]:
+    is_other_volume = _is_about_storage(path) and not _makes_claim(section)
+    if is_other_volume or (path and section.get("enabled") is False) or "apiVersion" in section:
+        return
+    replicas = _count(section.get("replicas") or section.get("count"), replicas)
+    spec = _read_spec(section)
+    if spec["resources"] and _is_about_storage(path):
+        yield _Request(_name_path(path), spec, replicas)
+        return
+    inner: list[_Request] = []
+    for key, child in _list_children(section):
+        inner += _find_requests(child, (*path, *key), replicas)
+    yield from inner
+    is_asked_for = section.get("enabled") is True or spec["storageClassName"]
+    if is_asked_for and not inner and path and _CLAIM_KEY.fullmatch(path[-1]):
+        yield _Request(_name_path(path), spec, replicas)
+
+
+def _list_children(section: Body) -> Iterator[tuple[tuple[str, ...], Body]]:
+    for key, value in section.items():
+        if isinstance(value, dict) and not _OTHER_KEY.search(key):
+            yield (key,), value
+        for item in mappings(value):
+            yield (key, string(item.get("name") or dotted(item, "metadata.name"))), item
+
+
+def _is_about_storage(path: tuple[str, ...]) -> bool:
+    """Return whether a section is a volume, or one of several by name."""
+    return any(map(_STORAGE_KEY.search, path[-2:]))
+
+
+def _makes_claim(volume: Body) -> bool:
+    is_existing = any(volume.get(key) for key in _EXISTING) or volume.get("create") is False
+    return not is_existing and string(volume.get("type")).lower() in _CLAIM_TYPES
+
+
+def _read_spec(volume: Body) -> Body:
+    for wrapper in _WRAPPERS:
+        volume = mapping(volume.get(wrapper)) | volume
+    sizes = (string(dotted(volume, key)) for key in _SIZES)
+    size = next(filter(_SIZE.fullmatch, sizes), "")
+    if not size and isinstance(volume.get("size"), str):
+        size = volume["size"]  # a placeholder
+    classes = (string(volume.get(key)) for key in _CLASSES)
+    resources = {"requests": {"storage": size}} if size else None
+    return {"resources": resources, "storageClassName": next(filter(None, classes), None)}
+
+
+def _name_path(path: tuple[str, ...]) -> tuple[str, ...]:
+    words = (key.removesuffix("Storage").removesuffix("Spec").lower() for key in path)
+    return tuple(dict.fromkeys(word for word in words if word not in ("", "spec") and not _STORAGE_KEY.search(word)))
+
+
+def _parse(name: str, spec: Body, place: Place) -> VolumeClaim:
+    claim: VolumeClaim
+    try:
+        claim = parse_declared(_KIND, {"name": name}, spec, place)
+    except ValueError:  # the size is a placeholder
+        claim = parse_declared(_KIND, {"name": name}, {**spec, "resources": None}, place)
+    return claim
