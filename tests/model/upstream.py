@@ -36,7 +36,12 @@ def running(kind, place, spec, labels=None, pod_annotations=None, **metadata):
 def synced(name, objects):
     """Return an Application that lists those of the objects that have no owner, and the objects."""
     resources = [
-        {"kind": item["kind"], "namespace": item["metadata"]["namespace"], "name": item["metadata"]["name"]}
+        {
+            "group": item["apiVersion"].rpartition("/")[0],
+            "kind": item["kind"],
+            "namespace": item["metadata"]["namespace"],
+            "name": item["metadata"]["name"],
+        }
         for item in objects
         if not item["metadata"].get("ownerReferences")
     ]
@@ -56,6 +61,35 @@ def istio(hub="registry.istio.io/release/", namespace="istio-system", labels=Non
         *running("DaemonSet", f"{namespace}/ztunnel", pod_spec(f"{hub}ztunnel:1.30.4", "istio-proxy"), labels),
         thing("security.istio.io/v1", "PeerAuthentication", f"{namespace}/default", {"mtls": {"mode": "STRICT"}}),
     ]
+
+
+def longhorn():
+    made = {"longhorn.io/managed-by": "longhorn-manager"}
+    manager = pod_spec("docker.io/longhornio/longhorn-manager:v1.11.3")
+    engine = pod_spec("docker.io/longhornio/longhorn-engine:v1.11.3")
+    owners = [{"kind": "EngineImage", "name": "ei-1a2b"}]
+    return [
+        *running("DaemonSet", "longhorn-system/longhorn-csi-plugin", manager, made),
+        *synced("longhorn", running("DaemonSet", "longhorn-system/longhorn-manager", manager)),
+        *running("Deployment", "longhorn-system/csi-attacher", pod_spec("longhornio/csi-attacher:v4.9.0"), made),
+        *running("DaemonSet", "longhorn-system/engine-image-ei-1a2b", engine, made, ownerReferences=owners),
+        thing("policy/v1", "PodDisruptionBudget", "longhorn-system/csi-attacher"),
+    ]
+
+
+def velero():
+    spec = pod_spec("docker.io/velero/velero:v1.18.1")
+    labels = {"velero.io/repo-name": "shop-default-kopia"}
+    status = {"succeeded": 1, **conditions("Complete", "True")}
+    name = "velero/shop-default-kopia-maintain-job-1790000000000"
+    job = thing("batch/v1", "Job", name, {"template": {"spec": spec}}, labels=labels, status=status)
+    return [*synced("velero", running("Deployment", "velero/velero", spec)), job]
+
+
+def node(name="attic", *, is_server=False, kubelet="v1.34.6", system="Talos (v1.13.4)", **spec):
+    labels = {"node-role.kubernetes.io/control-plane": ""} if is_server else {}
+    status = {"nodeInfo": {"osImage": system, "kubeletVersion": kubelet}, **conditions("Ready", "True")}
+    return thing("v1", "Node", f"/{name}", spec, labels=labels, status=status)
 
 
 def shop(pod_annotations=None):

@@ -43,6 +43,8 @@ class Tracking(msgspec.Struct, frozen=True, omit_defaults=True):
     helm_release: Name[Untrusted] = Untrusted("")
     """As `namespace/name`."""
     version: Name[Untrusted] = Untrusted("")
+    made_by: Public[str] = ""
+    """What a label says created it, in the words of `integrations.maker_labels`."""
 
 
 class Tracked(Namespaced, frozen=True, kw_only=True):

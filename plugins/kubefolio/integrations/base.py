@@ -14,6 +14,7 @@ from kubefolio.integrations.evidence import (
     BackupDoubt,
     BackupRun,
     Manifest,
+    NodeDisks,
     Redundancy,
     Reference,
     Restores,
@@ -59,6 +60,7 @@ class Integration:
     declare_backups: Callable[[Manifest], Iterable[DeclaredBackup]] = _no_evidence
     list_redundancy: Callable[[FactSet], Iterable[Redundancy]] = _no_evidence
     list_storage_systems: Callable[[FactSet], Iterable[StorageSystem]] = _no_evidence
+    list_disks: Callable[[FactSet], Iterable[NodeDisks]] = _no_evidence
     list_volume_places: Callable[[FactSet], Iterable[VolumePlace]] = _no_evidence
     list_volume_releases: Callable[[FactSet], Iterable[VolumeRelease]] = _no_evidence
     list_daemon_groups: Callable[[FactSet], Iterable[DaemonGroup]] = _no_evidence

@@ -29,6 +29,7 @@ from kubefolio.integrations.decode import (
     convert,
     pairs,
 )
+from kubefolio.integrations.maker_labels import read_maker
 
 LABELS = "metadata.labels"
 SCRAPE = "metadata.annotations[prometheus.io/scrape]"
@@ -72,6 +73,7 @@ def tracking(
         flux_helm_release=flux("helm"),
         helm_release=Text(f"{release_namespace or ''}/{release}" if release else ""),
         version=Text(get("app.kubernetes.io/version", "")),
+        made_by=read_maker(labels or {}),
     )
 
 

@@ -118,6 +118,17 @@ class StorageSystem:
 
 
 @dataclass(frozen=True)
+class NodeDisks:
+    """The space that a storage system has on a node."""
+
+    node: str
+    capacity_bytes: int
+    available_bytes: int
+    scheduled_bytes: int
+    """Promised to volumes, written or not."""
+
+
+@dataclass(frozen=True)
 class Manifest:
     """An object in Git. The values of a chart have no group, and the chart's name as their kind."""
 

@@ -21,7 +21,7 @@ from kubefolio.integrations.common import (
 )
 from kubefolio.integrations.decode import Conversion, Text, Wire, convert
 from kubefolio.integrations.destinations import agree_on, locate_address
-from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, Manifest, Redundancy, Reference
+from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, Manifest, NodeDisks, Redundancy, Reference
 from kubefolio.integrations.longhorn_placement import SETTINGS, list_volume_places, list_volume_releases
 
 LONGHORN = "longhorn.io/v1beta2"
@@ -114,6 +114,12 @@ def list_redundancy(facts: FactSet) -> Iterator[Redundancy]:
         yield Redundancy("Longhorn", volume.name, volume.replicas > 1, facts.longhorn_replicas.gap() or is_spread)
 
 
+def _list_disks(facts: FactSet) -> Iterator[NodeDisks]:
+    for node in seen(facts.longhorn_nodes):
+        if node.capacity_bytes:
+            yield NodeDisks(node.name, node.capacity_bytes, node.available_bytes, node.scheduled_bytes)
+
+
 def _parse_size(size: str | int | None) -> int | Missing:
     return int(str(size)) if str(size).isdecimal() else NOT_STATED
 
@@ -185,6 +191,7 @@ INTEGRATION = Integration(
     },
     list_backups=list_backups,
     declare_backups=declare_backups,
+    list_disks=_list_disks,
     list_redundancy=list_redundancy,
     list_volume_places=list_volume_places,
     list_volume_releases=list_volume_releases,

@@ -10,10 +10,11 @@ from dataclasses import dataclass
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.merge import known, known_gitops_applications, known_workloads
-from kubefolio.facts.workloads import Tracked, Workload
+from kubefolio.facts.merge import known, known_gitops_applications, known_workloads, seen
+from kubefolio.facts.workloads import Pod, Tracked, Workload
 from kubefolio.integrations import INTEGRATIONS, KINDS
 from kubefolio.integrations.running import Delivery
+from kubefolio.model.makers import judge_maker
 
 Key = tuple[str, str, str]
 """Kind, namespace and name of an object."""
@@ -31,6 +32,8 @@ class Ownership:
     owned: tuple[tuple[Workload, str], ...]
     """With the owner as `kind/name`."""
     unmanaged: tuple[Workload, ...]
+    undecided: tuple[Workload, ...] = ()
+    """Those that may be a manual change, or an operator's work for something in Git."""
 
 
 @dataclass(frozen=True)
@@ -48,6 +51,8 @@ class Register:
     def __init__(self, delivered: Iterable[GitopsApplication]) -> None:
         self.listed: dict[Key, GitopsApplication] = {}
         self._by_mark: dict[tuple[str, str], GitopsApplication] = {}
+        self._destinations: set[str] = set()
+        """Namespaces that get custom resources, or a release whose objects aren't listed."""
         for application in delivered:
             if application.is_local:
                 self._add(application)
@@ -55,6 +60,10 @@ class Register:
     def _add(self, application: GitopsApplication) -> None:
         for child in application.objects:
             self.listed[child.kind, child.namespace, child.name] = application
+            if "." in child.group and not child.group.endswith(".k8s.io"):
+                self._destinations.add(child.namespace)
+        if application.kind == "HelmRelease":
+            self._destinations.add(application.destination_namespace)
         if application.kind == "Application":
             # A tracking ID has the namespace only if that isn't Argo CD's own.
             self._by_mark["Application", application.name] = application
@@ -70,6 +79,12 @@ class Register:
             or self._by_mark.get(("HelmRelease", item.tracking.flux_helm_release))
             or self._by_mark.get(("Kustomization", item.tracking.flux_kustomization))
         )
+
+    def may_have_owner_of(self, item: Tracked) -> bool:
+        """Return whether Git can be behind an operator's object. Owners of owners aren't read."""
+        if not item.owner or item.tracking.made_by or item.namespace in self._destinations:
+            return True
+        return any((item.owner.kind, namespace, item.owner.name) in self.listed for namespace in (item.namespace, ""))
 
     def _find_by_tracking_id(self, kind: str, item: Tracked) -> GitopsApplication | None:
         """Look up `<application>:<group>/<kind>:<namespace>/<name>`."""
@@ -95,18 +110,25 @@ def resolve(facts: FactSet, delivered: Iterable[GitopsApplication]) -> list[Gito
     return [deliveries[identify(application)].application for application in delivered]
 
 
+@once
 def find_managed_workloads(facts: FactSet) -> Ownership:
-    """Return which workloads GitOps controllers manage."""
-    workloads = [workload for workload in known_workloads(facts) if workload.owner is None]
+    """Return which workloads GitOps controllers manage, without those of operators and of the distribution."""
+    workloads = known_workloads(facts)
     register = Register(resolve(facts, known_gitops_applications(facts)))
     owned = []
     unmanaged = []
+    undecided = []
     for workload in workloads:
         if owner := register.owner_of(workload.kind, workload):
-            owned.append((workload, f"{owner.kind}/{owner.name}"))
-        else:
+            if not workload.owner or key_of(workload) in register.listed:  # operators copy their object's labels
+                owned.append((workload, f"{owner.kind}/{owner.name}"))
+            continue
+        maker = judge_maker(facts, workload)
+        if maker == "person":
             unmanaged.append(workload)
-    return Ownership(tuple(owned), tuple(unmanaged))
+        elif maker == "unknown" or (maker == "operator" and not register.may_have_owner_of(workload)):
+            undecided.append(workload)
+    return Ownership(tuple(owned), tuple(unmanaged), tuple(undecided))
 
 
 def list_orphans(facts: FactSet) -> tuple[Orphan, ...]:
@@ -114,11 +136,16 @@ def list_orphans(facts: FactSet) -> tuple[Orphan, ...]:
     register = Register(resolve(facts, known_gitops_applications(facts)))
     known(facts.stateful_sets, *(getattr(facts, field) for field in OBJECTS))
     stateful_sets = {(workload.namespace, workload.name) for workload in facts.stateful_sets.if_recorded}
+    marked: list[Workload | Pod] = [*seen(facts.deployments), *seen(facts.pods)]
+    of_operators = {(item.namespace, item.name) for item in marked if item.tracking and item.tracking.made_by}
     orphans = []
     for field, kind in OBJECTS.items():
         for item in getattr(facts, field).if_recorded:
-            has_owner = item.owner or register.owner_of(kind, item)
-            if not has_owner and not _is_from_kubernetes(kind, item, stateful_sets):
+            if register.owner_of(kind, item) or _is_from_kubernetes(kind, item, stateful_sets):
+                continue
+            # Longhorn names a budget after what it protects, and doesn't mark it.
+            is_for_operator = kind == "PodDisruptionBudget" and (item.namespace, item.name) in of_operators
+            if not is_for_operator and judge_maker(facts, item) == "person":
                 orphans.append(Orphan(kind, item.namespace, item.name))
     return tuple(orphans)
 

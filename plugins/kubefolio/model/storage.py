@@ -9,7 +9,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import LonghornVolume, VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
-from kubefolio.integrations.evidence import Redundancy, StorageSystem
+from kubefolio.integrations.evidence import NodeDisks, Redundancy, StorageSystem
 from kubefolio.model.backups import BackupCopy, find_backups
 from kubefolio.model.verdict import NotKnown, Shown, Verdict
 
@@ -79,7 +79,9 @@ class Storage:
         self._node_bound = {volume.name: volume.is_node_bound for volume in seen(facts.volumes)}
         self.systems: list[StorageSystem] = []
         self.redundancy: list[Redundancy] = []
+        self.disks: list[NodeDisks] = []
         for integration in INTEGRATIONS:
+            self.disks.extend(integration.list_disks(facts))
             self.systems.extend(integration.list_storage_systems(facts))
             self.redundancy.extend(integration.list_redundancy(facts))
 

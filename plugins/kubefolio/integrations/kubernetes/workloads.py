@@ -300,7 +300,6 @@ def workload_kind(field: str, names: str, *, template: str = "spec.template", **
         service_account=f"{template}.spec.serviceAccountName",
         labels=f"{template}.metadata.labels",
         host_network=f"{template}.spec.hostNetwork",
-        owner=OWNER,
         automount_token=f"{template}.spec.automountServiceAccountToken",
         has_node_name=convert(bool, f"{template}.spec.nodeName", types=[str]),
         host_pid=f"{template}.spec.hostPID",

@@ -132,9 +132,9 @@ def check_own_namespace(subject: Subject) -> Finding:
 
 def _shorten(names: Iterable[str]) -> str:
     """Return up to three names, and how many more there are."""
-    first = sorted(names)[:3]
-    rest = len(set(names)) - 3
-    shown = ", ".join(first)
+    distinct = sorted(set(names))
+    rest = len(distinct) - 3
+    shown = ", ".join(distinct[:3])
     return tr("{names} and {count} more", names=shown, count=rest) if rest > 0 else shown
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from kubefolio.facts.base import Missing, NotReadError, attempt
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.platform import platform
@@ -18,6 +18,8 @@ _ROUTERS = {"http_routes": "Gateway API", "openshift_routes": "OpenShift", "ingr
 """Field of the facts → what serves such routes."""
 _WITH_OWN_POLICIES = frozenset({"Calico", "Antrea", "Kube-OVN"})
 """Networks with kinds of policies that aren't read."""
+_OTHER_POLICIES = (".projectcalico.org", ".crd.antrea.io", ".kubeovn.io", ".policy.networking.k8s.io")
+"""The API groups of such kinds."""
 
 
 @dataclass(frozen=True)
@@ -79,7 +81,13 @@ def _denies_by_default(facts: FactSet, protection: Protection, application: Appl
         return True
     if all(isolation.is_closed or isolation.is_open_to_mesh for isolation in isolations):
         return None
-    return None if platform(facts).network in _WITH_OWN_POLICIES else False
+    return None if _has_other_policies(facts) else False
+
+
+@once
+def _has_other_policies(facts: FactSet) -> bool:
+    has_kind = any(definition.name.endswith(_OTHER_POLICIES) for definition in seen(facts.custom_resource_definitions))
+    return has_kind or platform(facts).network in _WITH_OWN_POLICIES
 
 
 def judge_encryption(facts: FactSet, encrypted_connections: int) -> MeshCoverage | None:

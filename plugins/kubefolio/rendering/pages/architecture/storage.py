@@ -124,14 +124,13 @@ def _list_policies(storage_class: StorageClass) -> Iterator[str]:
 
 
 def _list_disks(world: World) -> Iterator[Disk]:
-    for node in seen(world.facts.longhorn_nodes):
-        if node.capacity_bytes:
-            yield Disk(
-                node=node.name,
-                size=format_value(node.capacity_bytes, "bytes"),
-                used=format_percent(1 - node.available_bytes / node.capacity_bytes, 0),
-                promised=format_percent(node.scheduled_bytes / node.capacity_bytes, 0),
-            )
+    for disks in world.storage.disks:
+        yield Disk(
+            node=disks.node,
+            size=format_value(disks.capacity_bytes, "bytes"),
+            used=format_percent(1 - disks.available_bytes / disks.capacity_bytes, 0),
+            promised=format_percent(disks.scheduled_bytes / disks.capacity_bytes, 0),
+        )
 
 
 def _list_systems(world: World) -> Iterator[Note]:

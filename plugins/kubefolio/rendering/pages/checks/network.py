@@ -97,8 +97,10 @@ def _suggest_isolation(world: World, still_open: int) -> Note | None:
     if not still_open:
         return None
     reason = counted(
-        "{count} application accepts connections from any pod. One policy for its namespace changes that.",
-        "{count} applications accept connections from any pod. One policy for each namespace changes that.",
+        "{count} application accepts connections from any pod. A policy for its namespace changes that, "
+        "except on the host network.",
+        "{count} applications accept connections from any pod. A policy for each namespace changes that, "
+        "except on the host network.",
         still_open,
     )
     return Note(sentence("Deny traffic by default"), reason)

@@ -90,7 +90,7 @@ def _list_deployments(world: World) -> Iterator[_Event]:
 def _list_workload_changes(world: World) -> Iterator[_Event]:
     for application in world.conditions:
         for workload in application.workloads:
-            if workload.last_change and not workload.owner:
+            if workload.last_change and not workload.owner and not workload.tracking.made_by:
                 yield _Event(workload.last_change.at, workload.name, workload.last_change.manager)
 
 

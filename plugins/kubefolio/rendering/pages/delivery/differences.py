@@ -152,17 +152,18 @@ def describe_unmanaged(facts: FactSet) -> Unmanaged | None:
     ownership = attempt(partial(find_managed_workloads, facts))
     if isinstance(ownership, Missing):
         return None
-    lines = [Line(Markup(), workload.name, _place(workload)) for workload in ownership.unmanaged[:MAX_DIFFERENCES]]
-    if more := len(ownership.unmanaged) - len(lines):
-        lines.append(Line(Markup(), tr("and {count} more", count=more), ""))
+    lines = [Line(Markup(), workload.name, _place(workload)) for workload in ownership.unmanaged]
+    for workload in ownership.undecided:
+        doubt = tr("{place}; not known, since an operator may run it for something in Git", place=_place(workload))
+        lines.append(Line(Markup(), workload.name, doubt))
+    if more := len(lines[MAX_DIFFERENCES:]):
+        lines[MAX_DIFFERENCES:] = [Line(Markup(), tr("and {count} more", count=more), "")]
     managed = len(ownership.owned)
-    whole = managed + len(ownership.unmanaged)
+    whole = managed + len(ownership.unmanaged) + len(ownership.undecided)
     return Unmanaged(lines, tr("{count} of {whole}", count=format_number(managed), whole=format_number(whole)))
 
 
 def _place(workload: Workload) -> str:
-    if workload.namespace == "kube-system" and workload.name in ("coredns", "kube-proxy"):
-        return tr("comes with Kubernetes")
     return tr("namespace {name}", name=workload.namespace)
 
 

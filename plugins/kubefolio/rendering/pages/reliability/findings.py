@@ -63,8 +63,8 @@ def _takes_pods(node: Node) -> bool:
 
 
 def _find_overcommitted_disks(world: World) -> Iterator[Note]:
-    """Yield a warning if Longhorn has scheduled much more storage than is written."""
-    nodes = [node for node in seen(world.facts.longhorn_nodes) if node.capacity_bytes]
+    """Yield a warning if much more storage is scheduled than is written."""
+    nodes = world.storage.disks
     if not nodes:
         return
     worst = max(nodes, key=lambda node: node.scheduled_bytes / node.capacity_bytes)
@@ -78,7 +78,7 @@ def _find_overcommitted_disks(world: World) -> Iterator[Note]:
                 promised=format_percent(promised, 0),
                 part=format_value(worst.scheduled_bytes, "bytes"),
                 whole=format_value(worst.capacity_bytes, "bytes"),
-                node=worst.name,
+                node=worst.node,
             ),
         )
 
