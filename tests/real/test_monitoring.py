@@ -152,7 +152,7 @@ def test_the_site_remembers_what_the_server_forgot(settings, front):
     assert list_verdicts(read_site(settings, NOW, records=True).facts) == ("30 minutes down, 43 allowed", *MET)
     for asked in map(query_of, front.faults.requests[asked_before:]):
         if "apiserver" in asked["query"]:
-            assert int(asked["start"]) / 60 > END - DAY - HOUR or int(asked["end"]) / 60 < END - MONTH
+            assert int(asked["start"]) / 60 > END - DAY - 2 * HOUR or int(asked["end"]) / 60 < END - MONTH
 
 
 def test_a_private_site_records_only_its_uptime(settings, front):

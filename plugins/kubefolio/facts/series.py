@@ -1,6 +1,13 @@
-"""PromQL for a cluster's API servers and nodes, whichever chart scrapes them."""
+"""PromQL for a cluster's API servers, probes and nodes, whichever chart scrapes them."""
 
 API_SERVERS = 'up{job=~"apiserver|.*kube-apiserver|kubernetes-apiservers|kubernetes-api-servers"}'
+
+PROBE_LABELS = {
+    "probe_success": ("instance", "target", "job"),
+    "gatus_results_endpoint_success": ("group", "name", "type"),
+    "monitor_status": ("monitor_name", "monitor_url", "monitor_hostname"),
+}
+"""The metrics of the blackbox exporter, Gatus and Uptime Kuma, with the labels that tell probes apart."""
 
 _KNOWN_NODES = "last_over_time(kube_node_info[1h])"
 _NODES = (

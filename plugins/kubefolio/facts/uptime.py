@@ -1,10 +1,11 @@
 """When something was up or down, by the minute. Minutes are counted from 1970, in UTC."""
 
 from bisect import bisect_left, bisect_right
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import UTC, datetime
-from itertools import pairwise
+from itertools import chain, pairwise
+from typing import Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -16,9 +17,11 @@ HOUR_MIN = 60
 DAY_MIN = 1440
 LOOKBACK_MIN = 5
 """How long Prometheus repeats the last sample of a series."""
+_PARTS = 10**9
+"""Shares are added as whole numbers of these, so that no rounding error builds up."""
 
 
-class Span(msgspec.Struct, frozen=True, array_like=True):
+class Span(msgspec.Struct, frozen=True, array_like=True, omit_defaults=True):
     """Consecutive minutes with the same availability."""
 
     start: Public[int]
@@ -28,6 +31,8 @@ class Span(msgspec.Struct, frozen=True, array_like=True):
     """The share that was up, from 0 to 1."""
     is_off: Public[bool] = False
     """Nothing was measured, but boot times show that the nodes were off."""
+    coverage: Public[float] = 1.0
+    """The share of the services that had data. `share` is about these."""
 
     @property
     def minutes(self) -> int:
@@ -37,7 +42,7 @@ class Span(msgspec.Struct, frozen=True, array_like=True):
     @property
     def down_min(self) -> float:
         """Minutes down; if half of it was up, a minute counts half."""
-        return (1 - self.share) * self.minutes
+        return (1 - self.share) * self.coverage * self.minutes
 
 
 Timeline = tuple[Span, ...]
@@ -48,9 +53,25 @@ class HostUptime(msgspec.Struct, frozen=True):
     """What the probes saw of a route's host."""
 
     host: AliasedHost[Untrusted]
+    """Empty if it has no route now."""
     fingerprint: Public[str]
     """Stands for the host in the history; empty without an alias key."""
     spans: Public[Timeline]
+
+
+Role = Literal["internet", "unknown", "private", "chosen", "website"]
+"""Who can reach the route that a probe watches; or the owner chose the probe; or no route is known at all."""
+
+
+class ProbeRole(msgspec.Struct, frozen=True, array_like=True, order=True):
+    """What a probe was seen to watch."""
+
+    fingerprint: Public[str]
+    service: Public[str]
+    """The fingerprint of its host."""
+    role: Public[Role]
+    since: Public[int] = 0
+    """The minute up to which it was private."""
 
 
 class Uptime(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -63,6 +84,11 @@ class Uptime(msgspec.Struct, frozen=True, omit_defaults=True):
     hosts: Public[tuple[HostUptime, ...]] = ()
     ignored: Private[tuple[Untrusted, ...]] = ()
     """Probes that don't count as public services."""
+    silent: Private[tuple[Untrusted, ...]] = ()
+    """Hosts that count, and whose probes have stopped."""
+    roles: Public[tuple[ProbeRole, ...]] = ()
+    is_public: Public[bool] = False
+    """Whether all probes that count are known to watch public services."""
 
 
 def minute_of(moment: datetime) -> int:
@@ -75,9 +101,9 @@ def time_of(minute: int) -> datetime:
     return datetime.fromtimestamp(minute * 60, UTC)
 
 
-def count_observed(spans: Iterable[Span]) -> int:
-    """Return the number of minutes that are known."""
-    return sum(span.minutes for span in spans)
+def count_observed(spans: Iterable[Span]) -> float:
+    """Return the number of minutes that are known; if half of the services had data, a minute counts half."""
+    return sum(span.coverage * span.minutes for span in spans)
 
 
 def average(spans: Sequence[Span]) -> float:
@@ -90,7 +116,7 @@ def join(spans: Iterable[Span]) -> Timeline:
     joined: list[Span] = []
     for span in sorted(spans, key=lambda span: span.start):
         last = joined[-1] if joined else None
-        if last and (last.end, last.share, last.is_off) == (span.start, span.share, span.is_off):
+        if last and span == replace(last, start=last.end, end=span.end):
             joined[-1] = replace(last, end=span.end)
         else:
             joined.append(span)
@@ -131,6 +157,35 @@ def erase(timeline: Timeline, minutes: range) -> Timeline:
     if not timeline or not minutes:
         return timeline
     return clip(timeline, timeline[0].start, minutes.start) + clip(timeline, minutes.stop, timeline[-1].end)
+
+
+def subtract(timeline: Timeline, unwanted: Timeline) -> Timeline:
+    """Return a timeline without the minutes of another one."""
+    if not timeline or not unwanted:
+        return timeline
+    spans: list[Span] = []
+    for rest in list_gaps(unwanted, timeline[0].start, timeline[-1].end):
+        spans += clip(timeline, rest.start, rest.stop)
+    return tuple(spans)
+
+
+def average_services(observed: Iterable[Timeline], awaited: Iterable[Timeline]) -> Timeline:
+    """Return the mean of what was observed, with its coverage of the services whose data were awaited."""
+    changes = defaultdict[int, Counter[str]](Counter)
+    for span in chain.from_iterable(observed):
+        changes[span.start].update(heard=1, up=round(span.share * _PARTS))
+        changes[span.end].subtract(heard=1, up=round(span.share * _PARTS))
+    for span in chain.from_iterable(awaited):
+        changes[span.start].update(awaited=1)
+        changes[span.end].subtract(awaited=1)
+    spans = []
+    services = Counter[str]()
+    for start, end in pairwise(sorted(changes)):
+        services.update(changes[start])
+        if heard := services["heard"]:
+            share = round(services["up"] / heard / _PARTS, 9)
+            spans.append(Span(start, end, share, coverage=round(heard / services["awaited"], 9)))
+    return join(spans)
 
 
 def combine(timelines: Iterable[Timeline], choose: Callable[[Iterable[float]], float]) -> Timeline:

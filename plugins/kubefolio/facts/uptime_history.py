@@ -2,6 +2,8 @@
 
     "api":                      fingerprint of how it's measured
     "api 2026-11-08":           "190 up, 30 down, 5 unobserved, 60 off, 10 0.5, 1145 up"
+    "probes 2026-11-08":        "1400 up, 40 up of 0.75", where a quarter of the services had no data
+    "probes roles":             "0a1b2c3d 0a1b2c3d internet 0; …": probe, host, role, and the minute since when
     "probes 2026-11-08 hosts":  "0a1b2c3d 4e5f6a7b: 1440 up; 8c9d0e1f: 10 down, 1430 up"
 
 Hosts have a fingerprint that's made with the alias key. It names nothing, and stays when a name is published or hidden.
@@ -14,6 +16,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
+import msgspec
+
 from kubefolio.facts.base import Reading
 from kubefolio.facts.history import State, Values
 from kubefolio.facts.merge import seen
@@ -21,6 +25,7 @@ from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.uptime import (
     DAY_MIN,
     LOOKBACK_MIN,
+    ProbeRole,
     Span,
     Timeline,
     Uptime,
@@ -33,11 +38,12 @@ from kubefolio.facts.uptime import (
 )
 
 _HOSTS = " hosts"
+_ROLES = " roles"
 _UNOBSERVED = "unobserved"
 _OFF = "off"
 _SHARES = {"up": 1.0, "down": 0.0, _OFF: 0.0}
 _WORDS = {1.0: "up", 0.0: "down"}
-_RUN = re.compile(r"([1-9][0-9]{0,3}) (up|down|off|unobserved|0\.[0-9]+)")
+_RUN = re.compile(r"([1-9][0-9]{0,3}) (up|down|off|unobserved|0\.[0-9]+)(?: of (0\.0*[1-9][0-9]*))?")
 
 
 @dataclass(frozen=True)
@@ -67,6 +73,12 @@ class Memory:
                 for fingerprint, timeline in _parse_hosts(text, midnight).items():
                     spans[fingerprint] += timeline
         return {fingerprint: join(of_host) for fingerprint, of_host in spans.items()}
+
+    def recall_roles(self, objective: str) -> Iterator[ProbeRole]:
+        """Yield what each probe was seen to watch."""
+        for entry in str(self.values.get(objective + _ROLES, "")).split("; "):
+            with suppress(msgspec.ValidationError):  # the routes say it again
+                yield msgspec.convert(entry.split(), ProbeRole, strict=False)
 
     def _list_days(self, objective: str, suffix: str) -> Iterator[tuple[int, str]]:
         pattern = re.compile(rf"{re.escape(objective)} (\d{{4}}-\d\d-\d\d){suffix}")
@@ -106,6 +118,9 @@ def record_uptime(objective: str, uptime: Uptime, recorded: Values) -> Values:
         values[key] = _format_hosts(merged, midnight)
     if values and uptime.method:
         values[objective] = uptime.method
+        if uptime.roles:
+            entries = (f"{role.fingerprint} {role.service} {role.role} {role.since}" for role in uptime.roles)
+            values[objective + _ROLES] = "; ".join(entries)
     return values
 
 
@@ -125,7 +140,8 @@ def _format_day(spans: Timeline, midnight: int) -> str:
         if position < span.start:
             runs.append(f"{span.start - position} {_UNOBSERVED}")
         word = _WORDS.get(span.share) or f"{span.share:.9f}".rstrip("0")
-        runs.append(f"{span.minutes} {_OFF if span.is_off else word}")
+        coverage = f" of {span.coverage:.9f}".rstrip("0") if span.coverage < 1 else ""
+        runs.append(f"{span.minutes} {_OFF if span.is_off else word}{coverage}")
         position = span.end
     return ", ".join(runs)
 
@@ -141,7 +157,8 @@ def _parse_day(text: str, midnight: int) -> Timeline:
         end = start + int(match[1])
         word = match[2]
         if word != _UNOBSERVED:
-            spans.append(Span(start, end, float(_SHARES.get(word, word)), is_off=word == _OFF))
+            share = float(_SHARES.get(word, word))
+            spans.append(Span(start, end, share, is_off=word == _OFF, coverage=float(match[3] or 1)))
         start = end
     return tuple(spans) if start <= midnight + DAY_MIN else ()
 

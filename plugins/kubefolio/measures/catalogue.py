@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 
 from kubefolio.core.errors import SettingsError
+from kubefolio.core.language import mark
 from kubefolio.core.owner_file import suggest
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
 from kubefolio.measures import backups, cluster, crowdsec, delivery, dependencies, failure, gitops, promql, upgrades
 from kubefolio.measures.availability import OBJECTIVES, Objective
+from kubefolio.measures.availability.objective import PUBLIC_SERVICES
 from kubefolio.measures.base import Measure, Unit
 from kubefolio.measures.standard.score import SCORER, Scorer
 
@@ -76,9 +80,25 @@ class Catalogue:
             if name not in known:
                 raise SettingsError(f"kubefolio: badges: {suggest('measure', name, known)}")
 
+    def labelled_for(self, clusters: Iterable[FactSet]) -> Catalogue:
+        """Rename "Public services" if probes count that aren't known to watch public ones."""
+        if not any(map(_counts_other_services, clusters)):
+            return self
+        objectives = []
+        for objective in self.objectives:
+            is_ours = (objective.title, objective.promql) == (PUBLIC_SERVICES.title, PUBLIC_SERVICES.promql)
+            objectives.append(replace(objective, title=mark("Monitored services")) if is_ours else objective)
+        return replace(self, objectives=tuple(objectives))
+
     def with_targets(self, targets: Mapping[str, float]) -> Catalogue:
         """Set the availability that the owner wants, by objective."""
         objectives = tuple(
             replace(objective, target=targets.get(objective.id, objective.target)) for objective in self.objectives
         )
         return replace(self, objectives=objectives) if targets else self
+
+
+def _counts_other_services(facts: FactSet) -> bool:
+    results = [result for result in seen(facts.queries) if result.id.startswith(f"{PUBLIC_SERVICES.id}.")]
+    is_public = any(result.uptime and result.uptime.is_public for result in results)
+    return not is_public and any(result.series for result in results)

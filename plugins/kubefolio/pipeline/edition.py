@@ -77,7 +77,8 @@ class Edition:
         return sign(cluster, content, Publisher(self.decisions))
 
     def adapt(self, catalogue: Catalogue) -> Catalogue:
-        """Return the catalogue with the application names in its exemptions replaced by those of this edition."""
+        """Return the catalogue with this edition's names in its exemptions, and a label that fits its probes."""
+        catalogue = catalogue.labelled_for([cluster.facts for cluster in self.clusters])
         standard = catalogue.scorer.standard
         if not self.names or not standard.exemptions:
             return catalogue

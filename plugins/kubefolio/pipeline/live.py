@@ -13,11 +13,13 @@ from kubefolio.core.errors import SourceError
 from kubefolio.core.files import cache_folder
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.editions import Mark
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.factset import FactSet, forget_results
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.uptime_history import NO_MEMORY, Memory
 from kubefolio.measures import Catalogue
+from kubefolio.model.zones import locate, state_exposure
 from kubefolio.pipeline.callbacks import Progress, Warn
 from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.transform import Step, Transform
@@ -64,28 +66,32 @@ def read_sources(
     *,
     recall: Callable[[FactSet], Memory] | None = None,
     splits: tuple[Split, ...] = (),
+    exposure: StatedExposure | None = None,
 ) -> FactSet:
     """Return what the sources report as of `now`; a failed reading is Missing, with its reason.
 
-    `recall` returns the uptime that's already known of a cluster.
+    `recall` returns the uptime that's already known of a cluster, and `exposure` helps to tell its public services.
     """
     fields: dict[str, Reading[Any]] = {}
     if sources.kubernetes:
         fields |= kubernetes.read(sources.kubernetes, now, progress, warn)
     if sources.gitops:
         fields |= _read_gitops(sources.gitops, now, progress, warn, splits)
+    cluster = _shorten(msgspec.structs.replace(FactSet(), **fields))
     if sources.prometheus:
-        cluster = msgspec.structs.replace(FactSet(), **fields)
-        fields |= prometheus.read(
+        stated = state_exposure(cluster, exposure)
+        answers = prometheus.read(
             sources.prometheus,
             catalogue.queries,
             now,
             progress,
             kubernetes=sources.kubernetes,
-            cluster=cluster,
+            cluster=locate(stated),
             memory=recall(cluster) if recall else NO_MEMORY,
         )
-    return _shorten(msgspec.structs.replace(FactSet(), **fields))
+        forget_results(stated)
+        return msgspec.structs.replace(cluster, queries=_shorten(FactSet(queries=answers["queries"])).queries)
+    return cluster
 
 
 def _read_gitops(

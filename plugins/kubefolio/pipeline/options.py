@@ -49,7 +49,7 @@ class PublishingOptions(PrivacyOptions, Statements, Protocol):
     """What turns the facts of one cluster into public ones."""
 
 
-class CollectingOptions(PrivacyOptions, Protocol):
+class CollectingOptions(PrivacyOptions, Statements, Protocol):
     """The sources of one cluster, and its history, in which the key of the aliases identifies probes."""
 
     @property

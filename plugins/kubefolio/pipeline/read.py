@@ -233,7 +233,14 @@ def collect(
     """Read all live sources of a single cluster, as of `now`; a failed reading is Missing, with its reason."""
     recall = partial(recall_uptime, settings, warn) if settings.history else None
     return read_sources(
-        settings.sources, catalogue, now, progress, warn, recall=recall, splits=settings.applications.splits
+        settings.sources,
+        catalogue,
+        now,
+        progress,
+        warn,
+        recall=recall,
+        splits=settings.applications.splits,
+        exposure=settings.exposure,
     )
 
 

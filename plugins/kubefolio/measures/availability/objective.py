@@ -9,18 +9,16 @@ from itertools import chain
 from kubefolio.core.language import Message
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query
-from kubefolio.facts.series import API_SERVERS
+from kubefolio.facts.series import API_SERVERS, PROBE_LABELS
 from kubefolio.measures.availability.periods import Window
 from kubefolio.measures.availability.timeline import read_host_window, read_window
-from kubefolio.measures.availability.wording import describe_coverage, qualify
-from kubefolio.measures.base import Bounds, Measure, Measurement, Windowed, take
+from kubefolio.measures.availability.wording import describe_coverage, qualify, qualify_budget
+from kubefolio.measures.base import Measure, Measurement, Windowed, take
 
 WINDOWS = (30, 90, 365)
 """In days."""
 
-_BLACKBOX = ("instance", "target", "job")
-_GATUS = ("group", "name", "type")
-_KUMA = ("monitor_name", "monitor_url", "monitor_hostname")
+_BLACKBOX, _GATUS, _KUMA = PROBE_LABELS.values()
 _PROBES = (
     f"min by ({', '.join(_BLACKBOX)}) (probe_success) "
     f"or min by ({', '.join(_GATUS)}) (gatus_results_endpoint_success) "
@@ -95,8 +93,8 @@ def _describe_share(window: Window) -> Windowed:
 
 def _measure_budget(objective: Objective, days: int, facts: FactSet) -> Windowed:
     window = read_window(facts, objective, days)
-    bounds = Bounds(window.left_min - window.unobserved_min, window.left_min)
-    return Windowed(window.left_min, timedelta(minutes=window.measured_min), describe_coverage(window), bounds)
+    covered = timedelta(minutes=window.measured_min)
+    return Windowed(window.left_min, covered, describe_coverage(window), window.left_bounds, qualify_budget(window))
 
 
 def _build_measures(objective: Objective, days: int) -> tuple[Measure, Measure]:

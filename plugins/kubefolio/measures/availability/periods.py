@@ -86,6 +86,11 @@ class Window:
         """Minutes of the error budget that are left; negative if more was used."""
         return self.budget_min - self.down_min
 
+    @property
+    def left_bounds(self) -> Bounds:
+        """The minutes left if every unobserved minute was down, and if every one was up."""
+        return Bounds(self.left_min - self.unobserved_min, self.left_min)
+
 
 @dataclass(frozen=True)
 class Day:

@@ -103,6 +103,6 @@ def _list_places(uptime: Uptime, outage: Outage) -> tuple[str, ...]:
     places = []
     for probed in uptime.hosts:
         spans = clip(probed.spans, start, end)
-        if any(span.share < 1 for span in spans):
+        if probed.host and any(span.share < 1 for span in spans):
             places.append(probed.host)
     return tuple(places)

@@ -26,6 +26,13 @@ def qualify(window: Window) -> str:
     return ""
 
 
+def qualify_budget(window: Window) -> str:
+    """Return the words that must follow what's left of an error budget; empty if every minute was observed."""
+    if window.unobserved_min < 1:
+        return ""
+    return tr("at most, with no data for {time}", time=describe_minutes(window.unobserved_min))
+
+
 def describe_coverage(window: Window) -> str:
     """Return how much of a window wasn't observed, with both bounds; empty if all of it was."""
     if window.unobserved_min < 1:

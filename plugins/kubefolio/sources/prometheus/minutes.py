@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import DAY_MIN, HOUR_MIN, Timeline, list_gaps
+from kubefolio.sources.prometheus.repeats import ask_sampled_minutes
 from kubefolio.sources.prometheus.store import QueryError, Store
 from kubefolio.sources.prometheus.wire import Labels
 
@@ -52,7 +53,7 @@ def collect_minutes(store: Store, query: Query, wanted: Iterable[range]) -> Coll
         while end > max(minutes.start, last_heard - LONGEST_SILENCE_MIN) and points < POINTS_PER_COLLECTION:
             piece = range(max(minutes.start, end - length), end)
             try:
-                answer = store.ask_minutes(query, piece)
+                answer = ask_sampled_minutes(store, query, piece) if query.watches else store.ask_minutes(query, piece)
             except QueryError as error:
                 collected.error = error
                 return collected

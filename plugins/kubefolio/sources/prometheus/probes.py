@@ -7,10 +7,15 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from urllib.parse import urlsplit
 
+import msgspec
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.exposure import Zone
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route
 from kubefolio.facts.problems import is_failure
+from kubefolio.facts.uptime import Role
 from kubefolio.sources.prometheus.wire import Labels
 
 _DOMAIN = re.compile(r"([a-z0-9-]+\.)+[a-z][a-z0-9-]+")
@@ -71,14 +76,33 @@ class PublicServices:
     """The probes that the owner selects, else those of the cluster's routes."""
 
     cluster: FactSet
+    """With the zones of its routes."""
     patterns: tuple[str, ...] = ()
+
+    @cached_property
+    def _routes(self) -> tuple[Route, ...]:
+        return seen(*(getattr(self.cluster, field) for field in ROUTE_FIELDS))
+
+    @cached_property
+    def _zones(self) -> dict[str, set[Zone]]:
+        """Who can reach each host."""
+        zones = defaultdict[str, set[Zone]](set)
+        for route in self._routes:
+            for host in route.hosts:
+                of_ways = {way.zone for way in route.ways if host in way.hosts or not way.hosts}
+                zones[host] |= of_ways or {"unknown" if route.ways else route.zone}
+        return dict(zones)
+
+    @cached_property
+    def has_internet(self) -> bool:
+        """Whether the internet is known to reach a host."""
+        return any("internet" in zones for zones in self._zones.values())
 
     @cached_property
     def hosts(self) -> dict[str, set[str]]:
         """The hosts of all routes, each with the names that a probe without an address may have for it."""
         hosts = defaultdict[str, set[str]](set)
-        routes: tuple[Route, ...] = seen(*(getattr(self.cluster, field) for field in ROUTE_FIELDS))
-        for route in routes:
+        for route in self._routes:
             for host in route.hosts:
                 hosts[host] |= {host, host.partition(".")[0], route.name}
                 hosts[host] |= {backend.service for backend in route.backends}
@@ -92,10 +116,25 @@ class PublicServices:
     @property
     def rule(self) -> str:
         """A text that changes when the way of selecting does."""
-        return " ".join(self.patterns) or ("routes" if self.hosts else "websites")
+        has_routes = any(not isinstance(getattr(self.cluster, field).value, Missing) for field in ROUTE_FIELDS)
+        stated = msgspec.json.encode(self.cluster.exposure).decode()
+        return " ".join(self.patterns) or (f"routes {stated}" if has_routes else "websites")
+
+    def find_role(self, probe: Probe) -> Role | None:
+        """Return why a probe may count; None if it watches nothing of the cluster as it is now."""
+        if not self.includes(probe):
+            return None
+        if self.patterns:
+            return "chosen"
+        zones = set[Zone]().union(*(self._zones[host] for host in self._list_hosts(probe)))
+        if not zones:
+            return "website"
+        if "internet" in zones:
+            return "internet"
+        return "unknown" if "unknown" in zones else "private"
 
     def includes(self, probe: Probe) -> bool:
-        """Return whether a probe counts as a public service."""
+        """Return whether the owner selects a probe, or else whether it watches a route."""
         if self.patterns:
             names = filter(None, (probe.host, probe.name, f"{probe.group}/{probe.name or probe.host}"))
             return any(map(self._is_selected, names))

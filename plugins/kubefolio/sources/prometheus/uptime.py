@@ -1,19 +1,16 @@
 """Read the uptime of an objective: what the history has, and the rest from the server."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
 from itertools import chain
-from statistics import fmean
 
 from msgspec.structs import replace
 
-from kubefolio.facts.base import Missing, Untrusted
+from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NOT_A_SHARE, SEVERAL_SERIES, Point, Query, QueryResult, Series
 from kubefolio.facts.uptime import (
     DAY_MIN,
     HOUR_MIN,
-    HostUptime,
     Span,
     Timeline,
     Uptime,
@@ -26,25 +23,19 @@ from kubefolio.facts.uptime import (
     time_of,
 )
 from kubefolio.facts.uptime_history import Memory
+from kubefolio.sources.prometheus.counters import settle_gaps
 from kubefolio.sources.prometheus.gaps import Correction, examine_gaps
 from kubefolio.sources.prometheus.minutes import Collected, collect_minutes, list_wanted
-from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
+from kubefolio.sources.prometheus.probes import PublicServices
+from kubefolio.sources.prometheus.services import Roster
 from kubefolio.sources.prometheus.store import QueryError, Store
+from kubefolio.sources.prometheus.wire import Labels
 
 YEAR_MIN = 365 * DAY_MIN
 DETAIL_MIN = 90 * DAY_MIN
 """How far back single hosts are known."""
 MOST_SPANS_PER_HOUR = 12
 NO_ROUTES = Missing("the routes couldn't be read, which say what's a public service", "undecidable")
-
-
-@dataclass
-class _Observed:
-    """The minutes that the server had."""
-
-    spans: Timeline = ()
-    hosts: dict[str, Timeline] = field(default_factory=dict)
-    ignored: set[Untrusted] = field(default_factory=set)
 
 
 def read_uptime(store: Store, query: Query, services: PublicServices, memory: Memory) -> list[QueryResult]:
@@ -54,67 +45,75 @@ def read_uptime(store: Store, query: Query, services: PublicServices, memory: Me
     known = clip(memory.recall(objective), now - YEAR_MIN, now)
     rule = services.rule if query.watches == "probes" else ""
     method = memory.fingerprint(f"{query.promql} {store.cluster} {rule}")
-    is_unchanged = method and method == memory.method_of(objective)
+    is_unchanged = bool(method) and method == memory.method_of(objective)
     wanted = list_wanted(known if is_unchanged else (), range(now - YEAR_MIN, now))
 
+    roster = Roster(services, memory, objective, range(now - DETAIL_MIN, now), is_unchanged=is_unchanged)
     collected = collect_minutes(store, query, wanted)
-    error = collected.error
+    observed: Timeline = ()
     try:
-        observed = _interpret(query, collected, services)
+        _check_shares(collected)
+        if query.watches != "probes":
+            observed = _read_single(collected)
+        elif collected.series and services.is_unknown:
+            collected.error = QueryError(NO_ROUTES)
+        else:
+            observed = _read_probes(store, query, roster, collected, wanted[0])
     except QueryError as unusable:
-        observed = _Observed()
-        error = unusable
+        collected.error = unusable
+    error = collected.error
 
-    spans = overlay(known, observed.spans)
-    corrections = list(examine_gaps(store, query, spans, wanted)) if observed.spans else []
-    hosts = []
+    spans = overlay(known, observed)
+    corrections = list(examine_gaps(store, query, spans, wanted)) if observed else []
+    uptime = Uptime(time_of(now), _finish(spans, corrections, now), method="" if error else method)
     if query.watches == "probes":
-        remembered = memory.recall_hosts(objective, now - DETAIL_MIN)
-        for host in sorted(services.hosts):
-            fingerprint = memory.fingerprint(host)
-            timeline = overlay(remembered.get(fingerprint, ()), observed.hosts.get(host, ()))
-            if timeline := clip(timeline, now - DETAIL_MIN, now):
-                hosts.append(HostUptime(Untrusted(host), fingerprint, _finish(timeline, corrections, now)))
-    uptime = Uptime(
-        until=time_of(now),
-        spans=_finish(spans, corrections, now),
-        method="" if error else method,
-        hosts=tuple(hosts),
-        ignored=tuple(sorted(observed.ignored)),
-    )
+        uptime = replace(
+            uptime,
+            hosts=tuple(replace(host, spans=_finish(host.spans, corrections, now)) for host in roster.list_hosts()),
+            ignored=roster.list_ignored(),
+            silent=roster.list_silent(),
+            roles=roster.list_roles(),
+            is_public=roster.is_public,
+        )
     result = error.as_result(query) if error else query.answered(_average(uptime, YEAR_MIN))
     result = replace(result, uptime=uptime, warnings=tuple(collected.warnings))
     return [result, *_list_averages(objective, query, uptime)]
 
 
-def _interpret(query: Query, collected: Collected, services: PublicServices) -> _Observed:
-    """Return what the series say about the objective, or raise QueryError."""
+def _check_shares(collected: Collected) -> None:
+    for piece in chain.from_iterable(collected.series.values()):
+        for span in piece:
+            if not 0 <= span.share <= 1:
+                raise QueryError(NOT_A_SHARE, f"It was {span.share:g} on {time_of(span.start):%Y-%m-%d at %H:%M} UTC")
+
+
+def _read_single(collected: Collected) -> Timeline:
+    """Return the only series of an objective, or raise QueryError."""
     pieces = list(chain.from_iterable(collected.series.values()))
-    for span in chain.from_iterable(pieces):
-        if not 0 <= span.share <= 1:
-            raise QueryError(NOT_A_SHARE, f"It was {span.share:g} on {time_of(span.start):%Y-%m-%d at %H:%M} UTC")
-    if pieces and query.watches == "probes":
-        return _interpret_probes(collected, services)
     spans = combine(pieces, min)
     if count_observed(spans) < sum(map(count_observed, pieces)):
         raise QueryError(SEVERAL_SERIES, "Put avg() or min() around the query")
-    return _Observed(spans)
+    return spans
 
 
-def _interpret_probes(collected: Collected, services: PublicServices) -> _Observed:
-    """Average over the public services. Each counts once, and is down while any of its probes fails."""
-    if services.is_unknown:
-        raise QueryError(NO_ROUTES)
-    by_service = defaultdict[str, list[Timeline]](list)
-    ignored = set()
-    for labels, pieces in collected.series.items():
-        probe = parse_probe(labels)
-        if services.includes(probe):
-            by_service[services.find_host(probe) or probe.title] += pieces
-        else:
-            ignored.add(Untrusted(probe.title))
-    timelines = {service: combine(pieces, min) for service, pieces in by_service.items()}
-    return _Observed(combine(timelines.values(), fmean), timelines, ignored)
+def _read_probes(store: Store, query: Query, roster: Roster, collected: Collected, latest: range) -> Timeline:
+    """Return the mean of the public services. If the `latest` minutes shed new light on older ones, collect those."""
+    roster.observe(_join_pieces(collected))
+    start = roster.find_revised_start(latest)
+    older = collect_minutes(store, query, [range(start, latest.start)])
+    if older.error:  # nothing is recorded, so the next collection tries again
+        roster.observe({})
+        raise older.error
+    _check_shares(older)
+    collected.warnings |= older.warnings
+    for labels, pieces in older.series.items():
+        collected.series[labels] += pieces
+    roster.observe(settle_gaps(store, _join_pieces(collected), range(start, latest.stop)))
+    return roster.average()
+
+
+def _join_pieces(collected: Collected) -> dict[Labels, Timeline]:
+    return {labels: combine(pieces, min) for labels, pieces in collected.series.items()}
 
 
 def _finish(timeline: Timeline, corrections: Sequence[Correction], now: int) -> Timeline:

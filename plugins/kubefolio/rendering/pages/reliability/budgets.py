@@ -45,7 +45,7 @@ class Budget:
     target: str = ""
     verdict: Tone = "quiet"
     left: str = ""
-    """Time that is left of the budget, or by which it was missed."""
+    """The least that is left of the budget, or by which it was missed."""
     note: str = ""
 
 
@@ -86,13 +86,14 @@ def list_budgets(
         if isinstance(window, Missing):
             yield Budget(title, window)
             continue
+        is_met = objective.is_met(availabilities[objective])
         yield Budget(
             title=title,
             bar=_draw_bar(window, outages[objective], scale),
             share=format_value(window.share, "ratio"),
             target=format_percent(objective.target),
-            verdict=_TONES[objective.is_met(availabilities[objective])],
-            left=describe_minutes(abs(window.left_min)),
+            verdict=_TONES[is_met],
+            left=describe_minutes(abs(window.left_bounds.low if is_met else window.left_min)),
             note=availabilities[objective].note,
         )
 

@@ -1,0 +1,81 @@
+"""Settle gaps with Gatus' counter of results, which runs on while Prometheus is away."""
+
+from collections.abc import Mapping
+from functools import cache
+from typing import NamedTuple
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.metrics import Query
+from kubefolio.facts.uptime import HOUR_MIN, Span, Timeline, clip, list_gaps, overlay, time_of
+from kubefolio.sources.prometheus.gaps import MOST_GAPS
+from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.wire import Labels
+
+_LABELS = ("group", "name", "type", "success")
+_RESULTS = Query("results", f"sum by ({', '.join(_LABELS)}) (gatus_results_total)", _LABELS)
+
+
+class _Count(NamedTuple):
+    checks: float = 0
+    failed: float = 0
+
+
+def settle_gaps(store: Store, series: Mapping[Labels, Timeline], asked: range) -> dict[Labels, Timeline]:
+    """Return the timelines of probes, with the gaps among the asked minutes filled where Gatus went on checking."""
+    gaps: dict[Labels, list[range]] = {}
+    for labels, timeline in series.items():
+        is_gatus = any(name == "name" for name, _ in labels)
+        if is_gatus and (spans := clip(timeline, asked.start, asked.stop)):
+            gaps[labels] = list(list_gaps(spans, spans[0].start, spans[-1].end))
+    latest = sorted(set[range]().union(*gaps.values()), key=lambda gap: (gap.stop, gap.start))[-MOST_GAPS:]
+    counters = _Counters(store)
+    settled = dict(series)
+    for labels, of_probe in gaps.items():
+        filled = [counters.settle(labels, series[labels], gap) for gap in of_probe if gap in latest]
+        settled[labels] = overlay(tuple(filter(None, filled)), series[labels])
+    return settled
+
+
+class _Counters:
+    """The counts of all endpoints. Each minute is asked for once."""
+
+    def __init__(self, store: Store) -> None:
+        self._store = store
+        self._at = cache(self._ask)
+
+    def _ask(self, minute: int) -> dict[Labels, _Count]:
+        result = self._store.ask(_RESULTS, time_of(minute))
+        counts: dict[Labels, _Count] = {}
+        if isinstance(result.series, Missing) or result.warnings:
+            return counts
+        for series in result.series:
+            endpoint = tuple(label for label in series.labels if label[0] != "success")
+            checks = sum(point.value for point in series.points)
+            failed = 0 if ("success", "true") in series.labels else checks
+            count = counts.get(endpoint, _Count())
+            counts[endpoint] = _Count(count.checks + checks, count.failed + failed)
+        return counts
+
+    def _count(self, endpoint: Labels, start: int, end: int) -> _Count | None:
+        """Return the checks after one minute up to another; None if Gatus was restarted, or isn't known then."""
+        first = self._at(start).get(endpoint)
+        last = self._at(end).get(endpoint)
+        if first is None or last is None:
+            return None
+        count = _Count(last.checks - first.checks, last.failed - first.failed)
+        return count if 0 <= count.failed <= count.checks else None
+
+    def settle(self, endpoint: Labels, timeline: Timeline, gap: range) -> Span | None:
+        """Return what the counter says about a gap; None unless it grew as fast as in the hour before."""
+        last_seen = gap.start - 1
+        usual = self._count(endpoint, last_seen - HOUR_MIN, last_seen)
+        during = self._count(endpoint, last_seen, gap.stop)
+        if usual is None or during is None or not during.checks:
+            return None
+        minutes = gap.stop - last_seen
+        if during.checks + 1 < (usual.checks - 1) * minutes / HOUR_MIN:  # each count can miss one at its edge
+            return None
+        (next_minute,) = clip(timeline, gap.stop, gap.stop + 1)
+        down_min = minutes * during.failed / during.checks - next_minute.down_min
+        share = 1 - down_min / len(gap)
+        return Span(gap.start, gap.stop, round(min(1.0, max(0.0, share)), 9))

@@ -1,0 +1,74 @@
+"""Find the minutes for which a server only repeats an older sample, by the samples' own times.
+
+Prometheus does that for five minutes. Without this, a node that reboots in four would never have been away.
+"""
+
+import re
+from collections.abc import Iterator
+from statistics import median_high
+
+from msgspec.structs import replace
+
+from kubefolio.facts.metrics import Query
+from kubefolio.facts.promql_text import STRING, list_selectors, strip_comments
+from kubefolio.facts.series import PROBE_LABELS
+from kubefolio.facts.uptime import HOUR_MIN, Span, Timeline, subtract
+from kubefolio.sources.prometheus.store import Minutes, Store
+
+_NEIGHBOURS = 10
+"""So many samples before and after a pause say how often a series is scraped."""
+_FREQUENT_SCRAPES = {18: "34s", 38: "17s"}
+"""With more than so many samples in ten minutes, the next one is due within this time."""
+
+
+def ask_sampled_minutes(store: Store, query: Query, minutes: range) -> Minutes:
+    """Return a query's values without the minutes in which a sample was due and didn't come, or raise QueryError."""
+    answer = store.ask_minutes(query, minutes)
+    if not answer.series or not _reads_single_samples(query.promql):
+        return answer
+    pauses = store.ask_minutes(_select_pauses(query), range(minutes.start - HOUR_MIN, minutes.stop))
+    gaps = {labels: tuple(_list_unusual(timeline)) for labels, timeline in pauses.series}
+    series = [(labels, subtract(timeline, gaps.get(labels, ()))) for labels, timeline in answer.series]
+    return Minutes(series, (*answer.warnings, *pauses.warnings))
+
+
+def _reads_single_samples(promql: str) -> bool:
+    """Return whether a query reads the latest samples of named metrics. A rate over a range spans its own gaps."""
+    code = re.sub(STRING, "", strip_comments(promql))
+    return bool(list_selectors(promql)) and "[" not in code and "__name__" not in code
+
+
+def _select_pauses(query: Query) -> Query:
+    """Return a query with a value in each minute that has no new sample.
+
+    It counts samples, since `timestamp()` takes Prometheus 2 hundreds of times as long for a week.
+    """
+    present = []
+    fresh = []
+    for selector in list_selectors(query.promql):
+        group = f"group by ({', '.join(PROBE_LABELS[selector] if query.watches == 'probes' else ())})"
+        on_time = f"count_over_time({selector}[59999ms])"
+        for samples, due_within in _FREQUENT_SCRAPES.items():
+            frequent = f"count_over_time({selector}[10m]) > {samples}"
+            on_time += f" unless ({frequent} unless count_over_time({selector}[{due_within}]))"
+        present.append(f"{group} ({selector})")
+        fresh.append(f"{group} ({on_time})")
+    return replace(query, promql=f"({' or '.join(present)}) unless ({' or '.join(fresh)})")
+
+
+def _list_unusual(pauses: Timeline) -> Iterator[Span]:
+    """Yield the pauses that are longer than those around them: a probe may only run every five minutes."""
+    waits = []  # for each sample, the minutes until the next one, less one
+    positions = []
+    end = 0
+    for pause in pauses:
+        waits += [0] * min(_NEIGHBOURS, pause.start - end - 1)
+        positions.append(len(waits))
+        waits.append(pause.minutes)
+        end = pause.end
+    waits += [0] * _NEIGHBOURS
+    for pause, at in zip(pauses, positions, strict=True):
+        before = median_high(waits[at - _NEIGHBOURS : at])
+        after = median_high(waits[at + 1 : at + 1 + _NEIGHBOURS])
+        if pause.minutes > max(before, after):
+            yield pause

@@ -1,0 +1,165 @@
+"""The uptime of public services: which ones count, since when, and which of them are silent.
+
+What a probe was once seen to watch is kept in the history. So a deleted route or tunnel doesn't erase its own outage.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import pairwise
+
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Untrusted
+from kubefolio.facts.uptime import (
+    DAY_MIN,
+    HostUptime,
+    ProbeRole,
+    Span,
+    Timeline,
+    average_services,
+    clip,
+    combine,
+    join,
+    overlay,
+)
+from kubefolio.facts.uptime_history import Memory
+from kubefolio.sources.prometheus.minutes import OVERLAP_MIN
+from kubefolio.sources.prometheus.probes import Probe, PublicServices, parse_probe
+from kubefolio.sources.prometheus.wire import Labels
+
+_AWAITED_MIN = 30 * DAY_MIN
+"""So long a silent probe is unobserved. After that, it's taken to be removed."""
+_PUBLIC = ("internet", "chosen")
+_OF_ROUTES = ("internet", "unknown", "private")
+
+
+class Roster:
+    """The probes of one collection, and those that the history remembers."""
+
+    def __init__(
+        self, services: PublicServices, memory: Memory, objective: str, period: range, *, is_unchanged: bool
+    ) -> None:
+        """Take the minutes for which single hosts are known, and whether the owner's options are as they were."""
+        self._services = services
+        self._fingerprint = memory.fingerprint
+        self._period = period
+        self._is_unchanged = is_unchanged
+        self._past = memory.recall_hosts(objective, period.start)
+        recalled = memory.recall_roles(objective)
+        self._recalled = {role.fingerprint: role for role in recalled if role.service in self._past}
+        self._had_routes = any(role.role in _OF_ROUTES for role in self._recalled.values())
+        self._hosts = {self._identify(host): host for host in services.hosts}
+        self.observe({})
+
+    def _identify(self, name: str) -> str:
+        """Return a fingerprint. Without an alias key it's the name, and nothing that has it is handed out."""
+        return self._fingerprint(name) or name
+
+    def observe(self, series: Mapping[Labels, Timeline]) -> None:
+        """Take all that the server has. A service is down while any of its probes fails."""
+        self._roles = dict(self._recalled) if self._is_unchanged else {}
+        self._titles: dict[str, str] = {}
+        timelines = defaultdict[str, list[Timeline]](list)
+        for labels, timeline in series.items():
+            probe = parse_probe(labels)
+            self._titles[self._identify(probe.title)] = probe.title
+            if timeline and (role := self._assign(probe)):
+                self._roles[role.fingerprint] = role
+                timelines[role.service].append(timeline)
+        self._observed = {service: combine(of_service, min) for service, of_service in timelines.items()}
+
+    def _assign(self, probe: Probe) -> ProbeRole | None:
+        """Return what a probe watches; None if that's nothing of this cluster's."""
+        fingerprint = self._identify(probe.title)
+        role = self._services.find_role(probe)
+        earlier = self._recalled.get(fingerprint)
+        if role in (None, "website") and not self._services.patterns:
+            if earlier and earlier.role in _OF_ROUTES:
+                return earlier
+            if fingerprint in self._past and not self._recalled:  # recorded before histories had roles
+                return ProbeRole(fingerprint, fingerprint, "unknown")
+            if self._had_routes:  # all routes may be gone
+                return None
+        if role is None:
+            return None
+        current = ProbeRole(fingerprint, self._identify(self._services.find_host(probe) or probe.title), role)
+        return self._follow(earlier, current) if earlier and self._is_unchanged else current
+
+    def _follow(self, earlier: ProbeRole, current: ProbeRole) -> ProbeRole:
+        """Return a probe's role after a change in the cluster. Once public, it stays so: its tunnel may be broken."""
+        is_less_known = current.role == "unknown" and earlier.role == "private"
+        if earlier.role in (*_PUBLIC, current.role) or is_less_known:
+            return replace(earlier, service=current.service)
+        if earlier.role == "private":  # its time at home mustn't dilute the outages of others
+            return replace(current, since=self._past[earlier.service][-1].end)
+        return current
+
+    def _list_counted(self) -> list[ProbeRole]:
+        """Return the probes that count: not those of private hosts, if the internet is known to reach any."""
+        roles = self._roles.values()
+        has_public = self._services.has_internet or any(role.role == "internet" for role in roles)
+        return [role for role in roles if role.role != "private" or not has_public]
+
+    def _find_timeline(self, service: str) -> Timeline:
+        return overlay(self._past.get(service, ()), self._observed.get(service, ()))
+
+    def find_revised_start(self, asked: range) -> int:
+        """Return the first minute to read again: a service may have a past that didn't count, or be back."""
+        start = asked.start
+        for role in self._list_counted():
+            spans = clip(self._observed.get(role.service, ()), asked.start, asked.stop)
+            past = self._past.get(role.service)
+            if spans and past and past[-1].end <= asked.start:
+                start = min(start, past[-1].end - OVERLAP_MIN)
+            elif spans and not past:
+                start = min(start, self._period.start)
+        return start
+
+    def average(self) -> Timeline:
+        """Return the mean of the services that count, for the minutes that the server had."""
+        observed = []
+        awaited = []
+        for service, since in {role.service: role.since for role in self._list_counted()}.items():
+            observed.append(clip(self._observed.get(service, ()), since, self._period.stop))
+            awaited.append(clip(join(self._list_awaited(service)), since, self._period.stop))
+        return average_services(observed, awaited)
+
+    def _list_awaited(self, service: str) -> Iterator[Span]:
+        """Yield when a service should have data: from its first to its last, and on while it has a route."""
+        timeline = self._find_timeline(service)
+        end = self._period.stop if service in self._hosts else timeline[-1].end
+        for span, following in pairwise((*timeline, Span(end, end, 1))):
+            yield Span(span.start, min(following.start, span.end + _AWAITED_MIN), 1)
+
+    def list_hosts(self) -> Iterable[HostUptime]:
+        """Return each service's uptime. One without a route has no name: nobody could approve it."""
+        hosts = []
+        for service in {*self._hosts, *(role.service for role in self.list_roles())}:
+            host = self._hosts.get(service, "")
+            if spans := clip(self._find_timeline(service), self._period.start, self._period.stop):
+                hosts.append(HostUptime(Untrusted(host), self._fingerprint(host) if host else service, spans))
+        return sorted(hosts, key=lambda probed: (probed.host, probed.fingerprint))
+
+    def list_roles(self) -> tuple[ProbeRole, ...]:
+        """Return what the history should remember; nothing without an alias key."""
+        return tuple(sorted(self._roles.values())) if self._fingerprint("") else ()
+
+    def list_ignored(self) -> tuple[Untrusted, ...]:
+        """Return the probes that don't count."""
+        counted = {role.fingerprint for role in self._list_counted()}
+        return tuple(sorted(Untrusted(title) for probe, title in self._titles.items() if probe not in counted))
+
+    def list_silent(self) -> tuple[Untrusted, ...]:
+        """Return the hosts that count, and whose probes have stopped."""
+        silent = []
+        for service in {role.service for role in self._list_counted()} & self._hosts.keys():
+            silence_min = self._period.stop - self._find_timeline(service)[-1].end
+            if OVERLAP_MIN < silence_min < _AWAITED_MIN:
+                silent.append(Untrusted(self._hosts[service]))
+        return tuple(sorted(silent))
+
+    @property
+    def is_public(self) -> bool:
+        """Whether the internet is known to reach all that counts, or the owner chose it."""
+        counted = self._list_counted()
+        return bool(counted) and all(role.role in _PUBLIC for role in counted)
