@@ -9,8 +9,9 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.network import Backend, Route
+from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import zone_of
 from kubefolio.pipeline.read import read_example
@@ -105,6 +106,7 @@ def test_tunnel_target_in_git_decides_the_gateway() -> None:
         engine="argocd",
         kind="Application",
         tunnel=target,
+        network=DeclaredNetwork(tunnels=(TunnelConfiguration("tunnel", "web", (TunnelRule(service=target[0]),)),)),
         routes=(path,),
     )
     git = {"declared_applications": found(declared, source="gitops")}
@@ -157,8 +159,8 @@ def test_node_port_has_the_zone_of_the_nodes(address: str, expected: str) -> Non
 def test_example_has_the_expected_zones() -> None:
     zones = [one.zone for one in applications(read_example())]
     assert {one: zones.count(one) for one in ("internet", "network", "inside", "unknown")} == {
-        "internet": 5,
+        "internet": 6,
         "network": 10,
-        "inside": 20,
+        "inside": 19,
         "unknown": 0,
     }

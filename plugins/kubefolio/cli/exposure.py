@@ -14,8 +14,8 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import StatedExposure, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import Application, applications
+from kubefolio.model.reach.routes import MAY_BE_FORWARDED
 from kubefolio.model.reach.statements import format_option, name_entry
-from kubefolio.model.reach.survey import MAY_BE_FORWARDED
 from kubefolio.model.reach.tunnels import HIDDEN_RULES
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import state_exposure, survey_of

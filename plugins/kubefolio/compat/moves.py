@@ -160,6 +160,10 @@ MOVED_NAMES = {
     "measures.cluster": {
         "model.etcd": "ONE_ON_EACH etcd_pods",
     },
+    "integrations.traefik": {
+        "integrations.traefik.assumed": "attach_ingress may_add_tls",
+        "integrations.traefik.middlewares": "split_middlewares",
+    },
     "measures.promql": {
         "measures.queries": "CLAIM HOUR_S NODE STEP_OF_USE_S WORKLOAD",
     },
@@ -190,6 +194,9 @@ MOVED_NAMES = {
     },
     "model.verdict": {
         "compat.gaps": "find_unread",
+    },
+    "model.reach.survey": {
+        "model.reach.routes": "MAY_BE_FORWARDED UNCLEAR_HOST UNCLEAR_TARGET",
     },
     "pages.application.slice": {
         "rendering.pages.application.floors": "Part",
@@ -261,7 +268,7 @@ MOVED_NAMES = {
         "core.go_yaml": "BOOLEANS CONTROL ENDS INTEGER NULLS TYPES mapping resolve",
     },
     "sources.gitops.patches": {
-        "sources.gitops.selectors": "EQUAL_TERM SET_TERM TERM",
+        "facts.selector": "EQUAL_TERM SET_TERM TERM",
         "compat.templates": "holds",
     },
     "sources.gitops.revisions": {

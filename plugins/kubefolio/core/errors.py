@@ -9,8 +9,8 @@ from typing import Literal
 
 from kubefolio.core.terminal import plain_lines
 
-ProblemKind = Literal["failed", "unreachable", "unknown-context", "unknown-ref", "chart"]
-"""What's wrong with a source, as far as a command acts on it. After `chart`, the rest of the source is still read."""
+ProblemKind = Literal["failed", "unreachable", "unknown-context", "unknown-ref", "chart", "tunnel"]
+"""What's wrong with a source, as far as a command acts on it. After `chart` and `tunnel`, the rest is still read."""
 
 
 class KubefolioError(Exception):

@@ -22,6 +22,11 @@ _ENTRY = re.compile(
 )
 
 
+def is_entry(text: str) -> bool:
+    """Return whether a text has one of the forms of the option `exposure`."""
+    return bool(_ENTRY.fullmatch(text))
+
+
 class Backend(msgspec.Struct, frozen=True, order=True):
     """A Service that something leads to."""
 
@@ -55,6 +60,10 @@ class Way(msgspec.Struct, frozen=True, omit_defaults=True):
     """None if it can't be seen."""
     sign_in: Public[str] = ""
     """The method, such as `OIDC`; empty if none was seen. Redaction removes it unless gaps are published."""
+    is_entrance: Public[bool] = False
+    """Whether it ends at a gateway's own port, rather than at something behind it."""
+    is_rejected: Public[bool] = False
+    """Whether a mistake in its route closes it."""
 
 
 class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -68,6 +77,6 @@ class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, om
     def __post_init__(self) -> None:
         """Refuse entries that can match nothing."""
         for entry in (*(self.internet or ()), *self.network):
-            if not _ENTRY.fullmatch(entry):
+            if not is_entry(entry):
                 forms = "gateway/NAME, class/NAME, service/NAMESPACE/NAME or *.example.com"
                 raise ValueError(f"{entry[:80]!r} is neither an entrance nor a host. Write it as {forms}")

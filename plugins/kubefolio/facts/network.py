@@ -18,15 +18,17 @@ from kubefolio.facts.routing import (
     TunnelConfiguration,
 )
 from kubefolio.facts.selector import Requirement, Selector
-from kubefolio.facts.workloads import Tracked
+from kubefolio.facts.workloads import Tracked, Workload
 
 __all__ = [
     "ZONES",
     "Backend",
+    "DeclaredForwarder",
     "DeclaredNetwork",
     "Gateway",
     "GatewayClass",
     "GatewayListener",
+    "IngressClass",
     "IstioGateway",
     "ListenerSet",
     "Monitor",
@@ -38,10 +40,13 @@ __all__ = [
 ]
 
 
-class ServicePort(msgspec.Struct, frozen=True):
+class ServicePort(msgspec.Struct, frozen=True, omit_defaults=True):
     name: Name[Untrusted]
     port: Public[int]
     protocol: Public[Untrusted]
+    target: Private[Untrusted] = Untrusted("")
+    """Number or name of the pods' port; empty if it wasn't recorded."""
+    node_port: Private[int | None] = None
 
 
 class Service(Tracked, frozen=True):
@@ -56,7 +61,7 @@ class Service(Tracked, frozen=True):
     scheme: Public[Untrusted] = Untrusted("")
     """`internal` or `internet-facing`, if annotations for a cloud say so."""
     zone: Public[Zone] = "unknown"
-    """Who can reach it without a route; set by `model.zones`."""
+    """Who can reach it without a route, unless it's a gateway's; set by `model.zones`."""
     headless: Public[bool | Missing] = NOT_RECORDED
     requested_addresses: Private[tuple[Untrusted, ...]] = ()
     """What annotations ask its load balancer for."""
@@ -66,12 +71,25 @@ class Service(Tracked, frozen=True):
     ways: Public[tuple[Way, ...]] = ()
     """Those without a route; set by `model.zones`."""
 
+    def selects(self, workload: Workload) -> bool:
+        """Return whether a workload's pod template has all labels of its selector."""
+        is_beside = self.namespace == workload.namespace
+        return is_beside and bool(self.selector) and set(self.selector) <= set(workload.labels)
+
 
 class GatewayClass(msgspec.Struct, frozen=True):
     """Says which controller runs a Gateway."""
 
     name: Name[Untrusted]
     controller: Name[Untrusted]
+    labels: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
+
+
+class IngressClass(msgspec.Struct, frozen=True):
+    """Says which controller serves an Ingress."""
+
+    name: Private[Untrusted]
+    controller: Private[Untrusted]
 
 
 class GatewayListener(msgspec.Struct, frozen=True):
@@ -142,7 +160,7 @@ class Route(Tracked, frozen=True):
     delegates: Private[tuple[Untrusted, ...]] = ()
     """Of a VirtualService, as `namespace/name`."""
     class_name: Private[Untrusted] = Untrusted("")
-    """Which Traefik an IngressRoute is for."""
+    """Of an IngressRoute; of an Ingress only if `ingressClassName` has it."""
     entry_points: Private[tuple[Untrusted, ...]] = ()
     """Traefik's, of an Ingress."""
     sign_in: Private[str] = ""
@@ -157,8 +175,17 @@ class Route(Tracked, frozen=True):
                 yield (backend.namespace, backend.service), rule.hosts or self.hosts
 
 
+class DeclaredForwarder(msgspec.Struct, frozen=True):
+    """A workload in Git that runs a tunnel or a proxy."""
+
+    tool: Public[str]
+    """Empty for whatever a chart runs."""
+    namespace: Private[Untrusted]
+    has_replicas: Public[bool]
+
+
 class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):
-    """What an application declares in Git besides its routes. Apart from `tunnels`, the fields are FactSet's."""
+    """What an application declares in Git besides its routes. Most fields are FactSet's."""
 
     services: Private[tuple[Service, ...]] = ()
     gateways: Private[tuple[Gateway, ...]] = ()
@@ -172,6 +199,8 @@ class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):
     tunnels: Private[tuple[TunnelConfiguration, ...]] = ()
     target_group_bindings: Private[tuple[TargetGroupBinding, ...]] = ()
     eks_target_group_bindings: Private[tuple[TargetGroupBinding, ...]] = ()
+    tcp_middlewares: Private[tuple[Middleware, ...]] = ()
+    forwarders: Private[tuple[DeclaredForwarder, ...]] = ()
 
 
 class NetworkPolicy(Tracked, frozen=True):

@@ -58,7 +58,7 @@ def select_problems(warnings: Iterable[str]) -> list[SourceProblem]:
 def find_failure(source: SourceName, warnings: Iterable[str]) -> SourceProblem | None:
     """Return the warning that says why a source can't be read."""
     for problem in select_problems(warnings):
-        if problem.source == source and problem.kind != "chart":
+        if problem.source == source and problem.kind not in ("chart", "tunnel"):
             return problem
     return None
 

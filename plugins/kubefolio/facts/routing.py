@@ -18,16 +18,36 @@ class ParentRef(Namespaced, frozen=True, omit_defaults=True):
     """None if no controller has said so."""
 
 
+class Target(msgspec.Struct, frozen=True, omit_defaults=True):
+    """The port of a Service that a rule names."""
+
+    backend: Public[Backend]
+    port: Private[Untrusted] = Untrusted("")
+    """Its number or name."""
+
+
 class RouteRule(msgspec.Struct, frozen=True, omit_defaults=True):
     """A part of a route with hosts, Services or middlewares of its own."""
 
     hosts: AliasedHost[tuple[Untrusted, ...]] = ()
     backends: Public[tuple[Backend, ...]] = ()
     middlewares: Private[tuple[Untrusted, ...]] = ()
-    """Traefik's, as `namespace-name`."""
+    """Traefik's: a Middleware as `namespace-name`, another provider's as `name@provider`."""
     has_host_pattern: Public[bool] = False
     """Whether a regular expression chooses the hosts."""
     clients: Public[Clients] = "any"
+    pattern_domain: Private[Untrusted] = Untrusted("")
+    """A wildcard around all hosts of the regular expression, as in `*.example.com`; empty for any."""
+    targets: Private[tuple[Target, ...]] = ()
+    """Without TraefikServices, and without the default backend of an Ingress that has rules."""
+    crosses_namespaces: Public[bool] = False
+    """Whether its references need Traefik's `allowCrossNamespace`."""
+    invalid_in: Private[tuple[str, ...]] = ()
+    """The default syntaxes, `v2` and `v3`, with which Traefik refuses its matchers."""
+    has_tls: Public[bool] = False
+    """Whether it asks for a TLS router of Traefik. An Ingress's `spec.tls` doesn't."""
+    is_understood: Public[bool] = True
+    """False if it has parts that aren't read and may turn requests away."""
 
 
 class TunnelRule(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -41,6 +61,8 @@ class TunnelRule(msgspec.Struct, frozen=True, omit_defaults=True):
     has_path: Public[bool] = False
     host_header: Private[Untrusted] = Untrusted("")
     """Replaces the host of a request."""
+    tls: Public[bool | None] = None
+    """Whether it connects by HTTPS or by HTTP; None for other protocols."""
 
 
 class TunnelConfiguration(Namespaced, frozen=True):
@@ -71,6 +93,11 @@ class Middleware(msgspec.Struct, frozen=True):
     clients: Public[Clients]
     chain: Private[tuple[Untrusted, ...]]
     """Further middlewares, as `namespace-name`."""
+    labels: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
+    plugins: Private[tuple[Untrusted, ...]] = ()
+    redirects_to_https: Private[bool | None] = None
+    crosses_namespaces: Private[bool | None] = None
+    """Whether its chain needs Traefik's `allowCrossNamespace`."""
 
 
 class TargetSelector(msgspec.Struct, frozen=True):
@@ -94,6 +121,10 @@ class SecurityPolicy(msgspec.Struct, frozen=True):
     """Whether it adds to the Gateway's policy, instead of replacing it."""
     has_authorization: Public[bool | Missing] = NOT_RECORDED
     """Whether it says who may connect, even if that's everybody."""
+    default_action: Private[Untrusted] = Untrusted("")
+    """Empty if it sets none."""
+    clients_by_default: Private[tuple[Clients, Clients] | None] = None
+    """Whom its rules admit with the default action Deny, and with Allow; None without rules."""
 
 
 class TargetGroupBinding(msgspec.Struct, frozen=True):

@@ -10,6 +10,7 @@ from kubefolio.facts.cluster import Resources
 from kubefolio.facts.dependencies import Connection, Mention
 from kubefolio.facts.editions import AliasedImage, AliasedNode, Name, Private, Public
 from kubefolio.facts.image import is_image_of
+from kubefolio.facts.proxies import Cloudflared, Traefik
 from kubefolio.facts.scheduling import Fates, PodRules
 from kubefolio.facts.selector import Requirement, Selector
 
@@ -127,6 +128,8 @@ class Workload(Tracked, frozen=True):
     """Empty once its source has looked them up."""
     has_node_name: Public[bool | Missing] = NOT_RECORDED
     """Whether its pod template names a node, which bypasses the scheduler."""
+    proxy: Private[Traefik | Cloudflared | None] = None
+    """None for other software, and if it wasn't recorded."""
 
     @property
     def all_containers(self) -> tuple[Container, ...]:

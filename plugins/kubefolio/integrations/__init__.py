@@ -10,7 +10,7 @@ from itertools import chain
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind
 
-__all__ = ["INTEGRATIONS", "KINDS", "Integration", "Kind"]
+__all__ = ["FORWARDERS", "INTEGRATIONS", "KINDS", "Integration", "Kind"]
 
 _MODULES = (
     "kubernetes",
@@ -48,3 +48,4 @@ _MODULES = (
 
 INTEGRATIONS: tuple[Integration, ...] = tuple(import_module(f"{__name__}.{name}").INTEGRATION for name in _MODULES)
 KINDS: tuple[Kind, ...] = tuple(chain.from_iterable(integration.kinds for integration in INTEGRATIONS))
+FORWARDERS = tuple(chain.from_iterable(integration.forwarders for integration in INTEGRATIONS))

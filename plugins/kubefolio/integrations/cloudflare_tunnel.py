@@ -4,9 +4,12 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from kubefolio.facts.image import is_image_of
 from kubefolio.facts.network import Backend
+from kubefolio.facts.proxies import Cloudflared
 from kubefolio.facts.routing import TunnelRule
 from kubefolio.integrations.addresses import find_service
+from kubefolio.integrations.arguments import Program, list_flags, read_variables
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.decode import Text
 from kubefolio.integrations.entrances import Forwarder
@@ -22,6 +25,25 @@ INGRESS_CLASS = "cloudflare-tunnel"
 _ORIGIN = re.compile(r"(?P<scheme>[a-z]+)://(?P<host>[^/]+?)(:(?P<port>[0-9]{1,5}))?(/.*)?")
 _OWN_ANSWERS = ("http_status:", "hello_world", "hello-world")
 _PORTS = {"http": 80, "https": 443}
+_DEFAULT_METRICS = "0.0.0.0:20241"
+"""The first address that upstream's image tries."""
+_OPEN_ADDRESS = re.compile(r"(?!localhost|127\.|\[::1\]).*:(?P<port>[1-9][0-9]{0,4})")
+
+
+def read_cloudflared(container: Program) -> Cloudflared | None:
+    """Return where a container tells its rules; None if it isn't cloudflared."""
+    if not is_image_of(container.image, IMAGE):
+        return None
+    flags = dict(list_flags(container))
+    variables = read_variables(container)
+    address = _OPEN_ADDRESS.fullmatch(flags.get("metrics") or variables.get("TUNNEL_METRICS") or _DEFAULT_METRICS)
+    number = int(address["port"]) if address else None
+    names = (port.name for port in container.ports or () if port.container_port == number)
+    return Cloudflared(
+        metrics_port=number,
+        port_name=Text(next(names, "") or ""),
+        has_token=any(name.startswith(("token", "TUNNEL_TOKEN")) for name in (*flags, *variables)),
+    )
 
 
 def find_targets(configuration: str) -> tuple[Backend, ...]:
@@ -57,6 +79,7 @@ def _parse_rule(entry: Mapping[str, Any], namespace: str, host_header: str) -> T
         port=int(origin["port"]) if origin["port"] else _PORTS.get(origin["scheme"]),
         has_path=has_path,
         host_header=Text(_find_host_header(entry) or host_header),
+        tls=origin["scheme"] == "https" if origin["scheme"] in _PORTS else None,
     )
 
 
@@ -68,8 +91,8 @@ def _find_host_header(section: Mapping[str, Any]) -> str:
 INTEGRATION = Integration(
     name="Cloudflare Tunnel",
     understood=(
-        "Its host rules if they're in Git, and DNS records that point to it, "
-        "but neither rules kept at Cloudflare nor Cloudflare Access."
+        "Its host rules, from its metrics port or from Git, and DNS records that point to it, "
+        "but neither Cloudflare Access nor private networks."
     ),
     forwarders=(
         Forwarder(
@@ -77,6 +100,7 @@ INTEGRATION = Integration(
             TUNNEL,
             charts=("cloudflared", "cloudflare-tunnel", "cloudflare-tunnel-remote", "cloudflare-operator"),
             has_rules_in_git=True,
+            repositories=(IMAGE,),
         ),
     ),
 )

@@ -8,12 +8,15 @@ from dataclasses import dataclass
 from kubefolio.facts.base import Missing, Namespaced
 from kubefolio.facts.exposure import Backend, Clients, EntranceKind, Hop, Zone
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations.decode import Text
 
 WEB_PORTS = frozenset({80, 443})
+WEB = frozenset({"web", "websecure"})
+"""The ports for HTTP and HTTPS, as Traefik's chart names them."""
 _CONTROLLER = re.compile(r"traefik|ingress-nginx|(nginx|haproxy|kubernetes|cilium|istio)-ingress|kong.*-proxy")
 _SIDE_SERVICE = re.compile(r"admission|metrics|dashboard|backend|webhook|auth|bouncer")
 
@@ -35,6 +38,10 @@ class Entrance:
     dns_targets: tuple[str, ...] = ()
     zone: Zone | None = None
     """Set if the tool itself decides who can reach it."""
+    aliases: tuple[tuple[str, str], ...] = ()
+    """Kind and name of what else the same port is called."""
+    is_exact: bool = False
+    """Whether it's one port of a known controller: behind its one Service, or else on the nodes."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -48,6 +55,10 @@ class Attachment:
     listeners: tuple[str, ...] = ()
     other_ports: frozenset[int] = frozenset()
     """Ports of the entrance that don't serve it."""
+    ports: frozenset[str] = WEB
+    """Ports of the controller that serve it, by name. Routes at one port share its fate."""
+    doubt: Missing | None = None
+    """Why the controller may not serve it."""
 
 
 @dataclass(frozen=True)
@@ -56,6 +67,11 @@ class Detachment:
 
     route: Route
     reason: Missing
+    backends: tuple[Backend, ...] = ()
+    """Empty if it's about the whole route."""
+    subject: str = ""
+    """The name that the reason is about. It's private, and so not a part of the reason."""
+    is_mistake: bool = True
 
 
 @dataclass(frozen=True)
@@ -77,6 +93,11 @@ class Forwarder:
     charts: tuple[str, ...] = ()
     has_rules_in_git: bool = False
     """Whether Git may have its `TunnelConfiguration`."""
+    repositories: tuple[str, ...] = ()
+
+    def is_in(self, image: str) -> bool:
+        """Return whether an image is its own, or a copy of it."""
+        return is_image_of(image, *self.repositories) if self.repositories else bool(self.image.fullmatch(image))
 
 
 def hop(kind: str, fact: Namespaced) -> Hop:
@@ -104,6 +125,29 @@ def find_listening(facts: FactSet, addresses: Iterable[str], ports: Collection[i
             if has_port:
                 listening.append(service)
     return tuple(dict.fromkeys(listening))
+
+
+def add_siblings(
+    facts: FactSet, services: Collection[Service], ports: Collection[int] = WEB_PORTS
+) -> tuple[Service, ...]:
+    """Return some Services, and the others that open the same pods to the outside. A status names only one."""
+    together = list(services)
+    for service in services:
+        targets = {port.target for port in service.ports if port.port in ports} - {""}
+        for other in _index_open_by_pods(facts).get((service.namespace, service.selector), ()):
+            has_port = any(port.port in ports or port.target in targets for port in other.ports)
+            if has_port:
+                together.append(other)
+    return tuple(dict.fromkeys(together))
+
+
+@once
+def _index_open_by_pods(facts: FactSet) -> Mapping[object, list[Service]]:
+    by_pods = defaultdict[object, list[Service]](list)
+    for service in seen(facts.services):
+        if service.selector and (service.type != "ClusterIP" or service.external_addresses):
+            by_pods[service.namespace, service.selector].append(service)
+    return by_pods
 
 
 @once

@@ -97,7 +97,21 @@ def _read_sign_in(
 def _read_clients(authorization: _AuthorizationWire | None, merge_type: str | None) -> Clients:
     if authorization is None or (merge_type and not _has_authorization(authorization)):
         return "any"
-    default = _RuleWire(action=authorization.default_action or "Deny")
+    return _admit(authorization, authorization.default_action or "Deny")
+
+
+def _read_clients_by_default(authorization: _AuthorizationWire | None) -> tuple[Clients, Clients] | None:
+    if authorization is None or not authorization.rules:
+        return None
+    return _admit(authorization, "Deny"), _admit(authorization, "Allow")
+
+
+def _read_default_action(authorization: _AuthorizationWire | None) -> str:
+    return (authorization or _AuthorizationWire()).default_action or ""
+
+
+def _admit(authorization: _AuthorizationWire, default_action: str) -> Clients:
+    default = _RuleWire(action=default_action)
     try:
         return _apply_rules([*(authorization.rules or ()), default])
     except ValueError:  # a range in Git can be a variable
@@ -156,7 +170,7 @@ def _is_refused(conditions: list[ConditionWire]) -> bool:
 def list_guards(facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield the policies in effect: a route's replaces its listener's, which replaces the Gateway's."""
     route = attachment.route
-    if route.kind not in ("HTTPRoute", "GRPCRoute", "TCPRoute"):
+    if attachment.entrance.is_exact or route.kind not in ("HTTPRoute", "GRPCRoute", "TCPRoute"):
         return
     if unread := facts.security_policies.gap(route.namespace):
         yield Guard(unread=unread)
@@ -165,21 +179,25 @@ def list_guards(facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
         if all(policy.clients != "any" for policy in of_rules):  # whether it has other rules isn't read
             yield Guard(clients="listed")
         return
-    if own := of_route.get(""):
-        yield Guard(own.sign_in, own.clients)
-        if not own.is_merged:
-            return
-    if gateway := index_gateways(facts).get(attachment.entrance.name):
-        of_gateway = _find_policies(facts, "Gateway", gateway)
-        policies = {of_gateway.get(listener) or of_gateway.get("") for listener in attachment.listeners}
-        if policies and None not in policies:
-            shared = _find_weakest(list(filter(None, policies)))
-            # In a merge, the route's default action and its list of rules replace the Gateway's.
-            has_own_list = own and (own.has_authorization is True or own.clients != "any")
-            yield Guard(shared.sign_in, "any" if has_own_list else shared.clients)
+    gateway = index_gateways(facts).get(attachment.entrance.name)
+    of_gateway = _find_policies(facts, "Gateway", gateway) if gateway else {}
+    inherited = (of_gateway.get(listener) or of_gateway.get("") for listener in attachment.listeners or ("",))
+    yield _find_weakest([_combine(of_route.get(""), shared) for shared in inherited])
 
 
-def _find_weakest(policies: Sequence[SecurityPolicy]) -> Guard:
+def _combine(own: SecurityPolicy | None, shared: SecurityPolicy | None) -> Guard:
+    """Return what holds for a route. In a merge, its default action and its rules each replace the Gateway's."""
+    if not (own and shared and own.is_merged):
+        policy = own or shared
+        return Guard(policy.sign_in, policy.clients) if policy else Guard()
+    clients = own.clients if own.has_authorization is True or own.clients != "any" else shared.clients
+    if by_default := own.clients_by_default or shared.clients_by_default:
+        with_deny, with_allow = by_default
+        clients = with_allow if (own.default_action or shared.default_action) == "Allow" else with_deny
+    return Guard(own.sign_in or shared.sign_in, clients)
+
+
+def _find_weakest(policies: Sequence[Guard]) -> Guard:
     """Return what holds whichever of their listeners a client picks."""
     methods = {policy.sign_in for policy in policies}
     widest = min(policies, key=lambda policy: ("any", "listed", "private").index(policy.clients))
@@ -222,6 +240,8 @@ INTEGRATION = Integration(
             is_refused=convert(_is_refused, "status.ancestors[].conditions[]"),
             is_merged=convert(bool, "spec.mergeType", types=[str]),
             has_authorization=convert(_has_authorization, "spec.authorization"),
+            default_action=convert(_read_default_action, "spec.authorization"),
+            clients_by_default=convert(_read_clients_by_default, "spec.authorization"),
         ),
     ),
     list_guards=list_guards,

@@ -1,5 +1,8 @@
 """The Gateway API: Gateways and their routes."""
 
+from collections import defaultdict
+from collections.abc import Sequence
+
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.network import GatewayListener
 from kubefolio.facts.routing import ParentRef, RouteRule
@@ -9,7 +12,16 @@ from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import LABELS, ConditionWire, Kind
 from kubefolio.integrations.decode import Conversion, Text, Wire, constant, convert
 from kubefolio.integrations.listeners import list_attachments, list_entrances
-from kubefolio.integrations.routes import ADDRESS_ANNOTATIONS, NAMESPACE, ROUTE, NamedWire, backends, read_status
+from kubefolio.integrations.routes import (
+    ADDRESS_ANNOTATIONS,
+    NAMESPACE,
+    ROUTE,
+    NamedWire,
+    TargetWire,
+    backends,
+    read_status,
+    read_targets,
+)
 
 GATEWAY = "gateway.networking.k8s.io"
 
@@ -42,7 +54,7 @@ class _FilterWire(Wire):
 
 
 class _RuleWire(Wire):
-    backend_refs: list[NamedWire] | None = None
+    backend_refs: list[TargetWire] | None = None
 
 
 class _HttpRuleWire(_RuleWire):
@@ -93,7 +105,7 @@ def _is_accepted(conditions: list[ConditionWire] | None) -> bool | None:
 
 
 def _read_backends(
-    namespace: str | None, rules: list[_RuleWire] | None, statuses: list[_ParentStatusWire] | None
+    namespace: str | None, rules: Sequence[_RuleWire] | None, statuses: list[_ParentStatusWire] | None
 ) -> tuple[Backend, ...]:
     """Return the Services of a route, without one that's known to lack a ReferenceGrant."""
     references: list[NamedWire] = []
@@ -110,14 +122,24 @@ def _lacks_grant(status: _ParentStatusWire) -> bool:
     return any(condition.reason == "RefNotPermitted" for condition in status.conditions or ())
 
 
-def _read_rules(namespace: str | None, hosts: list[str], rules: list[_HttpRuleWire] | None) -> tuple[RouteRule, ...]:
-    """Return the rules of a route, if Traefik's middlewares can make them differ."""
-    read = []
+def _read_rules(
+    namespace: str | None, hosts: list[str], rules: list[_HttpRuleWire] | None, statuses: list[_ParentStatusWire] | None
+) -> tuple[RouteRule, ...]:
+    """Return the rules of a route, joined unless Traefik's middlewares make them differ."""
+    permitted = _read_backends(namespace, rules, statuses)
+    by_middlewares = defaultdict[tuple[Text, ...], list[TargetWire]](list)
     for rule in rules or ():
-        extensions = [step.extension_ref for step in rule.filters or () if step.extension_ref]
-        names = (Text(f"{namespace}-{extension.name}") for extension in extensions if extension.kind == "Middleware")
-        read.append(RouteRule(tuple(map(Text, hosts)), backends(namespace, rule.backend_refs or []), tuple(names)))
-    return tuple(read) if any(rule.middlewares for rule in read) else ()
+        by_middlewares[_name_middlewares(namespace, rule)] += rule.backend_refs or ()
+    read = []
+    for middlewares, references in by_middlewares.items():
+        own = tuple(backend for backend in backends(namespace, [*references]) if backend in permitted)
+        read.append(RouteRule(tuple(map(Text, hosts)), own, middlewares, targets=read_targets(namespace, references)))
+    return tuple(read)
+
+
+def _name_middlewares(namespace: str | None, rule: _HttpRuleWire) -> tuple[Text, ...]:
+    extensions = (step.extension_ref for step in rule.filters or () if step.extension_ref)
+    return tuple(Text(f"{namespace}-{extension.name}") for extension in extensions if extension.kind == "Middleware")
 
 
 def _read_listeners(listeners: list[_ListenerWire] | None) -> tuple[GatewayListener, ...]:
@@ -151,7 +173,7 @@ GATEWAY_ROUTE: dict[str, str | Conversion] = ROUTE | {
 }
 _HTTP_ROUTE = GATEWAY_ROUTE | {
     "backends": _backends_in(list[_HttpRuleWire]),
-    "rules": convert(_read_rules, NAMESPACE, "spec.hostnames[]", "spec.rules"),
+    "rules": convert(_read_rules, NAMESPACE, "spec.hostnames[]", "spec.rules", "status.parents"),
 }
 _PORT_ROUTE = GATEWAY_ROUTE | {"hosts": constant(())}
 _LISTENER_SET = {
@@ -179,11 +201,16 @@ INTEGRATION = Integration(
             dns_targets=external_dns.TARGETS,
             labels=LABELS,
         ),
-        Kind("gateway_classes", f"{GATEWAY}/v1 {GATEWAY}/v1beta1 GatewayClass", controller="spec.controllerName"),
+        Kind(
+            "gateway_classes",
+            f"{GATEWAY}/v1 {GATEWAY}/v1beta1 GatewayClass",
+            controller="spec.controllerName",
+            labels=LABELS,
+        ),
         Kind("listener_sets", f"{GATEWAY}/v1 ListenerSet", **_LISTENER_SET),
         Kind("experimental_listener_sets", "gateway.networking.x-k8s.io/v1alpha1 XListenerSet", **_LISTENER_SET),
         Kind("http_routes", f"{GATEWAY}/v1 {GATEWAY}/v1beta1 HTTPRoute", **_HTTP_ROUTE),
-        Kind("grpc_routes", f"{GATEWAY}/v1 GRPCRoute", **GATEWAY_ROUTE),
+        Kind("grpc_routes", f"{GATEWAY}/v1 GRPCRoute", **_HTTP_ROUTE),
         Kind(
             "tls_routes",
             f"{GATEWAY}/v1 {GATEWAY}/v1alpha3 {GATEWAY}/v1alpha2 TLSRoute",

@@ -1,7 +1,9 @@
 """ingress-nginx: sign-in and allow lists in the annotations of an Ingress."""
 
+import re
 from collections.abc import Iterator
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Clients
 from kubefolio.facts.factset import FactSet
 from kubefolio.integrations import aws_load_balancer
@@ -14,6 +16,9 @@ from kubefolio.integrations.routes import BASIC_AUTH, name_external_auth
 _ANNOTATION = "metadata.annotations[nginx.ingress.kubernetes.io/{}]"
 _OTHER_CONTROLLERS = ("traefik", "cilium", "haproxy", "kong", "istio", "tailscale", "cloudflare", "gce")
 """They ignore these annotations, which often stay behind after a migration."""
+_DENIES_ALL = re.compile(r"\bdeny\s+all\b|\$remote_addr\s+!|0\.0\.0\.0/[01]\b")
+_DENIALS = ("denylist-source-range", "configuration-snippet", "server-snippet")
+_IMITATED = Missing("Traefik serves it in place of ingress-nginx, and may ignore its allow list", "undecidable")
 
 
 def _read_sign_in(url: str | None, auth_type: str | None) -> str:
@@ -21,28 +26,40 @@ def _read_sign_in(url: str | None, auth_type: str | None) -> str:
 
 
 def read_clients(
-    ranges: str | None, older_name: str | None, satisfy: str | None, url: str | None, auth_type: str | None
+    ranges: str | None,
+    older_name: str | None,
+    satisfy: str | None,
+    url: str | None,
+    auth_type: str | None,
+    *denials: str | None,
 ) -> Clients:
     """Return whom an Ingress admits. With `satisfy: any`, its ranges only say who needn't sign in."""
     if satisfy == "any" and (url or auth_type):
         return "any"
-    return classify_clients(split_list(ranges, older_name))
+    clients = classify_clients(split_list(ranges, older_name))
+    may_deny_all = any(map(_DENIES_ALL.search, filter(None, denials)))
+    return "listed" if clients == "any" and may_deny_all else clients
 
 
 SIGN_IN = convert(_read_sign_in, _ANNOTATION.format("auth-url"), _ANNOTATION.format("auth-type"))
 CLIENT_PATHS = tuple(
-    map(_ANNOTATION.format, ("allowlist-source-range", "whitelist-source-range", "satisfy", "auth-url", "auth-type"))
+    map(
+        _ANNOTATION.format,
+        ("allowlist-source-range", "whitelist-source-range", "satisfy", "auth-url", "auth-type", *_DENIALS),
+    )
 )
 
 
 def list_guards(_facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield what the annotations of an Ingress put in front of it."""
-    if aws_load_balancer.is_own_class(attachment.entrance.class_name):
+    if attachment.entrance.is_exact or aws_load_balancer.is_own_class(attachment.entrance.class_name):
         return
     route = attachment.route
     names = [attachment.entrance.class_name, *(service.name for service in attachment.entrance.services)]
     if route.kind == "Ingress" and not any(name.startswith(_OTHER_CONTROLLERS) for name in names):
         yield Guard(route.sign_in, route.clients or "any")
+    elif "nginx" in attachment.entrance.class_name and route.clients in ("private", "listed"):
+        yield Guard(unread=_IMITATED)
 
 
 INTEGRATION = Integration(

@@ -116,7 +116,7 @@ def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
         roots = [root for root in delegating if f"{route.namespace}/{route.name}" in root.delegates]
         for root in roots or [route]:
             if not root.parents:
-                yield Detachment(route, IN_MESH)
+                yield Detachment(route, IN_MESH, is_mistake=False)
             for name in root.parents:
                 yield from _attach(facts, route, root, name)
 

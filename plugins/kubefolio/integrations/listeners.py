@@ -13,12 +13,14 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, GatewayListener, ListenerSet, Route, Service
 from kubefolio.facts.routing import ParentRef
 from kubefolio.integrations.addresses import covers
+from kubefolio.integrations.backends import drop_wrong_ports
 from kubefolio.integrations.decode import Text
 from kubefolio.integrations.entrances import (
     WEB_PORTS,
     Attachment,
     Detachment,
     Entrance,
+    add_siblings,
     find_controllers,
     find_listening,
     find_other_ports,
@@ -26,11 +28,13 @@ from kubefolio.integrations.entrances import (
     is_controller_of,
     list_rules,
 )
+from kubefolio.integrations.traefik.routers import serve_at_gateway
 
 IN_MESH = Missing("the route only applies inside the mesh", "absent")
 REFUSED = Missing("the route wasn't accepted", "absent")
 NO_LISTENER = Missing("no listener of the gateway allows the route", "absent")
 NO_GATEWAY = Missing("the gateway that its route names is not there", "absent")
+_PORT_NAMES = {80: "web", 8000: "web", 443: "websecure", 8443: "websecure"}
 _PROTOCOLS = {
     "HTTPRoute": ("HTTP", "HTTPS"),
     "GRPCRoute": ("HTTP", "HTTPS"),
@@ -70,7 +74,7 @@ def _index_entrances(facts: FactSet) -> Mapping[str, Entrance]:
             name,
             hops=(hop("Gateway", gateway),),
             addresses=addresses,
-            services=services,
+            services=add_siblings(facts, services, {listener.port for listener in gateway.listeners}),
             could_have=partial(_is_named_after, name),
             class_name=class_name,
             dns_targets=gateway.dns_targets,
@@ -110,15 +114,20 @@ def list_entrances(facts: FactSet) -> Iterable[Entrance]:
 def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
     """Yield what becomes of each route at each of its parents."""
     for route in seen(facts.http_routes, facts.grpc_routes, facts.tls_routes, facts.tcp_routes, facts.udp_routes):
-        parents = route.parent_refs or tuple(map(_recall_parent, route.parents))
+        parents = route.parent_refs or tuple(map(_parse_parent, route.parents))
         if not parents:
             yield Detachment(route, Missing("the route names no gateway", "absent"))
         for parent in parents:
-            yield from _attach(facts, route, parent)
+            for outcome in _attach(facts, route, parent):
+                yield from _serve(facts, outcome) if isinstance(outcome, Attachment) else [outcome]
 
 
-def _recall_parent(gateway: str) -> ParentRef:
-    """Return a parent of which an older snapshot has only the name."""
+def _serve(facts: FactSet, attachment: Attachment) -> Iterator[Attachment | Detachment]:
+    for outcome in drop_wrong_ports(facts, attachment):
+        yield from serve_at_gateway(facts, outcome) if isinstance(outcome, Attachment) else [outcome]
+
+
+def _parse_parent(gateway: str) -> ParentRef:
     namespace, _, name = gateway.rpartition("/")
     return ParentRef(Text(namespace), Text(name), Text("Gateway"))
 
@@ -132,7 +141,7 @@ def _attach(facts: FactSet, route: Route, parent: ParentRef) -> Sequence[Attachm
     gateway = index_gateways(facts).get(name) if listener_set or not is_set else None
 
     if parent.kind in ("Service", "ServiceEntry") or (gateway and gateway.is_waypoint):
-        return [Detachment(route, IN_MESH)]
+        return [Detachment(route, IN_MESH, is_mistake=False)]
     if parent.accepted is False or (listener_set and listener_set.accepted is False):
         return [Detachment(route, REFUSED)]
     if gateway is None:
@@ -184,7 +193,8 @@ def attach_to_listeners(
     own_ports = {listener.port for listener in listeners}
     other_ports = find_other_ports((listener.port for listener in offered), own_ports)
     rules = (structs.replace(rule, hosts=tuple(sorted(served))) for rule in list_rules(route))
-    return [Attachment(route, rule, entrance, tls, names, other_ports) for rule in rules]
+    ports = frozenset(_PORT_NAMES.get(port, str(port)) for port in own_ports)
+    return [Attachment(route, rule, entrance, tls, names, other_ports, ports) for rule in rules]
 
 
 def _intersect(hostname: Text, hosts: Sequence[Text]) -> list[Text]:

@@ -7,7 +7,9 @@ from kubefolio.integrations.entrances import Forwarder
 
 
 def _forwarder(name: str, repository: str, *charts: str) -> Forwarder:
-    return Forwarder(name, re.compile(rf"(.*/)?({repository})([:@].*)?"), charts)
+    return Forwarder(
+        name, re.compile(rf"(.*/)?({repository})([:@].*)?"), charts, repositories=tuple(repository.split("|"))
+    )
 
 
 FORWARDERS = (

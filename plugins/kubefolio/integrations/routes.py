@@ -7,6 +7,7 @@ import msgspec
 
 from kubefolio.core.language import mark
 from kubefolio.facts.network import Backend
+from kubefolio.facts.routing import Target
 from kubefolio.integrations.common import ConditionWire
 from kubefolio.integrations.decode import Conversion, Text, Wire, constant
 
@@ -37,6 +38,23 @@ _BOT_FILTER = re.compile(r"crowdsec|bouncer|anubis|geoip|geoblock")
 class NamedWire(Wire):
     name: str = ""
     namespace: str | None = None
+
+
+class TargetWire(NamedWire):
+    """A reference to the port of a Service, or to something else that serves requests."""
+
+    kind: str = "Service"
+    port: int | str | None = None
+
+
+def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tuple[Target, ...]:
+    """Return the ports of Services among references."""
+    targets = []
+    for reference in references:
+        if reference.kind == "Service" and "@" not in reference.name:
+            backend = Backend(Text(reference.namespace or namespace or ""), Text(reference.name))
+            targets.append(Target(backend, Text(str(reference.port or ""))))
+    return tuple(dict.fromkeys(targets))
 
 
 def backends(namespace: str | None, found: list[NamedWire]) -> tuple[Backend, ...]:

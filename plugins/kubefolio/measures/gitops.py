@@ -10,6 +10,7 @@ from kubefolio.facts.merge import known_gitops_applications
 from kubefolio.measures.base import Measure, Value, share
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.declared import check_unread
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.model.verdict import NotKnown, Verdict
 
@@ -56,10 +57,11 @@ def _check_known(facts: FactSet, verdicts: list[Verdict[object]]) -> None:
 
 
 def _count_on_internet(facts: FactSet) -> Value:
-    for application in applications(facts):
+    counted = [application for application in applications(facts) if not is_only_entrance(application.ways)]
+    for application in counted:
         if isinstance(application.exposure, NotKnown):
             return application.exposure.reason
-    return sum(application.zone == "internet" for application in applications(facts))
+    return sum(application.zone == "internet" for application in counted)
 
 
 def _count_declared(facts: FactSet) -> int:
@@ -98,7 +100,7 @@ MEASURES = (
         "applications.internet",
         "Applications open to the internet",
         "Applications that the internet reaches, as objects show or the owner states. "
-        "It needs the exposure of all to be known.",
+        "Gateways don't count. It needs the exposure of all to be known.",
         _count_on_internet,
         adds_up=True,
     ),

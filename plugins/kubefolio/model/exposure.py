@@ -4,32 +4,25 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from kubefolio.facts.base import NOT_RECORDED, Missing, Untrusted
-from kubefolio.facts.exposure import Backend, EntranceKind, Way, Zone
+from kubefolio.facts.base import NOT_RECORDED, Missing
+from kubefolio.facts.exposure import Backend, Way, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
-from kubefolio.facts.network import Route
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.entrances import hop
 from kubefolio.integrations.evidence import Reference
 from kubefolio.model.draft import Draft
 from kubefolio.model.reach.declared import CHARTS_ADD_MORE
 from kubefolio.model.reach.ports import NO_ADDRESS, listens_on_nodes, widest
-from kubefolio.model.reach.statements import OPTION, format_option, name_entry
-from kubefolio.model.reach.survey import MAY_BE_FORWARDED, UNREAD_ACTION
-from kubefolio.model.reach.tunnels import HIDDEN_RULES, has_forwarder
+from kubefolio.model.reach.statements import OPTION
+from kubefolio.model.reach.suggestions import suggest_option
+from kubefolio.model.reach.tunnels import has_forwarder
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.model.zones import has_only_git
 
 ELSEWHERE = Missing("nothing of it was found in the cluster that was read", "not-reported")
 _TUNNEL_FIELDS = ("deployments", "daemon_sets", "stateful_sets")
-_RECORDED_ENTRANCES: dict[str, EntranceKind] = {
-    "Ingress": "class",
-    "IngressRoute": "entrypoint",
-    "IngressRouteTCP": "entrypoint",
-    "Route": "router",
-}
 
 
 def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
@@ -38,15 +31,12 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
     own = {Backend(service.namespace, service.name) for service in draft.services}
     for route in draft.routes:
         names_own_service = not own.isdisjoint(route.backends)
-        for way in route.ways or _recall_ways(route, facts):
-            is_for_another = names_own_service and way.through and own.isdisjoint(way.backends)
+        for way in route.ways:
+            is_for_another = names_own_service and (way.through or way.backends) and own.isdisjoint(way.backends)
             if not is_for_another:
                 ways.append(way)
     for service in draft.services:
         ways += service.ways
-        if not service.ways and service.zone != "inside":  # from an older snapshot
-            name = Untrusted(f"{service.namespace}/{service.name}")
-            ways.append(Way(service.zone, "service", name, hops=(hop("Service", service),)))
     hops = tuple(hop(workload.kind, workload) for workload in draft.workloads if listens_on_nodes(workload))
     if hops and (to_nodes := _find_way_to_nodes(facts)):
         ways.append(replace(to_nodes, hops=hops))
@@ -61,15 +51,6 @@ def _list_unseen_ways(facts: FactSet) -> Iterator[Way]:
         yield from (way for way in service.ways if not way.through)
 
 
-def _recall_ways(route: Route, facts: FactSet) -> Iterator[Way]:
-    """Yield the ways of a route for which an older snapshot recorded only zones."""
-    zones = {f"{gateway.namespace}/{gateway.name}": gateway.zone for gateway in seen(facts.gateways)}
-    through = _RECORDED_ENTRANCES.get(route.kind, "gateway")
-    hops = (hop(route.kind, route),)
-    for parent in route.parents or (Untrusted(""),):
-        yield Way(zones.get(parent, route.zone), through, parent, route.hosts, route.backends, hops)
-
-
 @once
 def _find_way_to_nodes(facts: FactSet) -> Way | None:
     for node in seen(facts.nodes):
@@ -80,12 +61,13 @@ def _find_way_to_nodes(facts: FactSet) -> Way | None:
 def judge_ways(ways: Sequence[Way], draft: Draft, facts: FactSet) -> Verdict[Zone]:
     """Return who can reach an application. Anything less than the internet needs a complete look."""
     deciding = widest(ways)
-    if deciding.zone == "unknown" and not deciding.reason:  # in an older snapshot, a known zone came first
-        deciding = next((way for way in ways if way.zone == "network"), deciding)
     if deciding.zone != "internet" and (reason := _find_blind_spot(draft, facts, deciding)):
         return NotKnown(reason)
     if deciding.zone == "unknown":
-        return NotKnown(deciding.reason or NOT_RECORDED, _suggest_option(deciding))
+        open_questions = [way for way in ways if way.zone == "unknown" and way.reason]
+        return NotKnown(
+            deciding.reason or NOT_RECORDED, suggest_option(facts, open_questions) if open_questions else ""
+        )
     if deciding.is_stated:
         return Stated(deciding.zone, OPTION)
     evidence: list[Reference] = []
@@ -112,14 +94,7 @@ def _list_deciding_fields() -> Iterator[str]:
         yield from integration.exposure_fields
 
 
-def _suggest_option(way: Way) -> str:
-    if way.reason is None:
-        return ""
-    entry = name_entry(way)
-    if way.reason.code == HIDDEN_RULES:
-        return format_option(internet=way.hosts or [entry or "HOST"])
-    if way.reason == UNREAD_ACTION:
-        return format_option(internet=["service/NAMESPACE/NAME"])
-    if way.reason == MAY_BE_FORWARDED:
-        return format_option(internet=[entry])
-    return format_option(network=[entry])
+def is_only_entrance(ways: Sequence[Way]) -> bool:
+    """Return whether an application has its zone only because it's the gateway for others."""
+    own = widest(way for way in ways if not way.is_entrance)
+    return own.zone != widest(ways).zone

@@ -10,8 +10,9 @@ from kubefolio.facts.base import Origin, Reading, collect_origins
 from kubefolio.facts.exposure import ZONES, Backend, StatedExposure, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, seen
-from kubefolio.facts.network import Route
+from kubefolio.facts.network import DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.integrations.addresses import HOSTS, PRIVATE, PRIVATE_RANGES, zone_of
 from kubefolio.integrations.cloudflare_tunnel import TUNNEL
 from kubefolio.integrations.openshift import ROUTERS
@@ -84,8 +85,7 @@ def _locate_each(reading: Reading[Any], locate_fact: Callable[[Any], Any]) -> Re
 
 def _locate_in_git(facts: FactSet) -> FactSet:
     applications = seen(facts.declared_applications)
-    routes = chain.from_iterable(application.routes for application in applications)
-    is_located = facts.edition == "public" and all(route.ways for route in routes)  # older snapshots aren't
+    is_located = facts.edition == "public" and not any(application.network for application in applications)
     if is_located or not applications:
         return facts
     located = tuple(locate_applications(facts, survey_of(facts)))
@@ -99,6 +99,7 @@ def find_tunnels(facts: FactSet) -> frozenset[Backend]:
 
 def locate_declared(route: Route, targets: Collection[Backend]) -> Route:
     """Set the zone of a single route in Git, given the Services that a tunnel leads to."""
+    rules = tuple(TunnelRule(service=target, has_path=True) for target in targets)
     application = DeclaredApplication(
         name=route.name,
         namespace=route.namespace,
@@ -106,6 +107,7 @@ def locate_declared(route: Route, targets: Collection[Backend]) -> Route:
         kind="Application",
         routes=(route,),
         tunnel=tuple(targets),
+        network=DeclaredNetwork(tunnels=(TunnelConfiguration(route.namespace, route.name, rules),)),
     )
     facts = FactSet(declared_applications=Reading((application,), Origin("gitops", "")))
     return survey_of(facts).locate_route(route)

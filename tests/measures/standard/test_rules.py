@@ -160,7 +160,10 @@ BROKEN: dict[str, list[tuple[FactSet, str]]] = {
             "HTTPRoute web without TLS",
         ),
         (
-            world(services=found(SERVICE), ingresses=found(msgspec.structs.replace(ROUTE, kind=U("Ingress")))),
+            world(
+                services=found(SERVICE),
+                ingresses=found(msgspec.structs.replace(ROUTE, kind=U("Ingress"), parents=(U("nginx"),))),
+            ),
             "Ingress web without TLS",
         ),
     ],

@@ -173,7 +173,7 @@ def test_a_binding_that_the_controller_made_changes_nothing(generated, objects):
 
 
 def test_the_owner_states_a_bound_service():
-    assert shop(cluster(binding())).exposure.setting == 'exposure: {network: ["service/shop/shop"]}'
+    assert shop(cluster(binding())).exposure.setting == 'exposure: {internet: ["service/shop/shop"]}'
     assert shop(cluster(binding(), internet=["service/shop/shop"])).zone == "internet"
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import signal
+import ssl
 import warnings
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -23,6 +24,8 @@ PORTS = {"web": (80, 8000), "websecure": (443, 8443)}
 
 _ENTRY_POINT = re.compile(r"(--entrypoints\.[^.]+\.address=):(\d+)", re.IGNORECASE)
 _STAY_OFFLINE = ("--global.checkNewVersion=false", "--global.sendAnonymousUsage=false")
+_UNCHECKED = urllib3.util.create_urllib3_context(cert_reqs=ssl.CERT_NONE)
+"""Without a context, each request would load the system's certificates."""
 
 
 @dataclass(frozen=True)
@@ -38,7 +41,9 @@ class Traefik:
         """Send one request to a port of the pod, from the address `source`. Redirects aren't followed."""
         options = {"source_address": (source, 0), "retries": False, "timeout": 60}
         if tls:
-            pool = urllib3.HTTPSConnectionPool(self.address, port, cert_reqs="NONE", server_hostname=host, **options)
+            pool = urllib3.HTTPSConnectionPool(
+                self.address, port, cert_reqs="NONE", ssl_context=_UNCHECKED, server_hostname=host, **options
+            )
         else:
             pool = urllib3.HTTPConnectionPool(self.address, port, **options)
         with pool, warnings.catch_warnings(action="ignore", category=urllib3.exceptions.InsecureRequestWarning):

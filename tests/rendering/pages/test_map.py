@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from dataclasses import replace
 from html import unescape
@@ -11,9 +12,11 @@ import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.network import Backend, Route, Zone
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.facts.storage import VolumeBackup
 from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.notice import Site
@@ -57,7 +60,12 @@ def large(applications: int) -> FactSet:
         services=found(
             *(
                 msgspec.structs.replace(
-                    service, namespace=U(place), name=U(name), type=U("LoadBalancer"), zone=ZONES[at % 3]
+                    service,
+                    namespace=U(place),
+                    name=U(name),
+                    type=U("LoadBalancer"),
+                    zone=ZONES[at % 3],
+                    ways=(Way(ZONES[at % 3], "service", U(f"{place}/{name}")),),
                 )
                 for at, (name, place) in enumerate(places.items())
             )
@@ -168,4 +176,8 @@ def test_gateway_without_a_tunnel_is_not_on_the_internet() -> None:
         )
     )
     facts = msgspec.structs.replace(FactSet(), declared_applications=found(shop, tunnel, source="gitops"))
-    assert locate_gateways(facts) == {"net/inner": "unknown", "net/outer": "internet"}
+    saved = json.loads(encode_snapshot(facts)) | {"schema": 2}
+    assert locate_gateways(decode_snapshot(json.dumps(saved).encode())) == {
+        "net/inner": "unknown",
+        "net/outer": "internet",
+    }

@@ -1,9 +1,11 @@
 """Migrate the JSON of an older snapshot."""
 
 import re
+from functools import partial
 from typing import Any
 
 from kubefolio.facts.metrics import digest_of
+from kubefolio.facts.migrations.ways import add_networks, add_ways
 
 Document = dict[str, Any]
 
@@ -23,6 +25,9 @@ def migrate_snapshot(document: Document) -> None:
         for daemon_set in _list_facts(document, "daemon_sets"):
             if daemon_set.get("name") == "aws-node":  # its arguments decide, and weren't read
                 daemon_set["enforces_policies"] = None
+    add_networks(_list_facts(document, "declared_applications"))
+    if document.get("edition") == "public":
+        add_ways(partial(_list_facts, document))
 
 
 def _list_facts(document: Document, kind: str) -> list[Document]:

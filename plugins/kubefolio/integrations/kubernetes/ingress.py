@@ -1,21 +1,34 @@
 """Which controller serves an Ingress, and where an ExternalName Service leads."""
 
+import re
 from collections.abc import Iterator
+from itertools import chain
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.facts.network import Route
-from kubefolio.integrations import cloudflare_tunnel, tailscale, traefik
+from kubefolio.facts.network import Route, Service
+from kubefolio.integrations import cloudflare_tunnel, tailscale
 from kubefolio.integrations.addresses import find_service
+from kubefolio.integrations.backends import drop_wrong_ports
 from kubefolio.integrations.entrances import (
     Attachment,
+    Detachment,
     Entrance,
+    add_siblings,
     find_controllers,
     find_listening,
     is_controller_of,
     list_rules,
 )
+from kubefolio.integrations.traefik.assumed import attach_ingress, may_add_tls
+from kubefolio.integrations.traefik.instances import list_instances
+from kubefolio.integrations.traefik.routers import serve_ingress
+
+_NO_STATUS = Missing("its controller has given an address to other Ingresses, but not to this one", "undecidable")
+_KNOWN_TLS = re.compile(r"\b(nginx|cilium|istio|contour|alb|gce)\b")
+"""Controllers whose ways to turn on TLS are all read."""
 
 
 def list_entrances(facts: FactSet) -> Iterator[Entrance]:
@@ -24,22 +37,50 @@ def list_entrances(facts: FactSet) -> Iterator[Entrance]:
         yield Entrance("class", "", services=(service,))
 
 
-def list_attachments(facts: FactSet) -> Iterator[Attachment]:
-    """Yield each rule of each Ingress at its controller."""
+def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
+    """Yield what becomes of each rule of each Ingress at its controllers."""
     for ingress in seen(facts.ingresses):
         entrance = _find_entrance(facts, ingress)
-        if ingress.entry_points and not entrance.zone:
-            yield from traefik.attach_ingress(facts, ingress, entrance)
+        by_traefik = [] if entrance.zone else serve_ingress(facts, ingress)
+        yield from by_traefik
+        if by_traefik and not _has_second_controller(facts, ingress):
             continue
-        has_tls = _has_tls(ingress, entrance)
-        for rule in list_rules(ingress):
-            yield Attachment(ingress, rule, entrance, has_tls)
+        for attachment in _attach(facts, ingress, entrance):
+            yield from drop_wrong_ports(facts, attachment)
+
+
+def _has_second_controller(facts: FactSet, ingress: Route) -> bool:
+    """Return whether something else than Traefik has taken an Ingress without a class."""
+    services = set(find_listening(facts, ingress.addresses))
+    for instance in list_instances(facts) or ():
+        services.difference_update(instance.services)
+    return bool(services) and not ingress.parents
+
+
+def _attach(facts: FactSet, ingress: Route, entrance: Entrance) -> Iterator[Attachment]:
+    is_traefiks = "traefik" in entrance.class_name or may_add_tls(entrance)
+    names_entry_points = ingress.entry_points and "nginx" not in entrance.class_name
+    if (is_traefiks or names_entry_points) and not entrance.zone:
+        yield from attach_ingress(facts, ingress, entrance)
+        return
+    is_passed_over = not ingress.addresses and not _list_publishing(facts).isdisjoint(entrance.services)
+    doubt = _NO_STATUS if is_passed_over else None
+    for rule in list_rules(ingress):
+        yield Attachment(ingress, rule, entrance, _has_tls(ingress, entrance), doubt=doubt)
+
+
+@once
+def _list_publishing(facts: FactSet) -> set[Service]:
+    """Return the Services of the controllers that write their address into the Ingresses that they take."""
+    addresses = chain.from_iterable(ingress.addresses for ingress in seen(facts.ingresses))
+    return set(find_listening(facts, set(addresses)))
 
 
 def _has_tls(ingress: Route, entrance: Entrance) -> bool | None:
     if ingress.tls or entrance.zone:  # Tailscale and Cloudflare bring their certificates
         return True
-    return None if traefik.may_add_tls(entrance) else False
+    names = " ".join([entrance.class_name, *(service.name for service in entrance.services)])
+    return False if _KNOWN_TLS.search(names) else None
 
 
 def _find_entrance(facts: FactSet, ingress: Route) -> Entrance:
@@ -48,7 +89,7 @@ def _find_entrance(facts: FactSet, ingress: Route) -> Entrance:
         "class",
         class_name,
         addresses=ingress.addresses,
-        services=find_listening(facts, ingress.addresses) or find_controllers(facts, class_name),
+        services=add_siblings(facts, find_listening(facts, ingress.addresses)) or find_controllers(facts, class_name),
         could_have=lambda target: is_controller_of(class_name, target.service),
         class_name=class_name,
         scheme=ingress.scheme,

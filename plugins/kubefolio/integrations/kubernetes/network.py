@@ -1,16 +1,26 @@
 """Services and Ingresses."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 import msgspec
 
 from kubefolio.facts.exposure import Backend, Clients
+from kubefolio.facts.network import ServicePort
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations import aws_load_balancer, external_dns, ingress_nginx, tailscale, traefik
 from kubefolio.integrations.addresses import classify_clients, split_list
 from kubefolio.integrations.common import LABELS, SCRAPE, Kind, default, is_true
 from kubefolio.integrations.decode import Text, Wire, constant, convert
-from kubefolio.integrations.routes import ADDRESS_ANNOTATIONS, NAMESPACE, ROUTE, either, services
+from kubefolio.integrations.routes import (
+    ADDRESS_ANNOTATIONS,
+    NAMESPACE,
+    ROUTE,
+    TargetWire,
+    either,
+    read_targets,
+    services,
+)
+from kubefolio.integrations.traefik.middlewares import split_middlewares
 
 BALANCER = ("status.loadBalancer.ingress[].ip", "status.loadBalancer.ingress[].hostname")
 AWS = "metadata.annotations[service.beta.kubernetes.io/aws-load-balancer-{}]"
@@ -67,8 +77,31 @@ def _read_ingress_clients(class_name: str | None, older_class: str | None, *anno
     return ingress_nginx.read_clients(*annotations[of_aws:])
 
 
+class _ServicePortWire(Wire):
+    name: str | None = None
+    port: int | None = None
+    protocol: str | None = None
+    node_port: int | None = None
+    target_port: int | str | None = None
+
+
+def _read_ports(ports: list[_ServicePortWire] | None) -> tuple[ServicePort, ...]:
+    return tuple(map(_read_port, ports or ()))
+
+
+def _read_port(wire: _ServicePortWire) -> ServicePort:
+    target = Text(str(wire.target_port or wire.port or ""))
+    return ServicePort(Text(wire.name or ""), wire.port or 0, Text(wire.protocol or ""), target, wire.node_port)
+
+
+class _BackendPortWire(Wire):
+    name: str = ""
+    number: int = 0
+
+
 class _ServiceWire(Wire):
     name: str = ""
+    port: _BackendPortWire | None = None
 
 
 class _BackendWire(Wire):
@@ -92,44 +125,73 @@ def _read_hosts(rules: list[_RuleWire]) -> tuple[Text, ...]:
     return tuple(sorted({Text(rule.host) for rule in rules if rule.host}))
 
 
-def _read_backends(namespace: str | None, rules: list[_RuleWire], fallback: str | None) -> tuple[Backend, ...]:
-    names = []
+def _list_services(rules: list[_RuleWire]) -> Iterator[_ServiceWire]:
     for rule in rules:
-        paths = (rule.http or _HttpWire()).paths or ()
-        names += [path.backend.service.name for path in paths if path.backend and path.backend.service]
-    return services(namespace, names, fallback)
+        for path in (rule.http or _HttpWire()).paths or ():
+            if path.backend and path.backend.service:
+                yield path.backend.service
+
+
+def _read_backends(namespace: str | None, rules: list[_RuleWire], fallback: _ServiceWire | None) -> tuple[Backend, ...]:
+    names = [service.name for service in _list_services(rules)]
+    return services(namespace, names, fallback.name if fallback else None)
 
 
 def _read_rules(
-    namespace: str | None, rules: list[_RuleWire], fallback: str | None, annotation: str | None
+    namespace: str | None,
+    rules: list[_RuleWire],
+    fallback: _ServiceWire | None,
+    middlewares: str | None,
+    *tls: str | None,
 ) -> tuple[RouteRule, ...]:
-    middlewares = traefik.split_middlewares(annotation)
-    return tuple(
-        RouteRule(either(rule.host), _read_backends(namespace, [rule], fallback), middlewares)
-        for rule in rules or [_RuleWire()]
-    )
+    read = []
+    for rule in rules or [_RuleWire()]:
+        named = _list_services([rule]) if rules else filter(None, [fallback])
+        read.append(
+            RouteRule(
+                hosts=either(rule.host),
+                backends=_read_backends(namespace, [rule], fallback),
+                middlewares=split_middlewares(middlewares),
+                targets=read_targets(namespace, map(_as_target, named)),
+                has_tls=any(tls) and "false" not in tls,
+            )
+        )
+    return tuple(read)
+
+
+def _as_target(service: _ServiceWire) -> TargetWire:
+    port = service.port or _BackendPortWire()
+    return TargetWire(service.name, port=port.name or port.number)
 
 
 def _has_tls(
-    entries: list[msgspec.Raw] | None, by_traefik: str | None, aws_certificate: str | None, aws_ports: str | None
+    entries: list[msgspec.Raw] | None, by_traefik: str | None, aws_ports: str | None, *certificates: str | None
 ) -> bool:
-    return bool(entries or by_traefik == "true" or aws_certificate or "HTTPS" in (aws_ports or ""))
+    return bool(entries or by_traefik == "true" or any(certificates) or "HTTPS" in (aws_ports or ""))
 
 
-_RULES = (NAMESPACE, "spec.rules[]", "spec.defaultBackend.service.name")
+_CERTIFICATES = (
+    aws_load_balancer.ANNOTATION.format("certificate-arn"),
+    "metadata.annotations[networking.gke.io/managed-certificates]",
+    "metadata.annotations[ingress.gcp.kubernetes.io/pre-shared-cert]",
+    "metadata.annotations[appgw.ingress.kubernetes.io/appgw-ssl-certificate]",
+)
+_ROUTER = tuple(map(traefik.ANNOTATION.format, ("middlewares", "tls", "tls.certresolver", "tls.options")))
+_RULES = (NAMESPACE, "spec.rules[]", "spec.defaultBackend.service")
 _CLASS = ("spec.ingressClassName", "metadata.annotations[kubernetes.io/ingress.class]")
 _CLIENTS = (*_CLASS, *aws_load_balancer.CLIENT_PATHS, *ingress_nginx.CLIENT_PATHS)
 _INGRESS = ROUTE | {
     "hosts": convert(_read_hosts, "spec.rules[]"),
     "parents": convert(either, *_CLASS),
     "backends": convert(_read_backends, *_RULES),
-    "rules": convert(_read_rules, *_RULES, traefik.ANNOTATION.format("middlewares")),
+    "rules": convert(_read_rules, *_RULES, *_ROUTER, types=[str, list[_RuleWire], _ServiceWire, *[str] * len(_ROUTER)]),
     "tls": convert(
         _has_tls,
         "spec.tls",
         traefik.ANNOTATION.format("tls"),
-        aws_load_balancer.ANNOTATION.format("certificate-arn"),
         aws_load_balancer.ANNOTATION.format("listen-ports"),
+        *_CERTIFICATES,
+        types=[list[msgspec.Raw], str, str, *[str] * len(_CERTIFICATES)],
     ),
     "addresses": convert(outside, *BALANCER),
     "scheme": aws_load_balancer.ANNOTATION.format("scheme"),
@@ -137,6 +199,8 @@ _INGRESS = ROUTE | {
     "entry_points": convert(split_list, traefik.ANNOTATION.format("entrypoints"), types=[str]),
     "sign_in": ingress_nginx.SIGN_IN,
     "clients": convert(_read_ingress_clients, *_CLIENTS, types=[str] * len(_CLIENTS)),
+    "class_name": "spec.ingressClassName",
+    "labels": LABELS,
     "funnel": tailscale.FUNNEL,
 }
 
@@ -146,7 +210,7 @@ KINDS = (
         "v1 Service",
         type=default("spec.type", "ClusterIP", str),
         selector="spec.selector",
-        ports="spec.ports",
+        ports=convert(_read_ports, "spec.ports"),
         labels=LABELS,
         scraped=is_true(SCRAPE),
         cluster_addresses=convert(inside, "spec.clusterIPs", "spec.clusterIP"),
@@ -183,4 +247,5 @@ KINDS = (
         ways=constant(()),
     ),
     Kind("ingresses", "networking.k8s.io/v1 Ingress", **_INGRESS),
+    Kind("ingress_classes", "networking.k8s.io/v1 IngressClass", controller="spec.controller"),
 )

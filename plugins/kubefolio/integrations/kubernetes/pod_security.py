@@ -115,6 +115,9 @@ class LifecycleWire(Wire):
 
 class HostPortWire(Wire):
     host_port: int | None = 0
+    container_port: int | None = None
+    name: str | None = None
+    protocol: str | None = None
 
 
 class ConfinementWire(Wire):

@@ -9,8 +9,10 @@ import msgspec
 from kubefolio.facts.base import NOT_RECORDED
 from kubefolio.facts.cluster import Resources
 from kubefolio.facts.dependencies import Mention
+from kubefolio.facts.proxies import Cloudflared, Traefik
 from kubefolio.facts.workloads import TEMPLATE_OWNERS, Change, Container, PodSpec, Stop, Tracking
 from kubefolio.integrations import other_backups
+from kubefolio.integrations.cloudflare_tunnel import read_cloudflared
 from kubefolio.integrations.common import (
     HELM,
     LABELS,
@@ -43,6 +45,7 @@ from kubefolio.integrations.kubernetes.pod_security import (
 )
 from kubefolio.integrations.kubernetes.requests import InitContainerWire, pod_request
 from kubefolio.integrations.mentions import find_mentions
+from kubefolio.integrations.traefik.arguments import read_traefik
 
 Amount = str | int | float
 Proxy = Literal["", "ambient", "istio-proxy", "linkerd-proxy"]
@@ -180,6 +183,7 @@ class ContainerWire(ConfinementWire):
     env_from: msgspec.Raw = msgspec.Raw(b"")
     resources: ResourcesWire | None = None
     restart_policy: str = ""
+    volume_mounts: msgspec.Raw = msgspec.Raw(b"")
 
 
 def containers(found: list[ContainerWire] | None, pod: UserWire | None) -> tuple[Container, ...]:
@@ -260,6 +264,13 @@ def _read_mentions(
     return tuple(sorted(mentions))
 
 
+def _read_proxy(main: list[ContainerWire] | None) -> Traefik | Cloudflared | None:
+    for container in main or ():
+        if settings := read_traefik(container) or read_cloudflared(container):
+            return settings
+    return None
+
+
 def _read_backup_tool(template: str, *, is_scheduled: bool) -> Conversion:
     def read(name: str | None, main: list[ContainerWire] | None, init: list[ContainerWire] | None) -> str:
         images = [container.image for container in (*(main or ()), *(init or ()))]
@@ -309,6 +320,7 @@ def workload_kind(field: str, names: str, *, template: str = "spec.template", **
             _read_mentions, "metadata.namespace", f"{template}.spec.containers", f"{template}.spec.initContainers"
         ),
         connections=constant(NOT_RECORDED),
+        proxy=convert(_read_proxy, f"{template}.spec.containers"),
         nfs_mounts=length(f"{template}.spec.volumes[].nfs", list[Wire]),
         scraped=is_true(SCRAPE.replace("metadata", f"{template}.metadata")),
         last_change=convert(last_change, "metadata.managedFields"),

@@ -249,7 +249,7 @@ def _is_encrypted(subject: Subject, route: Route) -> bool | Missing:
     if by_way == {False} or (route.kind == "Ingress" and not by_way):
         return False
     if route.kind.startswith("Ingress"):
-        return Missing("Traefik's entry points aren't visible, so TLS is unknown", "undecidable")
+        return Missing("its controller may add TLS by settings that aren't read", "undecidable")
     listeners = subject.context.listeners
     near = [protocol for parent in route.parents for protocol in listeners.get(str(parent), ())]
     return bool(ENCRYPTED & {*near}) if near else Missing("the gateway that its route names is not there", "absent")

@@ -14,8 +14,9 @@ from kubefolio.facts.network import DeclaredNetwork, Route, Service
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.integrations import KINDS
 from kubefolio.integrations.entrances import is_controller_of
-from kubefolio.model.reach.survey import Survey, place_of
+from kubefolio.model.reach.survey import Survey
 from kubefolio.model.reach.tunnels import list_tunnels
+from kubefolio.model.reach.wiring import place_of
 
 CHARTS_ADD_MORE = Missing("Git doesn't show what charts and controllers add", "not-configured")
 _ROUTE_FIELDS = {kind.name: kind.field for kind in KINDS if kind.fact is Route}

@@ -115,6 +115,9 @@ class Ports:
             return Way(entrance.zone)
         if isinstance(self._facts.services.value, Missing):  # they have the source ranges
             return Way("unknown", reason=self._facts.services.value)
+        if entrance.is_exact:
+            direct = self.of_service(entrance.services[0]) if entrance.services else self.of_nodes
+            return widest([direct, judge_addresses(entrance.addresses)]) if entrance.addresses else direct
         by_proxy: dict[object, Way] = {}
         other_addresses = set(entrance.addresses)
         for service in entrance.services:

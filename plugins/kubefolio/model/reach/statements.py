@@ -3,6 +3,7 @@
 import json
 from collections.abc import Collection, Iterable
 from fnmatch import fnmatchcase
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -11,6 +12,28 @@ from kubefolio.integrations.addresses import covers
 
 OPTION = "exposure"
 EVERYTHING = "*"
+_NARROWNESS = {"class": 0, "entrypoint": 2}
+_MAIN_ENTRY_POINTS = ("entrypoint/web", "entrypoint/websecure", "entrypoint/default")
+
+
+class Statement(NamedTuple):
+    """An entry of the option."""
+
+    entry: str
+    zone: Zone
+
+    @property
+    def opens(self) -> bool:
+        """Return whether it's below `internet`."""
+        return self.zone == "internet"
+
+    def apply(self, way: Way) -> Way:
+        """Return a way as it's stated."""
+        if self.entry == EVERYTHING and way.zone != "unknown" and not (self.opens and way.through):
+            return way
+        if self.opens and way.zone == "internet":
+            return way
+        return replace(way, zone=self.zone, reason=None, is_stated=True)
 
 
 class Statements:
@@ -20,14 +43,16 @@ class Statements:
         stated = stated or StatedExposure()
         self.lists_internet = stated.internet is not None
         self._internet = stated.internet
-        self._zones: dict[str, Zone] = dict.fromkeys(stated.network, "network")
-        self._zones |= dict.fromkeys(stated.internet or (), "internet")
+        self._by_name = {entry.lower(): Statement(entry, "network") for entry in stated.network}
+        self._by_name |= {entry.lower(): Statement(entry, "internet") for entry in stated.internet or ()}
+        hosts = (statement for statement in self._by_name.values() if _is_host(statement.entry))
+        self._patterns = [statement for statement in hosts if set("*?[") & set(statement.entry)]
         self._matched: set[str] = set()
 
     @property
     def unmatched(self) -> list[str]:
         """Return the entries that have matched nothing."""
-        return [entry for entry in self._zones if entry not in self._matched]
+        return [entry for entry, _ in self._by_name.values() if entry not in self._matched]
 
     @property
     def settles_tunnels(self) -> bool:
@@ -36,33 +61,47 @@ class Statements:
             return False
         return not self._internet or not self._matched.isdisjoint(self._internet)
 
+    def find(self, names: Collection[str], host: str = "", shared: Collection[str] = ()) -> Statement | None:
+        """Return the most specific entry: a host, a host pattern, an entrance, or `*`.
+
+        `shared` are names for only some of a way's ports. They can open it, but not close it.
+        """
+        found = [statement for statement in self._patterns if matches_host(statement.entry, host)]
+        found += filter(None, map(self._by_name.get, (host.lower(), *names, EVERYTHING)))
+        found += (statement for statement in map(self._by_name.get, shared) if statement and statement.opens)
+        self._matched.update(statement.entry for statement in found)
+        return max(found, key=lambda statement: _rank(statement, found), default=None)
+
+    def list_public_hosts(self, wildcard: str) -> list[str]:
+        """Return the hosts and patterns that the internet reaches within a wildcard; all for an empty one."""
+        return [entry for entry in self._internet or () if _is_host(entry) and covers(wildcard, entry)]
+
     def apply(self, way: Way, names: Collection[str], host: str = "") -> Way:
-        """Return a way as the most specific entry states it: a host, a host pattern, an entrance, or `*`."""
-        entries = [entry for entry in self._zones if _matches(entry.lower(), names, host.lower())]
-        self._matched.update(entries)
-        if not entries:
-            return way
-        entry = max(entries, key=_specificity)
-        zone = self._zones[entry]
-        if entry == EVERYTHING and way.zone != "unknown" and not (zone == "internet" and way.through):
-            return way
-        if zone == way.zone == "internet":
-            return way
-        return replace(way, zone=zone, reason=None, is_stated=True)
+        """Return a way as the most specific entry states it."""
+        statement = self.find(names, host)
+        return statement.apply(way) if statement else way
 
 
 def _is_host(entry: str) -> bool:
     return "." in entry and "/" not in entry
 
 
-def _matches(entry: str, names: Collection[str], host: str) -> bool:
+def matches_host(pattern: str, host: str) -> bool:
+    """Return whether an entry of the option names a host."""
+    return fnmatchcase(host.lower(), pattern.lower())
+
+
+def _rank(statement: Statement, rivals: Iterable[Statement]) -> tuple[int, ...]:
+    """Return how specific an entry is. Of two names for the same port, the one that opens it counts."""
+    entry = statement.entry.lower()
     if _is_host(entry):
-        return fnmatchcase(host, entry) or (host.startswith("*.") and "*" not in entry and covers(host, entry))
-    return entry == EVERYTHING or entry in names
-
-
-def _specificity(entry: str) -> tuple[bool, bool, bool, int]:
-    return _is_host(entry), "*" not in entry, not entry.startswith("class/"), len(entry)
+        return 2, "*" not in entry, len(entry)
+    kind, _, name = entry.partition("/")
+    is_spelled_out = any(fnmatchcase(rival.entry.lower(), f"{kind}/*/{name}") for rival in rivals)
+    if entry == EVERYTHING or is_spelled_out:
+        return (0,)
+    is_whole_controller = entry in _MAIN_ENTRY_POINTS and not statement.opens
+    return 1, 0 if is_whole_controller else _NARROWNESS.get(kind, 1), statement.opens
 
 
 def list_names(kind: str, name: str) -> list[str]:

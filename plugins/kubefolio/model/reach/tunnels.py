@@ -1,28 +1,30 @@
 """Which tunnels run, and where their rules send a host."""
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import chain
+from typing import NamedTuple
+
+from msgspec.structs import replace
 
 from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Untrusted
-from kubefolio.facts.exposure import Hop
+from kubefolio.facts.exposure import Backend, Hop
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
+from kubefolio.facts.proxies import Cloudflared
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations import INTEGRATIONS, cloudflare_tunnel
+from kubefolio.integrations import FORWARDERS, cloudflare_tunnel
 from kubefolio.integrations.addresses import LOCAL_DOMAINS, covers, is_placeholder, overlap
 from kubefolio.integrations.entrances import Forwarder
 
 HIDDEN_RULES = mark("{tool} runs with rules that can't be read, and they may lead to any Service")
-_FORWARDERS = tuple(chain.from_iterable(integration.forwarders for integration in INTEGRATIONS))
 
 
 @dataclass(frozen=True)
 class Tunnel:
-    """A tunnel whose rules are in Git."""
+    """A tunnel whose rules are known."""
 
     hop: Hop
     rules: tuple[TunnelRule, ...]
@@ -45,21 +47,53 @@ class Tunnels:
     readable: tuple[Tunnel, ...]
     hidden: Missing | None
     """Says that there's another."""
+    has_stopped: bool = False
+    """Whether a Cloudflare Tunnel has no replicas, so that its DNS records lead nowhere."""
+
+
+class _Process(NamedTuple):
+    forwarder: Forwarder
+    namespace: str
+    is_running: bool = True
+    answer: TunnelConfiguration | None = None
 
 
 def list_tunnels(facts: FactSet) -> Tunnels:
-    """Pair what runs with the rules that Git has for its namespace."""
-    configurations = list(dict.fromkeys(_list_configurations(facts)))
+    """Pair what runs with the rules that it told, else with those that Git has for its namespace."""
+    processes = list(_list_running(facts) if facts.deployments.was_asked else _list_declared(facts))
+    answers = defaultdict[tuple[Forwarder, str], list[TunnelConfiguration | None]](list)
+    for process in processes:
+        if process.is_running:
+            answers[process.forwarder, process.namespace].append(process.answer)
+    in_git = list(dict.fromkeys(_list_configurations(facts)))
     readable: list[Tunnel] = []
     hidden = None
-    for (forwarder, namespace), running in Counter(_list_forwarders(facts)).items():
-        own = [config for config in configurations if forwarder.has_rules_in_git and config.namespace == namespace]
+    for (forwarder, namespace), running in answers.items():
+        own = list(filter(None, running))
+        if not own and forwarder.has_rules_in_git:
+            own = [config for config in in_git if config.namespace == namespace]
         for config in own:
             hop = Hop(config.namespace, config.name, Untrusted(forwarder.name))
-            readable.append(Tunnel(hop, config.rules))
-        if len(own) < running or any(map(_has_unclear_target, own)):
+            readable.append(Tunnel(hop, tuple(_follow_node_port(facts, rule) for rule in config.rules)))
+        if len(own) < len(running) or any(not config.rules or _has_unclear_target(config) for config in own):
             hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
-    return Tunnels(tuple(readable), hidden)
+    has_stopped = any(process.forwarder.has_rules_in_git and not process.is_running for process in processes)
+    return Tunnels(tuple(readable), hidden, has_stopped)
+
+
+def _follow_node_port(facts: FactSet, rule: TunnelRule) -> TunnelRule:
+    """Return a rule with the Service in place of a node's address and port."""
+    if not rule.address or not any(
+        rule.address == address for node in seen(facts.nodes) for _, address in node.addresses
+    ):
+        return rule
+    for service in seen(facts.services):
+        for port in service.ports:
+            if port.node_port and port.node_port == rule.port:
+                return replace(
+                    rule, service=Backend(service.namespace, service.name), address=Untrusted(""), port=port.port
+                )
+    return rule
 
 
 def _has_unclear_target(configuration: TunnelConfiguration) -> bool:
@@ -71,31 +105,43 @@ def _list_configurations(facts: FactSet) -> Iterator[TunnelConfiguration]:
     for application in seen(facts.declared_applications):
         if application.network:
             yield from application.network.tunnels
-        elif application.tunnel:  # an older snapshot has the targets, but not which requests go to which
-            rules = tuple(TunnelRule(service=target, has_path=True) for target in application.tunnel)
-            yield TunnelConfiguration(application.runs_in or application.namespace, application.name, rules)
 
 
-def _list_forwarders(facts: FactSet) -> Iterator[tuple[Forwarder, str]]:
-    """Yield each forwarder that runs, with its namespace; without a cluster, each that's declared."""
+def _list_running(facts: FactSet) -> Iterator[_Process]:
     for workload in seen(*(getattr(facts, field) for field in WORKLOAD_FIELDS)):
-        if workload.desired and workload.kind != "Job":
-            for forwarder in _recognise(_list_images(workload), []):
-                yield forwarder, workload.namespace
+        if workload.kind in ("Job", "CronJob"):
+            continue
+        for forwarder in _recognise(_list_images(workload), []):
+            answer = _find_answer(workload) if forwarder.has_rules_in_git else None
+            yield _Process(forwarder, workload.namespace, bool(workload.desired), answer)
     for pod in seen(facts.pods):
-        if pod.owner is None and pod.phase == "Running":
+        is_of_workload = pod.owner and pod.tracking is None
+        if not is_of_workload and pod.phase == "Running":
             for forwarder in _recognise([image for image, _ in pod.images], []):
-                yield forwarder, pod.namespace
-    if not facts.deployments.was_asked:
-        for application in seen(facts.declared_applications):
-            images: list[str] = [cloudflare_tunnel.IMAGE] if application.tunnel else list(application.images)
-            for forwarder in _recognise(images, [chart.name for chart in application.charts]):
-                yield forwarder, application.runs_in or application.namespace
+                yield _Process(forwarder, pod.namespace)
+
+
+def _find_answer(workload: Workload) -> TunnelConfiguration | None:
+    if isinstance(workload.proxy, Cloudflared) and workload.proxy.rules is not None:
+        return TunnelConfiguration(workload.namespace, workload.name, workload.proxy.rules)
+    return None
+
+
+def _list_declared(facts: FactSet) -> Iterator[_Process]:
+    for application in seen(facts.declared_applications):
+        images: list[str] = [cloudflare_tunnel.IMAGE] if application.tunnel else list(application.images)
+        declared = application.network.forwarders if application.network else ()
+        for forwarder in _recognise(images, [chart.name for chart in application.charts]):
+            workloads = [workload for workload in declared if workload.tool in (forwarder.name, "")]
+            for workload in workloads:
+                yield _Process(forwarder, workload.namespace, workload.has_replicas)
+            if not workloads:
+                yield _Process(forwarder, application.runs_in or application.namespace)
 
 
 def has_forwarder(workload: Workload) -> bool:
     """Return whether a tunnel or a proxy runs in the pods of a workload."""
-    return any(_recognise(_list_images(workload), []))
+    return bool(workload.desired) and any(_recognise(_list_images(workload), []))
 
 
 def _list_images(workload: Workload) -> list[str]:
@@ -103,6 +149,6 @@ def _list_images(workload: Workload) -> list[str]:
 
 
 def _recognise(images: list[str], charts: list[str]) -> Iterator[Forwarder]:
-    for forwarder in _FORWARDERS:
-        if any(map(forwarder.image.fullmatch, images)) or any(chart in forwarder.charts for chart in charts):
+    for forwarder in FORWARDERS:
+        if any(map(forwarder.is_in, images)) or any(chart in forwarder.charts for chart in charts):
             yield forwarder

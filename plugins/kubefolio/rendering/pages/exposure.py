@@ -59,7 +59,7 @@ def locate_gateways(facts: FactSet) -> dict[str, Zone]:
 def list_access(application: Application, gateways: Mapping[str, Zone] | None = None) -> Iterator[Access]:  # noqa: ARG001
     """Yield each entrance or Service that exposes an application. `gateways` is only there for older callers."""
     for way in application.ways:
-        if way.through:
+        if way.through and not way.is_entrance:
             hosts = tuple(str(host) for host in way.hosts if not ALIAS.search(host))
             yield Access(way.zone, _name_door(way, application).strip(), hosts)
 

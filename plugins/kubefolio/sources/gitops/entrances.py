@@ -4,14 +4,19 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from kubefolio.facts.network import DeclaredNetwork, Service
+from msgspec.structs import replace
+
+from kubefolio.facts.network import DeclaredForwarder, DeclaredNetwork, Service
 from kubefolio.facts.routing import TunnelConfiguration
-from kubefolio.integrations import KINDS, cloudflare_tunnel
+from kubefolio.facts.workloads import Owner
+from kubefolio.integrations import FORWARDERS, KINDS, cloudflare_tunnel
 from kubefolio.sources.gitops import documents
+from kubefolio.sources.gitops.images import of_objects
 from kubefolio.sources.gitops.network import Place, parse_declared, parse_object
-from kubefolio.sources.gitops.repository import Body, Obj, mapping, nested, text
+from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, nested, string, text
 
 _KINDS = {kind.field: kind for kind in KINDS if kind.field in DeclaredNetwork.__struct_fields__}
+_NONE = (0, "0")
 
 
 def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> DeclaredNetwork:
@@ -21,6 +26,9 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
         for field, kind in _KINDS.items():
             if obj.kind == kind.name and obj.group in kind.groups:
                 facts[field].append(parse_object(kind, obj, place))
+        facts["forwarders"] += _find_forwarders(obj, place.of(obj))
+        if obj.kind == "Gateway":
+            facts["services"] += _find_envoy_service(obj, objects, place.of(obj))
         if obj.kind == "ConfigMap":
             facts["tunnels"] += _find_tunnels(mapping(obj.body.get("data")), place.of(obj))
     has_rendered_services = any(service.type != "ClusterIP" for service in facts["services"])
@@ -30,7 +38,34 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
             facts["services"] += _find_services(chart_values, place)
         if not has_rendered_tunnel:
             facts["tunnels"] += _find_tunnels(chart_values, place)
+    if values and not facts["forwarders"] and all(map(_is_scaled_to_zero, values)):
+        facts["forwarders"].append(DeclaredForwarder("", text(place.namespace), has_replicas=False))
     return DeclaredNetwork(**{field: tuple(dict.fromkeys(declared)) for field, declared in facts.items()})
+
+
+def _find_forwarders(obj: Obj, place: Place) -> Iterator[DeclaredForwarder]:
+    for image in sorted(of_objects([obj])):
+        for forwarder in FORWARDERS:
+            if forwarder.is_in(image):
+                has_replicas = obj.kind not in ("Job", "CronJob") and obj.spec.get("replicas") not in _NONE
+                yield DeclaredForwarder(forwarder.name, text(place.namespace), has_replicas)
+
+
+def _is_scaled_to_zero(values: Body) -> bool:
+    sections = list(mapping(values.get("controllers")).values()) or [values]
+    return all(section.get("replicas", section.get("replicaCount")) in _NONE for section in map(mapping, sections))
+
+
+def _find_envoy_service(gateway: Obj, objects: Sequence[Obj], place: Place) -> Iterator[Service]:
+    """Yield the Service that Envoy Gateway makes from the EnvoyProxy of a Gateway, or of its class."""
+    specs = {(obj.kind, obj.name): obj.spec for obj in objects}
+    of_class = specs.get(("GatewayClass", string(gateway.spec.get("gatewayClassName"))), {})
+    name = dotted(gateway.spec, "infrastructure.parametersRef.name") or dotted(of_class, "parametersRef.name")
+    options = mapping(dotted(specs.get(("EnvoyProxy", string(name)), {}), "provider.kubernetes.envoyService"))
+    service_name = string(options.get("name")) or f"envoy-{place.namespace}-{gateway.name}"
+    service = _parse_service(options, place._replace(name=service_name))
+    if service and (service.external_addresses or service.requested_addresses or service.on_tailnet):
+        yield replace(service, owner=Owner(text("Gateway"), text(gateway.name)))
 
 
 def _find_services(values: Body, place: Place) -> Iterator[Service]:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from kubefolio.facts.selector import parse_selector
 from kubefolio.sources.gitops.budget import (
     LimitError,
     spend,
@@ -13,7 +14,7 @@ from kubefolio.sources.gitops.budget import (
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.patterns import Pattern
 from kubefolio.sources.gitops.repository import Body, Obj, mapping, mappings, sequence, string, strings
-from kubefolio.sources.gitops.selectors import parse_selector, read_labels
+from kubefolio.sources.gitops.selectors import read_labels
 
 BUILT_IN_GROUPS = frozenset({"", "apps", "batch", "autoscaling", "policy", "networking.k8s.io"})
 MERGE_KEYS = {

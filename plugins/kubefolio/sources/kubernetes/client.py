@@ -31,6 +31,13 @@ TOKEN_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/token")
 UNUSABLE = "the kubeconfig can't be used"
 """The reason for readers, whatever is wrong with it."""
 NAMESPACE_PATTERN = r"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$"
+_TunnelUrl = Annotated[
+    str,
+    msgspec.Meta(
+        pattern=r"^http://[a-z0-9-]+\.[a-z0-9-]+\.svc(\.cluster\.local)?:[0-9]{1,5}/?$",
+        examples=["http://cloudflared.tunnel.svc:2000"],
+    ),
+]
 
 
 class KubernetesSettings(RequestSettings, frozen=True, forbid_unknown_fields=True, kw_only=True):
@@ -50,6 +57,8 @@ class KubernetesSettings(RequestSettings, frozen=True, forbid_unknown_fields=Tru
         Annotated[str, msgspec.Meta(pattern=r"^[a-z0-9-]+/[a-z0-9.-]+$", examples=["kubefolio/signer"])] | None
     ) = None
     """Namespace and name of the ServiceAccount whose token signs `facts.json`."""
+    tunnels: tuple[_TunnelUrl, ...] = ()
+    """Where to ask cloudflared for its rules: the URL of a Service with its metrics port."""
     read_timeout_s: Seconds = 15.0
     """Longest pause while an answer arrives."""
     page_size: Count = 500

@@ -8,6 +8,7 @@ from functools import partial
 
 from kubefolio.core.language import tr, tr_known
 from kubefolio.model.applications import Application
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.verdict import Shown
 from kubefolio.privacy.aliases import ALIAS, is_hidden
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
@@ -25,9 +26,12 @@ def explain_exposure(world: World, application: Application) -> Iterator[Grounds
     yield explain(tr("Reachable from"), verdict, partial(name_zone, world.site), _write_note(world, application))
     if world.site.shows_gaps:
         yield from _explain_sign_in(application)
+        yield from _explain_closed_routes(application)
 
 
 def _write_note(world: World, application: Application) -> str:
+    if is_only_entrance(application.ways):
+        return tr("It is a gateway for other applications.")
     if application.zone == "network":
         return tr("A port that a router forwards would not show here.")
     if not world.has_cluster:
@@ -37,12 +41,21 @@ def _write_note(world: World, application: Application) -> str:
     for way in application.ways:
         if way.reason:
             return tr("Reason: {reason}.", reason=tr_known(way.reason.missing))
-    return tr("No route, load balancer or tunnel ends at it. What a gateway passes on counts for its routes.")
+    return tr("No route, load balancer or tunnel ends at it.")
+
+
+def _explain_closed_routes(application: Application) -> Iterator[Grounds]:
+    """Yield each route that its controller rejects."""
+    for way in application.ways:
+        if way.is_rejected and way.reason:
+            reason = tr("Reason: {reason}.", reason=tr_known(way.reason.missing))
+            routes = tuple(f"{route.kind} {route.name}" for route in way.hops if not is_hidden(route.name))
+            yield Grounds(tr("Route"), tr("Not served"), reason, routes)
 
 
 def _explain_sign_in(application: Application) -> Iterator[Grounds]:
     """Yield nothing if no sign-in was seen: the application may have its own."""
-    ways = [way for way in application.ways if way.through and way.zone != "inside"]
+    ways = [way for way in application.ways if way.through and way.zone != "inside" and not way.is_entrance]
     guarded = [way for way in ways if way.sign_in]
     if not guarded:
         return

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import chain
 
-from kubefolio.core.language import format_number, mark, tr
+from kubefolio.core.language import format_number, tr
 from kubefolio.facts.merge import missing_routes
 from kubefolio.facts.network import ZONES, Zone
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import name_zone
+from kubefolio.rendering.pages.exposure import list_access, name_doors, name_zone
 from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors
 from kubefolio.rendering.pages.map.entries import Entry
 
@@ -18,12 +21,11 @@ COLUMNS = 12
 MIN_COLUMNS = 3
 _CARD_HEIGHT = 58
 _LINE_HEIGHT = 32
-_IN_GIT = {"unknown": mark("Have an address"), "inside": mark("No address in Git")}
 
 
 @dataclass(frozen=True)
 class Group:
-    """The entries of a zone that have the same purpose."""
+    """The entries of a zone that have the same purpose, or the same entrance."""
 
     name: str
     entries: list[Entry]
@@ -50,16 +52,17 @@ class Area:
 
 def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_cards: bool) -> Iterator[Area]:
     """Yield the zones that have applications, the most open first."""
+    by_zone = _place(world, entries)
     groups: dict[Zone, list[Group]] = {}
-    for zone in ZONES:
-        if in_zone := [entry for entry in entries if _place(world, entry) == zone]:
-            groups[zone] = list(_group(in_zone, has_cards=has_cards))
+    for zone, members in by_zone.items():
+        group = _group_by_entrance if zone == "unknown" and doors[zone] else _group_by_purpose
+        groups[zone] = list(group(members, has_cards=has_cards))
     first_column = 1
     for zone, columns in _share_columns(groups).items():
         yield Area(
             zone=zone,
-            name=_name_area(world, zone, doors),
-            count=format_number(sum(len(entry.members) for entry in entries if _place(world, entry) == zone)),
+            name=_name_area(world, zone, by_zone[zone], doors),
+            count=format_number(sum(len(entry.members) for entry in by_zone[zone])),
             doors=label_doors(doors[zone]),
             groups=groups[zone],
             first_column=first_column,
@@ -68,24 +71,51 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
         first_column += columns
 
 
-def _place(world: World, entry: Entry) -> Zone:
-    """Return where an entry is drawn. Git can't prove "inside only", but what has no address there has no door."""
-    if world.has_cluster or entry.zone != "unknown" or any(member.has_address for member in entry.members):
-        return entry.zone
-    return "inside"
+def _place(world: World, entries: Sequence[Entry]) -> dict[Zone, list[Entry]]:
+    """Return where the entries are drawn. If nothing is proven to be inside, those without an address go there."""
+    by_zone = {zone: [entry for entry in entries if entry.zone == zone] for zone in ZONES}
+    can_tell = not world.has_cluster or any(map(_has_address, entries))
+    if can_tell and not by_zone["inside"]:
+        by_zone["inside"] = [entry for entry in by_zone["unknown"] if not _has_address(entry)]
+        by_zone["unknown"] = list(filter(_has_address, by_zone["unknown"]))
+    return {zone: members for zone, members in by_zone.items() if members}
 
 
-def _name_area(world: World, zone: Zone, doors: Doors) -> str:
-    if not world.has_cluster and zone == "unknown" and (doors["internet"] or doors["network"]):
-        return tr("Other addresses")
-    if not world.has_cluster and zone in _IN_GIT:
-        return tr(_IN_GIT[zone])
+def _has_address(entry: Entry) -> bool:
+    return any(member.has_address for member in entry.members)
+
+
+def _name_area(world: World, zone: Zone, entries: Sequence[Entry], doors: Doors) -> str:
+    if zone == "inside" and entries[0].zone == "unknown":
+        return tr("No route found") if world.has_cluster else tr("No address in Git")
+    if zone == "unknown" and all(map(_has_address, entries)):
+        if not (doors["internet"] or doors["network"]):
+            return tr("Have an address")
+        if not world.has_cluster:
+            return tr("Other addresses")
     if zone == "unknown" and not doors[zone] and missing_routes(world.facts):
         return tr("Routes were not read")
     return name_zone(world.site, zone)
 
 
-def _group(entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:
+def _group_by_entrance(entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:
+    by_entrance = defaultdict[str, list[Entry]](list)
+    for entry in entries:
+        by_entrance[_name_entrances(entry)].append(entry)
+    for name in sorted(by_entrance, key=lambda name: (not name, -len(by_entrance[name]), name)):
+        yield Group(name or tr("No route found"), by_entrance[name], has_cards=has_cards and bool(name))
+
+
+def _name_entrances(entry: Entry) -> str:
+    if not entry.link and not entry.links:  # hidden applications are only counted
+        return tr("Others")
+    if all(is_only_entrance(member.ways) for member in entry.members):
+        return tr("Gateways")
+    ways = chain.from_iterable(map(list_access, entry.members))
+    return name_doors(sorted(way for way in ways if way.zone == entry.zone))
+
+
+def _group_by_purpose(entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:
     for key, name in GROUPS.items():
         if members := [entry for entry in entries if entry.group == key]:
             yield Group(tr(name), members, has_cards=has_cards and key == "people")

@@ -13,6 +13,7 @@ from kubefolio.core.language import format_number, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
 from kubefolio.model.applications import Application
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.pages.base import World
@@ -51,6 +52,8 @@ class MapView:
     """The list of applications; empty if the site has none."""
     unread_notice: str = ""
     with_address: int = 0
+    open_gateways: int = 0
+    """Those that the internet reaches; `on_internet` doesn't count them."""
 
 
 def draw_map(world: World, page: str) -> Markup:
@@ -73,6 +76,9 @@ def draw_map(world: World, page: str) -> Markup:
 def _build_view(world: World, page: str, applications: Sequence[Application]) -> MapView:
     health = Counter(application.health for application in applications)
     zones = Counter(application.zone for application in applications)
+    open_gateways = sum(
+        is_only_entrance(application.ways) for application in applications if application.zone == "internet"
+    )
     has_cards = len(applications) <= MAX_CARDS
     by_namespace = len(applications) > MAX_LINES
     doors = find_doors(applications)
@@ -81,7 +87,8 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
     return MapView(
         count=len(applications),
         healthy=format_number(health["Healthy"]) if health.keys() - {"", "Unknown"} else "",
-        on_internet=zones["internet"],
+        on_internet=zones["internet"] - open_gateways,
+        open_gateways=open_gateways,
         of_unknown_zone=zones["unknown"],
         as_of=world.observed_at,
         has_cards=has_cards,

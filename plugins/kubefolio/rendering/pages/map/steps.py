@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from kubefolio.core.language import tr, trn
 from kubefolio.model.applications import Application
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.verdict import Stated
 from kubefolio.rendering.components.encode import format_time
 from kubefolio.rendering.pages.base import World
@@ -31,7 +32,9 @@ def list_steps(
     """Yield who can reach an entry and how; for a single application, also how it runs and what it stores."""
     first = members[0]
     note = _explain_inside(members) if first.zone == "inside" else ""
-    if any(isinstance(member.exposure, Stated) for member in members):
+    if all(is_only_entrance(member.ways) for member in members):
+        note = tr("a gateway for other applications")
+    elif any(isinstance(member.exposure, Stated) for member in members):
         note = tr("stated by the owner")
     yield Step(tr("Reachable from"), name_zone(world.site, first.zone), note)
     if from_outside := [way for way in ways if way.zone != "inside"]:
@@ -51,6 +54,8 @@ def _explain_inside(members: Iterable[Application]) -> str:
     for member in members:
         if any(service.type in ("LoadBalancer", "NodePort") for service in member.services):
             return tr("a gateway for other applications")
+        if any(way.is_rejected for way in member.ways):
+            return tr("no working route")
     return tr("no route from outside")
 
 

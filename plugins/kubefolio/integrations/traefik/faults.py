@@ -1,0 +1,90 @@
+"""Why a Traefik drops a router that's meant for it."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.network import Route
+from kubefolio.facts.routing import Middleware, RouteRule
+from kubefolio.integrations.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
+from kubefolio.integrations.traefik.instances import CRD, INGRESS, Instance, selects, watches
+from kubefolio.integrations.traefik.matchers import SYNTAXES
+from kubefolio.integrations.traefik.middlewares import OF_INGRESS, Chain, choose_reading, has_circle
+
+_INVALID_RULE = Missing("the route's rule isn't valid in this version of Traefik", "absent")
+_OTHER_NAMESPACE = Missing("the route refers to another namespace, and Traefik lacks allowCrossNamespace", "absent")
+_EXTERNAL_NAME = Missing("the route leads to an ExternalName, and Traefik lacks allowExternalNameServices", "absent")
+_NO_MIDDLEWARE = Missing("Traefik can't find a middleware of the route", "absent")
+_NO_PROVIDER = Missing("the name of a middleware lacks its provider, such as @kubernetescrd", "absent")
+_NO_PLUGIN = Missing("a middleware of the route needs a plugin that Traefik doesn't load", "absent")
+_CIRCLE = Missing("a chain of middlewares contains itself", "absent")
+_BY_VERSION = Missing("only some versions of Traefik accept its route", "undecidable")
+_CHECKS_CHAINS = (3, 7)
+"""From this version on, a chain needs `allowCrossNamespace` too. Earlier ones differ by their patch level."""
+
+
+class Fault(NamedTuple):
+    """A reason to drop a router."""
+
+    reason: Missing
+    subject: str = ""
+
+    @property
+    def is_certain(self) -> bool:
+        """Return whether the router is known to be dropped."""
+        return self.reason.cause == "absent"
+
+
+def list_faults(facts: FactSet, instance: Instance, route: Route, rule: RouteRule, chain: Chain) -> Iterator[Fault]:
+    """Yield what's wrong with a rule, its Services and its middlewares."""
+    syntax = instance.settings.rule_syntax
+    if syntax in rule.invalid_in or rule.invalid_in == SYNTAXES:
+        yield Fault(_INVALID_RULE)
+    elif "v3" in rule.invalid_in and not syntax:
+        yield Fault(_BY_VERSION)
+    if route.kind.startswith("Ingress"):
+        yield from _check_references(facts, instance, route, rule)
+    for name, middleware in chain.items():
+        if middleware:
+            yield from _check_middleware(instance, middleware)
+        elif name.endswith(OF_INGRESS):
+            yield Fault(_NO_PROVIDER, name.removesuffix(OF_INGRESS))
+        elif not _may_be_unread(facts, instance, route, name):
+            yield Fault(_NO_MIDDLEWARE, name)
+    if has_circle(chain):
+        yield Fault(_CIRCLE)
+
+
+def _may_be_unread(facts: FactSet, instance: Instance, route: Route, middleware: str) -> bool:
+    _, _, provider = middleware.partition("@")
+    if provider:
+        return provider in ("internal", *instance.providers) or provider.startswith("plugin")
+    return bool(choose_reading(facts, route).gap())
+
+
+def _check_references(facts: FactSet, instance: Instance, route: Route, rule: RouteRule) -> Iterator[Fault]:
+    provider = instance.providers[INGRESS if route.kind == "Ingress" else CRD]
+    if rule.crosses_namespaces and not provider.crosses_namespaces:
+        yield Fault(_OTHER_NAMESPACE)
+    for target in rule.targets:
+        namespace = target.backend.namespace
+        service = index_services(facts).get(target.backend)
+        if not watches(provider, namespace) or not (service or facts.services.gap(namespace)):
+            yield Fault(NO_SERVICE, target.backend.service)
+        elif service and service.type == "ExternalName" and not provider.allows_external_names:
+            yield Fault(_EXTERNAL_NAME, service.name)
+        elif service and lacks_port(service, target.port):
+            yield Fault(NO_PORT, f"{service.name}:{target.port}")
+
+
+def _check_middleware(instance: Instance, middleware: Middleware) -> Iterator[Fault]:
+    name = f"{middleware.namespace}/{middleware.name}"
+    provider = instance.providers.get(CRD)
+    if provider is None or not watches(provider, middleware.namespace) or not selects(provider, middleware.labels):
+        yield Fault(_NO_MIDDLEWARE, name)
+    elif middleware.crosses_namespaces and not provider.crosses_namespaces:
+        yield Fault(_OTHER_NAMESPACE if instance.settings.version >= _CHECKS_CHAINS else _BY_VERSION, name)
+    loaded = instance.settings.plugins
+    if loaded is not None and not set(middleware.plugins) <= set(loaded):
+        yield Fault(_NO_PLUGIN, name)

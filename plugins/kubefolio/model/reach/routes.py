@@ -1,0 +1,227 @@
+"""Who can reach the hosts of a rule: by its entrance's address, tunnels and the owner's word, then past its guards."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Missing, Untrusted
+from kubefolio.facts.exposure import Way
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.routing import TunnelRule
+from kubefolio.integrations import INTEGRATIONS, aws_load_balancer, cloudflare_tunnel, external_dns
+from kubefolio.integrations.addresses import covers, is_placeholder, overlap
+from kubefolio.integrations.entrances import Attachment, Entrance, Guard, hop
+from kubefolio.model.reach.ports import (
+    ALLOW_LIST,
+    MASQUERADED,
+    NO_ADDRESS,
+    Ports,
+    doubt,
+    judge_addresses,
+    restrict,
+    widest,
+)
+from kubefolio.model.reach.sharing import SharedPorts, list_ports, name_entrance
+from kubefolio.model.reach.statements import EVERYTHING, Statements, list_names
+from kubefolio.model.reach.wiring import Wiring, place_of
+
+UNCLEAR_TARGET = Missing("a tunnel forwards its host to something that wasn't recognised", "undecidable")
+UNCLEAR_HOST = Missing("its host can't be compared with the tunnel's rules", "undecidable")
+MAY_BE_FORWARDED = Missing("its address is private, but its name suggests that a router forwards a port", "undecidable")
+_MAY_MATCH = Missing("its route names no exact host, and may match one that the internet reaches", "undecidable")
+_MAY_BE_OPEN = ("internet", "unknown")
+_OUTWARD_NAME = re.compile(r"\b(external|public)\b[^/]*$")
+_WITHOUT_HOSTS = ("TCPRoute", "UDPRoute", "IngressRouteTCP", "IngressRouteUDP")
+_STATED_OPEN = Way("internet", is_stated=True)
+
+
+class RouteJudge:
+    """Finds the ways to the rules of one cluster."""
+
+    def __init__(self, facts: FactSet, wiring: Wiring, ports: Ports, statements: Statements) -> None:
+        self.open_names: set[str] = set()
+        """Entries that `network` mustn't get: entrances that the internet reaches, and hosts that the owner opened."""
+        self._facts = facts
+        self._wiring = wiring
+        self._ports = ports
+        self._statements = statements
+        self._shared = SharedPorts(wiring.attachments)
+
+    def list_ways(self, attachment: Attachment) -> Iterator[Way]:
+        """Yield a way for each group of hosts that fare alike."""
+        guards = self._list_guards(attachment)
+        hosts_by_way = defaultdict[Way, list[Untrusted]](list)
+        for host in attachment.rule.hosts or (attachment.rule.pattern_domain,):
+            way = widest(
+                [self._judge_host(attachment, host, guards), *self._through_other_routes(attachment, host, guards)]
+            )
+            if way.zone == "inside" and aws_load_balancer.is_running(self._facts):  # it may be in a target group
+                way = doubt(way, NO_ADDRESS)
+            hosts_by_way[way] += [host] if host in attachment.rule.hosts else []
+        for way, hosts in hosts_by_way.items():
+            yield replace(
+                self._state_by_backend(way, attachment),
+                through=attachment.entrance.kind,
+                entrance=attachment.entrance.name,
+                hosts=tuple(host for host in hosts if host not in ("", "*")),
+                backends=self._wiring.follow(attachment.rule.backends),
+                hops=(*way.hops, *attachment.entrance.hops, hop(attachment.route.kind, attachment.route)),
+                tls=attachment.tls,
+                sign_in=next((guard.sign_in for guard in guards if guard.sign_in), ""),
+            )
+
+    def _list_guards(self, attachment: Attachment) -> list[Guard]:
+        guards = [Guard(clients=attachment.rule.clients, unread=attachment.doubt)]
+        for integration in INTEGRATIONS:
+            guards += integration.list_guards(self._facts, attachment)
+        return guards
+
+    def _judge_host(self, attachment: Attachment, host: str, guards: Sequence[Guard]) -> Way:
+        entrance = attachment.entrance
+        targets = external_dns.resolve(self._facts, [host, *attachment.route.dns_targets, *entrance.dns_targets])
+        to_tunnel = {target for target in targets if target.endswith(cloudflare_tunnel.DOMAIN)}
+        direct = self._judge_port(entrance, targets - to_tunnel - {host})
+        tunnelled = widest(self._through_tunnels(attachment, host, has_record=bool(to_tunnel)))
+        names = name_entrance(entrance)
+        if direct.through == "nodes":
+            names.append("nodes")
+        if "internet" in (direct.zone, tunnelled.zone):
+            self.open_names.update(names)
+
+        tunnelled = _guard_tunnel(tunnelled, guards)
+        way = widest([self._guard_port(direct, entrance, guards), tunnelled])
+        stated = self._state(replace(way, through=entrance.kind), attachment, host, names, guards)
+        is_proven = tunnelled.zone == "internet" and (to_tunnel or tunnelled.hosts == (host,))
+        return replace(way if is_proven else stated, through=entrance.kind, hosts=())
+
+    def _judge_port(self, entrance: Entrance, dns_targets: set[str]) -> Way:
+        way = self._ports.of_entrance(entrance, dns_targets)
+        if way.zone == "network" and judge_addresses(dns_targets).zone == "internet":  # a forwarded port
+            return replace(way, zone="internet")
+        if way.zone == "network" and self._may_be_forwarded(entrance):
+            return doubt(way, MAY_BE_FORWARDED)
+        return way
+
+    def _may_be_forwarded(self, entrance: Entrance) -> bool:
+        """Return whether an entrance is named like a public one, and neither a tunnel nor the owner explains that."""
+        if self._statements.lists_internet or not _OUTWARD_NAME.search(entrance.name):
+            return False
+        return not self._wiring.tunnels.hidden and not self._wiring.has_tunnel(entrance)
+
+    def _guard_port(self, way: Way, entrance: Entrance, guards: Iterable[Guard]) -> Way:
+        for guard in guards:
+            if guard.clients == "private" and way.zone in _MAY_BE_OPEN and self._ports.hides_clients(entrance):
+                way = doubt(way, MASQUERADED)
+            else:
+                way = restrict(way, guard.clients)
+            if guard.unread and way.zone == "internet":
+                way = doubt(way, guard.unread)
+        return way
+
+    def _through_other_routes(self, attachment: Attachment, host: str, guards: Sequence[Guard]) -> Iterator[Way]:
+        """Yield the ways through routes that lead to this route's entrance, such as a cloud's Ingress to Istio."""
+        for service in attachment.entrance.services:
+            for outer in self._wiring.leading_to.get(place_of(service), ()):
+                if service in outer.entrance.services:
+                    continue
+                if any(overlap(outer_host, host) for outer_host in outer.rule.hosts or ("",)):
+                    way = _guard_tunnel(self._judge_host(outer, host, self._list_guards(outer)), guards)
+                    yield replace(way, hops=(*way.hops, hop(outer.route.kind, outer.route)))
+
+    # --- the owner's word
+
+    def _state(self, way: Way, attachment: Attachment, host: str, names: list[str], guards: Sequence[Guard]) -> Way:
+        """Return a way as the owner states it. Only its own host speaks for a route; the rest speaks for its port."""
+        statement = self._statements.find(names, host, self._shared.list_names(attachment))
+        if statement and statement.entry.lower() == host.lower():
+            return statement.apply(way)
+        if statement and statement.opens:
+            self.open_names.update((*names, host.lower()))
+            opened = self._guard_stated(replace(_STATED_OPEN, hops=way.hops), attachment.entrance, guards)
+            return way if way.zone == "internet" else opened
+        by_other_hosts = replace(widest(self._by_stated_hosts(attachment, host)), hops=way.hops)
+        by_other_hosts = self._guard_stated(by_other_hosts, attachment.entrance, guards)
+        return widest([statement.apply(way) if statement else way, by_other_hosts])
+
+    def _guard_stated(self, way: Way, entrance: Entrance, guards: Iterable[Guard]) -> Way:
+        if way.zone in _MAY_BE_OPEN and (self._wiring.tunnels.hidden or self._wiring.has_tunnel(entrance)):
+            return _guard_tunnel(way, guards)
+        return self._guard_port(way, entrance, guards)
+
+    def _by_stated_hosts(self, attachment: Attachment, host: str) -> Iterator[Way]:
+        """Yield the ways to a rule without an exact host, by the public hosts that it matches too."""
+        if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or not (host or attachment.rule.backends):
+            return
+        own = list_ports(attachment)
+        for entry in self._statements.list_public_hosts(host):
+            serving = self._shared.find_serving(entry)
+            controllers = {port.controller for port in serving}
+            if host and not serving:  # the owner can mean no other rule
+                yield self._statements.apply(_STATED_OPEN, (), entry)
+            elif len(controllers) == 1 and own & serving and "*" in entry and not attachment.rule.has_host_pattern:
+                yield _STATED_OPEN
+            elif not serving or any(port.controller in controllers for port in own):
+                yield Way("unknown", reason=_MAY_MATCH)
+
+    def _state_by_backend(self, way: Way, attachment: Attachment) -> Way:
+        """A rule without a host has no name of its own, so the owner names its Service."""
+        if way.zone != "unknown":
+            return way
+        names = []
+        for backend in attachment.rule.backends:
+            names += list_names("service", f"{backend.namespace}/{backend.service}")
+        statement = self._statements.find(names)
+        return statement.apply(way) if statement and statement.entry != EVERYTHING else way
+
+    # --- tunnels
+
+    def _through_tunnels(self, attachment: Attachment, host: str, *, has_record: bool) -> Iterator[Way]:
+        """Yield the ways by the rules of tunnels. Where those don't tell, a DNS record that points to one does."""
+        tunnels = self._wiring.tunnels
+        if has_record and (tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)):
+            yield Way("internet")
+        for tunnel, rules in self._wiring.forwarded:
+            way = Way("internet", hops=(tunnel.hop,))
+            for rule in tunnel.forward(host):
+                if self._wiring.leads_to(rule, attachment.entrance):
+                    if _fits_port(rule, attachment):
+                        is_sure = self._is_sure_match(rule, attachment, host)
+                        yield replace(way, hosts=(rule.host,)) if is_sure else doubt(way, _MAY_MATCH)
+                elif host and self._wiring.is_unclear(rule):
+                    yield way if has_record else doubt(way, UNCLEAR_TARGET)
+            for rule in rules:
+                is_comparable = is_placeholder(host) == is_placeholder(rule.host)
+                if not is_comparable and self._wiring.leads_to(rule, attachment.entrance):
+                    yield doubt(way, UNCLEAR_HOST)
+
+    def _is_sure_match(self, rule: TunnelRule, attachment: Attachment, host: str) -> bool:
+        """Return whether a route gets some of a tunnel's requests. One that names their host may take them all."""
+        asked = rule.host_header or rule.host
+        if attachment.rule.has_host_pattern:
+            return bool(host) and covers(asked, host)
+        if _is_exact(host) or not _is_exact(asked):
+            return True
+        return list_ports(attachment).isdisjoint(self._shared.find_serving(asked))
+
+
+def _fits_port(rule: TunnelRule, attachment: Attachment) -> bool:
+    """Return whether a tunnel connects where a rule is served. Traefik keeps plain and TLS routers apart."""
+    minds_tls = attachment.entrance.is_exact and attachment.route.kind not in _WITHOUT_HOSTS
+    if minds_tls and rule.tls not in (None, attachment.tls):
+        return False
+    return rule.port not in attachment.other_ports
+
+
+def _is_exact(host: str) -> bool:
+    return bool(host) and "*" not in host
+
+
+def _guard_tunnel(way: Way, guards: Iterable[Guard]) -> Way:
+    """Return a way through a tunnel or a proxy. An allow list may see that one's private address."""
+    for guard in guards:
+        reason = guard.unread if guard.clients == "any" else ALLOW_LIST
+        if reason and way.zone == "internet":
+            return doubt(way, reason)
+    return way

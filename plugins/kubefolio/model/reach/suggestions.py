@@ -1,0 +1,80 @@
+"""The line for `mkdocs.yml` that settles what isn't known. Taken as it is, it calls nothing public private."""
+
+import re
+from collections.abc import Iterable
+from itertools import chain
+
+from kubefolio.facts.exposure import StatedExposure, Way, is_entry
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.merge import ROUTE_FIELDS, seen
+from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
+from kubefolio.model.reach.routes import MAY_BE_FORWARDED
+from kubefolio.model.reach.statements import format_option, name_entry
+from kubefolio.model.reach.tunnels import HIDDEN_RULES, list_tunnels
+
+_MAX_HOSTS = 8
+_ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, MAY_BE_FORWARDED)
+_INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
+
+
+def suggest_option(located: FactSet, ways: Iterable[Way]) -> str:
+    """Return the owner's option with entries for some unknown ways, and for all that `internet` would close."""
+    stated = located.exposure or StatedExposure()
+    entries = list(_list_closed_by_omission(located))
+    for way in ways:
+        if way.reason in _ABOUT_ENTRANCE:
+            entries.append(name_entry(way))
+        elif not (_is_behind_tunnel(way) and _is_route(way)):
+            entries += name_exactly(way)
+    inward = _list_inward_entrances(located)
+    internet = dict.fromkeys([*(stated.internet or ()), *(entry for entry in entries if entry not in inward)])
+    network = dict.fromkeys([*stated.network, *(entry for entry in entries if entry in inward)])
+    if not internet and not network:
+        return format_option(["service/NAMESPACE/NAME"])
+    return format_option(internet, network)
+
+
+def name_exactly(way: Way) -> list[str]:
+    """Return the entries that state a way and no other: its hosts, else its Services."""
+    if hosts := [str(host) for host in way.hosts if is_entry(host)]:
+        return hosts
+    if way.backends:
+        return [f"service/{backend.namespace}/{backend.service}" for backend in way.backends]
+    return [name_entry(way)] if way.through else []
+
+
+def _is_route(way: Way) -> bool:
+    return way.is_entrance or way.through in ("gateway", "class", "entrypoint", "router")
+
+
+def _is_behind_tunnel(way: Way) -> bool:
+    return way.reason is not None and way.reason.code == HIDDEN_RULES
+
+
+def _list_route_ways(located: FactSet) -> list[Way]:
+    routes = list(seen(*(getattr(located, field) for field in ROUTE_FIELDS)))
+    for application in seen(located.declared_applications):
+        routes += application.routes
+    return list(chain.from_iterable(route.ways for route in routes))
+
+
+@once
+def _list_closed_by_omission(located: FactSet) -> list[str]:
+    """Return entries for the routes that count as private once `internet` is there without them."""
+    ways = _list_route_ways(located)
+    tunnelled = list(filter(_is_behind_tunnel, ways))
+    entries = set(chain.from_iterable(map(name_exactly, tunnelled)))
+    if len(entries) > _MAX_HOSTS:
+        entries = set(map(name_entry, tunnelled))
+    entries.update(name_entry(way) for way in ways if way.reason == MAY_BE_FORWARDED)
+    return sorted(entries)
+
+
+@once
+def _list_inward_entrances(located: FactSet) -> set[str]:
+    """Return the entrances that are named as private, where nothing suggests otherwise."""
+    if list_tunnels(located).hidden:
+        return set()
+    ways = [way for way in _list_route_ways(located) if _INWARD_NAME.search(way.entrance)]
+    others = (way for way in ways if way.zone != "network" and way.reason != NO_ADDRESS)
+    return set(map(name_entry, ways)) - set(map(name_entry, others))

@@ -1,0 +1,105 @@
+"""What leads to what: the evidence of every integration, and where the rules of tunnels end."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+
+from kubefolio.facts.exposure import Backend
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.network import Service
+from kubefolio.facts.routing import TunnelRule
+from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.backends import index_services
+from kubefolio.integrations.entrances import Attachment, Detachment, Entrance
+from kubefolio.model.reach.tunnels import list_tunnels
+
+
+def place_of(service: Service) -> Backend:
+    """Return a Service as routes and tunnels refer to it."""
+    return Backend(service.namespace, service.name)
+
+
+class Wiring:
+    """The entrances, routes and tunnels of a cluster, without a verdict."""
+
+    def __init__(self, facts: FactSet) -> None:
+        self.entrances: list[Entrance] = []
+        self.attachments: list[Attachment] = []
+        self.detachments: list[Detachment] = []
+        self._services = index_services(facts)
+        self._relays = defaultdict[Backend, list[Backend]](list)
+        self._collect_evidence(facts)
+
+        self.leading_to = defaultdict[Backend, list[Attachment]](list)
+        for attachment in self.attachments:
+            for backend in self.follow(attachment.rule.backends):
+                self.leading_to[backend].append(attachment)
+        self.tunnels = list_tunnels(facts)
+        self.forwarded = [(tunnel, list(tunnel.forward(""))) for tunnel in self.tunnels.readable]
+        self.to_entrances: set[TunnelRule] = set()
+        for _, rules in self.forwarded:
+            self.to_entrances.update(filter(self._ends_at_entrance, rules))
+
+    def _collect_evidence(self, facts: FactSet) -> None:
+        entrances: list[Entrance] = []
+        for integration in INTEGRATIONS:
+            entrances += integration.list_entrances(facts)
+            for relay, backend in integration.list_relays(facts):
+                self._relays[relay].append(backend)
+            for result in integration.list_attachments(facts):
+                if isinstance(result, Detachment):
+                    self.detachments.append(result)
+                else:
+                    self.attachments.append(result)
+                    entrances.append(result.entrance)
+        self.entrances += {_identify(entrance): entrance for entrance in entrances}.values()
+
+    def follow(self, backends: Iterable[Backend]) -> tuple[Backend, ...]:
+        """Return some Services, and those that they stand for."""
+        reached = list(backends)
+        for backend in reached:  # grows by the relays
+            reached.extend(target for target in self._relays.get(backend, ()) if target not in reached)
+        return tuple(reached)
+
+    def has_tunnel(self, entrance: Entrance) -> bool:
+        """Return whether any rule of a tunnel ends at an entrance."""
+        return any(self.leads_to(rule, entrance) for rule in self.to_entrances)
+
+    def leads_to(self, rule: TunnelRule, entrance: Entrance) -> bool:
+        """Return whether a tunnel's rule ends at an entrance."""
+        if rule.address in entrance.addresses or any(self.ends_at(rule, service) for service in entrance.services):
+            return True
+        if rule.service is None or entrance.is_exact:
+            return False
+        if (target := self._services.get(rule.service)) and target.selector and entrance.services:
+            pods = (target.namespace, target.selector)
+            return any(pods == (service.namespace, service.selector) for service in entrance.services)
+        return rule.service not in self.leading_to and entrance.could_have(rule.service)
+
+    def ends_at(self, rule: TunnelRule, service: Service) -> bool:
+        """Return whether a tunnel's rule ends at a Service."""
+        if rule.service:
+            return place_of(service) in self.follow([rule.service])
+        addresses = (*service.external_addresses, *service.cluster_addresses, *service.requested_addresses)
+        has_port = not service.ports or any(port.port == rule.port for port in service.ports)
+        return rule.address in addresses and has_port
+
+    def _ends_at_entrance(self, rule: TunnelRule) -> bool:
+        return any(self.leads_to(rule, entrance) for entrance in self.entrances)
+
+    def is_unclear(self, rule: TunnelRule) -> bool:
+        """Return whether a tunnel's rule ends neither at an entrance nor at the Service of a route."""
+        return rule not in self.to_entrances and rule.service not in self.leading_to
+
+
+def _identify(entrance: Entrance) -> object:
+    """Return what's the same for the copies of an entrance that many routes have."""
+    services = tuple(map(place_of, entrance.services))
+    return (
+        entrance.kind,
+        entrance.name,
+        entrance.class_name,
+        entrance.aliases,
+        entrance.addresses,
+        entrance.hops,
+        services,
+    )
