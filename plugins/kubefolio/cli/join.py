@@ -13,7 +13,7 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, choose
 from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.load import parse_settings
-from kubefolio.config.mkdocs_yml import PLUGIN, list_config_files, list_plugins, read_config, read_config_file
+from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.scaffold.join import choose_prefix, plan_edits
@@ -48,6 +48,8 @@ def join_site(folder: Path, about: str, enter: str, *, asks: bool = False) -> li
     findings = [Finding("ok", f"Added the cluster's pages to your site, below {prefix}", next=steps), about_engine]
     for edit in edits:
         findings.append(Finding("change", "\n".join((str(edit.file), *edit.list_changed_lines()))))  # noqa: PERF401
+    if len(files) == 1 and engine != "zensical":
+        findings.append(Finding("skipped", f"{GUARD} only stops `zensical build`, which would skip both plugins"))
     return [*findings, *(Finding("warning", text) for text in _list_warnings(folder, config, options))]
 
 
@@ -90,5 +92,23 @@ def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str
     for plugin, file in _MENU_FILES.items():
         if plugin in list_plugins(config):
             yield f"{plugin} makes your menu. If your {file} lists all sections, add {options['prefix']} to it."
-    if (folder / ZENSICAL_FILE).exists() or options.get("engine") == "zensical":
-        yield "`zensical build` leaves out the cluster's pages. Replace it with: kubefolio build --engine zensical"
+    stops = "From now on `zensical build` stops, because it would leave out the cluster's pages and the scan."
+    if options.get("engine") == "zensical":
+        yield f"{stops}\nWherever you run it, install kubefolio and use: kubefolio build"
+    elif (folder / ZENSICAL_FILE).exists():
+        yield f"{stops}\nUse: kubefolio build --engine zensical"
+
+
+def examine_guard(folder: Path, engine: str) -> list[Finding]:
+    """Return a warning if Zensical is in use, and its own command would build the site without us."""
+    files = list_config_files(folder)
+    if not files or GUARD in str(read_config_file(files[-1])):
+        return []
+    if engine != "zensical" and all(clue.engine != "zensical" for clue in find_engines(folder)):
+        return []
+    text = (
+        "`zensical build` passes without the cluster's pages and the scan. Use: kubefolio build --engine zensical\n"
+        f"To make it stop, add \"{GUARD}\" to the 'modules' of the plugin 'macros' in {files[-1].name}.\n"
+        "If that plugin is new, also set its 'render_by_default' to false."
+    )
+    return [Finding("warning", text, "Engine")]

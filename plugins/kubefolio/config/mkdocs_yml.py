@@ -21,6 +21,8 @@ from kubefolio.core.yaml_nodes import construct
 PLUGIN = "kubefolio"
 GATE_PLUGIN = "kubefolio/gate"
 LANGUAGES_PLUGIN = "kubefolio/languages"
+GUARD = "kubefolio.guard"
+"""The module that stops a plain `zensical build`."""
 _YAML_FILES = ("mkdocs.yml", "mkdocs.yaml", "properdocs.yml", "properdocs.yaml")
 
 
@@ -57,6 +59,13 @@ def list_plugins(config: Mapping[str, Any]) -> dict[str, Any]:
             raise SettingsError(f"mkdocs.yml: the plugin '{PLUGIN}' is listed twice. Keep one, with all options")
         plugins |= named
     return merge_plugins(plugins)
+
+
+def read_language(config: Mapping[str, Any]) -> str:
+    """Return the language of a site: `theme.language` in Material, `theme.locale` in other themes."""
+    theme = config.get("theme")
+    options = theme if isinstance(theme, dict) else {}
+    return str(options.get("language") or options.get("locale") or "en")
 
 
 def list_config_files(folder: Path) -> list[Path]:

@@ -1,4 +1,4 @@
-"""Add kubefolio to a site that exists: two plugins, and a section in the menu."""
+"""Add kubefolio to a site that exists: two plugins, the guard, and a section in the menu."""
 
 from __future__ import annotations
 
@@ -9,11 +9,19 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from kubefolio.config.mkdocs_yml import GATE_PLUGIN, PLUGIN, list_config_files, list_plugins, read_config_file
+from kubefolio.config.mkdocs_yml import (
+    GATE_PLUGIN,
+    GUARD,
+    PLUGIN,
+    list_config_files,
+    list_plugins,
+    read_config_file,
+    read_language,
+)
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import write_whole
-from kubefolio.core.language import tr, use_language
 from kubefolio.pipeline.content import walk_nav
+from kubefolio.pipeline.menu import name_section
 from kubefolio.rendering.components.links import ENVIRONMENTS
 from kubefolio.rendering.pages import MENU
 from kubefolio.scaffold.join import toml_file, yaml_file
@@ -73,23 +81,41 @@ def plan_edits(folder: Path, options: Mapping[str, Any]) -> list[Edit]:
     for file in files:
         config = read_config_file(file)
         section = _build_section(config, options["prefix"])
+        is_zensical = file.suffix == ".toml" or options.get("engine") == "zensical"
+        guards_in_macros = is_zensical and _can_use_macros(config)
         if file.suffix == ".toml":
             own_options = options if file == files[0] else {}  # they're in one place, even with two files
-            texts[file] = toml_file.add_kubefolio(_read_lines(file), own_options, section)
+            guarded = toml_file.add_guard(_read_lines(file), in_macros=guards_in_macros)
+            texts[file] = toml_file.add_kubefolio(guarded, own_options, section)
             continue
-        additions = {"plugins": _list_new_plugins(config, options)}
+        additions = {"plugins": _list_new_plugins(config, options, guards_in_macros=guards_in_macros)}
         if section:
             additions["nav"] = section
+        if guards_in_macros and "macros" in list_plugins(config):
+            holder = yaml_file.find_holder(file, "plugins")
+            texts[holder] = yaml_file.add_macros_module(_read_lines(holder), GUARD)
+        elif file == files[-1] and not guards_in_macros:
+            additions["markdown_extensions"] = {GUARD: None}
         for key, entries in additions.items():
             holder = yaml_file.find_holder(file, key)
             texts[holder] = yaml_file.append(texts.get(holder) or _read_lines(holder), key, entries, holder)
     return [Edit.keeping_form(file, text) for file, text in texts.items()]
 
 
-def _list_new_plugins(config: Mapping[str, Any], options: Mapping[str, Any]) -> dict[str, Any]:
+def _can_use_macros(config: Mapping[str, Any]) -> bool:
+    """Return whether Zensical would follow the options of the macros plugin. Its own extension comes first."""
+    options = list_plugins(config).get("macros") or {}
+    return "enabled" not in options and "macros" not in str(config.get("markdown_extensions"))
+
+
+def _list_new_plugins(
+    config: Mapping[str, Any], options: Mapping[str, Any], *, guards_in_macros: bool
+) -> dict[str, Any]:
     plugins: dict[str, Any] = {}
     if config.get("plugins") is None:
         plugins["search"] = None  # MkDocs' default, which any list replaces
+    if guards_in_macros and "macros" not in list_plugins(config):
+        plugins["macros"] = toml_file.GUARDING_MACROS
     plugins[PLUGIN] = dict(options)
     if GATE_PLUGIN not in list_plugins(config):
         plugins[GATE_PLUGIN] = None
@@ -100,14 +126,8 @@ def _build_section(config: Mapping[str, Any], prefix: str) -> dict[str, list[str
     """Return the cluster's section of the menu, in the site's language; empty if the engine makes the menu."""
     if not config.get("nav"):
         return {}
-    theme = config.get("theme")
-    language = theme.get("language") if isinstance(theme, dict) else None
-    taken = {str(section or title).lower() for section, title, _ in walk_nav(config["nav"])}
-    with use_language(str(language or "en")):
-        title = tr("Cluster")
-        if title.lower() in taken:
-            title = tr("Live cluster")
-    return {str(title): [f"{prefix}{address}index.md" for address in _MENU]}
+    taken = (str(section or title) for section, title, _ in walk_nav(config["nav"]))
+    return {name_section(read_language(config), taken): [f"{prefix}{address}index.md" for address in _MENU]}
 
 
 def _read_lines(file: Path) -> str:

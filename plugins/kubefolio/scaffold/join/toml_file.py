@@ -9,27 +9,52 @@ from typing import Any
 import tomlkit
 from tomlkit.items import AoT, Array, InlineTable
 
-from kubefolio.config.mkdocs_yml import PLUGIN
+from kubefolio.config.mkdocs_yml import GUARD, PLUGIN
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.core.errors import SettingsError
+
+GUARDING_MACROS = {"modules": [GUARD], "render_by_default": False}
+"""Options with which the macros plugin loads the guard, and changes no page."""
 
 
 def add_kubefolio(text: str, options: Mapping[str, Any], section: Mapping[str, list[str]]) -> str:
     """Return the text with our options, and with a section at the end of the menu unless that's empty."""
     document = tomlkit.parse(text)
-    project: Any = document.get("project", document)
     if section:
-        _append(project["nav"], section)
-    plugins = project.get("plugins")
+        _append(document.get("project", document)["nav"], section)
+    return _add_entry(document, "plugins", PLUGIN, options, "# Its options are in mkdocs.yml.\n")
+
+
+def add_guard(text: str, *, in_macros: bool) -> str:
+    """Return the text with the guard: as a module of the macros plugin, or else as a Markdown extension."""
+    document = tomlkit.parse(text)
+    if not in_macros:
+        return _add_entry(document, "markdown_extensions", GUARD, {})
+    plugins = document.get("project", document).get("plugins", {})
+    for index, entry in enumerate(plugins if isinstance(plugins, list) else [plugins]):
+        if entry == "macros":
+            plugins[index] = _inline({"macros": {"modules": [GUARD]}})
+            return tomlkit.dumps(document)
+        if isinstance(entry, dict) and "macros" in entry:
+            entry["macros"].setdefault("modules", tomlkit.array()).append(GUARD)
+            return tomlkit.dumps(document)
+    return _add_entry(document, "plugins", "macros", GUARDING_MACROS)
+
+
+def _add_entry(
+    document: tomlkit.TOMLDocument, key: str, name: str, options: Mapping[str, Any], remark: str = ""
+) -> str:
+    """Return the document's text with one more plugin or extension. `remark` stands in a table without options."""
+    entries = document.get("project", document).get(key)
     table = ""
-    if isinstance(plugins, Array | AoT):
-        _append(plugins, {PLUGIN: options})
-    elif isinstance(plugins, InlineTable):
-        plugins[PLUGIN] = _inline(options)
+    if isinstance(entries, Array | AoT):
+        _append(entries, {name: options})
+    elif isinstance(entries, InlineTable):
+        entries[name] = _inline(options)
     else:
-        parent = "project.plugins" if "project" in document else "plugins"
-        lines = tomlkit.dumps({key: _inline(value) for key, value in options.items()})
-        table = f"\n[{parent}.{PLUGIN}]\n" + (lines or "# Its options are in mkdocs.yml.\n")
+        parent = f"project.{key}" if "project" in document else key
+        lines = tomlkit.dumps({option: _inline(value) for option, value in options.items()})
+        table = f"\n[{parent}.{tomlkit.key(name)}]\n" + (lines or remark)
     changed = tomlkit.dumps(document) + table
     try:
         tomllib.loads(changed)
@@ -45,7 +70,7 @@ def _append(entries: Array | AoT, entry: Mapping[str, Any]) -> None:
 
 def _inline(value: Any) -> Any:  # noqa: ANN401  # any option
     """Return a value with its tables in braces, and its lists with one item on a line."""
-    if isinstance(value, list):
+    if isinstance(value, list) and len(value) > 1:
         array = tomlkit.array()
         for item in value:
             array.add_line(item)

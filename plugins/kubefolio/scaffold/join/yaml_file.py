@@ -48,11 +48,26 @@ def append(text: str, key: str, entries: Mapping[str, Any], file: Path) -> str:
         new: object = {name: value or {} for name, value in entries.items()}
     else:
         new = [name if value is None else {name: value} for name, value in entries.items()]
-    changed = extend(text, node, new) if node else f"{text}\n{key}:\n{_dump_block(new, _INDENT)}"
+    changed = extend(text, node, new) if node else _add_key(text, key, new)
     if _count_entries(changed, key) != _count_entries(text, key) + len(entries):
         lines = _dump_block(new, _INDENT).rstrip()
         raise SettingsError(f"{file}: '{key}' can't be extended, so nothing was changed. Add this to it:\n{lines}")
     return changed
+
+
+def add_macros_module(text: str, module: str) -> str:
+    """Return YAML in which the macros plugin loads one more module."""
+    plugins = child(bounded_yaml.compose(text), "plugins")
+    for entry in plugins.value if isinstance(plugins, yaml.SequenceNode) else [plugins]:
+        options = child(entry, "macros")
+        if isinstance(options, yaml.MappingNode):
+            modules = child(options, "modules")
+            return extend(text, modules, [module]) if modules else extend(text, options, {"modules": [module]})
+        if options:  # null
+            return f"{text[: options.start_mark.index]} {{modules: [{module}]}}{text[options.end_mark.index :]}"
+        if entry and entry.value == "macros":
+            return f"{text[: entry.end_mark.index]}: {{modules: [{module}]}}{text[entry.end_mark.index :]}"
+    return text
 
 
 def extend(text: str, node: yaml.Node | None, new: object) -> str:
@@ -64,6 +79,14 @@ def extend(text: str, node: yaml.Node | None, new: object) -> str:
     if node.flow_style:
         return _append_flow(text, node, new)
     return _append_block(text, node, new)
+
+
+def _add_key(text: str, key: str, new: object) -> str:
+    root = bounded_yaml.compose(text)
+    if isinstance(root, yaml.MappingNode) and root.flow_style:
+        return _append_flow(text, root, {key: new})
+    at = root.end_mark.index if root else len(text)  # before a closing `...`
+    return f"{text[:at]}\n{key}:\n{_dump_block(new, _INDENT)}{text[at:]}"
 
 
 def _count_entries(text: str, key: str) -> int:
