@@ -32,6 +32,7 @@ from kubefolio.pipeline.scan import find_leaks
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
+from kubefolio.pipeline.unchecked import find_unchecked
 from kubefolio.pipeline.written import split_front
 from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import Exempt, Report
@@ -285,13 +286,14 @@ class Content:
         self.report([*rules.judge_pages(mistakes), *rules.judge_claims(verdicts)])
 
     def check_site(self, site: Path, expected: Sequence[str]) -> None:
-        """Remove the positions from the photos of a built site, and report private data and missing files."""
+        """Remove the positions from a built site's photos; report private data, missing files and unchecked claims."""
         for photo in strip_positions(site):
             self._note(f"{photo}: removed the GPS position")
         if self.site.is_private:
             self._note("the private site isn't scanned")
         else:
             self.report(rules.judge_scan(self.scan(site, expected)))
+        self.report(rules.judge_pages(find_unchecked(site, self.config_file)))
 
     def scan(self, site: Path, expected: Sequence[str]) -> Report:
         """Scan this site for private data once it's built, except for what the owner publishes on purpose."""

@@ -1,0 +1,85 @@
+"""A claim is checked wherever it's written, or the build names its line."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+import yaml
+from bs4 import BeautifulSoup
+
+from tests.engines.sites import SmallSite
+
+CLAIMS = "- {id: loss, says: survives, measure: failure.critical_nodes, expect: '== 0', severity: warn}\n"
+MISSED = r"survives \(not true today: \d nodes? (is|are) critical\)"
+PAGE = """# On [9](measure:nodes.total) nodes
+
+## It {{ claim("loss") }}
+
+## With [9](measure:nodes.total) nodes
+
+<div class="card"><span>[<b>survives</b>](claim:loss)</span> {{ claim('loss') }}</div>
+<table><tr><td><a href='claim:loss'>survives</a></td></tr></table>
+<div><a class="card" href="./">[survives](claim:loss) on {{ measure("nodes.total").text }} nodes</a></div>
+
+| a | b |
+|---|---|
+| [survives](claim:loss) | It {{ claim("loss") }} |
+
+## Type `[a](claim:example)`
+
+~~~
+[b](claim:example) <a href="claim:example">
+~~~
+
+<!-- [c](claim:example) -->
+"""
+LEFT = """---
+description: "[It survives](claim:loss)"
+---
+It [survives](claim:loss).
+
+It [survives] (claim:loss).
+
+It [survives](claims:loss).
+
+{{ portfolio("map") }}
+"""
+
+
+def write_site(folder, engine, page, plugins=()):
+    site = SmallSite(folder, engine)
+    site.configure(look=False, prefix="cluster/")
+    config = yaml.safe_load(site.read("mkdocs.yml"))
+    config["plugins"][:0] = plugins
+    config["markdown_extensions"] = ["attr_list", "smarty", "md_in_html"]
+    config["theme"]["custom_dir"] = "overrides"
+    site.write("mkdocs.yml", yaml.safe_dump(config))
+    site.write("overrides/main.html", '{% extends "base.html" %}')
+    site.write("claims.yml", CLAIMS)
+    site.write("docs/a.md", page)
+    return site
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+@pytest.mark.parametrize("plugins", [[], ["macros"]], ids=["plain", "macros"])
+def test_claims_are_checked_in_cards_tables_and_headings(tmp_path, engine, plugins):
+    site = write_site(tmp_path, engine, PAGE, plugins)
+    assert "claim 'loss' failed" in site.succeed("build", "--strict")
+    page = BeautifulSoup(site.read("site/a/index.html"), "html.parser")
+    assert len(re.findall(MISSED, page.article.text)) == 7
+    assert page.article.text.count("claim:example") == 3
+    assert not page.select("a a")
+    assert "9 nodes" not in page.text
+    assert page.title.text.startswith("On 3 nodes")
+    assert page.select("#with-9-nodes")
+    site.succeed("check")
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_source_text_stops_the_build_with_its_line(tmp_path, engine):
+    site = write_site(tmp_path, engine, LEFT)
+    banner = '{% block announce %}<a href="claim:loss">survives</a>{% endblock %}'
+    site.write("overrides/main.html", f"{site.read('overrides/main.html')}\n{banner}")
+    places = re.findall(r"✗ (\S+): .* isn't checked", site.refuse("build"))
+    assert set(places) == {"overrides/main.html:2", *(f"docs/a.md:{line}" for line in (2, 6, 8, 10))}
