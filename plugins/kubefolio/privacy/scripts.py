@@ -44,6 +44,10 @@ _SUSPECTS = (
 _ELSEWHERE = re.compile(rb"\ssrc\s*=\s*[\"']?\s*(?:[a-z][a-z0-9+.-]*:|//)", re.IGNORECASE)
 REDIRECT = b'var anchor=window.location.hash.substr(1);location.href=""+(anchor?""+anchor:"")'
 """Written by mkdocs-redirects for a page that moved."""
+_PAGE_DATA = re.compile(
+    rb'\s*// Current page data\n(?:\s*var mkdocs_page_\w+ = (?:null|"(?:[^"\\<\n]|\\[\w"\\])*");)+\s*'
+)
+"""Written by MkDocs' theme `readthedocs`: title and address of the page, as constants."""
 _SOURCE = re.compile(rb"\ssrc\s*=", re.IGNORECASE)
 _TYPE = re.compile(rb"\stype\s*=\s*[\"']?\s*([^\s\"'>]*)", re.IGNORECASE)
 _SCRIPT_TYPES = frozenset({b"", b"module", b"text/javascript", b"application/javascript"})
@@ -112,7 +116,7 @@ def find_scripts(document: bytes, known: frozenset[bytes] = frozenset()) -> Iter
     """Yield everything that could run and isn't known."""
     for match in _SCRIPT.finditer(document):
         shape = _shape(match)
-        if shape in known:
+        if shape in known or (match["attributes"] == b"" and _PAGE_DATA.fullmatch(match["body"])):
             continue
         if name := _inline(match):
             yield Script(_line(document, match), f"an inline script that isn't the theme's, {name}", name, _bare(shape))

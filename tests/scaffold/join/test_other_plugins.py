@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -10,6 +12,14 @@ from mkdocs.config import load_config
 from mkdocs.plugins import BasePlugin
 
 from tests.engines.sites import SmallSite
+
+READER = """
+from pathlib import Path
+
+def on_nav(nav, config, files):
+    assert all(Path(file.abs_src_path).read_bytes() == file.content_bytes for file in files)
+    Path("paths.txt").write_text("\\n".join(file.abs_src_path for file in files))
+"""
 
 
 def test_a_feed_plugin_only_sees_the_owners_pages(tmp_path):
@@ -51,3 +61,21 @@ def test_a_failing_plugin_is_named(tmp_path):
     site.configure()
     site.write("mkdocs.yml", "site_name: a\nplugins: [{macros: {module_name: gone}}, kubefolio]\n")
     assert "The plugin 'macros' failed with ImportError" in site.refuse("build")
+
+
+def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure(hooks=["mine.py"])
+    site.write("mine.py", READER)
+    subprocess.run([sys.executable, "-m", "kubefolio", "build"], cwd=tmp_path, check=True)
+    paths = [Path(line) for line in site.read("paths.txt").splitlines()]
+    assert [path for path in paths if path.name == "index.md"] == [tmp_path / "docs/index.md"]
+    assert [path.exists() for path in paths if path.name == "data-index.md"] == [False]
+
+
+def test_a_failing_markdown_extension_names_the_page(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure()
+    site.write("mkdocs.yml", site.read("mkdocs.yml") + "markdown_extensions: {pymdownx.snippets: {check_paths: true}}")
+    site.write("docs/index.md", '--8<-- "gone.md"')
+    assert "page 'index.md': Snippet at path 'gone.md'" in site.refuse("build")

@@ -16,7 +16,7 @@
 
     const byId = (id) => document.getElementById(id)?.closest(".app") ?? null;
     const chosen = () => byId(decodeURIComponent(location.hash.slice(1)));
-    const keep = (app) => history.replaceState(null, "", app ? `#${app.id}` : location.pathname + location.search);
+    const keep = (app) => history.replaceState(history.state, "", app ? `#${app.id}` : location.pathname + location.search);
 
     // A line through these points, with round corners. Every run lies in a gutter, so that it crosses no name.
     const draw = (points) => {

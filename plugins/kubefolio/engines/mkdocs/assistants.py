@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.structure.files import File, Files
+from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 
+from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.rendering.portfolio.seo import LLMS
 
@@ -52,7 +53,7 @@ def add_markdown(files: Files, config: MkDocsConfig) -> None:
         path = f"{file.dest_uri.removesuffix('html')}md"
         texts[url] = _copy_page(file.page)
         twin_urls[url] = f"{root}{path}"
-        twin = File.generated(config, f"{path}.txt", content=texts[url])
+        twin = generate_file(config, f"{path}.txt", texts[url])
         twin.dest_uri = path  # a source of this name would be a page
         files.append(twin)
     if listing := files.get_file_from_path(LLMS):
@@ -60,7 +61,7 @@ def add_markdown(files: Files, config: MkDocsConfig) -> None:
         listed = dict.fromkeys(_LINK_TARGET.findall(index))
         full_text = "\n".join(texts[url] for url in listed if url in texts)
         listing.content_string = _LINK_TARGET.sub(lambda link: twin_urls.get(link[0], link[0]), index)
-        files.append(File.generated(config, "llms-full.txt", content=full_text))
+        files.append(generate_file(config, "llms-full.txt", full_text))
 
 
 def to_markdown(content: str) -> str:

@@ -20,6 +20,7 @@ from mkdocs.structure.toc import get_toc
 from kubefolio.core.language import tr, use_language
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.theme import language_of
+from kubefolio.rendering.components.encode import decode_punctuation
 from kubefolio.rendering.components.links import APPLICATIONS, NOTES
 from kubefolio.rendering.markdown_extension import folder_of
 from kubefolio.rendering.pages.base import Document
@@ -52,7 +53,7 @@ class GeneratedPage(Page):
     def read_source(self, config: MkDocsConfig) -> None:  # noqa: ARG002  # MkDocs' signature
         """Read the front matter only; there's no Markdown."""
         self.markdown = ""
-        self.meta = dict(self.made.meta)
+        self.meta = decode_punctuation(self.made.meta)
 
     def render(self, config: MkDocsConfig, files: Files) -> None:
         """Put the sections together, with the owner's note and a table of contents."""

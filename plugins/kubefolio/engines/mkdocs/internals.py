@@ -17,6 +17,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort
 from mkdocs.livereload import LiveReloadServer
 from mkdocs.plugins import PluginCollection
+from mkdocs.structure.nav import Navigation, _add_previous_and_next_links, _get_by_type
 from mkdocs.structure.pages import Page
 
 
@@ -102,6 +103,15 @@ def add_search_entries(config: MkDocsConfig, entries: Iterable[dict[str, str]]) 
 def place_below(page: Page, parent: Page | None) -> None:
     """Make a page the child of another page instead of a section, as Material's blog does."""
     page.parent = parent  # type: ignore[assignment]
+
+
+def link_pages(nav: Navigation) -> None:
+    """Work out the order of the pages again, after the menu has changed."""
+    for page in nav.pages:
+        page.previous_page = None
+        page.next_page = None
+    nav.pages = _get_by_type(nav.items, Page)
+    _add_previous_and_next_links(nav.pages)
 
 
 def find_cause(abort: Abort) -> BaseException | None:

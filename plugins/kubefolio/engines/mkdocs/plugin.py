@@ -14,7 +14,6 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort, ConfigurationError, PluginError
 from mkdocs.livereload import LiveReloadServer
 from mkdocs.plugins import BasePlugin, event_priority
-from mkdocs.structure.files import File as SiteFile
 from mkdocs.structure.files import Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
@@ -29,9 +28,10 @@ from kubefolio.core.terminal import plain
 from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.assistants import add_markdown
 from kubefolio.engines.mkdocs.enter_key import EnterKey
+from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, take_notes
 from kubefolio.engines.mkdocs.log import open_log
-from kubefolio.engines.mkdocs.navigation import arrange, find_listing
+from kubefolio.engines.mkdocs.navigation import arrange, find_listing, tidy_section
 from kubefolio.engines.mkdocs.problems import log_problem, stop_on_error
 from kubefolio.engines.mkdocs.shared_blocks import share_blocks
 from kubefolio.engines.mkdocs.theme import (
@@ -74,6 +74,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self.content = Content()
         self.is_serving = False
         self._publishes = False
+        self._has_written_menu = False
         self._key = EnterKey()
         self._kept = KeptPages()
         self.other_plugins: dict[str, dict[str, Any]] = {}  # options of plugins in other languages, by language code
@@ -175,7 +176,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             self._add_pages(files, config)
             if not (self.is_serving or self.content.is_guest):
                 for path, card in draw_cards(self.content.portfolio):
-                    files.append(SiteFile.generated(config, path, content=card))
+                    files.append(generate_file(config, path, card))
         return files
 
     def _add_pages(self, files: Files, config: MkDocsConfig) -> None:
@@ -183,6 +184,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if not self.content.is_guest:
             drop_unused(files, config, own_page=self.content.site.look)
         named = {path: title for _, title, path in walk_nav(config.nav)}
+        self._has_written_menu = any(generated.path in named for generated in self.content.made)
         notes = take_notes(
             files, (generated.path for generated in self.content.made), self.content.refer, self.content.places.folder
         )
@@ -190,7 +192,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         for generated in self.content.made:
             # As bytes, which no system changes: facts.json may be signed.
             data = generated.content if isinstance(generated, Document) else generated.content.encode()
-            file = SiteFile.generated(config, generated.path, content=data)
+            file = generate_file(config, generated.path, data)
             file.dest_uri = f"{self.content.places.above}{file.dest_uri}"
             if theirs := taken.get(file.dest_uri):
                 raise PluginError(f"{PLUGIN}: a generated page would replace docs/{theirs}. Rename yours")
@@ -205,6 +207,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     def on_nav(self, nav: Navigation, *, config: MkDocsConfig, files: Files) -> Navigation:  # noqa: ARG002
         """Store the navigation, and make pages that another page lists children of that page."""
         self._nav = nav
+        if self.content.places.folder and not self._has_written_menu:
+            tidy_section(nav, files, self.content)
         arrange(nav, files, self.content)
         return nav
 
@@ -281,7 +285,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         texts = self.content.build_summaries(config.nav, files.get_file_from_path, config.site_description or "")
         for path, text in texts.items():
             if text and not (self.content.is_guest or Path(config.docs_dir, path).exists()):
-                files.append(SiteFile.generated(config, path, content=text))
+                files.append(generate_file(config, path, text))
         if self.is_serving:
             self._kept.reuse(env, config, self._nav, files)
         elif not (self.content.site.is_private or self.content.is_guest):

@@ -38,6 +38,8 @@ _PREFIX = re.compile(r"^(?:\[[\d:]+\] )?(?:WARNING -  )?(?:kubefolio: )?")
 _MACRO = re.compile(r"\[macros\] - ERROR.*?_File_: `(.*?)`\s+(?:_\w+_: |_Line .*?\*\*)(.*?)\**\s+```.*", re.DOTALL)
 """An error in a macro, with a traceback."""
 _OPTION = re.compile("^Config value (?=')")
+_FAILED_PAGE = re.compile("Error (?:reading|building) page ")
+"""MkDocs logs this when a Markdown extension or a template raises an exception."""
 _EMPTY = re.compile(r"Error reading page '.*':\s*")
 
 
@@ -62,6 +64,10 @@ def build_site(config_file: Path, site: Path, content: Content | None = None) ->
             raise PublishError("\n".join(map(plain, warnings)) or str(error)) from error
         except SystemExit as error:  # mkdocs-macros exits at a mistake in a page, right after it logs it
             raise PublishError(plain(warnings[-1]) if warnings else str(error)) from error
+        except Exception as error:
+            if warnings and _FAILED_PAGE.match(warnings[-1]) and not isinstance(error, KubefolioError):
+                raise PublishError(f"{plain(warnings[-1])}. For details: {MKDOCS} build") from error
+            raise
         lines = tuple(warnings)
         if not content.policy.is_strict:  # else MkDocs has stopped at its own
             ours = {plain(problem.text) for problem in content.reported}

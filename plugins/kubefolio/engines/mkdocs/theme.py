@@ -10,11 +10,12 @@ from jinja2 import Environment
 from jinja2.bccache import Bucket
 from markupsafe import Markup
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.structure.files import File, Files
+from mkdocs.structure.files import Files
 from mkdocs.theme import Theme
 
 from kubefolio.core.language import ENGLISH, use_language
 from kubefolio.core.mermaid import has_diagram, read_mermaid
+from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.templates import CompiledTemplates
 
@@ -76,7 +77,7 @@ def drop_unused(files: Files, config: MkDocsConfig, *, own_page: bool) -> None:
         if path.endswith(".map") or path in splitters or (own_page and _UNUSED.match(path)):
             files.remove(file)
     licence = metadata.distribution("mkdocs-material").read_text("licenses/LICENSE") or ""
-    files.append(File.generated(config, "assets/javascripts/LICENSE.txt", content=licence))
+    files.append(generate_file(config, "assets/javascripts/LICENSE.txt", licence))
 
 
 class _CompiledTheme(CompiledTemplates):
@@ -104,7 +105,7 @@ def add_mermaid(files: Files, config: MkDocsConfig) -> None:
     if any(file.page and has_diagram(file.page.content or "") for file in files):
         for path, content in read_mermaid().items():
             if not files.get_file_from_path(path):
-                files.append(File.generated(config, path, content=content))
+                files.append(generate_file(config, path, content))
 
 
 def translate_templates(env: Environment, config: MkDocsConfig) -> None:

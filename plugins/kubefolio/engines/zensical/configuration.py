@@ -36,7 +36,7 @@ def write_configuration(project: Project, folder: Path, main_url: str) -> None:
         extra.setdefault("scope", "/")
     config = {
         **own,
-        "nav": project.nav or [],
+        "nav": project.nav or None,
         "site_url": project.url or None,
         "strict": False,  # the pipeline's rules decide
         "watch": [],

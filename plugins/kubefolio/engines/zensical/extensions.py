@@ -8,9 +8,10 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from kubefolio.config.mkdocs_yml import PLUGIN
+from kubefolio.config.mkdocs_yml import GUARD, PLUGIN
 from kubefolio.config.python_tags import PythonName
 from kubefolio.engines.zensical import callbacks
+from kubefolio.engines.zensical.menu import list_menu_plugins
 from kubefolio.engines.zensical.project import Project
 from kubefolio.engines.zensical.workspace import GIT_PLUGINS, INCLUDES
 
@@ -23,7 +24,7 @@ Entry = dict[str, dict[str, Any]]
 
 
 def prepare_plugins(project: Project, folder: Path) -> list[Entry]:
-    """Return the owner's plugins without ours, and with our macros."""
+    """Return the owner's plugins without ours, and with our macros and menu."""
     plugins = []
     for name, options in _walk(project.config.get("plugins")):
         if name == "macros":
@@ -33,14 +34,15 @@ def prepare_plugins(project: Project, folder: Path) -> list[Entry]:
             options["exclude"] = [*options.get("exclude", ()), *generated]
         if not name.startswith(PLUGIN):
             plugins.append({name: options})
-    return plugins
+    return [*plugins, *list_menu_plugins(project)]
 
 
 def prepare_extensions(project: Project, folder: Path) -> list[Entry]:
     """Return the owner's Markdown extensions, or else Zensical's defaults, and ours."""
     defaults = importlib.import_module("zensical.config").DEFAULT_MARKDOWN_EXTENSIONS
     extensions = []
-    for name, options in _walk(project.config.get("markdown_extensions", defaults)):
+    listed = project.config.get("markdown_extensions", defaults)
+    for name, options in _walk(defaults if listed == [GUARD] else listed):
         if name == _MACROS:
             options.update(_prepare_macros(options, project, folder))
         extensions.append({name: {key: _name_function(value) for key, value in options.items()}})

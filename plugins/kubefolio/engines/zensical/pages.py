@@ -12,10 +12,12 @@ from typing import Any
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.mermaid import may_have_diagram, read_mermaid
+from kubefolio.engines.zensical.menu import write_menu
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.source import Source, find_address
 from kubefolio.pipeline.stories import POSTS
 from kubefolio.pipeline.written import split_front
+from kubefolio.rendering.components.encode import decode_punctuation
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, ENVIRONMENTS
 from kubefolio.rendering.markdown_extension import folder_of
 from kubefolio.rendering.portfolio.seo import build_head, draw_cards
@@ -59,9 +61,11 @@ def write_docs(project: Project, docs: Path) -> None:
     for generated in content.made:
         if generated.path.endswith(".md"):
             file = Source(generated.path, find_address(generated.path))
-            _write_page(project, docs, Page(file, *split_front(generated.content)))
+            meta, markdown = split_front(generated.content)
+            _write_page(project, docs, Page(file, decode_punctuation(meta), markdown))
         else:
             write_if_changed(docs / generated.path, generated.content)
+    write_menu(project, docs)
     if content.site.look and any(may_have_diagram(file.content_string) for file in project.written.values()):
         for path, data in read_mermaid().items():
             write_if_changed(docs / path, data)

@@ -23,6 +23,7 @@ _INVISIBLE = re.compile(
 )
 """Control characters, invisible and bidirectional ones, and those that YAML or UTF-8 reject."""
 _ENTITIES = {ord(c): f"&#{ord(c)};" for c in map(chr, range(0x21, 0x7F)) if not c.isalnum()}
+_PUNCTUATION = {_ENTITIES[ord(c)]: c for c in ".,:/-()%?+"} | {"&#39;": "\N{RIGHT SINGLE QUOTATION MARK}"}
 _INERT = (Markup, int)
 """Types that need no encoding."""
 _SPACES = {ord(c): " " for c in "\t\n\r\x85"}
@@ -147,6 +148,15 @@ def page_meta(title: str, description: str, *, hide: tuple[str, ...] = ()) -> di
     texts = {"title": str(encode(title)), "description": str(encode(description))}
     meta: dict[str, object] = {"generated": "kubefolio", "render_macros": False, **texts}
     return {**meta, "hide": list(hide)} if hide else meta
+
+
+def decode_punctuation(meta: Mapping[str, object]) -> dict[str, object]:
+    """Return a generated page's front matter for themes that escape it again, which would show `cert&#45;manager`."""
+    decoded = dict(meta)
+    for key in {"title", "description"} & meta.keys():
+        for entity, character in _PUNCTUATION.items():
+            decoded[key] = str(decoded[key]).replace(entity, character)
+    return decoded
 
 
 def front_matter(meta: Mapping[str, object]) -> str:

@@ -1,0 +1,32 @@
+"""Generated files that other plugins can treat like any other."""
+
+from __future__ import annotations
+
+import shutil
+import tempfile
+import weakref
+from functools import cached_property
+from pathlib import Path
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.files import File
+
+
+class _GeneratedFile(File):
+    """A file in memory, which is only saved if a plugin asks for its path."""
+
+    @cached_property
+    def abs_src_path(self) -> str:
+        folder = tempfile.mkdtemp(prefix="kubefolio-")
+        weakref.finalize(self, shutil.rmtree, folder, ignore_errors=True)
+        # Not `index.md`: plugins that link by a file's name would find the owner's ambiguous.
+        path = Path(folder, self.src_uri.replace("/", "-"))
+        path.write_bytes(self.content_bytes)
+        return str(path)
+
+
+def generate_file(config: MkDocsConfig, path: str, content: str | bytes) -> File:
+    """Return a new file of the site, for a path below docs/."""
+    file = _GeneratedFile.generated(config, path, content=content)
+    del file.abs_src_path  # MkDocs has set it to None
+    return file

@@ -1,0 +1,45 @@
+"""The cluster's section in a site without `nav`. Zensical's awesome-nav lets one folder have a menu of its own."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
+from kubefolio.pipeline.menu import list_menu_pages, name_section
+
+_PLUGIN = "awesome-nav"
+_OTHER_PLUGINS = {"literate-nav", "mkdocs-nav-weight"}
+_OUR_FILE = ".kubefolio-nav.yml"
+_USUAL_ORDER = {"sort": {"type": "alphabetical", "by": "filename", "sections": "last"}}
+
+
+def list_menu_plugins(project: Project) -> list[dict[str, dict[str, str]]]:
+    """Return the plugin to add, if nothing else makes the menu."""
+    return [{_PLUGIN: {"filename": _OUR_FILE}}] if _name_menu_file(project) == _OUR_FILE else []
+
+
+def write_menu(project: Project, docs: Path) -> None:
+    """Write title and pages of the section, unless the owner has."""
+    content = project.content
+    prefix = content.places.folder
+    name = _name_menu_file(project)
+    if not name or (project.docs / prefix / name).exists():
+        return
+    if name == _OUR_FILE:
+        write_if_changed(docs / name, dump_yaml(_USUAL_ORDER))
+    own_pages = [path for path in project.written if path.startswith(prefix)]
+    pages = [path.removeprefix(prefix) for path in (*own_pages, *list_menu_pages(content.made, prefix))]
+    neighbours = [path.stem for path in project.docs.iterdir() if path != project.docs / prefix]
+    section = {"title": name_section(content.site.language, neighbours), "nav": pages or ["*/index.md"]}
+    write_if_changed(docs / prefix / name, dump_yaml(section))
+
+
+def _name_menu_file(project: Project) -> str:
+    """Return the name of the files that make the menu; empty if it isn't ours to arrange."""
+    plugins = list_plugins(project.config)
+    if not project.content.places.folder:
+        return ""
+    if _PLUGIN in plugins:
+        return str((plugins[_PLUGIN] or {}).get("filename", ".nav.yml"))
+    return "" if project.nav or _OTHER_PLUGINS & plugins.keys() else _OUR_FILE

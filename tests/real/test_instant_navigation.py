@@ -1,0 +1,79 @@
+"""Our pages in a theme that swaps pages without loading them. Chromium is the judge."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+import yaml
+from playwright.sync_api import expect
+
+from tests.engines.sites import SmallSite
+from tests.real.servers.ports import free_port
+
+PAGES = (
+    *("architecture", "applications", "applications/immich", "dependencies", "delivery"),
+    *("reliability", "checks", "evidence", "measures", "data"),
+)
+FEATURES = ["navigation.instant", "navigation.instant.progress", "navigation.indexes", "navigation.tracking"]
+
+
+def build(folder, engine, port, pages, **options):
+    site = SmallSite(folder, engine)
+    config = {
+        "site_name": "Handbook",
+        "site_url": f"http://127.0.0.1:{port}/",
+        "theme": {"name": "material", "font": False, "features": FEATURES},
+        "plugins": [{"kubefolio": {"engine": engine, "look": False, "prefix": "cluster/", **options}}],
+    }
+    site.write("mkdocs.yml", yaml.safe_dump(config))
+    site.write("docs/index.md", "# Handbook\n\n" + "".join(f"- [{name}](cluster/{name}/index.md)\n" for name in pages))
+    site.succeed("build", "--strict")
+    return folder / "site"
+
+
+def use_map(page):
+    page.locator(".kf-map.js .app > a").first.click()
+    expect(page.locator(".kf-map.on .app.me")).to_have_count(1)
+
+
+def use_filter(page):
+    page.locator(".kf-find.is-ready [name=find]").fill("immich")
+    expect(page.locator(".kf-apps th[scope=row]:visible")).to_have_count(1)
+
+
+def open_outage(page):
+    page.locator("article svg a rect").first.click()
+    expect(page).to_have_url(re.compile(r"reliability/#d\d"))
+    expect(page.locator(f"[id='{page.url.partition('#')[2]}']")).to_be_in_viewport()
+    page.go_back()
+
+
+ACTIONS = {"architecture": use_map, "applications": use_filter, "reliability": open_outage}
+
+
+def click_through(browser, url, pages):
+    errors = []
+    with browser.page() as page:
+        page.on("pageerror", lambda error: errors.append(str(error)))
+        page.on("console", lambda line: line.type == "error" and errors.append(f"{line.text} {line.location}"))
+        page.goto(url, wait_until="networkidle")
+        page.evaluate("window.stayed = true")
+        heading = page.locator("article h1").first
+        for name in pages:
+            page.locator("article").get_by_role("link", name=name, exact=True).click()
+            expect(heading).not_to_contain_text("Handbook")
+            if name in ACTIONS:
+                ACTIONS[name](page)
+            page.go_back()
+            expect(heading).to_contain_text("Handbook")
+            assert page.evaluate("window.stayed"), name
+            assert errors == [], name
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_every_page_works_after_a_click(tmp_path, engine, serve_site, browser):
+    port = free_port()
+    site = build(tmp_path, engine, port, PAGES)
+    assert {page.parent.name for page in site.glob("cluster/*/index.html")} <= set(PAGES)
+    click_through(browser, serve_site(site, port=port).url, (*PAGES, *ACTIONS))
