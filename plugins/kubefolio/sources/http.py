@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import math
 import socket
+import ssl
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -16,9 +17,10 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 import urllib3
 from urllib3 import PoolManager
-from urllib3.connection import HTTPConnection
+from urllib3.connection import HTTPConnection, HTTPSConnection
 from urllib3.exceptions import HTTPError, MaxRetryError, NewConnectionError, ProxyError, SSLError
 from urllib3.exceptions import TimeoutError as TimedOut
+from urllib3.util import create_urllib3_context, resolve_cert_reqs
 
 from kubefolio.core.language import Message
 
@@ -183,6 +185,8 @@ class Bounded(_Base):
 
     def connect(self) -> None:
         self._bound_reads()
+        if isinstance(self, HTTPSConnection):
+            self.ssl_context = _create_tls_context(self)
         super().connect()
 
     def getresponse(self) -> Any:  # noqa: ANN401  # urllib3's own type of answer
@@ -192,6 +196,16 @@ class Bounded(_Base):
     def _bound_reads(self) -> None:
         self.deadline = time.monotonic() + (self.timeout or math.inf)
         self.response_class = partial(_Answer, self)  # type: ignore[assignment]  # http.client only calls it
+
+
+def _create_tls_context(connection: HTTPSConnection) -> ssl.SSLContext:
+    """Return a context that verifies as kubectl does, on every Python. urllib3 adds the connection's certificates."""
+    context = create_urllib3_context(cert_reqs=resolve_cert_reqs(connection.cert_reqs))
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the CAs of older MicroK8s and EKS lack extensions
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # a kubeconfig may have only an intermediate CA
+    if not (connection.ca_certs or connection.ca_cert_data):
+        context.load_default_certs()
+    return context
 
 
 class _Answer(HTTPResponse):

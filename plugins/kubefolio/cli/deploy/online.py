@@ -10,8 +10,6 @@ from http import HTTPStatus
 from pathlib import Path
 from urllib.parse import urlsplit
 
-import urllib3
-
 from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding
@@ -25,6 +23,7 @@ from kubefolio.model.zones import TUNNEL
 from kubefolio.scaffold.entrances import find_open_routes
 from kubefolio.scaffold.layout import find_pipeline
 from kubefolio.scaffold.repository import find_repository
+from kubefolio.sources.forward_proxy import create_pool
 from kubefolio.sources.http import Connection, FetchError, Limits
 
 
@@ -58,7 +57,7 @@ def _check_data(url: str, remote: str, *, is_live: bool) -> Finding:
     settings = load_settings(CONFIG)
     status_url = f"{url}{settings.prefix}data/status.json"
     try:
-        status = json.loads(Connection(status_url, urllib3.PoolManager(), {}, Limits(total_s=15)).get(""))
+        status = json.loads(Connection(status_url, create_pool(url), {}, Limits(total_s=15)).get(""))
         latest = datetime.fromisoformat(status["latest"]).astimezone(UTC)
     except FetchError as error:
         return Finding("error", f"{url} can't be read: {error.reason}", "Site", next=_explain_pages(error, remote))
