@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 import subprocess
@@ -10,6 +11,11 @@ from pathlib import Path
 
 import pytest
 import yaml
+
+from tests.real.certificates import write_chain
+from tests.real.servers.faults import Answer, Faults
+from tests.real.servers.httpserver import serving
+from tests.real.servers.programs import find_program
 
 ROOT = Path(__file__).parents[2]
 STEPS = {one.get("name"): one for one in yaml.safe_load((ROOT / "action.yml").read_text("utf-8"))["runs"]["steps"]}
@@ -32,12 +38,14 @@ def git(folder: Path, *command: str) -> None:
     subprocess.run(["git", *who, *command], cwd=folder, check=True)
 
 
-def run(step: str, folder: Path, arguments: str, command_name: str = "check") -> subprocess.CompletedProcess[str]:
+def run(
+    step: str, folder: Path, arguments: str, command_name: str = "check", **variables: str
+) -> subprocess.CompletedProcess[str]:
     temp = next(one for one in folder.parents if (one / "kubefolio").is_dir())
     known = {"RUNNER_TEMP": str(temp), "GITHUB_STEP_SUMMARY": str(temp / "summary.md")}
     environment = {**os.environ, **known, "COMMAND": command_name, "ARGUMENTS": arguments, "PULL_REQUEST": ""}
     command = ["bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", STEPS[step]["run"]]
-    return subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
+    return subprocess.run(command, cwd=folder, env=environment | variables, capture_output=True, text=True, check=False)
 
 
 def test_a_failed_claim_is_annotated_at_its_line(repository: Path) -> None:
@@ -58,7 +66,23 @@ def test_a_site_without_mistakes_passes(repository: Path) -> None:
     assert "::" not in done.stdout
 
 
-def test_a_pull_request_gets_a_comment_with_its_changes(repository: Path) -> None:
+def test_an_unknown_command_fails(repository):
+    assert run("Know the command", repository, "", "build").returncode == 2
+    assert run("Know the command", repository, "", "diff").returncode == 0
+
+
+def test_a_pull_request_gets_one_comment_and_those_of_other_workflows_stay(repository, tmp_path):
+    find_program("gh")
+    comments = ["A diff of another workflow"]
+
+    def github(request):
+        if request.method == "POST":
+            comments.extend((json.loads(request.body)["body"], "A later one"))
+        elif request.method == "PATCH":
+            comments[int(request.path.rpartition("/")[2])] = json.loads(request.body)["body"]
+        listed = [{"id": number, "body": body, "user": {"type": "Bot"}} for number, body in enumerate(comments)]
+        return Answer(body=json.dumps(listed).encode())
+
     application = """apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata: {name: immich, namespace: argocd}
@@ -66,12 +90,25 @@ spec:
   source: {repoURL: "https://charts.example.net", chart: immich, targetRevision: VERSION}
   destination: {namespace: immich, server: "https://kubernetes.default.svc"}
 """
-    for version in ("0.9.0", "0.10.0"):
+    for version in ("0.9.0", "0.10.0", "0.11.0"):
         (repository / "immich.yaml").write_text(application.replace("VERSION", version))
         git(repository, "add", ".")
         git(repository, "commit", "--quiet", "--message", version)
-    done = run("Diff", repository, "HEAD^1 HEAD")
-    assert done.returncode == 0, done.stderr
+    with serving(github, Faults(), write_chain(tmp_path)) as url:
+        runner = {
+            "GH_HOST": url.removeprefix("https://"),
+            "GH_ENTERPRISE_TOKEN": "word",
+            "GH_NO_UPDATE_NOTIFIER": "1",
+            "GITHUB_REPOSITORY": "me/lab",
+            "PULL_REQUEST": "7",
+            "SSL_CERT_FILE": str(tmp_path / "root.crt"),
+        }
+        for commits in ("HEAD~2 HEAD~1", "HEAD~2 HEAD"):
+            done = run("Diff", repository, commits, **runner)
+            assert (done.returncode, done.stdout) == (0, ""), done.stderr
+    first, ours, last = comments
+    assert (first, last) == ("A diff of another workflow", "A later one")
+    assert "0.11.0" in ours
     assert "0.10.0" in (repository.parent / "summary.md").read_text("utf-8")
 
 
