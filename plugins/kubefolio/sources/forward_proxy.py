@@ -54,8 +54,8 @@ def create_pool(server: str, **options: Any) -> urllib3.PoolManager:  # noqa: AN
 
 def _find_in_environment(server: SplitResult) -> str:
     address = _read_variable(f"{server.scheme.upper()}_PROXY")
-    exempt = ["localhost", "127.0.0.0/8", "::1", *_read_variable("NO_PROXY").lower().replace(",", " ").split()]
-    if not address or any(_matches(server, entry) for entry in exempt):
+    exempt = ["127.0.0.0/8", "::1", *_read_variable("NO_PROXY").lower().replace(",", " ").split()]
+    if not address or server.hostname == "localhost" or any(_matches(server, entry) for entry in exempt):
         return ""
     return address if "://" in address else f"http://{address}"
 
