@@ -106,6 +106,24 @@ def test_the_public_edition_has_the_same_states():
         assert application.health_verdict.value.state == state
 
 
+@pytest.mark.parametrize(
+    ("addresses", "running", "state"),
+    [
+        ([], [workload(), pod()], "healthy"),
+        ([], [DOWN, CRASHING], "crashing"),
+        ([{"ip": "192.0.2.1"}], [workload(), pod()], "starting"),
+    ],
+)
+def test_the_pods_decide_while_argo_cd_waits_for_the_address_of_an_ingress(addresses, running, state):
+    ingress = thing("networking.k8s.io/v1", "Ingress", "shop/shop", status={"loadBalancer": {"ingress": addresses}})
+    progressing = argo_application("Progressing")
+    progressing["status"]["resources"].append({"kind": "Ingress", "namespace": "shop", "name": "shop"})
+    facts = read_objects([progressing, ingress, *running])
+    for edition in (facts, public(facts)):
+        (application,) = applications(edition)
+        assert application.health_verdict.value.state == state
+
+
 def test_a_stuck_update_shows_the_version_that_runs():
     page = read_page([argo_application(), *STUCK])
     assert "failed to update" in page

@@ -167,6 +167,8 @@ class Route(Tracked, frozen=True):
     """By annotations, as are `clients` and `funnel`."""
     clients: Private[Clients | None] = None
     funnel: Public[bool | None] = None
+    has_address: Public[bool | None] = None
+    """Of an Ingress; None for other routes, and if it wasn't recorded."""
 
     def list_served(self) -> Iterator[tuple[tuple[str, str], tuple[str, ...]]]:
         """Yield namespace and name of each Service that it leads to, with the hosts that lead there."""

@@ -107,7 +107,8 @@ def waits_for_address(application: GitopsApplication, facts: FactSet) -> bool:
 
 @once
 def _list_ingresses_without_address(facts: FactSet) -> frozenset[Key]:
-    return frozenset(("Ingress", route.namespace, route.name) for route in seen(facts.ingresses) if not route.addresses)
+    waiting = [route for route in seen(facts.ingresses) if route.has_address is False]
+    return frozenset(("Ingress", route.namespace, route.name) for route in waiting)
 
 
 def _judge_parts(draft: Draft, facts: FactSet) -> Iterator[PartHealth]:

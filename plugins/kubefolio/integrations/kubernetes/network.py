@@ -34,6 +34,10 @@ def inside(several: list[str] | None, one: str | None) -> tuple[Text, ...]:
     return _addresses(several or [one])
 
 
+def _has_address(addresses: list[str], names: list[str]) -> bool:
+    return bool(outside(addresses, names))
+
+
 def outside(
     addresses: list[str],
     names: list[str],
@@ -194,6 +198,7 @@ _INGRESS = ROUTE | {
         types=[list[msgspec.Raw], str, str, *[str] * len(_CERTIFICATES)],
     ),
     "addresses": convert(outside, *BALANCER),
+    "has_address": convert(_has_address, *BALANCER),
     "scheme": aws_load_balancer.ANNOTATION.format("scheme"),
     "dns_targets": external_dns.TARGETS,
     "entry_points": convert(split_list, traefik.ANNOTATION.format("entrypoints"), types=[str]),
