@@ -20,6 +20,8 @@ git:
   path: .
   # How many commits to fetch. 0: all, for plugins that read the history.
   depth: 1
+  # Let the builder write into its clone, for plugins that keep a cache there.
+  writable: false
 # How often `live` builds the site again.
 interval: 15m
 persistence:
@@ -37,6 +39,8 @@ history: ""
 gitops: ""
 # Prometheus, as in http://prometheus-operated.monitoring.svc:9090. Empty: what mkdocs.yml says.
 prometheus: ""
+# The URLs of sources.kubernetes.tunnels in mkdocs.yml, so that the network policy allows them.
+tunnels: []
 
 collector:
   # What your site calls this cluster.

@@ -14,26 +14,29 @@ GOOD = f'kubefolio_builds_total{{namespace="{NAME}",result="good"}}'
 FAILED = f'kubefolio_builds_total{{namespace="{NAME}",result="failed"}}'
 CLAIMS = f'kubefolio_claims_failed{{namespace="{NAME}"}}'
 SOURCES = f'kubefolio_sources_failed{{namespace="{NAME}"}}'
+PROBLEMS = f'kubefolio_build_problems{{namespace="{NAME}"}}'
 OBSERVED = f'kubefolio_data_timestamp_seconds{{namespace="{NAME}"}}'
 MAX_AGE = f'kubefolio_data_max_age_seconds{{namespace="{NAME}"}}'
 HEALTHY = {
-    GOOD: "0+1x200",
-    FAILED: "0x200",
-    CLAIMS: "0x200",
-    SOURCES: "0x200",
-    OBSERVED: "0+60x200",
-    MAX_AGE: "3600x200",
+    GOOD: "0+1x400",
+    FAILED: "0x400",
+    CLAIMS: "0x400",
+    SOURCES: "0x400",
+    PROBLEMS: "0x400",
+    OBSERVED: "0+60x400",
+    MAX_AGE: "3600x400",
 }
 """A sample for each minute, in promtool's notation."""
 CASES = {
     "all is well": ({}, []),
-    "one failed build among good ones": ({FAILED: "0x150 1x50"}, []),
-    "only failed builds": ({GOOD: "5x200", FAILED: "0+1x200"}, ["KubefolioBuildsFail"]),
-    "a missed claim": ({CLAIMS: "0x150 1x50"}, ["KubefolioClaimMissed"]),
-    "a source that stays down": ({SOURCES: "0x150 1x50"}, ["KubefolioSourceFails"]),
-    "a source that fails for one build": ({SOURCES: "0x184 1x16"}, []),
-    "old data": ({OBSERVED: "0x200"}, ["KubefolioDataOld"]),
-    "another site's claim": ({CLAIMS.replace(NAME, "other"): "1x200"}, []),
+    "one failed build among good ones": ({FAILED: "0x350 1x50"}, []),
+    "only failed builds": ({GOOD: "5x400", FAILED: "0+1x400"}, ["KubefolioBuildsFail"]),
+    "a missed claim": ({CLAIMS: "0x350 1x50"}, ["KubefolioClaimMissed"]),
+    "a source that stays down": ({SOURCES: "0x350 1x50"}, ["KubefolioSourceFails"]),
+    "a source that fails for one build": ({SOURCES: "0x384 1x16"}, []),
+    "a problem that stays": ({PROBLEMS: "1x400"}, ["KubefolioBuildProblems"]),
+    "old data": ({OBSERVED: "0x400"}, ["KubefolioDataOld"]),
+    "another site's claim": ({CLAIMS.replace(NAME, "other"): "1x400"}, []),
 }
 
 
@@ -48,7 +51,7 @@ def test_exactly_these_alerts_fire(rules, series, alerts, tmp_path):
         promtool = find_program("promtool")
     firing = {
         "expr": 'count by (alertname) (ALERTS{alertstate="firing"})',
-        "eval_time": "200m",
+        "eval_time": "400m",
         "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1} for alert in alerts],
     }
     samples = [{"series": name, "values": values} for name, values in (HEALTHY | series).items()]

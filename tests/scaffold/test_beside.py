@@ -178,6 +178,19 @@ def test_files_that_git_ignores_are_named():
     assert "git add --force vendor/kubefolio-" in init()
 
 
+def test_the_pod_gets_what_plugins_and_tunnels_need():
+    options = {"sources": {"kubernetes": {"tunnels": ["http://cloudflared.edge.svc:2000"]}}, "private_values": "../a"}
+    plugins = ["material/social", "git-revision-date-localized", {"kubefolio": options}]
+    Path("mkdocs.yml").write_text(yaml.safe_dump({"plugins": plugins}))
+    findings = add_deploy("argocd", HOST, TargetCluster(), asks=False)
+    manifests = helm.template(Path("vendor/kubefolio"), load("deploy/values.yaml"), name="a", namespace="a")
+    assert "--depth=0" in manifests
+    assert "mountPath: /git readOnly: false" in " ".join(manifests.split())
+    assert 'kubernetes.io/metadata.name: "edge"' in manifests
+    assert "libcairo2" in Path("kubefolio.Dockerfile").read_text()
+    assert any(finding.text.startswith("../a isn't in Git") for finding in findings)
+
+
 def test_the_owner_gets_the_lines_to_change_in_their_own_build():
     Path("Dockerfile").write_text("FROM python:3.9-slim\n# mkdocs build\nRUN mkdocs build -s -d /out && ls\n")
     added = [line.strip() for line in init("image").partition("Dockerfile:1")[2].splitlines() if "+ " in line]

@@ -6,6 +6,7 @@ A policy sees a pod's port and not its Service's, so a server in the cluster is 
 {{- $namespaces := list }}
 {{- $outside := list }}
 {{- $urls := list .Values.git.repository .Values.gitops .Values.prometheus .Values.collector.repository }}
+{{- $urls = concat $urls (.Values.tunnels | default list) }}
 {{- range $url := compact $urls }}
   {{- $parts := urlParse $url }}
   {{- $host := $parts.hostname | lower | trimSuffix "." }}

@@ -58,6 +58,14 @@ spec:
           annotations:
             summary: The site shows a claim that isn't met.
             description: {{ $log }}
+        - alert: KubefolioBuildProblems
+          expr: max by (namespace) (kubefolio_build_problems{namespace="{{ .Release.Namespace }}"}) > 0
+          for: 6h
+          labels:
+            severity: warning
+          annotations:
+            summary: The site is online, but has had problems for six hours that would stop a strict build.
+            description: {{ $log }}
         - alert: KubefolioSourceFails
           expr: max by (namespace) (kubefolio_sources_failed{namespace="{{ .Release.Namespace }}"}) > 0
           for: 30m

@@ -148,7 +148,7 @@ spec:
               mountPath: /srv/kubefolio
             - name: git
               mountPath: /git
-              readOnly: true
+              readOnly: {{ not .Values.git.writable }}
             - name: builder-tmp
               mountPath: /tmp
             {{- if $historyClaim }}

@@ -43,7 +43,7 @@ def render_pipelines(way: str, repository: Repository, settings: Settings) -> di
         "build": name_build(settings),
         "snapshots": list_snapshots(settings),
         "site_dir": str(config.get("site_dir") or "site"),
-        "draws_cards": "social" in list_plugins(config),
+        "draws_cards": "social" in _name_plugins(),
         "needs_history": needs_history(),
         "stage": _choose_stage(repository),
     }
@@ -100,4 +100,13 @@ def list_snapshots(settings: Settings) -> list[tuple[str, str, str]]:
 
 def needs_history() -> bool:
     """Return whether a plugin takes dates or authors from Git's history."""
-    return any(name.startswith("git-") or name == "rss" for name in list_plugins(read_config(Path("mkdocs.yml"))))
+    return any(name.startswith("git-") or name == "rss" for name in _name_plugins())
+
+
+def keeps_cache() -> bool:
+    """Return whether a plugin writes into the site's folder."""
+    return not _name_plugins().isdisjoint({"git-committers", "optimize", "privacy", "projects", "rss", "social"})
+
+
+def _name_plugins() -> set[str]:
+    return {name.removeprefix("material/") for name in list_plugins(read_config(Path("mkdocs.yml")))}

@@ -18,7 +18,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.scaffold import cluster
 from kubefolio.scaffold.layout import find_application, find_values
-from kubefolio.scaffold.pipelines import needs_history
+from kubefolio.scaffold.pipelines import keeps_cache, needs_history
 from kubefolio.scaffold.repository import Repository, find_remote, name_image, to_https
 from kubefolio.scaffold.routing import Routing
 
@@ -57,6 +57,8 @@ def render_settings(
         "is_live": is_live,
         "no_tag": NO_TAG,
         "needs_history": needs_history(),
+        "keeps_cache": keeps_cache(),
+        "tunnels": target.sources.kubernetes and target.sources.kubernetes.tunnels,
         "name": name,
         "repository": repository,
         "image": target.image or name_image(repository),

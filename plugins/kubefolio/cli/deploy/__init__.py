@@ -14,6 +14,7 @@ from kubefolio.cli.deploy.files import (
     check_files,
     check_pipeline,
     check_pushed,
+    check_settings,
     check_snapshots,
     check_tag,
     find_way,
@@ -52,6 +53,7 @@ def _check_steps() -> Iterator[Finding]:
     remote = find_remote(Path())
     yield from check_files(settings)
     yield from check_pipeline(way)
+    yield from check_settings(settings)
     if way != "argocd":
         yield from check_snapshots(settings)
     if way == "pages":

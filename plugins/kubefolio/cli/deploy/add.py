@@ -9,7 +9,7 @@ from textwrap import indent
 from urllib.parse import urlsplit
 
 from kubefolio.cli.deploy.argocd import read_application
-from kubefolio.cli.deploy.files import check_history, check_pipeline, find_way
+from kubefolio.cli.deploy.files import check_history, check_pipeline, check_settings, find_way
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.disclosure import warn_of_disclosure
 from kubefolio.cli.options import CONFIG
@@ -90,6 +90,7 @@ def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, im
         problems += warn_of_disclosure(settings)
     problems += check_history(settings)
     problems += check_pipeline(way)
+    problems += check_settings(settings)
     problems += _describe_kept(changes)
     problems += _describe_own_build(settings)
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]

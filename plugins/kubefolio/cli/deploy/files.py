@@ -107,6 +107,21 @@ def check_pipeline(way: str) -> Iterator[Finding]:
         yield Finding("error", "ignores files that CI needs", "Git", next=f"git add --force {shlex.join(ignored)}")
 
 
+def check_settings(settings: Settings) -> Iterator[Finding]:
+    """Yield the options that work on this computer, but not in the pod or in CI."""
+    if settings.clusters and read_mode() == "live":
+        text = "mode: live reads one cluster, and the site has several. Use collectors with mode: image"
+        yield Finding("error", text, file=find_values())
+    root = find_repository().root.resolve()
+    for option in ("measures", "private_values", "standard"):
+        path = getattr(settings, option)
+        if not isinstance(path, str):
+            continue
+        if run("git", "check-ignore", path) or not Path(path).resolve().is_relative_to(root):
+            text = f"{path} isn't in Git, so it's missing elsewhere. Set '{option}' with !ENV, only on this computer"
+            yield Finding("warning", text, "Files")
+
+
 def check_snapshots(settings: Settings) -> Iterator[Finding]:
     """Yield an error for each cluster whose data CI wouldn't find."""
     for cluster, file, _ in list_snapshots(settings):

@@ -17,6 +17,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.scaffold.cluster import find_argocd_namespace, is_ambient
 from kubefolio.scaffold.entrances import list_entrances
 from kubefolio.scaffold.layout import find_application, find_values
+from kubefolio.scaffold.pipelines import keeps_cache
 from kubefolio.scaffold.routing import plan_routing
 from kubefolio.scaffold.values import (
     can_pod_read,
@@ -43,6 +44,7 @@ def check_values(
         yield from _check_route(values, site, facts, cluster)
         yield from _check_host(str(values.get("host")), site, facts)
     if values.get("mode", "live") == "live":
+        yield from _check_builder(values, sources.kubernetes or KubernetesSettings())
         yield from _check_gitops(values, sources)
         yield from _check_prometheus(values, sources, facts)
     yield from _check_mesh(values, site, facts)
@@ -75,6 +77,17 @@ def _check_host(host: str, site: SiteApplication, facts: FactSet) -> Iterator[Fi
             other = f"{route.kind} {route.namespace}/{route.name}"
             text = f"{other} already serves {host}.\nRemove it once the new site is healthy, or set another host."
             yield Finding("warning", text, "Route")
+
+
+def _check_builder(values: dict[str, Any], cluster: KubernetesSettings) -> Iterator[Finding]:
+    if keeps_cache() and not read_section(values, "git").get("writable"):
+        yield Finding("warning", "a plugin keeps a cache in the site's folder. Set git.writable", file=find_values())
+    if cluster.kubeconfig:
+        yield Finding("error", "the pod has no such file as 'kubeconfig' names. Use $KUBECONFIG instead", "Cluster")
+    has_policy = read_section(values, "networkPolicy").get("enabled", True)
+    for url in cluster.tunnels:
+        if has_policy and url not in str(values.get("tunnels")):
+            yield Finding("warning", f"the network policy blocks {url}. Add it to tunnels", file=find_values())
 
 
 def _check_gitops(values: dict[str, Any], sources: SourcesSettings) -> Iterator[Finding]:
