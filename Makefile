@@ -76,7 +76,7 @@ published: .venv/site ## publish the site into .cache/published, as the image se
 dist: programs .venv/release ## build what a release publishes into dist/, and try it in an empty environment
 	@tools/dist
 
-image-test: .venv/test ## build both images without a daemon, and serve from one of them (minutes; Debian, root)
+image-test: .venv/test servers ## build our images and those that init writes, and serve from them (minutes; Debian, root)
 	@tests/image/install-tools
 	KUBEFOLIO_IMAGE_TEST=1 $(BIN)/python -m pytest tests/image
 

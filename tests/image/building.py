@@ -49,14 +49,27 @@ class Workshop:
 
     folder: Path
 
+    @property
+    def command(self) -> list[str]:
+        """Return buildah, with its images in this folder."""
+        store = ["--storage-driver=vfs", f"--root={self.folder}/store", f"--runroot={self.folder}/run"]
+        return [str(find_program("buildah")), *store]
+
+    @property
+    def build_options(self) -> list[str]:
+        """Return the options that hand the base image and the wheels to a build."""
+        bases = [f"--build-arg={name}_IMAGE=localhost/base" for name in ("PYTHON", "NGINX")]
+        places = {"wheels": "/wheels", "pip.conf": "/etc/pip.conf", "uv.toml": "/etc/uv/uv.toml"}
+        mounts = [f"--volume={self.folder}/{name}:{place}:ro" for name, place in places.items()]
+        return ["--isolation=chroot", *bases, *mounts]
+
     def buildah(self, *arguments: str | Path) -> str:
         """Run buildah; return its standard output."""
         return self.run(*arguments).stdout.strip()
 
     def run(self, *arguments: str | Path, folder: Path = REPOSITORY) -> subprocess.CompletedProcess[str]:
         """Run buildah in a folder; return its output."""
-        store = ("--storage-driver", "vfs", "--root", self.folder / "store", "--runroot", self.folder / "run")
-        command = [find_program("buildah"), *store, *arguments]
+        command = [*self.command, *arguments]
         done = subprocess.run(
             list(map(str, command)), cwd=folder, capture_output=True, text=True, timeout=_LIMIT_S, check=False
         )
@@ -71,34 +84,40 @@ class Workshop:
             command = ["mmdebstrap", "--variant=minbase", f"--include={_PACKAGES}", SUITE, f"{rootfs}.new.tar"]
             subprocess.run(command, check=True, capture_output=True, timeout=_LIMIT_S)
             Path(f"{rootfs}.new.tar").rename(rootfs)
-        (self.folder / "Base").write_text(f"FROM scratch\nADD {rootfs.name} /\n")
-        self.buildah("bud", "-q", "-f", self.folder / "Base", "-t", "localhost/base", _CACHE)
+        (self.folder / "Base").write_text(f"FROM scratch\nADD {rootfs.name} /\nRUN python3 -m venv /usr/local\n")
+        self.buildah("bud", "--isolation=chroot", "-q", "-f", self.folder / "Base", "-t", "localhost/base", _CACHE)
 
     def download_wheels(self) -> None:
         """Download the wheels for the Dockerfile's Python."""
-        platforms = [word for platform in _PLATFORMS for word in ("--platform", platform)]
-        options = ("--only-binary=:all:", "--python-version", "3.13", "--implementation", "cp", *platforms)
         for name in ("uv", "build", "site", "sbom"):
-            locked = REPOSITORY / "requirements" / f"{name}.txt"
-            pip = [sys.executable, "-m", "uv", "tool", "run", "pip", "download", "-q", "-d", self.folder / "wheels"]
-            command = [*pip, *options, "--no-deps", "--require-hashes", "-r", locked]
-            subprocess.run(list(map(str, command)), check=True, capture_output=True, timeout=_LIMIT_S)
+            self.download("--no-deps", "--require-hashes", "-r", REPOSITORY / "requirements" / f"{name}.txt")
         (self.folder / "pip.conf").write_text("[global]\nno-index = true\nfind-links = /wheels\n")
         (self.folder / "uv.toml").write_text('no-index = true\nfind-links = ["/wheels"]\n')
 
+    def download(self, *requirements: str | Path) -> None:
+        """Download packages that have wheels."""
+        platforms = [f"--platform={platform}" for platform in _PLATFORMS]
+        options = ("--only-binary=:all:", "--python-version=3.13", "--implementation=cp", *platforms)
+        self.pip("download", f"--dest={self.folder}/wheels", *options, *requirements)
+
+    def pip(self, *arguments: str | Path) -> None:
+        """Run pip on the host."""
+        command = [sys.executable, "-m", "uv", "tool", "run", "pip", "--quiet", *arguments]
+        subprocess.run(command, check=True, timeout=_LIMIT_S)
+
     def build(self, target: str, context: Path = REPOSITORY, **arguments: str) -> Image:
         """Build a target of the Dockerfile from a folder."""
-        bases = {"PYTHON_IMAGE": "localhost/base", "NGINX_IMAGE": "localhost/base", **arguments}
-        given = [word for name, value in bases.items() for word in ("--build-arg", f"{name}={value}")]
-        places = {"wheels": "/wheels", "pip.conf": "/etc/pip.conf", "uv.toml": "/etc/uv/uv.toml"}
-        mounts = [word for name, place in places.items() for word in ("-v", f"{self.folder}/{name}:{place}:ro")]
+        given = [f"--build-arg={name}={value}" for name, value in arguments.items()]
         tag = f"localhost/{target}-{context.name}"
-        options = ("--isolation", "chroot", "--target", target, *given, *mounts)
-        done = self.run("bud", *options, "-t", tag, ".", folder=context)
+        done = self.run("bud", *self.build_options, f"--target={target}", *given, "-t", tag, ".", folder=context)
+        return self.open(tag, done.stdout + done.stderr)
+
+    def open(self, tag: str, log: str = "") -> Image:
+        """Return an image of the workshop."""
         container = self.buildah("from", "--pull-never", tag)
         told = self.buildah("inspect", "--type", "image", tag)
         root = Path(self.buildah("mount", container))
-        return Image(json.loads(told)["OCIv1"]["config"], root, done.stdout + done.stderr + told)
+        return Image(json.loads(told)["OCIv1"]["config"], root, log + told)
 
 
 @contextmanager

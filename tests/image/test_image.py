@@ -7,7 +7,6 @@ import json
 import os
 import stat
 import subprocess
-from collections.abc import Iterator
 from pathlib import Path
 
 import brotli
@@ -15,7 +14,7 @@ import pytest
 import urllib3
 
 from kubefolio.pipeline.publish.files import content_time
-from tests.image.building import Image, Workshop, output_for_anyone, read_only_command, serving, workshop
+from tests.image.building import Image, Workshop, output_for_anyone, read_only_command, serving
 from tests.image.context import PLANTED, write_context
 from tests.scenarios.planted import find_planted, needle
 from tests.test_lock import LOCKS, locked, plain
@@ -26,12 +25,6 @@ pytestmark = [
 ]
 
 UNPACK = {".gz": gzip.decompress, ".br": brotli.decompress}
-
-
-@pytest.fixture(scope="module")
-def shop(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Workshop]:
-    with workshop(tmp_path_factory.mktemp("images")) as made:
-        yield made
 
 
 @pytest.fixture(scope="module")
