@@ -1,8 +1,8 @@
-"""Lead from the pages of 0.1.0 to their successors: in `nav`, in links, and for visitors."""
+"""Lead from pages of 0.1.0 and of regrouped applications to their successors: in `nav`, in links, and for visitors."""
 
 import posixpath
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -43,8 +43,19 @@ _REDIRECT = Markup("""<!doctype html>
 """)
 
 
-def _upgrade_path(path: str, docs: Path) -> str:
+Moved = Mapping[str, Sequence[str]]
+"""The paths of its successors, by the path of an application's page that's gone."""
+
+
+def _choose_successor(paths: Sequence[str]) -> str:
+    """Return the only page, else the list that has them all."""
+    return paths[0] if len(paths) == 1 else f"{posixpath.commonpath(paths)}/index.md"
+
+
+def _upgrade_path(path: str, docs: Path, moved: Moved | None) -> str:
     """Return the successor of a generated page; any other path, and a page of the owner's, stays."""
+    if moved and path in moved and not (docs / path).exists():
+        return _choose_successor(moved[path])
     page = _PAGE.fullmatch(path)
     if not page or page["address"] not in MOVED_PAGES or (docs / path).exists():
         return path
@@ -53,7 +64,7 @@ def _upgrade_path(path: str, docs: Path) -> str:
     return successor
 
 
-def upgrade_nav(nav: Any, docs: Path) -> Any:  # noqa: ANN401  # as YAML gives it
+def upgrade_nav(nav: Any, docs: Path, moved: Moved | None = None) -> Any:  # noqa: ANN401  # as YAML gives it
     """Return a navigation with each old page replaced, or left out if its successor is listed already."""
     listed = set(_list_paths(nav))
 
@@ -66,7 +77,7 @@ def upgrade_nav(nav: Any, docs: Path) -> Any:  # noqa: ANN401  # as YAML gives i
             return items if items == entry or all(items.values()) else None
         if not isinstance(entry, str):
             return entry
-        path = _upgrade_path(entry, docs)
+        path = _upgrade_path(entry, docs, moved)
         if path != entry and path in listed:
             return None
         listed.add(path)
@@ -85,7 +96,7 @@ def _list_paths(entry: object) -> Iterator[object]:
         yield entry
 
 
-def upgrade_links(markdown: str, page: str, docs: Path) -> str:
+def upgrade_links(markdown: str, page: str, docs: Path, moved: Moved | None = None) -> str:
     """Return the Markdown of the page at this path in `docs`, with its links to old pages replaced."""
     folder = posixpath.dirname(page)
 
@@ -93,7 +104,7 @@ def upgrade_links(markdown: str, page: str, docs: Path) -> str:
         if not link["path"]:
             return link[0]
         path = posixpath.normpath(posixpath.join(folder, link["path"]))
-        successor = _upgrade_path(path, docs)
+        successor = _upgrade_path(path, docs, moved)
         return link[0] if successor == path else link["start"] + relative(folder, successor)
 
     return _CODE_OR_LINK.sub(upgrade, markdown)
@@ -104,11 +115,21 @@ def build_redirects(clusters: Fleet, paths: Collection[str], prefix: str = "") -
     for cluster in clusters:
         root = f"clusters/{cluster.name}/" if cluster.name else ""
         for old, new in (MOVED_PAGES | _list_parents(cluster)).items():
-            source = f"{root}{old}"
-            target = f"{prefix}{root}{new}"
-            rivals = (f"{source}index.md", f"{source}README.md", f"{source.removesuffix('/')}.md")
-            if f"{target}index.md" in paths and not any(rival in paths for rival in rivals):
-                yield File(f"{source}index.html", str(_REDIRECT.format(link=relative(source, target))))
+            yield from _redirect(f"{root}{old}", f"{prefix}{root}{new}", paths)
+
+
+def redirect_moved(moved: Moved, paths: Collection[str]) -> Iterator[File]:
+    """Yield a redirect at the old address of each regrouped application, if that's free."""
+    for old, successors in moved.items():
+        yield from _redirect(
+            old.removesuffix("index.md"), _choose_successor(successors).removesuffix("index.md"), paths
+        )
+
+
+def _redirect(source: str, target: str, paths: Collection[str]) -> Iterator[File]:
+    rivals = (f"{source}index.md", f"{source}README.md", f"{source.removesuffix('/')}.md")
+    if f"{target}index.md" in paths and not any(rival in paths for rival in rivals):
+        yield File(f"{source}index.html", str(_REDIRECT.format(link=relative(source, target))))
 
 
 def _list_parents(cluster: Cluster) -> dict[str, str]:

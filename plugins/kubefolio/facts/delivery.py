@@ -29,11 +29,13 @@ class ApplicationSource(msgspec.Struct, frozen=True):
     """Branch, tag, commit or chart version."""
 
 
-class ManagedObject(msgspec.Struct, frozen=True):
+class ManagedObject(msgspec.Struct, frozen=True, omit_defaults=True):
     group: Name[Untrusted]
     kind: Public[Untrusted]
     namespace: Name[Untrusted]
     name: Name[Untrusted]
+    status: Public[Untrusted] = Untrusted("")
+    """Synced or OutOfSync; empty if that wasn't reported or recorded."""
 
 
 class Deployed(msgspec.Struct, frozen=True):

@@ -107,8 +107,6 @@ class Application:
         if self.gitops and not self.is_part:
             return identify(self.gitops)
         place = self.declared.place if self.declared else ""
-        if self.gitops and not self.gitops.is_local:  # each cluster may have one
-            return (self.gitops.name, self.namespace, self.name)
         return (self.deployed_by or place, self.namespace or place, self.name)
 
     @property

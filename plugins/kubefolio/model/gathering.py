@@ -15,6 +15,7 @@ from kubefolio.facts.gaps import permitted
 from kubefolio.facts.grouping.corrections import list_split_parts
 from kubefolio.facts.grouping.members import Bond, Group, MemberKey
 from kubefolio.facts.grouping.rules import group_unmarked, split_off
+from kubefolio.facts.kinship import list_runs
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, known, seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Tracked, Workload
@@ -132,7 +133,8 @@ class _Grouping:
         self.has_controller = bool(delivered)
         self.record = GroupRecord(facts)
         self._units = Units(facts, delivered, declared, self._members, self.record)
-        self._split_off: list[Draft] = []
+        self._split_off: dict[tuple[Draft | None, str], Draft] = {}
+        """By the application that it has left, and its name."""
         self._by_object: dict[Key, Draft | None] = {}
         self._by_name: dict[tuple[str, str], Draft] = {}
         for draft in self._units.list_drafts():
@@ -142,7 +144,7 @@ class _Grouping:
 
     def list_drafts(self) -> list[Draft]:
         """Return all applications."""
-        return list(dict.fromkeys((*self._units.list_drafts(), *self._by_name.values(), *self._split_off)))
+        return list(dict.fromkeys((*self._units.list_drafts(), *self._by_name.values(), *self._split_off.values())))
 
     def collect(self) -> Iterable[Draft]:
         """Return all applications with their objects."""
@@ -269,7 +271,7 @@ class _Grouping:
                 groups = split_off(starmap(MemberKey, keys), names)
             for group in self.record.use(groups):
                 part = self._units.split(whole, group)
-                self._split_off.append(part)
+                self._split_off[whole, part.name] = part
                 self._by_object |= dict.fromkeys(map(astuple, group.members), part)
 
     def _add_workloads(self) -> None:
@@ -307,12 +309,15 @@ class _Grouping:
                 continue
             creators = (by_stateful_set[key] for key in stateful_sets_of(claim, by_stateful_set))
             draft = (
-                mounted_by.get((claim.namespace, claim.name))
-                or next(creators, None)
-                or self._find_by_marks("PersistentVolumeClaim", claim)
+                mounted_by.get((claim.namespace, claim.name)) or next(creators, None) or self._find_for_unmounted(claim)
             )
             if draft:
                 draft.claims.append(claim)
+
+    def _find_for_unmounted(self, claim: Tracked) -> Draft | None:
+        marked = self._find_by_marks("PersistentVolumeClaim", claim)
+        namesakes = (self._split_off.get((marked, run)) for run in list_runs(claim.name))
+        return next(filter(None, namesakes), marked)
 
     def _add_services(self) -> Mapping[tuple[str, str], Draft]:
         """Add the Services, and return the application of each."""

@@ -78,8 +78,8 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     if draft.declared and not draft.gitops:
         return NO_CLUSTER
     delivery = index_deliveries(facts)[identify(draft.gitops)] if draft.gitops else None
-    if draft.is_part:
-        delivery = None  # its unit also fails for the other parts
+    if delivery and draft.gitops and draft.is_part:  # its unit also fails for the other parts
+        delivery = replace(delivery, application=draft.gitops, state=None)
     if delivery and delivery.state == "starting" and waits_for_address(delivery.application, facts):
         delivery = replace(delivery, watches_health=False)
     is_watched = bool(delivery and delivery.watches_health and delivery.state)

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import astuple, replace
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication, ManagedObject
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.members import RELEASE_KINDS, Group
@@ -30,6 +31,7 @@ class Units:
     ) -> None:
         self._members = members
         self._record = record
+        self._lacks_workloads = isinstance(facts.deployments.value, Missing)
         self._wholes: dict[Key, Draft] = {}
         self._parts: list[Draft] = []
         self._divisions: dict[Key, _Division] = {}
@@ -83,6 +85,8 @@ class Units:
         charts = [source for source in unit.sources if source.chart]
         if unit.kind == "HelmRelease" or len(charts) == 1:
             return False
+        if not unit.is_local or (unit.kind == "Application" and self._lacks_workloads):
+            return False  # only its controller knows how it is, and only as a whole
         if declared := self._wholes[identify(unit)].declared:
             in_git = declared.application
             return in_git.listed is not True or not (in_git.images or in_git.charts)  # else Git has decided
@@ -193,6 +197,10 @@ class _Division:
 
 
 def _narrow_unit(unit: GitopsApplication, name: str, objects: Sequence[ManagedObject]) -> GitopsApplication:
-    """Return a unit without the objects, charts and images of its other parts."""
+    """Return a unit without the objects, charts and differences of its other parts."""
     sources = tuple(source for source in unit.sources if not source.chart or is_similar_name(source.chart, name))
-    return replace(unit, objects=tuple(objects), sources=sources, images=(), app_version="")
+    sync: str = unit.sync
+    states = {child.status for child in objects}
+    if unit.kind == "Application" and sync == "OutOfSync" and sync not in states:
+        sync = "Synced" if "Synced" in states else "Unknown"
+    return replace(unit, sync=sync, objects=tuple(objects), sources=sources, app_version="")

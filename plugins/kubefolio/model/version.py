@@ -45,7 +45,7 @@ def list_images(draft: Draft) -> tuple[str, ...]:
     """Return the images that run, else those that its controller or Git name."""
     images = [running.image for running in draft.images]
     if not images:
-        if draft.gitops:
+        if draft.gitops and not draft.is_part:
             images.extend(draft.gitops.images)
         elif draft.declared:
             images.extend(draft.declared.application.images)

@@ -13,7 +13,7 @@ from typing import Any, Generic, TypeVar, cast
 from markupsafe import Markup
 
 from kubefolio.claims import Ledger, check_claims
-from kubefolio.compat.addresses import build_redirects
+from kubefolio.compat.addresses import Moved, build_redirects, redirect_moved
 from kubefolio.compat.blocks import render_block
 from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings
@@ -21,6 +21,7 @@ from kubefolio.core.errors import KubefolioError, PageError, SourceError
 from kubefolio.core.language import tr, use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.fleet import Cluster
+from kubefolio.facts.problems import Advice
 from kubefolio.measures import Catalogue
 from kubefolio.pipeline import rules, steps
 from kubefolio.pipeline.edition import Edition
@@ -46,6 +47,7 @@ from kubefolio.rendering.components.verdict import render_measure
 from kubefolio.rendering.look import PAGE_SCRIPTS
 from kubefolio.rendering.markdown_extension import NO_FRAME, Prose, find
 from kubefolio.rendering.pages.base import File
+from kubefolio.rendering.pages.moved import list_moved_pages
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.rendering.portfolio.seo import FEED, LLMS, Entry, build_feed, build_llms
@@ -182,6 +184,11 @@ class Content:
         """Let the next build of a preview read the sources again."""
         self._read_at = None
 
+    @property
+    def moved(self) -> Moved:
+        """Return where the pages of regrouped applications went."""
+        return list_moved_pages(self.edition.clusters, self.places)
+
     def refer(self, name: str) -> str:
         """Return the name or alias of an application in this edition."""
         return steps.refer(self.edition, name)
@@ -212,14 +219,16 @@ class Content:
         self.prose.verdicts = {verdict.claim.id: verdict for verdict in verdicts}
         self.report(Problem(Severity.ADVICE, text) for text in pages.list_broken())
         self._generate(result.claims)
-        if self.settings.redirects:
-            self._add_redirects(written)
+        self._add_redirects(written)
         return result
 
     def _add_redirects(self, written: Sequence[SiteFile]) -> None:
         generated = [file for file in self.made if not file.path.endswith("/index.html")]  # a rebuild has them already
         paths = {file.path for file in generated} | {page.src_uri for page in written}
-        self.made = (*generated, *build_redirects(self.edition.clusters, paths, self.places.folder))
+        redirects = list(redirect_moved(self.moved, paths))
+        if self.settings.redirects:
+            redirects += build_redirects(self.edition.clusters, paths, self.places.folder)
+        self.made = (*generated, *{file.path: file for file in redirects}.values())
 
     def _generate(self, claims: Ledger) -> None:
         """Render the generated files, signed if the owner wants that. Without a signature, no page promises one."""
@@ -263,7 +272,7 @@ class Content:
         rules.enforce(self.reported, self.policy)
 
     def _note(self, text: str) -> None:
-        self.report([Problem(Severity.NOTE, text)])
+        self.report([Problem(Severity.ADVICE if isinstance(text, Advice) else Severity.NOTE, text)])
 
     def list_warnings(self) -> tuple[str, ...]:
         """Return what the owner should know about a build that succeeded."""

@@ -17,6 +17,7 @@ from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import get_toc
 
+from kubefolio.compat.addresses import Moved
 from kubefolio.core.language import tr, use_language
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.theme import language_of
@@ -138,7 +139,9 @@ class KeptPages:
             self._html[page.url] = (page.made, output)
 
 
-def take_notes(files: Files, pages: Iterable[str], refer: Callable[[str], str], folder: str = "") -> dict[str, File]:
+def take_notes(
+    files: Files, pages: Iterable[str], refer: Callable[[str], str], folder: str = "", moved: Moved | None = None
+) -> dict[str, File]:
     """Take the notes out of the site's pages and return each by the path of the page that shows it.
 
     A note without an application is logged, and not shown.
@@ -158,6 +161,9 @@ def take_notes(files: Files, pages: Iterable[str], refer: Callable[[str], str], 
         name = refer(path.removeprefix(notes_folder).removesuffix(".md"))
         if name in names:
             taken[names[name]] = file
+            continue
+        if successors := (moved or {}).get(f"{applications_folder}{name}/index.md"):
+            taken = dict.fromkeys(successors, file) | taken
             continue
         close = difflib.get_close_matches(name, names, n=1)
         hint = f"Did you mean {close[0]}.md?" if close else "Rename it like its application's page, or remove it"

@@ -93,11 +93,11 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     @event_priority(-50)  # after mkdocs-macros: what's registered before it leaks into the next build
     def on_config(self, config: MkDocsConfig) -> MkDocsConfig:
         """Read the facts, and tell Markdown and mkdocs-macros what pages can refer to."""
-        config.nav = upgrade_nav(config.nav, Path(config.docs_dir))
         with stop_on_error():
             self._begin(config)
             self._check_gate(config)
             self.content.check_data()
+        config.nav = upgrade_nav(config.nav, Path(config.docs_dir), self.content.moved)
         if markdown_extension.__name__ not in config.markdown_extensions:
             config.markdown_extensions.append(markdown_extension.__name__)
         config.mdx_configs[markdown_extension.__name__] = {"prose": self.content.prose}
@@ -186,7 +186,11 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         named = {path: title for _, title, path in walk_nav(config.nav)}
         self._has_written_menu = any(generated.path in named for generated in self.content.made)
         notes = take_notes(
-            files, (generated.path for generated in self.content.made), self.content.refer, self.content.places.folder
+            files,
+            (generated.path for generated in self.content.made),
+            self.content.refer,
+            self.content.places.folder,
+            self.content.moved,
         )
         taken = {file.dest_uri: file.src_uri for file in files}
         for generated in self.content.made:
@@ -222,7 +226,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if page.meta.get("prose") is False:
             sidebars = ["toc"] if self.content.is_guest else ["navigation", "toc"]
             page.meta.setdefault("hide", sidebars)  # in Material's theme
-        return upgrade_links(markdown, path, Path(config.docs_dir))
+        return upgrade_links(markdown, path, Path(config.docs_dir), self.content.moved)
 
     def on_page_content(self, html: str, *, page: Page, config: MkDocsConfig, files: Files) -> str:  # noqa: ARG002
         """Stop at invalid references, and lay out the page if it has no text yet: Markdown skips an empty one."""

@@ -35,8 +35,6 @@ class Language:
         """Its folder in the whole site."""
         site_url = str(self.config.get("site_url") or "")
         self.url = f"{site_url.rstrip('/')}/{self.prefix}" if site_url else ""
-        extra = self.config.get("extra") or {}
-        self.nav = translate_titles(upgrade_nav(self.config.get("nav"), self.docs), extra.get("nav_titles") or {})
 
         self.content: Content = content or Content()
         self.content.given = given.content if given else None
@@ -44,6 +42,9 @@ class Language:
         site = file.parent / str(self.config.get("site_dir") or "site")
         self.content.begin(file, read_options(file), self.code, exempt, site, self.docs)
         self.content.check_data()
+        extra = self.config.get("extra") or {}
+        nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved)
+        self.nav = translate_titles(nav, extra.get("nav_titles") or {})
         self.written = read_pages(self.docs, self.code, self.codes)
         self.content.prose.original = main.code if main else ""
         self.content.prose.translated = frozenset(path for path, page in self.written.items() if page.is_translated)

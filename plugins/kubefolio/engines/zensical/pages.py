@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from kubefolio.compat.addresses import upgrade_links
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.mermaid import may_have_diagram, read_mermaid
@@ -107,6 +108,7 @@ def _prepare(project: Project, file: Source, hooks: Sequence[Hook]) -> Page:
     if portfolio.is_laid_out(file.src_uri):
         page.meta["prose"] = False
         page.markdown = portfolio.join(file.src_uri, page.markdown)
+    page.markdown = upgrade_links(page.markdown, file.src_uri, project.docs, project.content.moved)
     for hook in hooks:
         markdown = hook(page.markdown, page=page, config=project.config, files=None)
         if markdown is not None:

@@ -55,7 +55,7 @@ def group_unmarked(members: Sequence[Member], namespace: str) -> list[Group]:
     applications = [family for family in families if family.head.is_application]
     if not applications and _is_one_namespace(families, namespace):
         families = [replace(family, name=namespace) for family in unite(families, namespace, "namespace")]
-    elif len(applications) == 1 and is_telling(namespace):
+    elif len(applications) == 1 and (is_telling(namespace) or namespace == applications[0].name):
         helpers = [family for family in families if family in applications or not family.head.has_service]
         families = _unite_some(families, helpers, applications[0].name, "namespace")
     return [family.as_group() for family in families]

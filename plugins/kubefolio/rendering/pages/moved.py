@@ -1,0 +1,43 @@
+"""Where the page of an application went when its objects were regrouped."""
+
+from collections import defaultdict
+from dataclasses import replace
+
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.fleet import Fleet
+from kubefolio.model.applications import Application
+from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, Places, application_pages
+from kubefolio.rendering.pages.base import World
+
+
+def list_moved_pages(clusters: Fleet, places: Places) -> dict[str, list[str]]:
+    """Return the paths of its successors by the path of each page that's gone."""
+    moved: dict[str, list[str]] = {}
+    for cluster in clusters if places.has(APPLICATIONS) else ():
+        root = places.folder + (f"{CLUSTERS}{cluster.name}/" if cluster.name else "")
+        for old, new in _list_moved(cluster.facts).items():
+            moved[f"{root}{old}index.md"] = [f"{root}{address}index.md" for address in sorted(new)]
+    return moved
+
+
+@once
+def _list_moved(facts: FactSet) -> dict[str, set[str]]:
+    world = World(facts)
+    pages = world.application_pages
+    moved = defaultdict[str, set[str]](set)
+    for name, successors in world.successors.items():
+        (address,) = application_pages((replace(successors[0], name=name),)).values()
+        moved[address].update(pages[successor] for successor in successors)
+
+    # An address also changes when a name becomes unique, or ambiguous.
+    old_names = {correction.name: correction.application[1] for correction in facts.corrections}
+    earlier: dict[Application, Application] = {}
+    for application in pages:
+        if application.name in old_names:
+            earlier[replace(application, name=old_names[application.name])] = application
+        elif not (application.is_part and application.former_names):
+            earlier[application] = application
+    for former, address in application_pages(tuple(earlier)).items():
+        moved[address].add(pages[earlier[former]])
+    taken = set(pages.values())
+    return {old: new for old, new in moved.items() if old not in taken}

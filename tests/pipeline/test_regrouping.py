@@ -1,0 +1,199 @@
+"""The option `applications`, and what becomes of old names."""
+
+import json
+from datetime import timedelta
+
+import pytest
+import yaml
+from msgspec.structs import replace
+
+from benchmarks.facts import read_objects
+from kubefolio.facts.dependencies import StatedDependencies
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.grouping.corrections import StatedApplications
+from kubefolio.facts.history import History
+from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.model.applications import applications
+from kubefolio.pipeline.stated_applications import state_applications
+from kubefolio.pipeline.stated_dependencies import state_dependencies
+from kubefolio.pipeline.states import take_state
+from kubefolio.privacy.decisions import Choice
+from kubefolio.rendering.pages.base import World
+from kubefolio.sources.gitops.reader import GitopsSettings, read
+from tests.compat.sites import run
+from tests.model.programs import program, summarise
+from tests.privacy import public
+from tests.scenarios.objects import found
+from tests.sources.gitops.conftest import write
+from tests.sources.gitops.manifests import application, in_folder
+
+UNITS = {
+    "zoo": [
+        *program("git/gitea", "gitea/gitea:1.24", host="git", size=5),
+        *program("quokka/quokka", "acme/quokka:0.4", host="blog"),
+    ],
+    "shop": [
+        *program("web/shop", "acme/shop:1.0", host="shop"),
+        *program("web/shop-ledger", "acme/books:2.0", host="ledger", size=3),
+    ],
+    "sessions": program("web/sessions", "redis:8.0", size=1),
+}
+FILES = {f"{name}/all.yaml": yaml.safe_dump_all(objects) for name, objects in UNITS.items()}
+FILES |= {f"argo/{name}.yaml": application(name, in_folder(name)) for name in UNITS}
+CORRECTIONS = [
+    {"split": {"shop": ("ledger",)}},
+    {"merge": {"shop": ("sessions",)}},
+    {"rename": {"shop": "bazaar"}},
+    {"version": {"shop": "books"}},
+]
+
+
+def read_cluster():
+    everything = []
+    for name, objects in UNITS.items():
+        resources = [{"kind": item["kind"], **item["metadata"]} for item in objects]
+        everything += [*objects, yaml.safe_load(FILES[f"argo/{name}.yaml"]) | {"status": {"resources": resources}}]
+    return read_objects(everything)
+
+
+@pytest.fixture(params=["git", "cluster", "both"])
+def corrected(request, tmp_path):
+    """Return a function that reads the sources with these corrections."""
+
+    def correct(warn=pytest.fail, **entries):
+        stated = StatedApplications(**entries)
+        facts = FactSet() if request.param == "git" else read_cluster()
+        if request.param != "cluster":
+            declared = read(GitopsSettings(url=str(write(tmp_path, FILES))), None, splits=stated.splits).declared
+            facts = replace(facts, declared_applications=found(*declared, source="gitops"))
+        return state_applications(facts, stated, warn)
+
+    return correct
+
+
+def list_shown(facts):
+    return [application.name for application in World(facts).applications]
+
+
+def test_corrections_apply_in_order(corrected):
+    facts = corrected(
+        split={"shop": ("ledger",)},
+        merge={"ledger": ("web/sessions",)},
+        rename={"ledger": "accounts"},
+        version={"accounts": "redis"},
+    )
+    assert summarise(applications(facts)) == {
+        "accounts": ("8.0", "ledger", [1, 3]),
+        "gitea": ("1.24", "git", [5]),
+        "quokka": ("0.4", "blog", []),
+        "shop": ("1.0", "shop", []),
+    }
+
+
+@pytest.mark.parametrize(
+    ("entries", "ending"),
+    [
+        ({"rename": {"shopp": "a"}}, "rename: unknown application 'shopp'. Did you mean 'shop'?"),
+        ({"merge": {"shop": ("session",)}}, "Did you mean 'sessions'?"),
+        ({"split": {"shop": ("shopp",)}}, "split.shop: unknown workload 'shopp'. Did you mean 'shop'?"),
+        ({"version": {"shop": "acme/book"}}, "Did you mean 'acme/books'?"),
+        ({"rename": {"zoo": "a"}}, "Write git/gitea or quokka/quokka"),
+        ({"rename": {"shop": "sessions"}}, "Use merge"),
+    ],
+)
+def test_an_entry_that_cannot_apply_is_a_warning(corrected, entries, ending):
+    warnings = []
+    assert list_shown(corrected(warnings.append, **entries)) == ["gitea", "quokka", "sessions", "shop"]
+    assert [warning[-len(ending) :] for warning in warnings] == [ending]
+
+
+@pytest.mark.parametrize("entries", CORRECTIONS)
+def test_a_public_snapshot_keeps_corrections_of_aliased_names(corrected, entries):
+    def count_volumes(facts):
+        return sorted((one.version, len(one.claims)) for one in applications(facts))
+
+    private = corrected(**entries)
+    saved = public(private, names=Choice(alias=("shop", "sessions")))
+    assert count_volumes(state_applications(saved, StatedApplications(**entries), pytest.fail)) == count_volumes(
+        private
+    )
+
+
+def test_parts_of_a_hidden_application_are_hidden(corrected):
+    facts = public(corrected(), names=Choice(hide=("zoo",), others="publish"))
+    assert list_shown(facts) == ["sessions", "shop"]
+    assert b"quokka" not in encode_snapshot(facts)
+
+
+def test_parts_of_an_aliased_application_have_aliases(corrected):
+    shown = list_shown(public(corrected(), names=Choice(alias=("zoo",), others="publish")))
+    assert [name.partition("-")[0] for name in shown] == ["name", "name", "sessions", "shop"]
+
+
+@pytest.mark.parametrize("entries", [*CORRECTIONS, {"merge": {"sessions": ("shop",)}}])
+def test_no_correction_shows_a_hidden_application(corrected, entries):
+    facts = public(corrected(**entries), names=Choice(hide=("shop",), others="publish"))
+    assert list_shown(facts) == ["gitea", "quokka", *([] if "merge" in entries else ["sessions"])]
+
+
+def test_an_older_public_snapshot_keeps_a_hidden_application_whole():
+    facts = read_cluster()
+    units = [replace(unit, name=unit.name.replace("zoo", "hidden-bcdfghj")) for unit in facts.argocd_applications.known]
+    saved = replace(facts, edition="public", argocd_applications=found(*units))
+    assert list_shown(saved) == list_shown(public(saved, names=Choice(others="publish"))) == ["sessions", "shop"]
+
+
+def list_changes(*states):
+    dated = [replace(state, at=state.at + timedelta(days=day)) for day, state in enumerate(states)]
+    return [(change.kind, change.name) for change in History(dated).changes]
+
+
+@pytest.mark.parametrize("entries", CORRECTIONS)
+def test_neither_a_correction_nor_its_removal_is_a_change(corrected, entries):
+    plain = take_state(corrected())
+    assert list_changes(plain, take_state(corrected(**entries)), plain) == []
+
+
+def test_a_division_is_no_change_but_the_removal_of_a_part_is():
+    state = take_state(read_cluster())
+    undivided = replace(state, applications=dict.fromkeys(UNITS, ""), regrouped=None)
+    rest = dict.fromkeys(("gitea", "sessions", "shop"), "")
+    later = replace(state, applications=rest, regrouped={"gitea (zoo)": "found"})
+    assert list_changes(undivided, state, later) == [("removed", "quokka")]
+
+
+def test_a_stated_dependency_holds_for_every_successor(corrected):
+    facts = state_dependencies(corrected(rename={"sessions": "cache"}), StatedDependencies(add={"zoo": ("sessions",)}))
+    assert [(edge.user[1], edge.used[1]) for edge in facts.stated_edges] == [("gitea", "cache"), ("quokka", "cache")]
+
+
+def test_old_addresses_links_and_notes_lead_on(tmp_path):
+    write(tmp_path / "repository", FILES)
+    options = {"sources": {"gitops": "../repository"}, "applications": {"rename": {"shop": "bazaar", "gitae": "git"}}}
+    nav = ["index.md", "applications/shop/index.md"]
+    config = {
+        "site_name": "Lab",
+        "theme": "material",
+        "nav": nav,
+        "plugins": [{"kubefolio": options}, "kubefolio/gate"],
+    }
+    files = {
+        "mkdocs.yml": json.dumps(config),
+        "public.yml": "names: {others: publish}",
+        "docs/index.md": "[Old](applications/shop/index.md) [All](applications/zoo/index.md)",
+        "docs/apps/zoo.md": "Fed daily.",
+        "docs/apps/gitea.md": "Its own note.",
+    }
+    result = run("build", "-C", write(tmp_path / "lab", files))
+    assert result.exit_code == 0, result.output
+    assert "Did you mean 'gitea'?" in result.output
+
+    def page(address):
+        return (tmp_path / "lab/site" / address / "index.html").read_text("utf-8")
+
+    assert 'url=../bazaar/"' in page("applications/shop")
+    assert 'url=../"' in page("applications/zoo")
+    assert '<a href="applications/bazaar/">Old</a>' in page("")
+    assert "Fed daily." in page("applications/quokka")
+    assert "Its own note." in page("applications/gitea")
+    assert "part of what Application zoo applies" in page("applications/gitea")
