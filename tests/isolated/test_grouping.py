@@ -153,7 +153,7 @@ def synced(cluster, git, argocd):
 def test_git_the_cluster_and_both_agree(layout, synced, git):
     url = git.url(layout.__name__)
     _, _, expected = layout(url)
-    declared = found(*read(GitopsSettings(url=url), None).declared, source="gitops")
+    declared = found(*read(GitopsSettings(url=str(git.folder(layout.__name__))), None).declared, source="gitops")
     assert summarise(applications(FactSet(declared_applications=declared))) == expected
     for facts in (synced, replace(synced, declared_applications=declared)):
         own = [application for application in applications(facts) if application.gitops.sources[0].repository == url]
@@ -172,7 +172,7 @@ def test_aliases_change_no_group(synced):
 @pytest.mark.usefixtures("synced")
 def test_a_deleted_workload_only_affects_its_own_part(cluster, argocd):
     cluster.server.patch(f"{API}/applications/media", {"spec": {"syncPolicy": None}})
-    cluster.server.delete("/apis/apps/v1/namespaces/media/deployments/komga")
+    cluster.server.kubectl("delete", "--namespace=media", "deployment/komga")
     argocd.wait_for("media", lambda status: status["sync"]["status"] == "OutOfSync", "differs")
     states = {one.name: (one.sync, one.health) for one in applications(look(cluster))}
     assert (states["sonarr"], states["komga"]) == (("Synced", "Healthy"), ("OutOfSync", "Missing"))

@@ -300,3 +300,11 @@ def test_application_that_lacks_pods_is_degraded_until_it_had_time_to_start() ->
     assert health(startTime="2026-11-20T11:58:00Z") == "Progressing"
     assert health(startTime="2026-11-20T11:00:00Z") == "Degraded"
     assert health(startTime="2026-11-20T11:58:00Z", containerStatuses=[waiting]) == "Degraded"
+
+
+@pytest.mark.parametrize("namespace", ["default", "monitoring", "acme"])
+@pytest.mark.parametrize("owners", [[], [{"kind": "Kafka", "name": "broker", "controller": True}]])
+def test_a_stranger_with_a_service_is_no_part_of_the_release_beside_it(namespace, owners) -> None:
+    release = deployment(f"{namespace}/web", annotations=HELM | {"meta.helm.sh/release-namespace": namespace})
+    seen = find(release, deployment(f"{namespace}/broker", ownerReferences=owners), service(f"{namespace}/broker"))
+    assert {name: parts(one) for name, one in seen.items()} == {"broker": ["broker"], "shop": ["web"]}

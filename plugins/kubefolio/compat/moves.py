@@ -178,6 +178,9 @@ MOVED_NAMES = {
         "model.version": "CHART MOVING",
         "model.workload_health": "STARTING TIME_TO_START",
     },
+    "model.declared": {
+        "compat.declared": "list_declared_applications",
+    },
     "model.gathering": {
         "facts.software": "PARTS",
         "compat.namespaces": "ALIASED SHARED",

@@ -159,6 +159,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """What it, or a part of it, is called in another grouping: after its folder, or the unit that applies it."""
     backends: Public[tuple[Backend, ...]] = ()
     """Its Services that routes lead to, whoever declares those."""
+    mounts: Name[tuple[Untrusted, ...]] = ()
+    """The claims that its manifests and values name, whoever declares those."""
     is_rendered: Public[bool | Missing] = NOT_RECORDED
     """False if charts or remote bases may add objects that Git doesn't show."""
 

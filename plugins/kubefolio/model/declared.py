@@ -1,7 +1,7 @@
 """Applications as Git declares them, with their history."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 from msgspec.structs import replace
@@ -57,24 +57,6 @@ def index_declared(facts: FactSet) -> Mapping[tuple[str, str], Declared]:
     for declared in list_declared(facts):
         by_name[declared.application.kind, declared.application.name].append(declared)
     return {key: namesakes[0] for key, namesakes in by_name.items() if len(namesakes) == 1}
-
-
-def list_declared_applications(facts: FactSet) -> Iterator[tuple[Declared, list[DeclaredApplication]]]:
-    """Yield each application without the steps that only apply others, and what declares its routes and volumes."""
-    declarations = list_declared(facts)
-    steps = {f"Kustomization/{declared.application.name}": declared.application for declared in declarations}
-    child_counts = Counter(str(declared.application.parent) for declared in declarations)
-    for declared in declarations:
-        application = declared.application
-        parts = [application]
-        is_listed = application.listed
-        if isinstance(is_listed, Missing):  # older snapshots have their Kustomizations undivided
-            is_leaf = application.role == "kustomization" and not child_counts[f"Kustomization/{application.name}"]
-            is_listed = application.role == "app" or (is_leaf and bool(application.images))
-            if child_counts[application.parent] == 1 and application.parent in steps:
-                parts.append(steps[application.parent])
-        if is_listed:
-            yield declared, parts
 
 
 def list_unread(facts: FactSet) -> tuple[Unread, ...]:

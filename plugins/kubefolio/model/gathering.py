@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import starmap
+from itertools import chain, starmap
 from typing import NamedTuple
 
 from msgspec.structs import astuple, replace
@@ -239,10 +239,14 @@ class _Grouping:
         """Assign objects that no controller, release or label accounts for. What another one made follows that."""
         made = [key for key in keys if self._has_known_owner(key)]
         roots = sorted(set(keys).difference(made))
-        members = [describe_application(draft, namespace) for draft in neighbours.values()]
+        known = dict(neighbours)
+        for run in chain.from_iterable(list_runs(name) for _, _, name in roots):
+            if namesake := self._by_name.get((namespace, run)):  # none of its workloads may have been read
+                known.setdefault(namesake.name, namesake)
+        members = [describe_application(draft, namespace) for draft in known.values()]
         members += [self._members.describe(key) for key in roots if not self.record.has(key)]
         for group in self.record.use((*self.record.recall(roots), *group_unmarked(members, namespace))):
-            draft = neighbours.get(group.name) or self._get_or_add(namespace, group.name, ())
+            draft = known.get(group.name) or self._get_or_add(namespace, group.name, ())
             draft.bonds.update(group.bonds)
             if not (group.joins or draft.gitops):
                 draft.former += _list_presumed(namespace, list(neighbours.values()))
@@ -286,20 +290,20 @@ class _Grouping:
             if draft := self._by_object[key]:
                 draft.pod_owners.append(owner)
 
-    def _add_pods(self) -> Mapping[tuple[str, str], Draft]:
-        """Add the pods, and return the application that mounts each claim."""
-        mounted_by: dict[tuple[str, str], Draft] = {}
+    def _add_pods(self) -> Mapping[tuple[str, str], Sequence[Draft]]:
+        """Add the pods, and return the applications that mount each claim."""
+        mounted_by = defaultdict[tuple[str, str], list[Draft]](list)
         for key, pods in self._pods.items():
             if draft := self._find(key):
                 draft.pods.extend(pods)
                 if key not in self._workloads and key not in self._pod_owners:
                     draft.loose_pods.extend(pods)
-                for pod in pods:
-                    mounted_by |= {(pod.namespace, claim): draft for claim in pod.claims}
+                for claim in {claim for pod in pods for claim in pod.claims}:
+                    mounted_by[key[1], claim].append(draft)
         return mounted_by
 
-    def _add_claims(self, mounted_by: Mapping[tuple[str, str], Draft]) -> None:
-        """Add claims to the application that mounts them, else to that of their StatefulSet or their marks."""
+    def _add_claims(self, mounted_by: Mapping[tuple[str, str], Sequence[Draft]]) -> None:
+        """Add claims to the applications that mount them, else to that of their StatefulSet or their marks."""
         by_stateful_set = {}
         for (kind, namespace, name), draft in self._by_object.items():
             if draft and kind == "StatefulSet":
@@ -308,10 +312,10 @@ class _Grouping:
             if not claim.holds_own_data:
                 continue
             creators = (by_stateful_set[key] for key in stateful_sets_of(claim, by_stateful_set))
-            draft = (
-                mounted_by.get((claim.namespace, claim.name)) or next(creators, None) or self._find_for_unmounted(claim)
-            )
-            if draft:
+            users = mounted_by.get((claim.namespace, claim.name), ())
+            for user in set(users):
+                user.claims.append(claim)
+            if not users and (draft := next(creators, None) or self._find_for_unmounted(claim)):
                 draft.claims.append(claim)
 
     def _find_for_unmounted(self, claim: Tracked) -> Draft | None:

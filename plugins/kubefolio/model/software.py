@@ -7,7 +7,7 @@ from functools import cache
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
-from kubefolio.facts.kinship import is_store
+from kubefolio.facts.kinship import RUNTIMES, is_store
 from kubefolio.facts.software import TABLE, Software, plain, read_rows
 
 __all__ = [
@@ -65,9 +65,13 @@ class SoftwareCatalogue:
     def __init__(self, rows: Iterable[Software]) -> None:
         self.by_name: dict[str, Software] = {}
         self._by_image: dict[str, Software] = {}
+        self._stated: set[str] = set()
+        ours = set(read_rows())
         for row in rows:
             for name in (row.id, row.name, *row.aliases):
                 self.by_name.setdefault(plain(name), row)
+                if row not in ours:
+                    self._stated.add(plain(name))
             for image in row.images:
                 self._by_image.setdefault(flatten(image), row)
                 name = image.rpartition("/")[2]
@@ -92,19 +96,31 @@ class SoftwareCatalogue:
         if self._has_more_than_a_store(name, images):
             charts = [chart for chart in charts if not _is_store(self.by_name.get(plain(chart)))]
             images = [image for image in images if not _is_store(self.of_image(image))]
+        charts = list(charts)
+        if plain(name) in self._stated:
+            return self.by_name[plain(name)]
         return (
-            self.by_name.get(plain(name))
+            self._find_by_only_image(charts, images)
+            or self.by_name.get(plain(name))
             or self.by_name.get(plain(short_name))
             or self._find_by_chart(charts)
             or self._find_store(images)
             or self._find_by_images(name, images)
-            or self._find_by_first_words(short_name)
+            or self._find_by_first_words(short_name, images)
         )
 
     def _has_more_than_a_store(self, name: str, images: Sequence[str]) -> bool:
         """Return whether a database in an application only serves its other images."""
         others = (image for image in images if not _is_store(self.of_image(image)))
         return not _OF_A_STORE.search(name) and any(not _OF_A_STORE.search(parse_image(image).name) for image in others)
+
+    def _find_by_only_image(self, charts: Sequence[str], images: Sequence[str]) -> Software | None:
+        """Return the product that's all an application runs, whatever that is called."""
+        names = {parse_image(image).name for image in images}
+        if len(names) != 1 or names & RUNTIMES or set(map(plain, charts)) - GENERAL:
+            return None
+        software = self.of_image(images[0])
+        return software if software and software.group == "people" else None
 
     def _find_store(self, images: Iterable[str]) -> Software | None:
         """Return the database that these images run, if the others only help it."""
@@ -132,14 +148,15 @@ class SoftwareCatalogue:
                 recognised.append(software)
         return recognised[0] if len(recognised) == 1 else None
 
-    def _find_by_first_words(self, name: str) -> Software | None:
+    def _find_by_first_words(self, name: str, images: Sequence[str]) -> Software | None:
         words = re.findall(r"[a-z0-9]+", name.lower())
         if words and is_store(words[-1]):  # `notes-db` isn't Notes
             return self._find_store(words[-1:])
         for count in range(len(words), 0, -1):
             beginning = "".join(words[:count])
             if len(beginning) >= MIN_LETTERS and beginning in self.by_name:
-                return self.by_name[beginning]
+                runs_it = not images or any(words[0] in plain(parse_image(image).repository) for image in images)
+                return self.by_name[beginning] if runs_it else None  # `immich-backup` isn't Immich
         return None
 
 

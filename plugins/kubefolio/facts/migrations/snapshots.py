@@ -1,6 +1,7 @@
 """Migrate the JSON of an older snapshot."""
 
 import re
+from collections import Counter
 from functools import partial
 from typing import Any
 
@@ -19,6 +20,8 @@ _PER_WINDOW_QUERY = re.compile(r".+\.(days|days\.measured|measured\.\d+d)")
 def migrate_snapshot(document: Document) -> None:
     """Change an older snapshot in place, so that today's types read it as it was meant."""
     is_first_release = document["schema"] == OLDEST_SCHEMA and "software" not in document
+    if document["schema"] == OLDEST_SCHEMA:
+        _list_applications(_list_facts(document, "declared_applications"))
     if is_first_release:
         _locate_services(document)
         _accept_closed_windows(document)
@@ -55,3 +58,24 @@ def _accept_closed_windows(document: Document) -> None:
         if window and _PER_WINDOW_QUERY.fullmatch(str(result.get("id"))):
             seconds = int(window[1]) * DAY_S - 1
             result["digest"] = digest_of(f"{promql[: window.start()]}[{seconds}s:1m])")
+
+
+def _list_applications(declared: list[Document]) -> None:
+    """List the Kustomizations that only apply workloads, and give an only child the routes and claims beside it."""
+    steps = {f"Kustomization/{item.get('name')}": item for item in declared if item.get("kind") == "Kustomization"}
+    child_counts = Counter(str(item.get("parent")) for item in declared)
+    for item in declared:
+        if isinstance(item.get("listed"), bool):
+            continue
+        is_step = item.get("kind") == "Kustomization"
+        if is_step and item.get("images") and not child_counts[f"Kustomization/{item.get('name')}"]:
+            item["listed"] = True
+        parent = str(item.get("parent"))
+        if child_counts[parent] == 1 and parent in steps and (item.get("listed") is True or not is_step):
+            for field in ("routes", "claims"):
+                _move_items(steps[parent], item, field)
+
+
+def _move_items(source: Document, target: Document, field: str) -> None:
+    if isinstance(source.get(field), list) and isinstance(target.get(field, []), list):
+        target[field] = target.get(field, []) + source.pop(field)

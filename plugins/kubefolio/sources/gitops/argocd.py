@@ -81,11 +81,23 @@ class ArgoCD:
         elif not self.own.is_own(url, path):
             if path or not source.get("ref"):
                 build.unknown.append("its source is another repository")
+            if mapping(source.get("helm")):
+                build.add(self._read_foreign_chart(obj, source, sources))
         elif path or not source.get("ref"):
             build.add(self._build_revision(obj, source, sources))
         if mapping(source.get("plugin")).keys() & {"env", "parameters"}:
             forget_tags(build)
             build.unknown.append("a plugin that wasn't run may change its images")
+        return build
+
+    def _read_foreign_chart(self, obj: Obj, source: Body, sources: list[Body]) -> Build:
+        """Return what the values say about a chart in another Git repository, whose version isn't known."""
+        build = Build()
+        values = self._read_values(source, sources, None, build)
+        name = posixpath.basename(string(source.get("path")).strip("./")) or obj.name
+        archive = Archive(chart(name, "", source.get("repoURL")), is_packaged=False)
+        build.add(self.helm.install_remote(archive, values, _release_of(obj, source), obj.place))
+        build.charts = []
         return build
 
     def _build_revision(self, obj: Obj, source: Body, sources: list[Body]) -> Build:

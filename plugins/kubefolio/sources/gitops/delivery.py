@@ -17,7 +17,7 @@ from kubefolio.sources.gitops import applicationset, flux, network, storage, vol
 from kubefolio.sources.gitops.applicationset import selected
 from kubefolio.sources.gitops.argocd import ArgoCD, chart_name, sources_of
 from kubefolio.sources.gitops.checkout import OwnRepository, join
-from kubefolio.sources.gitops.documents import Plain
+from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.entrances import read_network
 from kubefolio.sources.gitops.flux import Flux, instance_as_kustomization
 from kubefolio.sources.gitops.folders import is_retired_path
@@ -26,7 +26,18 @@ from kubefolio.sources.gitops.images import of_build
 from kubefolio.sources.gitops.kustomize import Kustomize
 from kubefolio.sources.gitops.main_images import find_main_images
 from kubefolio.sources.gitops.mentions import list_mentions, list_offers, list_referenced
-from kubefolio.sources.gitops.repository import FLUX_SOURCE, Body, Build, Obj, Repo, mapping, mappings, string, text
+from kubefolio.sources.gitops.repository import (
+    FLUX_SOURCE,
+    Body,
+    Build,
+    Obj,
+    Repo,
+    mapping,
+    mappings,
+    nested,
+    string,
+    text,
+)
 from kubefolio.sources.gitops.uncertain import UNREAD_REVISION, forget_versions
 
 MAX_NODES = 20_000
@@ -214,8 +225,10 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     routes = network.routes(node.build.objects, (), place)
     claims = volumes.claims(node.build.objects, (), place)
     for chart in node.build.unrendered:
-        routes += network.routes((), [chart.values], place.of_chart(chart))
-        claims += volumes.claims((), [chart.values], place.of_chart(chart)._replace(name=chart.full_name))
+        extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
+        routes += network.routes(extra, [chart.values], place.of_chart(chart))
+        claims += volumes.claims(extra, [chart.values], place.of_chart(chart)._replace(name=chart.full_name))
+    mounts = volumes.list_mounts((item for item in node.build.objects if not item.is_delivery), node.build.unrendered)
     return DeclaredApplication(
         name=text(obj.name),
         runs_in=text(runs_in),
@@ -231,6 +244,7 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         backups=storage.find_backups(node.build.objects, node.build.values, node.build.charts, place),
         nfs_mounts=storage.count_nfs_mounts(node.build.objects, node.build.values),
         claims=tuple(dict.fromkeys(claims)),
+        mounts=tuple(sorted(text(place.fill(name)) for name in mounts)),
         is_rendered=not (node.build.unrendered or node.build.unknown),
         tunnel=network.tunnel(images, node.build.objects, node.build.values, place),
         network=read_network(node.build.objects, node.build.values, place),

@@ -15,7 +15,8 @@ from kubefolio.facts.grouping.rules import group_synced, split_off
 from kubefolio.facts.kinship import is_collection, is_store, list_prefixes, name_folder
 from kubefolio.sources.gitops.folders import list_parents
 from kubefolio.sources.gitops.members import Members
-from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, dotted, nested, string
+from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, dotted, string
+from kubefolio.sources.gitops.volumes import list_mounts
 
 
 @dataclass(eq=False)
@@ -119,7 +120,8 @@ class _Owners:
         for key in found.members:
             group.objects += self._members.objects.get(key, ())
             group.charts += self._members.charts.get(key, ())
-        clues: list[_Clue] = [("name", group.name), ("namespace", group.namespace), *_list_claims(group)]
+        clues: list[_Clue] = [("name", group.name), ("namespace", group.namespace)]
+        clues += [("claim", name) for name in list_mounts(filter(None, (group.release, *group.objects)), group.charts)]
         for key, folder in zip(keys, folders, strict=True):
             clues += [("member", key), ("name", key.name), ("folder", name_folder(folder))]
         for clue in clues:
@@ -173,10 +175,3 @@ class _Owners:
 def _list_service_clues(service: str) -> Iterator[_Clue]:
     yield "service", service
     yield from (("name", prefix) for prefix in list_prefixes(service))
-
-
-def _list_claims(group: Group) -> Iterator[_Clue]:
-    specs = [obj.spec for obj in (group.release, *group.objects) if obj]
-    for section in nested([*specs, *(chart.values for chart in group.charts)]):
-        if claim := string(section.get("claimName") or section.get("existingClaim")):
-            yield "claim", claim

@@ -46,7 +46,7 @@ def find_main_images(name: str, build: Build) -> MainImages:
     if containers or build.unrendered:
         operated = [container for container in operated if is_same_name(parse_image(container.image).name, name)]
     containers += operated
-    if build.unrendered:
+    if own_charts or not all(is_companion(chart.name, name) for chart in build.unrendered):
         containers = [container for container in containers if _is_named_exactly(container, names)]
     elif not containers:  # a job often runs a general tool
         jobs = _list_containers(build.objects, SHORT_LIVED)
@@ -85,7 +85,12 @@ def _list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[_Con
 
 
 def _is_named_exactly(container: _Container, names: Sequence[str]) -> bool:
-    return _is_among(container.workload, names) or _is_among(parse_image(container.image).name, names)
+    return _is_among(container.workload, names) or _is_own_image(container.image, names)
+
+
+def _is_own_image(image: str, names: Sequence[str]) -> bool:
+    name = parse_image(image).name
+    return _is_among(name, names) or _is_among(name.removesuffix("-server"), names)
 
 
 def _is_in_main_section(image: ValueImage, names: Sequence[str]) -> bool:
@@ -116,8 +121,10 @@ def _list_containers_in_values(chart: UnrenderedChart, names: Sequence[str]) -> 
         match image.path:
             case ("controllers" | "workload", workload, *_, "containers", container, "image"):
                 is_complete = chart.name in GENERAL_CHARTS  # other charts have containers of their own
-                if is_complete or _is_among(parse_image(image.name).name, names):
+                if is_complete or _is_own_image(image.name, names):
                     yield _Container(image.reference, workload, container)
+            case ("server", *_, "containers", "main", "image") if _is_own_image(image.name, names):
+                yield _Container(image.reference)
             case _ if image.name and _is_in_main_section(image, names):
                 yield _Container(image.reference, workload="main" if image.path == ("image",) else "")
 

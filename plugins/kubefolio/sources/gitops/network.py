@@ -11,6 +11,7 @@ from kubefolio import integrations
 from kubefolio.facts.network import Backend, Route
 from kubefolio.integrations import Kind, cloudflare_tunnel
 from kubefolio.integrations.manifest import parse_manifest
+from kubefolio.sources.gitops.operated import find_operator
 from kubefolio.sources.gitops.repository import (
     Body,
     Obj,
@@ -72,6 +73,8 @@ def routes(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple
         kind = _find_route_kind(obj)
         if kind:
             declared.append(parse_object(kind, obj, place))
+        elif find_operator(obj):
+            declared.extend(_routes_in_values(obj.spec, "", place.of(obj)._replace(name=obj.name)))
     for chart_values in values:
         declared.extend(_routes_in_values(chart_values, _find_own_host(chart_values), place))
     return tuple(dict.fromkeys(declared))

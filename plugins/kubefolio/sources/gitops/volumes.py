@@ -4,13 +4,14 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
+from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
 from kubefolio.facts.grouping.operated import Operated
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import KINDS
-from kubefolio.sources.gitops.documents import Plain
+from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.network import Place, parse_declared
 from kubefolio.sources.gitops.operated import find_operator
-from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, string
+from kubefolio.sources.gitops.repository import Body, Obj, UnrenderedChart, dotted, mapping, mappings, nested, string
 
 _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
 _MAX_REPLICAS = 32
@@ -47,6 +48,14 @@ def claims(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple
     return tuple(dict.fromkeys(declared))
 
 
+def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> set[str]:
+    """Return the names of the claims that workloads, releases and charts mount."""
+    settings = [obj.spec for obj in objects if obj.kind in (*WORKLOADS, *RELEASE_KINDS)]
+    settings += [chart.values for chart in charts]
+    sections = (section for section in nested(settings) if section.get("enabled") is not False)
+    return {string(section.get("claimName") or section.get("existingClaim")) for section in sections} - {""}
+
+
 def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
     if obj.kind == "PersistentVolumeClaim":
         yield obj.name, obj.spec
@@ -74,7 +83,7 @@ def _count(replicas: Plain, default: int = 1) -> int:
 
 def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Iterator[_Request]:
     is_other_volume = _is_about_storage(path) and not _makes_claim(section)
-    if is_other_volume or (path and section.get("enabled") is False) or "apiVersion" in section:
+    if is_other_volume or (path and section.get("enabled") is False) or is_object(section):
         return
     replicas = _count(section.get("replicas") or section.get("count"), replicas)
     spec = _read_spec(section)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import chain
 
 from markupsafe import Markup
 
@@ -72,10 +73,8 @@ def _describe(world: World, name: Markup, volumes: Sequence[Stored]) -> DataRow:
 
 def list_volumes(world: World, applications: Sequence[Application]) -> list[Stored]:
     """Return the volumes of some applications."""
-    volumes: list[Stored] = []
-    for application in applications:
-        volumes.extend(map(world.storage.of, application.claims))
-    return volumes
+    claims = chain.from_iterable(application.claims for application in applications)
+    return [world.storage.of(claim) for claim in dict.fromkeys(claims)]  # several may mount one
 
 
 def _list_lost(volumes: Sequence[Stored]) -> list[Stored]:

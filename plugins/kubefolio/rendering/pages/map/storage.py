@@ -88,9 +88,13 @@ def _has_partly_failed(world: World) -> bool:
 def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]:
     blocks: dict[Coverage, list[Block]] = defaultdict(list)
     backup_times: dict[Coverage, list[datetime]] = defaultdict(list)
+    counted = set()
     for entry in entries:
         sizes: dict[Coverage, float] = defaultdict(float)
         for claim in chain.from_iterable(member.claims for member in entry.members):
+            if claim in counted:  # several may mount it
+                continue
+            counted.add(claim)
             stored = world.storage.of(claim)
             coverage = _find_coverage(world, stored)
             last_backup = stored.last_off_cluster_backup if coverage == "out" else stored.last_backup

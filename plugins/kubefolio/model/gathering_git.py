@@ -1,0 +1,84 @@
+"""Give the applications in Git their routes and claims: as in a cluster, by what these lead to or are mounted by."""
+
+from collections import defaultdict
+
+from msgspec.structs import replace
+
+from kubefolio.facts.exposure import Backend
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.kinship import ALIASED
+from kubefolio.facts.network import Route
+from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.model.declared import Declared, check_unread, list_declared
+from kubefolio.model.draft import ENGINES, Draft
+
+
+def gather_declared(facts: FactSet) -> list[Draft]:
+    """Return the applications that Git declares."""
+    declarations = list_declared(facts)
+    drafts = [_start(declared) if declared.application.is_application else None for declared in declarations]
+    listed = list(filter(None, drafts))
+    check_unread(facts, len(listed))
+    users = _Users()
+    for declared, draft in zip(declarations, drafts, strict=True):
+        if draft:
+            users.add(declared.application, draft)
+    for declared, draft in zip(declarations, drafts, strict=True):
+        application = declared.application
+        names = f"{application.runs_in or application.namespace}/{application.name}"
+        is_hidden = (draft or application.role == "app") and "hidden" in ALIASED.findall(names)
+        takers = _Users() if is_hidden else users  # no other page may show what it declares
+        takers.hand_out_routes(application, draft)
+        takers.hand_out_claims(application, draft)
+    for draft in listed:  # several units may apply one file
+        draft.routes = list(dict.fromkeys(draft.routes))
+        draft.claims = list(dict.fromkeys(draft.claims))
+    return listed
+
+
+def _start(declared: Declared) -> Draft:
+    application = declared.application
+    draft = Draft(application.name, application.runs_in or application.namespace, ENGINES[application.engine])
+    draft.declare(declared)
+    draft.ways += application.ways
+    if not declared.is_part:
+        draft.bonds.add("unit")
+    return draft
+
+
+class _Users:
+    """The application behind each Service, and those that mount each claim."""
+
+    def __init__(self) -> None:
+        self._by_backend: dict[tuple[object, Backend], Draft] = {}
+        self._by_claim = defaultdict[tuple[object, str, str], list[Draft]](list)
+
+    def add(self, application: DeclaredApplication, draft: Draft) -> None:
+        for backend in application.backends:
+            self._by_backend[application.cluster, backend] = draft
+        for claim in application.mounts:
+            self._by_claim[application.cluster, draft.namespace, claim].append(draft)
+
+    def hand_out_routes(self, application: DeclaredApplication, declarer: Draft | None) -> None:
+        for route in application.routes:
+            reached = defaultdict[Draft | None, set[Backend]](set)
+            for backend in route.backends:
+                reached[self._by_backend.get((application.cluster, backend), declarer)].add(backend)
+            for owner in filter(None, reached or [declarer]):
+                owner.routes.append(_narrow(route, reached[owner]) if len(reached) > 1 else route)
+
+    def hand_out_claims(self, application: DeclaredApplication, declarer: Draft | None) -> None:
+        for claim in application.claims:
+            users = list(self._by_claim[application.cluster, claim.namespace, claim.name])
+            may_mount_it = not application.is_rendered or application.main_images
+            if declarer and (may_mount_it or not users):
+                users.append(declarer)
+            for user in users:
+                user.claims.append(claim)
+
+
+def _narrow(route: Route, backends: set[Backend]) -> Route:
+    """Return the part of a route that leads to these Services."""
+    ways = tuple(way for way in route.ways if not way.backends or backends.intersection(way.backends))
+    hosts = tuple(host for host in route.hosts if any(host in way.hosts for way in ways))
+    return replace(route, ways=ways or route.ways, hosts=hosts)

@@ -1,0 +1,115 @@
+"""What Git alone tells about an application: software, version, hosts, volumes, and what it uses."""
+
+import pytest
+import yaml
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.model.applications import applications
+from kubefolio.model.software import our_software
+from kubefolio.rendering.pages.parts import describe_total_size
+from kubefolio.sources.gitops.reader import GitopsSettings, read
+from tests.model.manifests import thing
+from tests.model.programs import program, request, route, summarise
+from tests.scenarios.objects import found
+from tests.sources.gitops.conftest import write
+from tests.sources.gitops.manifests import application, in_folder, of_chart
+
+
+@pytest.fixture
+def declare(tmp_path):
+    """Return a function that reads Applications, each with a list of manifests or the text of a source."""
+
+    def read_applications(**units):
+        for name, content in units.items():
+            if not isinstance(content, str):
+                write(tmp_path, {f"{name}/all.yaml": yaml.safe_dump_all(content)})
+            source = content if isinstance(content, str) else in_folder(name)
+            write(tmp_path, {f"argo/{name}.yaml": application(name, source)})
+        declared = found(*read(GitopsSettings(url=str(tmp_path)), None).declared, source="gitops")
+        return applications(FactSet(declared_applications=declared))
+
+    return read_applications
+
+
+def with_values(values):
+    return of_chart("notes", more=f", helm: {{valuesObject: {{{values}}}}}")
+
+
+@pytest.mark.parametrize(
+    ("values", "hosts", "sizes"),
+    [
+        (f"a: {{storageSpec: {{volumeClaimTemplate: {{spec: {request(6)}}}}}}}", "", [6]),
+        ("a: {persistence: {size: 1Gi}}, b: {persistence: {size: 1Gi}}", "", [1, 1]),
+        ("server: {dataStorage: {size: 2Gi}, persistentVolume: {size: 3Gi}}", "", [2, 3]),
+        ("statefulset: {volumeClaimTemplates: [{name: data, size: 4Gi}]}", "", [4]),
+        ("persistence: {tmp: {type: emptyDir, size: 1Gi}}, cache: {size: 2Gi}", "", []),
+        ("a: {enabled: false, persistence: {size: 1Gi}, ingress: {host: a.example.org}}", "", []),
+        ("global: {domain: a.example.org}, server: {ingress: {enabled: true}}", "a", []),
+        ("global: {domain: a.example.org}", "", []),
+        ("expose: {ingress: {hosts: {core: a.example.org}}}", "a", []),
+        ("ingress: {hosts: [{name: a.example.org}]}", "a", []),
+        (f"extraObjects: [{route('web/extra', a='notes')}]", "a", []),
+    ],
+)
+def test_values_tell_hosts_and_volumes(declare, values, hosts, sizes):
+    assert summarise(declare(notes=with_values(values))) == {"notes": ("", hosts, sizes)}
+
+
+def test_a_total_says_when_a_chart_may_add_more(declare):
+    both = declare(notes=with_values("persistence: {size: 2Gi}"), wiki=program("web/wiki", "wiki:1", size=2))
+    assert [" ".join(describe_total_size(one).split()) for one in both] == ["At least 2 GiB", "2 GiB"]
+
+
+def test_values_count_for_a_chart_in_another_repository(declare):
+    source = "repoURL: 'https://other.example/a/b', path: charts/notes, helm: {valuesObject: {image: {tag: v2.0}}}"
+    assert summarise(declare(notes=source, wiki=program("web/wiki", "wiki:1")))["notes"] == ("v2.0", "", [])
+
+
+def test_operators_run_programs_with_volumes(declare):
+    postgres = {"instances": 2, "imageName": "acme/postgresql:17.5", "storage": {"size": "5Gi"}}
+    objects = [
+        thing("postgresql.cnpg.io/v1", "Cluster", "data/shared", postgres),
+        thing("k8s.keycloak.org/v2alpha1", "Keycloak", "sso/login", {"image": "keycloak/keycloak:26.1"}),
+        thing("grafana.integreatly.org/v1beta1", "Grafana", "graphs/grafana", {"version": "12.1.0"}),
+        route("sso/front", sso="login-service"),
+    ]
+    listed = declare(platform=objects)
+    assert [one.software.id for one in listed] == ["grafana", "keycloak", "postgresql"]
+    assert list(summarise(listed).values()) == [("12.1.0", "", []), ("26.1", "sso", []), ("17.5", "", [5, 5])]
+
+
+def test_a_route_leads_to_the_release_that_its_service_is_named_after(declare):
+    routes = [route("web/all", disks="store-frontend", nas="nas")]
+    listed = declare(longhorn=of_chart("longhorn", more=", helm: {releaseName: store}"), routes=routes)
+    assert summarise(listed) == {"longhorn": ("", "disks", []), "routes": ("", "nas", [])}
+
+
+def test_a_claim_belongs_to_all_that_mount_it(declare):
+    mount = with_values("persistence: {existingClaim: films}")
+    listed = declare(a=mount, b=mount, disks=[thing("v1", "PersistentVolumeClaim", "web/films", request(9))])
+    assert [len(one.claims) for one in listed] == [1, 1, 0]
+
+
+def test_a_variable_may_come_from_the_config_map_of_another_unit(declare):
+    settings = thing("v1", "ConfigMap", "/shared") | {"data": {"db": "postgres", "unused": "http://wiki"}}
+    notes, *_ = declare(
+        notes=with_values("env: [{name: DB_HOST, valueFrom: {configMapKeyRef: {name: shared, key: db}}}]"),
+        postgres=program("web/postgres", "postgres:17"),
+        settings=[settings],
+        wiki=program("web/wiki", "wiki:1"),
+    )
+    assert [connection.name for connection in notes.declared.application.connections] == ["postgres"]
+
+
+@pytest.mark.parametrize(
+    ("name", "images", "software"),
+    [
+        ("mealie-postgresql", ["postgres:17.5", "prometheuscommunity/postgres-exporter:v1"], "postgresql"),
+        ("authelia-sessions", ["valkey/valkey:8"], "valkey"),
+        ("mealie-db", [], None),
+        ("immich-backup", ["acme/dumper:1"], None),
+        ("calibre", ["linuxserver/calibre-web:0.6"], "calibre-web"),
+    ],
+)
+def test_a_name_does_not_overrule_the_image(name, images, software):
+    assert getattr(our_software().find(name, (), images), "id", None) == software
