@@ -17,4 +17,5 @@ Only inside the network namespace of `tests/isolated` (see `network`)::
     git             Git over HTTPS
     argocd          Argo CD's controllers, repo server and Redis
     traefik         Traefik, as its pod would run it
+    pods            the containers of a pod, as processes
 """
