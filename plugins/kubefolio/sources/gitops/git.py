@@ -85,6 +85,7 @@ ENVIRONMENT = {
 }
 KEPT = (
     *("PATH", "HOME", "SSH_AUTH_SOCK", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy", "SSL_CERT_FILE", "TMPDIR"),
+    *("GIT_SSL_CAINFO", "GIT_SSL_CAPATH"),
     *("XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR", "DBUS_SESSION_BUS_ADDRESS"),
     *("SYSTEMROOT", "PROGRAMDATA", "USERPROFILE", "TEMP", "TMP"),  # Windows needs them for the network and SSH
 )
@@ -115,6 +116,7 @@ def environment(remote: Remote | None = None) -> dict[str, str]:
     if remote is not None and remote.authorization:
         settings.append(("http.followRedirects", "false"))  # Git would show the header to whom it is sent to
         settings.append((f"http.{remote.url}.extraHeader", f"Authorization: {remote.authorization}"))
+        settings += [(key, value) for key, value in credential_settings() if key.startswith("http.")]
     elif remote is not None and remote.url.startswith("http"):
         settings += credential_settings()
     pairs = {"GIT_CONFIG_COUNT": str(len(settings))}
@@ -124,8 +126,8 @@ def environment(remote: Remote | None = None) -> dict[str, str]:
 
 
 def credential_settings() -> list[tuple[str, str]]:
-    """Return the credential helpers of the user's own Git configuration."""
-    command = [program(), "config", "--null", "--get-regexp", r"^credential\."]
+    """Return the credential helpers and the trusted CAs of the user's own Git configuration."""
+    command = [program(), "config", "--null", "--get-regexp", r"^credential\.|^http\.(.+\.)?sslca(info|path)$"]
     done = subprocess.run(command, cwd="/", stdin=DEVNULL, capture_output=True, check=False)  # noqa: S603
     pairs = (entry.partition("\n") for entry in done.stdout.decode(errors="replace").split("\0") if entry)
     return [(key, value) for key, _, value in pairs]
