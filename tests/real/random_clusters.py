@@ -10,17 +10,19 @@ HOST = "kubernetes.io/hostname"
 ZONE = "topology.kubernetes.io/zone"
 GPU = "example.com/gpu"
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 APPLICATIONS = 16
+IMAGES = ("example/app:1", "example/app:1", "oauth2-proxy/oauth2-proxy:v7")
+"""The last is known to allow a second replica."""
 
 
 class RandomCluster:
     """Three to five nodes, and applications with up to two constraints each. Not all of them find a node."""
 
-    def __init__(self, seed):
+    def __init__(self, seed, prefix="random"):
         """Build the objects; the same for the same seed."""
-        self.name = f"random-{seed}"
+        self.name = f"{prefix}-{seed}"
         self.loses_zone = seed % 3 == 2
-        self._has_priorities = seed % 4 == 3  # one preemption puts a whole cluster in doubt
         self._random = Random(seed)  # noqa: S311  # no secret
         self.nodes = [self._build_node(number) for number in range(self._random.randint(3, 5))]
         self.storage = []
@@ -47,17 +49,20 @@ class RandomCluster:
         requests = {"cpu": choose(["10m", "100m", "500m"]), "memory": choose(["64Mi", "256Mi", "512Mi", "1Gi"])}
         at_once = {"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "tolerationSeconds": 0}
         pod = {
-            "containers": [{"name": "main", "image": "example/app:1", "resources": {"requests": requests}}],
+            "containers": [{"name": "main", "image": choose(IMAGES), "resources": {"requests": requests}}],
             "nodeSelector": {CLUSTER: self.name},
             "tolerations": [at_once, {"key": CLUSTER, "operator": "Exists"}],
             "affinity": {},
         }
-        constraints = [self._choose_nodes, self._tolerate, self._request, self._relate, self._mount]
+        constraints = [self._choose_nodes, self._tolerate, self._request, self._relate, self._spread, self._mount]
         for constrain in self._random.sample(constraints, choose([0, 1, 1, 2])):
             constrain(name, pod)
-        if self._random.random() < 0.15 and self._has_priorities:
-            pod["priorityClassName"] = "system-cluster-critical"
+        if self._random.random() < 0.15:
+            pod["priorityClassName"] = choose(["system-cluster-critical", "system-node-critical"])
         labels = {APPLICATION: name, "app.kubernetes.io/name": name}
+        if self._random.random() < 0.5:  # the scheduler would keep most replicas apart
+            together = {"labelSelector": {"matchLabels": labels}, "topologyKey": HOST}
+            pod["affinity"].setdefault("podAffinity", {})[PREFERRED] = [{"weight": 100, "podAffinityTerm": together}]
         return {
             "apiVersion": "apps/v1",
             "kind": "StatefulSet" if self._random.random() < 0.15 else "Deployment",
@@ -102,17 +107,21 @@ class RandomCluster:
             case "port":
                 container["ports"] = [{"containerPort": 80, "hostPort": 80}]
 
-    def _relate(self, name, pod):
+    def _pick_term(self, name):
         other = f"{self.name}-app{self._random.randrange(APPLICATIONS)}"
-        term = {
+        return {
             "labelSelector": {"matchLabels": {APPLICATION: self._random.choice([name, other])}},
             "topologyKey": self._random.choice([HOST, ZONE]),
         }
-        (relation,) = self._random.choices(["podAntiAffinity", "podAffinity", "spread"], [4, 2, 1])
-        if relation == "spread":
-            pod["topologySpreadConstraints"] = [term | {"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}]
-        else:
-            pod["affinity"][relation] = {REQUIRED: [term]}
+
+    def _relate(self, name, pod):
+        relation = self._random.choice(["podAntiAffinity", "podAntiAffinity", "podAffinity"])
+        pod["affinity"][relation] = {REQUIRED: [self._pick_term(name)]}
+
+    def _spread(self, name, pod):
+        options = [{}, {"maxSkew": 2}, {"minDomains": 4}, {"nodeTaintsPolicy": "Honor"}]
+        constraint = {"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule", **self._random.choice(options)}
+        pod["topologySpreadConstraints"] = [self._pick_term(name) | constraint]
 
     def _mount(self, name, pod):
         """Add a volume on one node, in one zone, or for all nodes. None needs a driver."""

@@ -1,12 +1,15 @@
-"""What we predict for a failed node or zone is what the real controllers and scheduler do."""
+"""What we predict for a failed node or zone is what the real controllers and scheduler do, also after our advice."""
 
 import time
 from collections import Counter
 from contextlib import contextmanager
 
 import pytest
+from msgspec.structs import replace
 
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.quantity import parse_quantity
+from kubefolio.model.failure.advice import plan_steps
 from kubefolio.model.failure.losses import forecast_failures
 from tests.real.random_clusters import APPLICATION, CLUSTER, RandomCluster
 from tests.real.reading import look
@@ -25,16 +28,99 @@ def test_predictions_agree_with_the_scheduler(control_plane, seeds, record_tests
     for first in range(0, len(seeds), SIDE_BY_SIDE):
         outcomes += compare(control_plane, [RandomCluster(seed) for seed in seeds[first : first + SIDE_BY_SIDE]])
     record_testsuite_property("outcomes", dict(outcomes))
-    assert outcomes["unknown"] <= outcomes.total() / 10, outcomes
+    assert outcomes["unknown"] <= outcomes.total() * 0.07, outcomes
     assert {"down", "moves", "runs"} <= set(outcomes)
+
+
+@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(10, 40), marks=NIGHTLY)], ids=len)
+def test_what_the_advice_promises_survives(control_plane, seeds, record_testsuite_property):
+    tried = Counter()
+    for first in range(0, len(seeds), SIDE_BY_SIDE):
+        clusters = [RandomCluster(seed, "advised") for seed in seeds[first : first + SIDE_BY_SIDE]]
+        tried += follow_advice(control_plane, clusters)
+    record_testsuite_property("advice", dict(tried))
+    assert tried["saved"], tried
+
+
+def follow_advice(plane, clusters):
+    """Make the advised changes, fail the node that the first one is for, and count changes and promises."""
+    tried = Counter()
+    promised = set()
+    failed = []
+    with running(plane, clusters):
+        settle(plane, clusters, failed=())
+        whole = read_facts(plane)
+        for cluster in clusters:
+            facts = narrow(whole, cluster)
+            steps, prospect = plan_steps(facts)
+            for step in steps:
+                make_change(plane, cluster, step.remedy)
+                tried[step.remedy.kind] += 1
+            node = steps[0].node if steps else cluster.nodes[0]["metadata"]["name"]
+            survivors = list_survivors(prospect.losses[node])
+            tried["saved"] += len(survivors - list_survivors(forecast_failures(facts).nodes[node]))
+            promised |= survivors
+            failed.append(node)
+        settle(plane, clusters, failed=())
+        plane.server.kubectl("annotate", "node", *failed, f"{SILENT}=true")
+        after = settle(plane, clusters, failed)
+    assert [name for name in promised if not after[name]] == []
+    return tried + Counter(promised=len(promised))
+
+
+def list_survivors(loss):
+    return {application.name for application in loss.positions if loss.judge(application) in ("runs", "moves")}
+
+
+def read_facts(plane):
+    return FactSet(**look(plane.server.kubeconfig, page_size=500, timeout_s=60).readings)
+
+
+def narrow(facts, cluster):
+    """Return the facts without the nodes and pods of other clusters."""
+    nodes = tuple(node for node in facts.nodes.known if node.name.startswith(f"{cluster.name}-"))
+    pods = tuple(pod for pod in facts.pods.known if pod.namespace == cluster.name)
+    return replace(facts, nodes=replace(facts.nodes, value=nodes), pods=replace(facts.pods, value=pods))
+
+
+def make_change(plane, cluster, remedy):
+    server = plane.server
+    if remedy.kind == "room":
+        path = f"/api/v1/nodes/{remedy.nodes[0]}/status"
+        before = server.get(path)["status"]["allocatable"]
+        more = {"cpu": remedy.cpu_cores, "memory": remedy.memory_bytes}
+        size = {name: str(int(parse_quantity(before[name])) + amount) for name, amount in more.items()}
+        server.patch(path, {"status": {"capacity": size, "allocatable": size}})
+        return
+    (pod,) = remedy.pods
+    with only_open(server, cluster, remedy.nodes[0]):
+        if remedy.kind == "spread":
+            server.raw("DELETE", f"/api/v1/namespaces/{cluster.name}/pods/{pod.name}?gracePeriodSeconds=0")
+        else:
+            name = pod.name.rsplit("-", 2)[0]
+            (workload,) = (workload for workload in cluster.workloads if workload["metadata"]["name"] == name)
+            workload["spec"]["replicas"] = 2
+            server.patch(f"/apis/apps/v1/namespaces/{cluster.name}/deployments/{name}", {"spec": {"replicas": 2}})
+        settle(plane, [cluster], failed=())
+
+
+@contextmanager
+def only_open(server, cluster, name):
+    """Cordon the other nodes, so that the scheduler has to accept or refuse the advised one."""
+    others = [node["metadata"]["name"] for node in cluster.nodes if node["metadata"]["name"] != name]
+    server.kubectl("cordon", *others)
+    for other in others:
+        path = f"/api/v1/nodes/{other}"
+        wait_until(lambda path=path: "unschedulable" in str(server.get(path)["spec"]["taints"]), "it's cordoned")
+    yield
+    server.kubectl("uncordon", *others)
 
 
 def compare(control_plane, clusters):
     """Fail a node or a zone of each cluster, check that no prediction was wrong, and count the predictions."""
     with running(control_plane, clusters):
         before = settle(control_plane, clusters, failed=())
-        facts = FactSet(**look(control_plane.server.kubeconfig, page_size=500, timeout_s=60).readings)
-        forecast = forecast_failures(facts)
+        forecast = forecast_failures(read_facts(control_plane))
         losses = {cluster.name: choose_loss(cluster, forecast) for cluster in clusters}
         failed = []
         for loss in losses.values():

@@ -6,7 +6,7 @@ from typing import Literal, TypeVar
 import msgspec
 
 from kubefolio.facts.base import NOT_RECORDED, NotReadError, Untrusted
-from kubefolio.facts.editions import Name, Public
+from kubefolio.facts.editions import AliasedNode, Name, Public
 from kubefolio.facts.selector import Requirement, Selector
 
 T = TypeVar("T")
@@ -61,6 +61,16 @@ class PodTerm(msgspec.Struct, frozen=True, cache_hash=True):
     """False if it chooses namespaces by their labels, which aren't read."""
 
 
+class Spread(msgspec.Struct, frozen=True, omit_defaults=True):
+    """A topology spread constraint with `DoNotSchedule`."""
+
+    term: Public[PodTerm]
+    max_skew: Public[int]
+    min_domains: Public[int] = 1
+    honours_affinity: Public[bool] = True
+    honours_taints: Public[bool] = False
+
+
 class PodRules(msgspec.Struct, frozen=True, omit_defaults=True):
     """What the scheduler considers about a pod, apart from CPU, memory and claims."""
 
@@ -81,6 +91,7 @@ class PodRules(msgspec.Struct, frozen=True, omit_defaults=True):
     """Whether it mounts a host path that isn't part of every node's system."""
     has_other_rules: Public[bool] = False
     """Whether it has constraints that aren't recorded here."""
+    spreads: Public[tuple[Spread, ...]] = ()
 
     def __post_init__(self) -> None:
         """Let the replicas in a snapshot share their labels."""
@@ -110,9 +121,32 @@ class VolumeRules(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 DownReason = Literal[
-    "data", "pinned", "anti-affinity", "room", "control-plane", "stateful", "attached", "not-evicted", "no-controller"
+    "data",
+    "pinned",
+    "anti-affinity",
+    "spread",
+    "room",
+    "control-plane",
+    "stateful",
+    "attached",
+    "not-evicted",
+    "no-controller",
+    "majority",
 ]
-Doubt = Literal["order", "preemption", "constraint", "operator", "storage", "host-path", "quorum", "disruption"]
+Doubt = Literal[
+    "autoscaler",
+    "release",
+    "order",
+    "preemption",
+    "eviction",
+    "consensus",
+    "constraint",
+    "operator",
+    "storage",
+    "host-path",
+    "quorum",
+    "disruption",
+]
 Reason = Literal["moves", DownReason, Doubt]
 
 
@@ -136,3 +170,6 @@ class Fates(msgspec.Struct, frozen=True, omit_defaults=True):
 
     node: Public[Fate]
     zone: Public[Fate | None] = None
+    evicted_with_nodes: AliasedNode[tuple[Untrusted, ...]] = ()
+    """Other nodes whose pods may preempt it if they fail."""
+    evicted_with_zones: Name[tuple[Untrusted, ...]] = ()

@@ -24,7 +24,7 @@ def _count_critical(losses: Iterable[Loss], running: int) -> int | Windowed:
     doubtful = 0
     for loss in losses:
         counts = loss.count_outcomes(running)
-        if counts["down"] or loss.stops_control_plane:
+        if counts["down"] or counts["affected"] or loss.stops_control_plane:
             certain += 1
         elif counts["unknown"] or loss.stops_control_plane is None:
             doubtful += 1
@@ -43,9 +43,9 @@ def _count_critical_zones(facts: FactSet) -> int | Windowed | Missing:
 
 def _count_most_down(facts: FactSet) -> int | Windowed:
     forecast = forecast_failures(facts)
-    by_node = [loss.count_outcomes(len(forecast.running)) for loss in forecast.nodes.values()]
-    certain = max(counts["down"] for counts in by_node)
-    possible = max(counts["down"] + counts["unknown"] for counts in by_node)
+    by_node = [loss.count_toll(len(forecast.running)).severity for loss in forecast.nodes.values()]
+    certain = max(stopped for stopped, _ in by_node)
+    possible = max(stopped + uncertain for stopped, uncertain in by_node)
     return _between(certain, possible)
 
 
@@ -53,19 +53,22 @@ MEASURES = (
     Measure(
         "failure.critical_nodes",
         "Critical nodes",
-        "Nodes whose failure would leave an application or the control plane down. Worked out, not tried.",
+        "Nodes whose failure would leave down an application, something that one needs, or the control plane. "
+        "Worked out, not tried.",
         _count_critical_nodes,
     ),
     Measure(
         "failure.critical_zones",
         "Critical zones",
-        "Zones whose failure would leave an application or the control plane down. Worked out, not tried.",
+        "Zones whose failure would leave down an application, something that one needs, or the control plane. "
+        "Worked out, not tried.",
         _count_critical_zones,
     ),
     Measure(
         "failure.applications_down",
         "Applications down after a node failure",
-        "The most applications that would stay down if one node failed. Worked out, not tried.",
+        "The most applications that would stay down if one node failed, or lose something that they use. "
+        "Worked out, not tried.",
         _count_most_down,
     ),
 )

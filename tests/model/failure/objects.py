@@ -21,12 +21,12 @@ def node(name, *, memory="8Gi", ready="True", cordoned=False, **options):
     return [built]
 
 
-def app(name, *nodes, kind="Deployment", memory="1Gi", **rules):
+def app(name, *nodes, kind="Deployment", memory="1Gi", image="example/app:1", **rules):
     """Return a workload in a namespace of the same name, with a ready pod on each of these nodes."""
-    container = {"name": "main", "image": "example/app:1", "resources": {"requests": {"memory": memory}}}
+    container = {"name": "main", "image": image, "resources": {"requests": {"memory": memory}}}
     spec = {"containers": [container], **rules}
     template = {"metadata": {"labels": {"app": name}}, "spec": spec}
-    objects = [thing("apps/v1", kind, f"{name}/{name}", {"template": template})]
+    objects = [thing("apps/v1", kind, f"{name}/{name}", {"replicas": len(nodes), "template": template})]
     common = {
         "ownerReferences": owned_by(f"ReplicaSet/{name}-5d8f7c9b64" if kind == "Deployment" else f"{kind}/{name}"),
         "labels": {"app": name},
@@ -37,12 +37,12 @@ def app(name, *nodes, kind="Deployment", memory="1Gi", **rules):
     return objects
 
 
-def stored_app(name, place, driver, *, mode="ReadWriteOnce", replicas=()):
+def stored_app(name, place, driver, *, mode="ReadWriteOnce", replicas=(), **options):
     """Return an application with a volume, which may have Longhorn replicas on some nodes."""
     objects = [
-        *app(name, place, volumes=[{"persistentVolumeClaim": {"claimName": "data"}}]),
+        *app(name, place, volumes=[{"persistentVolumeClaim": {"claimName": "data"}}], **options),
         thing("v1", "PersistentVolumeClaim", f"{name}/data", {"volumeName": name, "accessModes": [mode]}),
-        thing("v1", "PersistentVolume", f"/{name}", {"csi": {"driver": driver}}),
+        thing("v1", "PersistentVolume", f"/{name}", {"csi": {"driver": driver}, "capacity": {"storage": "1Gi"}}),
     ]
     for number, holder in enumerate(replicas):
         spec = {"volumeName": name, "nodeID": holder, "healthyAt": "2026-01-01T00:00:00Z"}
@@ -54,3 +54,28 @@ def avoiding(name, key=HOST):
     """Return an anti-affinity to the pods of an application."""
     term = {"labelSelector": {"matchLabels": {"app": name}}, "topologyKey": key, "namespaces": [name]}
     return {"podAntiAffinity": {REQUIRED: [term]}}
+
+
+def served(name, *nodes, uses=(), **options):
+    """Return an application with a Service, whose settings name those of others."""
+    objects = app(name, *nodes, **options)
+    settings = [{"name": f"{used}_URL", "value": f"http://{used}.{used}.svc"} for used in uses]
+    objects[0]["spec"]["template"]["spec"]["containers"][0]["env"] = settings
+    return [*objects, thing("v1", "Service", f"{name}/{name}", {"selector": {"app": name}, "ports": [{"port": 80}]})]
+
+
+def coredns(*nodes, **options):
+    objects = app("coredns", *nodes, image="registry.k8s.io/coredns/coredns:v1.12.4", **options)
+    for item in objects:
+        item["metadata"]["namespace"] = "kube-system"
+    return objects
+
+
+def deletion_policy(value):
+    return [thing("longhorn.io/v1beta2", "Setting", "longhorn-system/node-down-pod-deletion-policy") | {"value": value}]
+
+
+def spread_among(name, **options):
+    """Return topology spread constraints over nodes, which count the pods of an application."""
+    term = {"labelSelector": {"matchLabels": {"app": name}}, "topologyKey": HOST}
+    return [{"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule", **term, **options}]

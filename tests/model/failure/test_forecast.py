@@ -11,8 +11,9 @@ from kubefolio.facts.scheduling import Shortage
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures.base import take
 from kubefolio.measures.failure import MEASURES
+from kubefolio.model.failure.fates import find_fates
 from kubefolio.model.failure.losses import forecast_failures
-from tests.model.failure.objects import app, avoiding, cluster, node, stored_app
+from tests.model.failure.objects import app, avoiding, cluster, node, spread_among, stored_app
 from tests.privacy import public, redactor
 from tests.real.random_clusters import HOST, ZONE
 
@@ -20,7 +21,6 @@ TWO_NODES = node("attic") + node("cellar")
 SERVER = {"node-role.kubernetes.io/control-plane": ""}
 WITH_ETCD = SERVER | {"node-role.kubernetes.io/etcd": ""}
 LONGHORN = "driver.longhorn.io"
-SPREAD = [{"whenUnsatisfiable": "DoNotSchedule"}]
 
 
 def predict(*parts):
@@ -46,14 +46,15 @@ def measure(facts):
         (app("web", "attic", tolerations=[{"operator": "Exists"}]), "not-evicted"),
         (app("web", "attic", tolerations=[{"operator": "Exists", "effect": "NoSchedule"}]), "constraint"),
         (app("web", "attic", schedulerName="volcano"), "constraint"),
-        (app("web", "attic", topologySpreadConstraints=SPREAD), "constraint"),
+        (app("web", "attic", topologySpreadConstraints=spread_among("web")), "moves"),
+        (app("web", "attic", topologySpreadConstraints=spread_among("web", topologyKey="rack")), "spread"),
         (app("web", "attic", volumes=[{"hostPath": {"path": "/srv/media"}}]), "host-path"),
         (app("web", "attic", volumes=[{"hostPath": {"path": "/etc/localtime"}}]), "moves"),
         (app("web", "attic") + app("db", "cellar", affinity=avoiding("web")), "anti-affinity"),
         (app("web", "attic", memory="5Gi") + app("db", "attic", memory="5Gi"), "order"),
         (app("web", "attic") + app("db", "", memory="8Gi"), "order"),
         (stored_app("web", "attic", LONGHORN, replicas=["attic", "cellar"]), "attached"),
-        (stored_app("web", "attic", LONGHORN, mode="ReadWriteMany"), "moves"),
+        (stored_app("web", "attic", LONGHORN, mode="ReadWriteMany", replicas=["cellar"]), "moves"),
         (stored_app("web", "cellar", LONGHORN, replicas=["attic"]), "data"),
         (stored_app("web", "attic", "nfs.csi.k8s.io"), "moves"),
         (stored_app("web", "attic", "disk.example.com"), "storage"),
@@ -85,7 +86,64 @@ def test_a_shortage_says_what_is_needed_and_free():
 
 def test_preemption_puts_pods_on_other_nodes_in_doubt():
     facts = cluster(TWO_NODES, app("web", "attic", memory="6Gi", priority=9), app("db", "cellar", memory="3Gi"))
-    assert forecast_failures(facts).nodes["attic"].count_outcomes(2)["unknown"] == 2
+    assert forecast_failures(facts).nodes["attic"].count_outcomes(2) == {
+        "down": 0,
+        "affected": 0,
+        "unknown": 1,
+        "moves": 1,
+        "runs": 0,
+    }
+
+
+def test_only_possible_victims_are_in_doubt_in_both_editions():
+    facts = cluster(
+        TWO_NODES + node("shed", memory="2Gi"),
+        app("web", "attic", memory="6Gi", priority=9),
+        app("victim", "cellar", memory="3Gi"),
+        app("peer", "cellar", priority=9),
+        app("frugal", "cellar", memory="0"),
+        app("elsewhere", "shed"),
+    )
+    texts = redactor(facts).texts
+    loss = forecast_failures(public(facts)).nodes[texts.node("attic")]
+    assert {application.name for application in loss.fates} == {texts.name("web"), texts.name("victim")}
+    assert loss.count_outcomes(5)["unknown"] == 1
+    assert loss.count_outcomes(5)["runs"] == 3
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"), [({}, "spread"), ({"maxSkew": 2}, "moves"), ({"nodeTaintsPolicy": "Honor"}, "moves")]
+)
+def test_a_lost_node_stays_a_domain_of_topology_spread(options, reason):
+    web = app("web", "attic", "cellar", topologySpreadConstraints=spread_among("web", **options))
+    assert find_fates(cluster(TWO_NODES, web))["web", "web-0"].node.reason == reason
+
+
+@pytest.mark.parametrize(
+    ("image", "places", "reason"),
+    [
+        ("mirror.example/bitnami/etcd:3.6", ["attic", "attic", "cellar"], "majority"),
+        ("zookeeper:3.9", ["attic", "cellar"], "majority"),
+        ("zookeeper:3.9", ["attic", "cellar", ""], "majority"),
+        ("zookeeper:3.9", ["attic", "cellar", "cellar"], None),
+        ("rabbitmq:4", ["attic", "cellar"], "consensus"),
+        ("example/app:1", ["attic", "attic", "cellar"], None),
+    ],
+)
+def test_software_with_a_quorum_needs_most_of_its_members(image, places, reason):
+    assert predict(TWO_NODES, app("db", *places, kind="StatefulSet", image=image)).get("db") == reason
+
+
+@pytest.mark.parametrize(
+    "replacer",
+    [
+        app("scaler", "cellar", image="registry.k8s.io/autoscaling/cluster-autoscaler:v1.34.0"),
+        node("shed", memory="1Gi", labels={"karpenter.sh/nodepool": "default"}),
+    ],
+)
+def test_an_autoscaler_may_bring_a_node_but_no_data(replacer):
+    local = stored_app("db", "attic", LONGHORN, replicas=["attic"])
+    assert predict(TWO_NODES, replacer, app("web", "attic", memory="9Gi"), local) == {"web": "autoscaler", "db": "data"}
 
 
 def test_a_pod_only_moves_if_no_placement_of_the_others_shuts_it_out():
@@ -98,7 +156,7 @@ def test_a_pod_only_moves_if_no_placement_of_the_others_shuts_it_out():
         rivals = [app(f"rival{number}", "attic", memory=size) for number, size in enumerate(others)]
         reason = predict(node("attic"), *nodes, *rivals, app("web", "attic", memory=own))["web"]
         fits = {max(left) >= own for left in list_leftovers(free, others)}
-        assert reason == "order" or fits == {reason == "moves"}
+        assert fits == {"moves": {True}, "room": {False}, "order": {True, False}}[reason]
         reasons.add(reason)
     assert reasons == {"moves", "room", "order"}
 

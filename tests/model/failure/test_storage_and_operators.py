@@ -3,10 +3,13 @@
 from collections import Counter
 
 import pytest
+from msgspec.structs import replace
 
+from kubefolio.facts.base import NOT_RECORDED
+from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.rendering.components.notice import Site
-from tests.model.failure.objects import app, cluster, node, stored_app
+from tests.model.failure.objects import app, cluster, deletion_policy, node, stored_app
 from tests.model.manifests import labels, thing
 from tests.model.running import owned_by
 from tests.privacy import public, redactor
@@ -83,7 +86,7 @@ def operated(objects, kind):
         ({"size": 2}, "unknown"),
         ({"size": 1, "osds": ["cellar"]}, "runs"),
         ({"health": "HEALTH_ERR"}, "unknown"),
-        ({"monitors": [], "osds": []}, "runs"),  # an external cluster
+        ({"monitors": [], "osds": []}, "unknown"),  # it may run on the nodes, outside of Kubernetes
     ],
 )
 def test_a_ceph_volume_needs_the_monitors_quorum_and_enough_osds(options, outcome):
@@ -117,7 +120,16 @@ def test_ceph_may_stop_with_the_zone_that_has_most_of_it():
     assert set(map(forecast.nodes["attic"].judge, forecast.running)) == {"runs"}
 
 
-@pytest.mark.parametrize(("driver", "outcome"), [("linstor.csi.linbit.com", "unknown"), ("ebs.csi.aws.com", "runs")])
+@pytest.mark.parametrize(
+    ("driver", "outcome"),
+    [
+        ("linstor.csi.linbit.com", "unknown"),
+        ("disk.example.com", "unknown"),
+        (LONGHORN, "unknown"),
+        ("nfs.csi.k8s.io", "runs"),
+        ("ebs.csi.aws.com", "runs"),
+    ],
+)
 def test_replicas_that_are_not_read_may_be_on_any_node(driver, outcome):
     assert judge(NODES, stored_app("web", "cellar", driver)) == outcome
 
@@ -170,3 +182,49 @@ def test_postgres_only_fails_over_with_a_control_plane():
 )
 def test_what_an_unknown_operator_does_about_a_lost_pod_is_open(objects, outcome):
     assert judge(NODES, app("cloudnative-pg", "shed"), objects) == outcome
+
+
+def test_a_share_may_be_served_by_a_pod():
+    server = thing("v1", "Service", "nfs/nfs", {"selector": {"app": "nfs"}, "ports": [{"port": 2049}]})
+    assert judge(NODES, app("nfs", "attic"), [server], stored_app("web", "cellar", "nfs.csi.k8s.io")) == "unknown"
+
+
+@pytest.mark.parametrize(
+    ("policy", "outcomes"),
+    [
+        ("do-nothing", ["down", "down"]),
+        ("delete-deployment-pod", ["moves", "down"]),
+        ("delete-statefulset-pod", ["down", "moves"]),
+        ("delete-both-statefulset-and-deployment-pod", ["moves", "moves"]),
+    ],
+)
+def test_longhorn_releases_the_pods_that_its_policy_names(policy, outcomes):
+    workloads = [
+        stored_app("web", "attic", LONGHORN, replicas=EACH, kind=kind) for kind in ("Deployment", "StatefulSet")
+    ]
+    assert [judge(NODES, deletion_policy(policy), web) for web in workloads] == outcomes
+
+
+@pytest.mark.parametrize(
+    "web",
+    [
+        app("web", "attic", kind="StatefulSet"),
+        stored_app("web", "attic", "ebs.csi.aws.com"),
+        stored_app("web", "attic", LONGHORN, replicas=["attic"]),
+        stored_app("web", "attic", LONGHORN, replicas=EACH, kind="StatefulSet", tolerations=[{"operator": "Exists"}]),
+        operated(stored_app("web", "attic", LONGHORN, replicas=EACH), "Cluster"),
+    ],
+)
+def test_longhorns_policy_does_not_help_every_pod(web):
+    assert judge(NODES, deletion_policy("delete-both-statefulset-and-deployment-pod"), web) == "down"
+
+
+def test_a_policy_that_was_not_read_has_no_default():
+    facts = cluster(NODES, stored_app("web", "attic", LONGHORN, replicas=EACH))
+    old = replace(facts, longhorn_settings=replace(facts.longhorn_settings, value=NOT_RECORDED))
+    assert "Can't tell web It depends on Longhorn's pod deletion policy" in read(old)
+
+
+def test_no_other_setting_of_longhorn_is_kept():
+    target = thing("longhorn.io/v1beta2", "Setting", "longhorn-system/backup-target") | {"value": "nfs://nas.example"}
+    assert b"nas.example" not in encode_snapshot(cluster([target]))

@@ -40,10 +40,10 @@ def read(facts, site=PRIVATE):
 
 def test_the_worst_node_comes_first_with_its_reasons():
     text = read(cluster(*HOMELAB))
-    assert text.startswith("If attic fails, 3 applications stay down")
+    assert text.startswith("If attic fails, 4 applications are down or affected")
     assert "no node was switched off" in text
     assert "model (needs 6 GiB; 5 GiB free)" in text
-    assert "Waits for you ledger" in text
+    assert "StatefulSet isn't moved ledger" in text
     assert "Affected shop (uses ledger)" in text
 
 
@@ -54,7 +54,7 @@ def test_a_closed_row_says_that_the_control_plane_stops():
 
 def test_weak_points_are_private_by_default():
     text = read(cluster(*HOMELAB), Site())
-    assert "1 application is sure to keep running or move" in text
+    assert "0 applications are sure to keep running or move" in text
     assert "attic" not in text
 
 
@@ -62,8 +62,8 @@ def test_a_hidden_application_is_counted_but_in_no_edge():
     facts = cluster(*HOMELAB)
     alias = redactor(facts).names.alias_of("ledger")
     text = read(public(facts, names=Choice(hide=(alias,), others="publish")))
-    assert "3 applications stay down" in text
-    assert not re.search("ledger|hidden-|Affected", text)
+    assert "3 down, 1 affected" in text
+    assert not re.search("ledger|hidden-|uses", text)
 
 
 def test_an_applications_own_page_agrees():

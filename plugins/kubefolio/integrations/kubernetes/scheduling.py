@@ -11,10 +11,11 @@ from kubefolio.facts.scheduling import (
     PodRules,
     PodTerm,
     Quantities,
+    Spread,
     Toleration,
     VolumeRules,
 )
-from kubefolio.facts.selector import Requirement
+from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.integrations.common import LABELS, Amounts, RequirementWire, SelectorWire, parse_amount, selector
 from kubefolio.integrations.decode import Text, Wire, convert, pairs
 from kubefolio.integrations.kubernetes.requests import HostPortWire, InitContainerWire, list_other_requests
@@ -66,6 +67,17 @@ class _PodTermWire(Wire):
     namespace_selector: SelectorWire | None = None
 
 
+class _SpreadWire(Wire):
+    when_unsatisfiable: str | None = None
+    label_selector: SelectorWire | None = None
+    match_label_keys: list[str] | None = None
+    topology_key: str = ""
+    max_skew: int = 1
+    min_domains: int | None = None
+    node_affinity_policy: str | None = None
+    node_taints_policy: str | None = None
+
+
 def _read_node_terms(terms: list[TermWire] | None) -> NodeTerms:
     return tuple(map(_read_node_term, terms or ()))
 
@@ -90,6 +102,19 @@ def _read_pod_terms(wires: list[_PodTermWire] | None, own_namespace: str) -> tup
         )
         terms.append(term)
     return tuple(terms)
+
+
+def _read_spread(wire: _SpreadWire, namespace: str, labels: dict[str, str]) -> Spread:
+    stated = selector(wire.label_selector)
+    own_labels = pairs({key: labels[key] for key in wire.match_label_keys or () if key in labels})
+    counted = Selector(stated.match_labels + own_labels, stated.expressions)
+    return Spread(
+        PodTerm(counted, Text(wire.topology_key), (Text(namespace),)),
+        max_skew=wire.max_skew,
+        min_domains=wire.min_domains or 1,
+        honours_affinity=wire.node_affinity_policy != "Ignore",
+        honours_taints=wire.node_taints_policy == "Honor",
+    )
 
 
 def _read_toleration(wire: _TolerationWire) -> Toleration:
@@ -139,15 +164,15 @@ def _read_pod_rules(  # noqa: PLR0917  # one for each path
     preemption_policy: str | None,
     host_paths: list[str],
     scheduler: str | None,
-    spread_policies: list[str],
+    spreads: list[_SpreadWire],
     device_claims: list[Wire] | None,
     ephemeral_volumes: list[Wire],
 ) -> PodRules:
     host_ports = _list_host_ports(ports, init_containers or [])
     own_tolerations = [wire for wire in tolerations if (wire.key, wire.effect) not in _DEFAULT_TOLERATIONS]
+    required_spreads = [wire for wire in spreads if wire.when_unsatisfiable == "DoNotSchedule"]
     other_rules = (
         scheduler and scheduler != "default-scheduler",
-        "DoNotSchedule" in spread_policies,
         device_claims,
         ephemeral_volumes,
         any(port.host_ip for port in host_ports),
@@ -166,6 +191,7 @@ def _read_pod_rules(  # noqa: PLR0917  # one for each path
         is_evicted=_is_evicted(tolerations),
         has_host_data=not all(f"{path}/".startswith(_SYSTEM_PATHS) for path in host_paths),
         has_other_rules=any(other_rules),
+        spreads=tuple(_read_spread(wire, namespace or "", labels or {}) for wire in required_spreads),
     )
     return _share(rules)
 
@@ -205,7 +231,7 @@ OF_POD = convert(
     "spec.preemptionPolicy",
     "spec.volumes[].hostPath.path",
     "spec.schedulerName",
-    "spec.topologySpreadConstraints[].whenUnsatisfiable",
+    "spec.topologySpreadConstraints[]",
     "spec.resourceClaims",
     "spec.volumes[].ephemeral",
 )

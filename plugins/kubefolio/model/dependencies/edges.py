@@ -37,3 +37,14 @@ class Dependency:
 def software_id(target: Target) -> str:
     """Return its ID in the software catalogue; empty if it has none."""
     return target.software.id if isinstance(target, Application) and target.software else ""
+
+
+def is_telemetry(edge: Dependency) -> bool:
+    """Return whether an application only sends logs, metrics or traces, and so works without the receiver."""
+    if edge.kind != "application" or edge.reason == "stated":
+        return False
+    return _is_observability(edge.used) and not _is_observability(edge.user)
+
+
+def _is_observability(target: Target) -> bool:
+    return isinstance(target, Application) and target.software is not None and target.software.group == "observability"

@@ -6,7 +6,7 @@ from itertools import chain
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import Connection
-from kubefolio.facts.exposure import Way
+from kubefolio.facts.exposure import Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations import cloudflare_tunnel
@@ -18,6 +18,11 @@ from kubefolio.model.zones import has_only_git
 
 _IN_GIT = "declared"
 _TUNNELS = frozenset(forwarder.name for forwarder in cloudflare_tunnel.INTEGRATION.forwarders)
+
+
+def is_tunnel_hop(hop: Hop) -> bool:
+    """Return whether a step of a way in is a tunnel."""
+    return hop.kind in _TUNNELS
 
 
 class Evidence:
@@ -102,7 +107,7 @@ class Evidence:
         if way.zone == "inside":
             return
         for hop in way.hops:
-            if hop.kind in _TUNNELS and (tunnel := self._find(_IN_GIT, hop.namespace, hop.name)):
+            if is_tunnel_hop(hop) and (tunnel := self._find(_IN_GIT, hop.namespace, hop.name)):
                 yield Dependency(user, tunnel, "gateway", "tunnel", ("git",))
         if way.through in ("gateway", "class", "entrypoint", "router") and (entrance := self._find_entrance(way)):
             yield Dependency(user, entrance, "gateway", "gateway", (self._source,))

@@ -1,4 +1,4 @@
-"""Required affinity and anti-affinity between pods.
+"""What ties pods to each other: required affinity, anti-affinity and topology spread.
 
 Pods on a failed node still count: no kubelet confirms that they ended, so the scheduler keeps seeing them.
 """
@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from itertools import chain
 
-from kubefolio.facts.scheduling import PodTerm, recorded
+from kubefolio.facts.scheduling import PodTerm, Spread, recorded
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.failure.nodes import NodeIndex, NodeSet, unite
 
@@ -25,15 +25,18 @@ class Party:
     domains: NodeSet
     """All nodes in a topology domain that has one of the pods."""
     lowest_priority: int
+    pods: Sequence[Pod] = ()
+    """Those that have a node."""
 
 
 @dataclass
 class Ties:
-    """The parties that a pod belongs to, must avoid, and must join."""
+    """The parties that a pod belongs to, must avoid, must join, and is spread among."""
 
     belongs: list[Party] = field(default_factory=list)
     avoids: list[Party] = field(default_factory=list)
     joins: list[Party] = field(default_factory=list)
+    spreads: list[tuple[Spread, Party]] = field(default_factory=list)
 
     @property
     def is_exact(self) -> bool:
@@ -45,7 +48,7 @@ class Affinities:
     """The ties of all pods. Each distinct term is evaluated once."""
 
     def __init__(self, nodes: NodeIndex, pods: Sequence[Pod]) -> None:
-        """Take the pods that are on these nodes."""
+        """Take the pods that are on these nodes, or wait for one."""
         self._nodes = nodes
         self._none = Ties()
         self._ties = defaultdict[tuple[str, str], Ties](Ties)
@@ -53,12 +56,16 @@ class Affinities:
         self._by_label = cache(self._index_labels)
         avoiding = defaultdict[PodTerm, list[Pod]](list)
         joining = defaultdict[PodTerm, list[Pod]](list)
+        spreading = defaultdict[Spread, list[Pod]](list)
         for pod in pods:
             self._by_namespace[pod.namespace].append(pod)
-            for term in recorded(pod.rules).anti_affinity:
+            rules = recorded(pod.rules)
+            for term in rules.anti_affinity:
                 avoiding[term].append(pod)
-            for term in recorded(pod.rules).affinity:
+            for term in rules.affinity:
                 joining[term].append(pod)
+            for spread in rules.spreads:
+                spreading[spread].append(pod)
         self._by_namespace[_ANY_NAMESPACE] = list(pods)
         for term, holders in avoiding.items():
             selected = self._select(term)
@@ -68,6 +75,11 @@ class Affinities:
             party = self._form_party(term, self._select(term))
             for pod in holders:
                 self._ties[pod.namespace, pod.name].joins.append(party)
+        for spread, holders in spreading.items():
+            counts_none = spread.term.selector.selects_all  # as in the scheduler
+            party = self._form_party(spread.term, [] if counts_none else self._select(spread.term))
+            for pod in holders:
+                self._ties[pod.namespace, pod.name].spreads.append((spread, party))
 
     def of(self, pod: Pod) -> Ties:
         """Return the ties of a pod."""
@@ -78,8 +90,9 @@ class Affinities:
             self._ties[pod.namespace, pod.name].avoids.append(party)
 
     def _form_party(self, term: PodTerm, pods: Sequence[Pod]) -> Party:
-        domains = unite(self._nodes.beside(pod.node, term.topology_key) for pod in pods)
-        party = Party(term, domains, min((recorded(pod.rules).priority for pod in pods), default=0))
+        placed = [pod for pod in pods if pod.node]
+        domains = unite(self._nodes.beside(pod.node, term.topology_key) for pod in placed)
+        party = Party(term, domains, min((recorded(pod.rules).priority for pod in pods), default=0), placed)
         for pod in pods:
             self._ties[pod.namespace, pod.name].belongs.append(party)
         return party

@@ -35,7 +35,11 @@ class Contest:
     """The pods that look for a node after one failure."""
 
     def __init__(
-        self, nodes: NodeIndex, room: Room, replacements: Sequence[Replacement], pending: Mapping[NodeSet, Demand]
+        self,
+        nodes: NodeIndex,
+        room: Room,
+        replacements: Sequence[Replacement],
+        pending: Mapping[NodeSet, Demand] | None = None,
     ) -> None:
         """Add up what new and pending pods request. One that fits nowhere takes nothing from the others."""
         self._nodes = nodes
@@ -45,7 +49,7 @@ class Contest:
         self._totals: dict[NodeSet, Demand] = {}
         self._rankings: dict[tuple[str, NodeSet], tuple[list[int], list[int]]] = {}
         self.moving = Counter[Party]()
-        for wanted, demand in pending.items():
+        for wanted, demand in (pending or {}).items():
             self._count += demand["pods"]
             self._demands[wanted].update(demand)
         for replacement in replacements:

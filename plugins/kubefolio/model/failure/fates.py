@@ -1,9 +1,10 @@
 """What becomes of each pod if its node fails, or its zone."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import cache
-from itertools import groupby
+from itertools import chain, groupby
 from operator import attrgetter
 from typing import get_args
 
@@ -14,30 +15,29 @@ from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import check_complete
 from kubefolio.facts.merge import seen
-from kubefolio.facts.scheduling import Doubt, DownReason, Fate, Fates, NodeTaint, Reason, Shortage, recorded
+from kubefolio.facts.scheduling import Doubt, DownReason, Fate, Fates, NodeTaint, Reason, recorded
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.kubernetes.scheduling import UNREACHABLE
-from kubefolio.model.failure.affinity import Affinities
-from kubefolio.model.failure.contest import Contest, Replacement
+from kubefolio.model.failure.contest import Replacement
 from kubefolio.model.failure.control_plane import ControlPlane
 from kubefolio.model.failure.daemons import AT_RISK, StorageDaemons
-from kubefolio.model.failure.nodes import Demand, NodeIndex, NodeSet, Room, count_demand
-from kubefolio.model.failure.volumes import UNKNOWN_MOUNT, Mount, index_mounts
+from kubefolio.model.failure.nodes import NodeSet, PodKey
+from kubefolio.model.failure.scheduler import Rescheduling, Scheduler, is_modelled
+from kubefolio.model.failure.software import may_replace_nodes
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
-
-PodKey = tuple[str, str]
 
 REASONS: tuple[Reason, ...] = (*get_args(DownReason), *get_args(Doubt), "moves")
 """The gravest first."""
 _RANKS = {reason: position for position, reason in enumerate(REASONS)}
 _PLAIN = {reason: Fate(reason) for reason in REASONS}
-_REPLACING_OWNERS = ("ReplicaSet", "ReplicationController", "Job")
-_BUILT_IN_OWNERS = frozenset({*_REPLACING_OWNERS, "StatefulSet", "DaemonSet", "Node"})
+_BUILT_IN_OWNERS = frozenset({"ReplicaSet", "ReplicationController", "Job", "StatefulSet", "DaemonSet", "Node"})
 _TRAITS = attrgetter(
     "namespace", "owner", "rules", "cpu_request_cores", "memory_request_bytes", "claims", "is_terminating"
 )
 """All that `_describe_shape` asks of a pod. Replicas are listed together, and agree in it."""
+_ENDS_WITH_NEW_NODE = frozenset({"pinned", "anti-affinity", "spread", "room", "stateful", "attached", "not-evicted"})
+"""What no longer holds if the lost node is deleted, and another joins."""
 _ON_FAILED_NODE = NodeTaint(UNREACHABLE, Untrusted(""), Untrusted("NoSchedule"))
 
 
@@ -72,23 +72,63 @@ def group_zones(nodes: Iterable[Node]) -> Mapping[str, list[Node]]:
     return zones if len(zones) > 1 else {}
 
 
+def group_nodes(facts: FactSet) -> Mapping[str, list[Node]]:
+    """Return each node that's up as a group of its own."""
+    return {node.name: [node] for node in facts.nodes.known if node.ready is True}
+
+
+@dataclass(frozen=True)
+class PodOutcomes:
+    """What the failures of nodes, or of zones, do to pods."""
+
+    fates: dict[PodKey, Fate]
+    """After the failure that takes each pod's own node."""
+    evictions: dict[PodKey, tuple[Untrusted, ...]]
+    """The other failures after which it may be preempted."""
+
+
+@once
+def find_pod_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
+    """Return what the failures of nodes do, and those of zones; raise NotReadError unless all that matters was read."""
+    check_complete(facts.nodes, facts.pods, facts.deployments, facts.volume_claims, facts.volumes)
+    if facts.edition == "public":
+        return _recall_outcomes(facts)
+    cluster = index_cluster(facts)
+    return cluster.fail_each(group_nodes(facts)), cluster.fail_each(group_zones(facts.nodes.known))
+
+
+@once
+def index_cluster(facts: FactSet) -> "Cluster":
+    """Return the cluster of private facts."""
+    return Cluster(facts)
+
+
+def _recall_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
+    ready = group_nodes(facts)
+    by_node = PodOutcomes({}, {})
+    by_zone = PodOutcomes({}, {})
+    for pod in facts.pods.known:
+        if pod.node not in ready or pod.is_finished:
+            continue
+        key = (pod.namespace, pod.name)
+        fates = recorded(pod.fates)
+        by_node.fates[key] = fates.node
+        if fates.zone:
+            by_zone.fates[key] = fates.zone
+        if fates.evicted_with_nodes or fates.evicted_with_zones:
+            by_node.evictions[key] = fates.evicted_with_nodes
+            by_zone.evictions[key] = fates.evicted_with_zones
+    return by_node, by_zone
+
+
 def find_fates(facts: FactSet) -> Mapping[PodKey, Fates]:
     """Return the fates of the pods on nodes that are up; raise NotReadError unless all that matters was read."""
-    check_complete(facts.nodes, facts.pods, facts.deployments, facts.volume_claims, facts.volumes)
-    ready = {node.name: node for node in facts.nodes.known if node.ready is True}
-    if facts.edition == "public":
-        pods = (pod for pod in facts.pods.known if pod.node in ready and not pod.is_finished)
-        return {(pod.namespace, pod.name): recorded(pod.fates) for pod in pods}
-    cluster = _Cluster(facts)
-    in_zone: dict[PodKey, Fate] = {}
-    for nodes in group_zones(ready.values()).values():
-        in_zone.update(cluster.fail(nodes))
+    by_node, by_zone = find_pod_outcomes(facts)
     combine = cache(Fates)  # most pods have the same
-    fates = {}
-    for node in ready.values():
-        for key, fate in cluster.fail([node]):
-            fates[key] = combine(fate, in_zone.get(key))
-    return fates
+    return {
+        key: combine(fate, by_zone.fates.get(key), by_node.evictions.get(key, ()), by_zone.evictions.get(key, ()))
+        for key, fate in by_node.fates.items()
+    }
 
 
 def record_fates(facts: FactSet) -> FactSet:
@@ -102,122 +142,144 @@ def record_fates(facts: FactSet) -> FactSet:
     return replace(facts, pods=Reading(pods, facts.pods.origin))
 
 
-class _Cluster:
+class Cluster:
     """A cluster as it is now, indexed so that a failure only costs as much as the pods that it takes down."""
 
     def __init__(self, facts: FactSet) -> None:
+        """Index private facts; raise NotReadError if they lack the scheduler's rules."""
+        self.scheduler = Scheduler(facts)
         self._facts = facts
+        self._nodes = self.scheduler.nodes
         self._daemons = StorageDaemons(facts)
-        self._nodes = NodeIndex(facts.nodes.known)
-        pods = [pod for pod in facts.pods.known if pod.node in self._nodes.positions and not pod.is_finished]
-        self._room = Room(facts.nodes.known, pods)
-        self._affinities = Affinities(self._nodes, pods)
         self._control_plane = ControlPlane(facts)
-        self._mounts = index_mounts(facts)
-        self._pending = self._add_up_pending(facts.pods.known)
-        self._lowest_priority = min((recorded(pod.rules).priority for pod in pods), default=0)
+        self._may_replace_nodes = may_replace_nodes(facts)
         self._assigned: set[PodKey] = set()
         for workload in seen(facts.deployments, facts.stateful_sets, facts.rollouts):
             if workload.has_node_name is True:
                 self._assigned.update((pod.namespace, pod.name) for pod in index_pods(facts).get(key_of(workload), ()))
-        self._pods = defaultdict[str, list[tuple[int, Pod]]](list)
+        self._pods = defaultdict[str, defaultdict[int, list[Pod]]](lambda: defaultdict(list))
+        """By node and shape."""
         shapes: dict[Hashable, int] = {}
-        for _, group in groupby(pods, _TRAITS):
+        for _, group in groupby(self.scheduler.pods, _TRAITS):
             replicas = list(group)
             shape = shapes.setdefault(self._describe_shape(replicas[0]), len(shapes))
             for pod in replicas:
-                self._pods[pod.node].append((shape, pod))
+                self._pods[pod.node][shape].append(pod)
 
-    def fail(self, lost: Sequence[Node]) -> Iterator[tuple[PodKey, Fate]]:
-        """Yield the fate of each pod on these nodes."""
-        by_shape = defaultdict[int, list[Pod]](list)
-        for node in lost:
-            for shape, pod in self._pods[node.name]:
-                by_shape[shape].append(pod)
-        daemons = self._daemons.list_needed({node.name for node in lost})
-        needed = {(pod.namespace, pod.name) for pod in daemons}
-        for pods, fate in self._decide(by_shape.values(), lost):
-            for pod in pods:
-                key = (pod.namespace, pod.name)
-                yield key, AT_RISK if key in needed else fate
+    def fail_each(self, failures: Mapping[str, Sequence[Node]]) -> PodOutcomes:
+        """Return what happens to pods if each group of nodes fails, one at a time."""
+        outcomes = PodOutcomes({}, {})
+        for name, lost in failures.items():
+            decided, victims = self._fail(lost)
+            for pods, fate in decided:
+                for pod in pods:
+                    outcomes.fates[pod.namespace, pod.name] = fate
+            for pod in self._daemons.list_needed({node.name for node in lost}):
+                outcomes.fates[pod.namespace, pod.name] = AT_RISK
+            for key in victims:
+                outcomes.evictions[key] = (*outcomes.evictions.get(key, ()), Untrusted(name))
+        return outcomes
+
+    def is_bound_to_node(self, pod: Pod) -> bool:
+        """Return whether a pod got its node without the scheduler choosing it."""
+        is_of_node = pod.owner is not None and pod.owner.kind in ("DaemonSet", "Node")
+        return is_of_node or (pod.namespace, pod.name) in self._assigned
 
     def _describe_shape(self, pod: Pod) -> Hashable:
         """Return all that a pod's fate depends on, so that it's decided once for pods that are alike."""
-        ties = self._affinities.of(pod)
         return (
             replace(recorded(pod.rules), labels=()),
-            tuple(ties.belongs),
+            tuple(self.scheduler.affinities.of(pod).belongs),
             pod.cpu_request_cores,
             pod.memory_request_bytes,
-            tuple(self._list_mounts(pod)),
+            tuple(self.scheduler.list_mounts(pod)),
             pod.owner and pod.owner.kind,
             is_of_database(self._facts, pod),
             pod.is_terminating,
-            (pod.namespace, pod.name) in self._assigned,
+            self.is_bound_to_node(pod),
         )
 
-    def _decide(self, groups: Iterable[list[Pod]], lost: Sequence[Node]) -> Iterator[tuple[Sequence[Pod], Fate]]:
-        """Yield the fate of each group of pods that are alike."""
+    def _group_alike(self, nodes: Iterable[Node]) -> list[list[Pod]]:
+        by_shape = defaultdict[int, list[Pod]](list)
+        for node in nodes:
+            for shape, pods in self._pods[node.name].items():
+                by_shape[shape] += pods
+        return list(by_shape.values())
+
+    def _fail(self, lost: Sequence[Node]) -> tuple[list[tuple[Sequence[Pod], Fate]], Iterable[PodKey]]:
+        """Return the fate of each group of lost pods that are alike, and the pods that they may evict."""
         alive = self._nodes.ready & ~self._nodes.named(node.name for node in lost)
         obstacle = self._control_plane.find_obstacle(lost)
-        contenders = []
+        groups = self._group_alike(lost)
+        decided: list[tuple[Sequence[Pod], Fate]] = []
+        contenders: list[tuple[Replacement, Fate]] = []
         for pods in groups:
-            pod = pods[0]
-            is_of_node = pod.owner and pod.owner.kind in ("DaemonSet", "Node")
-            if is_of_node or (pod.namespace, pod.name) in self._assigned:
-                yield pods, _PLAIN["pinned"]
+            if self.is_bound_to_node(pods[0]):
+                decided.append((pods, _PLAIN["pinned"]))
                 continue
-            replacement = self._plan(pods, alive)
-            reasons: list[Reason] = [*self._list_obstacles(replacement, alive), obstacle or "moves"]
-            if hindrance := _explain_no_replacement(pod):
-                reasons.append(hindrance)
-            fate = _PLAIN[min(reasons, key=_RANKS.__getitem__)]
-            if hindrance or obstacle == "control-plane" or not replacement.suitable:
-                yield pods, fate
+            replacement = self.scheduler.plan(pods, alive)
+            hindrance = self._explain_no_replacement(pods[0])
+            reasons: list[Reason | None] = [*self._list_obstacles(replacement, alive), obstacle, hindrance, "moves"]
+            at_best = min((self._soften(_PLAIN[reason]) for reason in reasons if reason), key=rank)
+            if hindrance not in (None, "release") or obstacle == "control-plane" or not replacement.suitable:
+                decided.append((pods, at_best))
             else:
-                contenders.append((replacement, fate))
-        yield from self._schedule(contenders)
+                contenders.append((replacement, at_best))
+        if obstacle == "control-plane":
+            return decided, ()
+        rescheduling = self._reschedule([replacement for replacement, _ in contenders], groups, alive)
+        for replacement, at_best in contenders:
+            fate = min(at_best, self._soften(rescheduling.place(replacement)), key=rank)
+            decided.append((replacement.alike, _PLAIN["preemption"] if rescheduling.may_evict_any else fate))
+        return decided, () if rescheduling.may_evict_any else rescheduling.victims
 
-    def _add_up_pending(self, pods: Iterable[Pod]) -> Mapping[NodeSet, Demand]:
-        """Return the requests of pending pods that may start once others have moved, by the nodes that suit them."""
-        pending = defaultdict[NodeSet, Counter[str]](Counter)
-        for pod in pods:
-            if pod.node or pod.is_finished:
-                continue
-            rules = recorded(pod.rules)
-            if rules.affinity or rules.has_other_rules or pod.reason != "Unschedulable":
-                pending[self._nodes.suiting(rules)].update(count_demand(pod))
-        return pending
+    def _reschedule(self, replacements: list[Replacement], groups: list[list[Pod]], alive: NodeSet) -> Rescheduling:
+        pending = [self.scheduler.plan(pods, alive) for pods in self._pods[""].values()]
+        tied = [pods for pods in groups if self.scheduler.affinities.of(pods[0]).belongs]
+        lost = list(chain.from_iterable(tied))
+        deleted = [pod for pod in lost if self._is_force_deleted(pod) is not False]
+        return Rescheduling(self.scheduler, alive, replacements + pending, lost, deleted)
 
-    def _list_mounts(self, pod: Pod) -> list[Mount]:
-        return [self._mounts.get((pod.namespace, claim), UNKNOWN_MOUNT) for claim in pod.claims]
+    def _soften(self, fate: Fate) -> Fate:
+        return _PLAIN["autoscaler"] if self._may_replace_nodes and fate.reason in _ENDS_WITH_NEW_NODE else fate
 
-    def _plan(self, pods: Sequence[Pod], alive: NodeSet) -> Replacement:
-        pod = pods[0]
-        suitable = alive & self._nodes.suiting(recorded(pod.rules))
-        for mount in self._list_mounts(pod):
-            suitable &= self._nodes.matching(mount.node_terms)
-        ties = self._affinities.of(pod)
-        permitted = suitable
-        for party in ties.avoids:
-            if party.term.is_exact:
-                permitted &= ~party.domains
-        demand = count_demand(pod)
-        return Replacement(pod, pods, demand, ties, suitable, permitted, self._room.fitting(demand, permitted))
+    def _is_force_deleted(self, pod: Pod) -> bool | None:
+        """Return whether a storage system deletes a pod on a lost node; None if that isn't known."""
+        if pod.owner is None or pod.owner.kind not in ("ReplicaSet", "StatefulSet"):
+            return False
+        releases = [mount.released_for for mount in self.scheduler.list_mounts(pod)]
+        if any(kinds and pod.owner.kind in kinds for kinds in releases):
+            return True
+        return None if None in releases else False
 
-    def _list_obstacles(self, replacement: Replacement, alive: NodeSet) -> Iterator[Reason]:
+    def _explain_no_replacement(self, pod: Pod) -> Reason | None:
+        """Return why no controller creates another pod for this one, or may not."""
+        if pod.owner is None or pod.is_terminating is True:
+            return "no-controller"
+        if not is_of_operator(pod) and not recorded(pod.rules).is_evicted:
+            return "not-evicted"
+        return self._unless_deleted(pod, "stateful") if pod.owner.kind == "StatefulSet" else None
+
+    def _unless_deleted(self, pod: Pod, reason: Reason) -> Reason | None:
+        """Return what remains of an obstacle that ends when the lost pod is deleted."""
+        is_deleted = self._is_force_deleted(pod)
+        if is_deleted is None:
+            return "release"
+        return None if is_deleted else reason
+
+    def _list_obstacles(self, replacement: Replacement, alive: NodeSet) -> Iterator[Reason | None]:
         """Yield what keeps a pod down, or may, whatever the other pods do."""
         pod = replacement.pod
         rules = recorded(pod.rules)
         has_operator = is_of_operator(pod)
-        may_be_force_deleted = has_operator and not is_of_database(self._facts, pod)
-        for mount in self._list_mounts(pod):
+        operator_may_delete = has_operator and not is_of_database(self._facts, pod)
+        for mount in self.scheduler.list_mounts(pod):
             if mount.node_terms and not alive & self._nodes.matching(mount.node_terms):
-                yield "data"
-            elif mount.obstacle == "attached" and may_be_force_deleted:
-                continue
-            elif mount.obstacle:
+                yield "autoscaler" if self._may_replace_nodes else "data"
+            if mount.obstacle != "attached":
                 yield mount.obstacle
+            elif not operator_may_delete:
+                yield self._unless_deleted(pod, "attached")
         if has_operator:
             yield "operator"
         elif not replacement.suitable:
@@ -225,67 +287,5 @@ class _Cluster:
         if rules.has_host_data:
             yield "host-path"
         may_return = any(toleration.tolerates(_ON_FAILED_NODE) for toleration in rules.tolerations)
-        if may_return or not _is_modelled(replacement):
+        if may_return or not is_modelled(replacement):
             yield "constraint"
-
-    def _schedule(self, contenders: Sequence[tuple[Replacement, Fate]]) -> Iterator[tuple[Sequence[Pod], Fate]]:
-        """Yield the fates of pods that get a replacement, given the best that each can hope for."""
-        replacements = [replacement for replacement, _ in contenders]
-        contest = Contest(self._nodes, self._room, replacements, self._pending)
-        may_preempt = any(self._may_preempt(replacement, contest) for replacement in replacements)
-        for replacement, at_best in contenders:
-            if may_preempt:
-                yield replacement.alike, _PLAIN["preemption"]
-            else:
-                yield replacement.alike, min(at_best, self._place(replacement, contest), key=rank)
-
-    def _place(self, replacement: Replacement, contest: Contest) -> Fate:
-        if not _is_modelled(replacement):
-            return _PLAIN["constraint"]
-        if not replacement.permitted:
-            return _PLAIN["anti-affinity"]
-        permitted = replacement.permitted
-        may_follow = False
-        for party in replacement.ties.joins:
-            permitted &= party.domains
-            may_follow = contest.moving[party] > 0
-        candidates = replacement.candidates & permitted
-        if contest.is_sure(replacement, candidates):
-            return _PLAIN["moves"]
-        if candidates or may_follow:
-            return _PLAIN["order"]
-        return Fate("room", self._find_shortage(replacement, permitted)) if permitted else _PLAIN["pinned"]
-
-    def _find_shortage(self, replacement: Replacement, nodes: NodeSet) -> Shortage | None:
-        for resource in ("memory", "cpu"):
-            needed = replacement.demand.get(resource, 0)
-            free = self._room.supply(resource).most(nodes)
-            if needed > free:
-                return Shortage(resource, needed, free)
-        return None
-
-    def _may_preempt(self, replacement: Replacement, contest: Contest) -> bool:
-        """Return whether a pod may find no node, and could get one by evicting pods of lower priority."""
-        rules = recorded(replacement.pod.rules)
-        if not rules.preempts or rules.priority <= self._lowest_priority:
-            return False
-        if self._place(replacement, contest).reason == "moves":
-            return False
-        if any(party.lowest_priority < rules.priority for party in replacement.ties.avoids):
-            return True
-        return contest.keeping_room(replacement, replacement.candidates) != replacement.permitted
-
-
-def _is_modelled(replacement: Replacement) -> bool:
-    return replacement.ties.is_exact and not recorded(replacement.pod.rules).has_other_rules
-
-
-def _explain_no_replacement(pod: Pod) -> Reason | None:
-    """Return why no controller creates another pod for this one."""
-    if pod.owner is None or pod.is_terminating is True:
-        return "no-controller"
-    if pod.owner.kind == "StatefulSet":
-        return "stateful"
-    if pod.owner.kind in _REPLACING_OWNERS and not recorded(pod.rules).is_evicted:
-        return "not-evicted"
-    return None

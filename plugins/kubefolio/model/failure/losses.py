@@ -1,45 +1,57 @@
 """What the failure of each node and zone means for applications."""
 
-from collections import defaultdict, deque
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
-from typing import Literal, get_args
+from collections import Counter, defaultdict, deque
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cache, partial
+from typing import Literal
 
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.gaps import check_complete
-from kubefolio.facts.scheduling import Doubt, DownReason, Fate
+from kubefolio.facts.failure import RecordedForecast, Toll
+from kubefolio.facts.scheduling import Doubt, Fate
 from kubefolio.facts.workloads import Pod
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.failure.control_plane import ControlPlane
 from kubefolio.model.failure.daemons import AT_RISK, StorageDaemons
-from kubefolio.model.failure.fates import PodKey, find_fates, group_zones, is_of_database, is_of_operator, rank
+from kubefolio.model.failure.fates import (
+    PodOutcomes,
+    find_pod_outcomes,
+    group_nodes,
+    group_zones,
+    is_of_database,
+    is_of_operator,
+    rank,
+)
+from kubefolio.model.failure.needs import ApplicationBits, Needed, Needs, Provider
+from kubefolio.model.failure.nodes import unite
+from kubefolio.model.failure.replicas import DOWN, ONE_ON_EACH_NODE, Replicas, group_replicas
+from kubefolio.model.failure.scheduler import MOVES
 from kubefolio.model.failure.volumes import (
-    UNLOCATED_DRIVERS,
     ClaimKey,
     find_claims,
+    find_unlocated_claims,
     locate_replicas,
     locate_share_managers,
 )
+from kubefolio.model.ownership import Key, key_of
 
-Outcome = Literal["down", "unknown", "moves", "runs"]
+Outcome = Literal["down", "affected", "unknown", "moves", "runs"]
+"""affected: its own pods run or move, but something that it needs stays down."""
 
 NOTHING_RUNS = Missing("no application has a pod that's ready", "undecidable")
-_DOWN = frozenset(get_args(DownReason))
 _LOST_DATA = Fate("data")
-_MOVES = Fate("moves")
 _UP_TO_OPERATOR = Fate("operator")
-_ONE_ON_EACH_NODE = ("Node", "InstanceManager")
-"""Owners of static pods and of Longhorn's engines. Each node has its own, and they stand in for each other."""
+_EVICTED = Fate("eviction")
 
 
 def judge_fate(fate: Fate) -> Outcome:
     """Return whether a fate means that something stays down, moves, or that we can't tell."""
     if fate.reason == "moves":
         return "moves"
-    return "down" if fate.reason in _DOWN else "unknown"
+    return "down" if fate.reason in DOWN else "unknown"
 
 
 @dataclass(eq=False)
@@ -56,22 +68,62 @@ class Loss:
     """Applications that lose a workload, or may, with the gravest fate among those workloads."""
     storage_users: frozenset[Application] = frozenset()
     """Applications whose storage may stop, wherever they run. Failures share one set."""
+    workloads: dict[Key, Fate] = field(default_factory=dict)
+    """Those that it takes down, or may, whether or not they belong to an application."""
+    providers: dict[Provider, Outcome] = field(default_factory=dict)
+    """DNS, tunnels and gateways that don't keep running."""
+    positions: Mapping[Application, int] = field(default_factory=dict)
+    """Of the bits in the next two."""
+    affected: ApplicationBits = 0
+    doubtful: ApplicationBits = 0
+    """Applications that need something which may stay down."""
+    recorded: Toll | None = None
+    """What private facts gave, if that's graver."""
 
-    def judge(self, application: Application) -> Outcome:
-        """Return what happens to an application that runs now."""
+    def judge_pods(self, application: Application) -> Outcome:
+        """Return what happens to the pods of an application that runs now."""
         if application in self.fates:
             return judge_fate(self.fates[application])
         return "unknown" if self.doubt or application in self.storage_users else "runs"
 
+    def judge(self, application: Application) -> Outcome:
+        """Return what happens to an application that runs now, with all that it needs."""
+        return self._judge_needs(application) or self.judge_pods(application)
+
+    def judge_needed(self, needed: Needed) -> Outcome:
+        """Return what happens to something that applications need."""
+        return self.providers.get(needed, "runs") if isinstance(needed, Provider) else self.judge(needed)
+
+    def _judge_needs(self, application: Application) -> Outcome | None:
+        bit = 1 << self.positions[application] if application in self.positions else 0
+        if self.affected & bit:
+            return "affected"
+        return "unknown" if self.doubtful & bit else None
+
+    def count_toll(self, running: int) -> Toll:
+        """Return how many of the running applications it reaches."""
+        if self.recorded:
+            return self.recorded
+        # Thousands may share their storage, and `doubtful` counts them at once.
+        own = self.fates if self.doubtful or self.affected else self.storage_users.union(self.fates)
+        counts = Counter(self.judge_pods(application) for application in own if not self._judge_needs(application))
+        counts["affected"] = self.affected.bit_count()
+        counts["unknown"] += self.doubtful.bit_count()
+        if self.doubt:
+            counts["unknown"] += running - counts.total()
+        return Toll(counts["down"], counts["affected"], counts["unknown"], counts["moves"])
+
     def count_outcomes(self, running: int) -> dict[Outcome, int]:
         """Return how many of the running applications have each outcome, the gravest first."""
-        counts: dict[Outcome, int] = {"down": 0, "unknown": 0, "moves": 0, "runs": 0}
-        at_risk = len(self.storage_users) - len(self.storage_users.intersection(self.fates))
-        counts["unknown"] = at_risk
-        counts["unknown" if self.doubt else "runs"] += running - len(self.fates) - at_risk
-        for fate in self.fates.values():
-            counts[judge_fate(fate)] += 1
-        return counts
+        toll = self.count_toll(running)
+        runs = running - toll.down - toll.affected - toll.unknown - toll.moves
+        return {
+            "down": toll.down,
+            "affected": toll.affected,
+            "unknown": toll.unknown,
+            "moves": toll.moves,
+            "runs": runs,
+        }
 
     def trace_affected(self, users: Mapping[Application, Iterable[Application]]) -> dict[Application, Application]:
         """Return the applications that use one that stays down, directly or not, each with the one that it uses."""
@@ -94,168 +146,216 @@ class Forecast:
     """Applications with a pod that's ready, apart from those of Jobs."""
     nodes: Mapping[str, Loss]
     zones: Mapping[str, Loss]
+    needs: Mapping[Application, Sequence[Needed]] = field(default_factory=dict)
+    survivors: int = 0
+    """How many applications are sure to work again, whichever node fails."""
+
+
+@once
+def find_needs(facts: FactSet) -> Needs:
+    """Return the applications that run, and what they need."""
+    return Needs(facts, group_replicas(facts))
 
 
 @once
 def forecast_failures(facts: FactSet) -> Forecast:
     """Return what each failure would do; raise NotReadError if that can't be worked out."""
     try:
-        fates = find_fates(facts)
+        by_node, by_zone = find_pod_outcomes(facts)
     except NotReadError as error:
         raise NotReadError(error.missing, error.origin or facts.pods.origin) from error
-    check_complete(facts.longhorn_replicas)
-    nodes = {str(node.name): [node] for node in facts.nodes.known if node.ready is True}
-    zones = group_zones(facts.nodes.known)
-    by_node = _Losses(facts, nodes, {key: both.node for key, both in fates.items()})
-    by_zone = _Losses(facts, zones, {key: both.zone for key, both in fates.items() if both.zone})
-    running = []
-    for application in applications(facts):
-        serving = [pod for pod in application.pods if _serves(pod) and pod.node in nodes]
-        if serving:
-            running.append(application)
-        for replicas in _group_replicas(application, serving):
-            by_node.add(application, replicas)
-            if zones:
-                by_zone.add(application, replicas)
-    if not running:
+    needs = find_needs(facts)
+    if not needs.running:
         raise NotReadError(NOTHING_RUNS, facts.pods.origin)
-    by_node.add_storage(running)
-    by_node.add_failovers(running)
-    if zones:
-        by_zone.add_storage(running)
-        by_zone.add_failovers(running)
-    return Forecast(tuple(running), by_node.by_name, by_zone.by_name)
+    nodes = find_losses(facts, needs, group_nodes(facts), by_node)
+    zones = find_losses(facts, needs, group_zones(facts.nodes.known), by_zone)
+    forecast = Forecast(needs.running, nodes, zones, needs.direct, _count_survivors(nodes.values(), needs))
+    return _add_recorded(forecast, facts.forecast) if facts.forecast else forecast
 
 
-def _serves(pod: Pod) -> bool:
-    is_of_job = pod.owner is not None and pod.owner.kind == "Job"
-    return pod.ready and pod.is_terminating is not True and not is_of_job
+def find_losses(
+    facts: FactSet, needs: Needs, failures: Mapping[str, Sequence[Node]], outcomes: PodOutcomes
+) -> Mapping[str, Loss]:
+    """Return what the failure of each group of nodes does to applications, given what it does to pods."""
+    if not failures:
+        return {}
+    losses = _Losses(facts, needs, failures, outcomes)
+    for key, replicas in group_replicas(facts).items():
+        losses.add(key, replicas)
+    losses.add_storage()
+    losses.add_failovers()
+    gather_users = cache(partial(_gather_with_users, needs))  # failures share their users of storage
+    for loss in losses.by_name.values():
+        _follow_needs(loss, needs, gather_users(loss.storage_users))
+    return losses.by_name
 
 
-def _group_replicas(application: Application, pods: Iterable[Pod]) -> Iterable[list[Pod]]:
-    """Return the pods that stand in for each other. Rook has a Deployment for each replica of a Ceph daemon."""
-    daemons: dict[str, str] = {
-        workload.name: workload.tracking.name
-        for workload in application.workloads
-        if workload.owner and workload.owner.kind.startswith("Ceph")
-    }
-    groups = defaultdict[tuple[str, str, str], list[Pod]](list)
-    for pod in pods:
-        kind = pod.owner.kind if pod.owner else "Pod"
-        name: str = pod.owner.name if pod.owner else pod.name
-        if kind == "ReplicaSet":
-            deployment = name.rpartition("-")[0] or name
-            name = daemons.get(deployment, deployment)
-        elif kind in _ONE_ON_EACH_NODE:
-            name = pod.component
-        groups[kind, pod.namespace, name].append(pod)
-    return groups.values()
+def _gather_with_users(needs: Needs, members: Collection[Needed]) -> ApplicationBits:
+    return needs.gather(members) | unite(needs.users[member] for member in members)
 
 
-def _find_users(running: Iterable[Application], claims: set[ClaimKey]) -> frozenset[Application]:
-    """Return the applications that mount one of these claims."""
-    if not claims:
-        return frozenset()
-    users = set()
-    for application in running:
-        for pod in filter(_serves, application.pods):
-            if any((pod.namespace, claim) in claims for claim in pod.claims):
-                users.add(application)
-    return frozenset(users)
+def _follow_needs(loss: Loss, needs: Needs, at_risk: ApplicationBits) -> None:
+    """Note the applications that need something which stays down, or may."""
+    by_outcome = defaultdict[Outcome, list[Needed]](list)
+    for application, fate in loss.fates.items():
+        by_outcome[judge_fate(fate)].append(application)
+    for provider in needs.providers:
+        if (outcome := _judge_provider(provider, loss)) != "runs":
+            loss.providers[provider] = outcome
+            by_outcome[outcome].append(provider)
+    broken = _gather_with_users(needs, by_outcome["down"])
+    loss.positions = needs.positions
+    loss.affected = broken & ~needs.gather(by_outcome["down"])
+    loss.doubtful = (at_risk | _gather_with_users(needs, by_outcome["unknown"])) & ~broken
+
+
+def _judge_provider(provider: Provider, loss: Loss) -> Outcome:
+    outcomes = {judge_fate(loss.workloads[key]) if key in loss.workloads else "runs" for key in provider.workloads}
+    if outcomes == {"down"} and provider.is_certain:
+        return "down"
+    if outcomes & {"down", "unknown"}:
+        return "unknown"
+    return "moves" if "moves" in outcomes else "runs"
+
+
+def _count_survivors(losses: Iterable[Loss], needs: Needs) -> int:
+    threatened = 0
+    for loss in losses:
+        if loss.doubt:
+            return 0
+        threatened |= loss.affected | loss.doubtful
+        threatened |= needs.gather(application for application, fate in loss.fates.items() if fate != MOVES)
+    return len(needs.running) - threatened.bit_count()
+
+
+def _add_recorded(forecast: Forecast, recorded: RecordedForecast) -> Forecast:
+    """Use the totals of the private facts where they're graver: public ones lack some dependencies."""
+    running = len(forecast.running)
+    if recorded.running != running:  # the owner has regrouped applications since
+        return forecast
+    for entry in recorded.tolls:
+        loss = forecast.nodes.get(entry.node) or forecast.zones.get(entry.zone)
+        if loss and entry.toll.severity > loss.count_toll(running).severity:
+            loss.recorded = entry.toll
+    return replace(forecast, survivors=min(forecast.survivors, recorded.survivors))
 
 
 def _note(loss: Loss, application: Application, fate: Fate) -> None:
     """Give an application this fate, unless it has a graver one."""
-    if fate.reason == "moves" and loss.doubt:
+    if fate == MOVES and loss.doubt:
         fate = Fate(loss.doubt)
-    elif fate.reason == "moves" and application in loss.storage_users:
+    elif fate == MOVES and application in loss.storage_users:
         fate = AT_RISK
-    if application not in loss.fates or rank(fate) < rank(loss.fates[application]):
-        loss.fates[application] = fate
+    loss.fates[application] = min(loss.fates.get(application, fate), fate, key=rank)
 
 
 class _Losses:
-    """Collects the failures of all nodes, or of all zones."""
+    """Collects what the failures of all nodes, or of all zones, do to workloads."""
 
-    def __init__(self, facts: FactSet, groups: Mapping[str, Sequence[Node]], fates: Mapping[PodKey, Fate]) -> None:
+    def __init__(
+        self, facts: FactSet, needs: Needs, failures: Mapping[str, Sequence[Node]], outcomes: PodOutcomes
+    ) -> None:
         self.by_name: dict[str, Loss] = {}
         self._by_node: dict[str, Loss] = {}
         self._facts = facts
-        self._fates = fates
-        self._failovers: list[tuple[Loss, Application, Pod]] = []
+        self._needs = needs
+        self._fates = outcomes.fates
+        self._evictions = outcomes.evictions
+        self._failovers: list[tuple[Loss, Key, Pod]] = []
         """Failures that take some of an operator's pods, but not all."""
         self._share_managers = locate_share_managers(facts)
         self._replicas = locate_replicas(facts)
         control_plane = ControlPlane(facts)
-        for name, nodes in groups.items():
+        for name, nodes in failures.items():
             obstacle = control_plane.find_obstacle(nodes)
             stops_control_plane = None if obstacle == "quorum" else obstacle == "control-plane"
             loss = Loss(name, nodes, stops_control_plane)
             self.by_name[name] = loss
             self._by_node.update((node.name, loss) for node in nodes)
-        for pod in facts.pods.known:
-            fate = fates.get((pod.namespace, pod.name))
-            if fate and fate.reason == "preemption" and pod.node in self._by_node:
+        preempting = {key for key, fate in self._fates.items() if fate.reason == "preemption"}
+        for pod in facts.pods.known if preempting else ():
+            if (pod.namespace, pod.name) in preempting and pod.node in self._by_node:
                 self._by_node[pod.node].doubt = "preemption"
 
-    def add(self, application: Application, replicas: Sequence[Pod]) -> None:
-        """Note the failures that take down every replica of a workload. One that comes back is enough."""
+    def add(self, key: Key, replicas: Replicas) -> None:
+        """Note the failures that take more replicas of a workload than it can spare."""
         if self._is_spread(replicas):
             return
-        threats = [dict(self._list_threats(pod)) for pod in replicas]
-        complete = set(threats[0]).intersection(*threats)
-        for loss in complete:
-            fate = max((by_loss[loss] for by_loss in threats), key=rank)
+        lost = defaultdict[Loss, list[Fate]](list)
+        for pod in replicas.pods:
+            for loss, fate in self._find_threats(pod).items():
+                lost[loss].append(fate)
+        pod = replicas.pods[0]
+        for loss, fates in lost.items():
+            if combined := replicas.combine(fates):
+                self._note(loss, key, combined)
+            elif is_of_operator(pod) and key[0] not in ONE_ON_EACH_NODE:
+                self._failovers.append((loss, key, pod))
+
+    def _note(self, loss: Loss, key: Key, fate: Fate) -> None:
+        loss.workloads[key] = fate
+        if application := self._needs.owners.get(key):
             _note(loss, application, fate)
-        pod = replicas[0]
-        if len(replicas) > 1 and is_of_operator(pod) and pod.owner and pod.owner.kind not in _ONE_ON_EACH_NODE:
-            partial = set[Loss]().union(*threats) - complete
-            self._failovers.extend((loss, application, pod) for loss in partial)
 
-    def _is_spread(self, replicas: Sequence[Pod]) -> bool:
-        """Return whether replicas need nothing but their nodes, of which no failure takes all."""
-        if is_of_operator(replicas[0]) or any(pod.claims for pod in replicas):
+    def _is_spread(self, replicas: Replicas) -> bool:
+        """Return whether any one replica is enough and needs nothing but its node, and no failure takes all."""
+        first = replicas.pods[0]
+        if self._evictions or replicas.quorum_rule or first.claims or is_of_operator(first):
             return False
-        return len({self._by_node.get(pod.node) for pod in replicas}) > 1
+        own = self._by_node.get(first.node)
+        return any(self._by_node.get(pod.node) is not own and not pod.claims for pod in replicas.pods)
 
-    def add_storage(self, running: Sequence[Application]) -> None:
+    def add_storage(self) -> None:
         """Note the applications whose storage system may stop with each failure."""
-        ceph = StorageDaemons(self._facts)
-        always = _find_users(running, find_claims(self._facts, *UNLOCATED_DRIVERS))
-        with_ceph = always
-        if daemons := {(pod.namespace, pod.name) for pod in ceph.list_pods()}:
-            with_ceph |= _find_users(running, find_claims(self._facts, *(group.driver for group, _ in ceph.groups)))
-            for application in running:
-                if any((pod.namespace, pod.name) in daemons for pod in application.pods):
-                    with_ceph |= {application}
+        daemons = StorageDaemons(self._facts)
+        drivers = {group.driver for group, _ in daemons.groups}
+        always = self._find_users(find_unlocated_claims(self._facts, drivers))
+        served = always | self._find_users(find_claims(self._facts, *drivers))
+        for group, _ in daemons.groups:
+            served = served.union(filter(None, (self._needs.owners.get(key_of(item)) for item in group.deployments)))
         for loss in self.by_name.values():
             names = {node.name for node in loss.nodes}
-            loss.storage_users = with_ceph if ceph.may_stop(names, self._fates) else always
+            loss.storage_users = served if daemons.may_stop(names, self._fates) else always
             for application in loss.storage_users.intersection(loss.fates):
                 _note(loss, application, AT_RISK)
 
-    def add_failovers(self, running: Sequence[Application]) -> None:
-        """Note what waits for an operator. Only CloudNativePG is modelled, and any lost instance may be the primary."""
-        operators = [application for application in running if software_id(application) == "cloudnative-pg"]
-        for loss, application, pod in self._failovers:
-            outcomes = {loss.judge(operator) for operator in operators}
-            can_promote = loss.stops_control_plane is False and outcomes and outcomes <= {"runs", "moves"}
-            if not can_promote or not is_of_database(self._facts, pod):
-                _note(loss, application, _UP_TO_OPERATOR)
-            elif "moves" in outcomes:
-                _note(loss, application, _MOVES)
+    def _find_users(self, claims: set[ClaimKey]) -> frozenset[Application]:
+        """Return the applications that mount one of these claims."""
+        if not claims:
+            return frozenset()
+        replicas = group_replicas(self._facts)
+        users = set()
+        for key, application in self._needs.owners.items():
+            for pod in replicas[key].pods:
+                if any((pod.namespace, claim) in claims for claim in pod.claims):
+                    users.add(application)
+        return frozenset(users)
 
-    def _list_threats(self, pod: Pod) -> Iterator[tuple[Loss, Fate]]:
-        """Yield the failure that takes a pod's node, then those that take the server or every replica of a volume."""
-        own = self._by_node.get(pod.node)
-        if own:
-            yield own, self._fates[pod.namespace, pod.name]
+    def add_failovers(self) -> None:
+        """Note what waits for an operator. Only CloudNativePG is modelled, and any lost instance may be the primary."""
+        operators = [
+            key
+            for key, owner in self._needs.owners.items()
+            if key[0] == "Deployment" and software_id(owner) == "cloudnative-pg"
+        ]
+        for loss, key, pod in self._failovers:
+            outcome = _judge_provider(Provider("database", tuple(operators)), loss)
+            can_promote = loss.stops_control_plane is False and operators and outcome in ("runs", "moves")
+            if not can_promote or not is_of_database(self._facts, pod):
+                self._note(loss, key, _UP_TO_OPERATOR)
+            elif outcome == "moves":
+                self._note(loss, key, MOVES)
+
+    def _find_threats(self, pod: Pod) -> dict[Loss, Fate]:
+        """Return the failures that take a pod's node, evict it, or take the server or every replica of a volume."""
+        key = (pod.namespace, pod.name)
+        threats = {self.by_name[name]: _EVICTED for name in self._evictions.get(key, ()) if name in self.by_name}
+        if own := self._by_node.get(pod.node):
+            threats[own] = self._fates[key]
         for claim in pod.claims:
-            server = self._share_managers.get((pod.namespace, claim), "")
-            if loss := self._by_node.get(server):
-                fate = self._fates[pod.namespace, pod.name] if loss is own else AT_RISK
-                yield loss, min(fate, AT_RISK, key=rank)
-        for claim in pod.claims:
+            if loss := self._by_node.get(self._share_managers.get((pod.namespace, claim), "")):
+                threats[loss] = min(threats.get(loss, AT_RISK), AT_RISK, key=rank)
             holders = {self._by_node.get(node) for node in self._replicas.get((pod.namespace, claim), ())}
             if len(holders) == 1 and (loss := holders.pop()):
-                yield loss, _LOST_DATA
+                threats[loss] = _LOST_DATA
+        return threats

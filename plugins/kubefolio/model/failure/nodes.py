@@ -12,6 +12,7 @@ from kubefolio.facts.scheduling import HOST_PORT, NODE_NAME, NodeTaint, NodeTerm
 from kubefolio.facts.selector import Requirement
 from kubefolio.facts.workloads import Pod
 
+PodKey = tuple[str, str]
 NodeSet = int
 """A bit for each node, so that a question about 5,000 nodes takes one step."""
 Demand = Mapping[str, int]
@@ -50,6 +51,7 @@ class NodeIndex:
     def __init__(self, nodes: Sequence[Node]) -> None:
         """Index nodes; raise NotReadError if their labels weren't recorded."""
         self.positions = {str(node.name): position for position, node in enumerate(nodes)}
+        self.names = list(self.positions)
         self.every = (1 << len(nodes)) - 1
         self.ready = self.named(node.name for node in nodes if node.ready is True)
         self._labels = [dict(recorded(node.rules).labels) | {NODE_NAME: node.name} for node in nodes]
@@ -59,6 +61,7 @@ class NodeIndex:
                 self._tainted[taint] |= 1 << position
         self._tainted[_CORDON] |= self.named(node.name for node in nodes if not node.schedulable)
         self.largest_domain = cache(self._measure_largest_domain)
+        self.count_domains = cache(self._count_domains)
         self._domains = cache(self._group_by_label)
         self._meeting = cache(self._find_meeting)
         self._barred = cache(self._find_barred)
@@ -69,7 +72,19 @@ class NodeIndex:
 
     def suiting(self, rules: PodRules) -> NodeSet:
         """Return the nodes that a pod's selector, node affinity and tolerations allow."""
-        nodes = self.matching(rules.node_terms) & ~self._barred(rules.tolerations)
+        return self.selected_by(rules) & self.tolerated_by(rules)
+
+    def tolerated_by(self, rules: PodRules) -> NodeSet:
+        """Return the nodes whose taints a pod tolerates."""
+        return self.every & ~self._barred(rules.tolerations)
+
+    def labelled(self, key: Untrusted) -> NodeSet:
+        """Return the nodes that have a label."""
+        return self._meeting(Requirement(key, Untrusted("Exists"), ()))
+
+    def selected_by(self, rules: PodRules) -> NodeSet:
+        """Return the nodes that a pod's selector and node affinity allow."""
+        nodes = self.matching(rules.node_terms)
         for key, value in rules.node_selector:
             nodes &= self._domains(key).get(value, 0)
         return nodes
@@ -91,6 +106,9 @@ class NodeIndex:
             if key in labels:
                 domains[labels[key]] |= 1 << position
         return domains
+
+    def _count_domains(self, key: Untrusted, among: NodeSet) -> int:
+        return sum(bool(nodes & among) for nodes in self._domains(key).values())
 
     def _measure_largest_domain(self, key: Untrusted) -> int:
         return max((nodes.bit_count() for nodes in self._domains(key).values()), default=0)

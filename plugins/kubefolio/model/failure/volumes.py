@@ -1,32 +1,34 @@
 """Where the volumes of a pod can be mounted, and where their data is."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from kubefolio.facts.base import need
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.merge import seen
 from kubefolio.facts.scheduling import NodeTerms, Reason, recorded
 from kubefolio.facts.storage import Volume, VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.placement import VolumePlace
 
-_ATTACHED = (
+_PROVIDERS_DISKS = (
     "cinder.csi.openstack.org",
     "csi.hetzner.cloud",
     "csi.proxmox.sinextra.dev",
     "csi.vsphere.vmware.com",
     "disk.csi.azure.com",
     "dobs.csi.digitalocean.com",
-    "driver.longhorn.io",
     "ebs.csi.aws.com",
     "ebs.csi.eks.amazonaws.com",
     "pd.csi.storage.gke.io",
-    "rbd.csi.ceph.com",
 )
+_PROVIDERS_SHARES = ("efs.csi.aws.com", "file.csi.azure.com", "filestore.csi.storage.gke.io")
+_APPLIANCES = ("csi.san.synology.com", "csi.trident.netapp.io", "org.democratic-csi.iscsi", "org.democratic-csi.nfs")
+_SHARES = ("nfs.csi.k8s.io", "smb.csi.k8s.io")
+_SHARE_PORTS = (445, 2049)
+_ATTACHED = (*_PROVIDERS_DISKS, "driver.longhorn.io", "rbd.csi.ceph.com")
 """Endings of the names of drivers that attach a volume to a node."""
-_NEVER_ATTACHED = ("efs.csi.aws.com", "file.csi.azure.com", "nfs.csi.k8s.io", "smb.csi.k8s.io")
-UNLOCATED_DRIVERS = ("io.openebs.csi-mayastor", "linstor.csi.linbit.com", "pxd.portworx.com")
-"""Drivers that keep data on the cluster's nodes, where we don't read on which."""
+_NEVER_ATTACHED = (*_PROVIDERS_SHARES, *_SHARES)
 
 ClaimKey = tuple[str, str]
 
@@ -37,6 +39,8 @@ class Mount:
 
     node_terms: NodeTerms
     obstacle: Reason | None
+    released_for: frozenset[str] | None = frozenset()
+    """Kinds of owners whose lost pods its storage system deletes; None if that isn't known."""
 
 
 UNKNOWN_MOUNT = Mount((), "storage")
@@ -44,10 +48,15 @@ UNKNOWN_MOUNT = Mount((), "storage")
 
 def index_mounts(facts: FactSet) -> Mapping[ClaimKey, Mount]:
     """Return what each bound claim means for its pods."""
-    return {
-        (claim.namespace, claim.name): Mount(recorded(volume.rules).node_terms, _find_obstacle(claim, volume))
-        for claim, volume in _list_bound(facts)
-    }
+    releases: dict[str, frozenset[str] | None] = {}
+    for integration in INTEGRATIONS:
+        releases |= {release.driver: release.owner_kinds for release in integration.list_volume_releases(facts)}
+    mounts: dict[ClaimKey, Mount] = {}
+    for claim, volume in _list_bound(facts):
+        node_terms = recorded(volume.rules).node_terms
+        released_for = releases.get(volume.driver, frozenset())
+        mounts[claim.namespace, claim.name] = Mount(node_terms, _find_obstacle(claim, volume), released_for)
+    return mounts
 
 
 def _list_bound(facts: FactSet) -> Iterator[tuple[VolumeClaim, Volume]]:
@@ -73,6 +82,29 @@ def _find_obstacle(claim: VolumeClaim, volume: Volume) -> Reason | None:
 def find_claims(facts: FactSet, *drivers: str) -> set[ClaimKey]:
     """Return the claims whose driver has one of these endings."""
     return {(claim.namespace, claim.name) for claim, volume in _list_bound(facts) if volume.driver.endswith(drivers)}
+
+
+def find_unlocated_claims(facts: FactSet, served_drivers: Iterable[str]) -> set[ClaimKey]:
+    """Return the claims whose data may be on any node, given the drivers whose daemons were found."""
+    located = (*_PROVIDERS_DISKS, *_PROVIDERS_SHARES, *_APPLIANCES, *served_drivers)
+    on_servers_elsewhere = () if _has_file_server(facts) else ("", *_SHARES)
+    claims: set[ClaimKey] = set()
+    for claim, volume in _list_bound(facts):
+        if not (
+            volume.is_node_bound is True or volume.driver.endswith(located) or volume.driver in on_servers_elsewhere
+        ):
+            claims.add((claim.namespace, claim.name))
+    return claims.difference(_index_places(facts))
+
+
+def _has_file_server(facts: FactSet) -> bool:
+    """Return whether pods serve NFS or SMB, other than for a volume whose place is known."""
+    volumes = {place.volume for place in _index_places(facts).values()}
+    for service in seen(facts.services):
+        serves_files = any(port.port in _SHARE_PORTS for port in service.ports)
+        if serves_files and service.selector and service.name not in volumes:
+            return True
+    return False
 
 
 @once

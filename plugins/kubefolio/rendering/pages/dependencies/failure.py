@@ -5,13 +5,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from math import ceil
 
-from kubefolio.core.language import tr, tr_known, trn
+from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.scheduling import Fate, Reason, Shortage
 from kubefolio.measures.base import format_value
 from kubefolio.model.applications import Application
 from kubefolio.model.failure.fates import REASONS
 from kubefolio.model.failure.losses import Forecast, Loss, Outcome, forecast_failures, judge_fate
+from kubefolio.model.failure.needs import Provider
 from kubefolio.rendering.components.links import DEPENDENCIES, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS, OUTCOMES, TITLES
@@ -23,6 +24,20 @@ MAX_LISTED = 100
 MAX_NAMES = 36
 """For one failure, shared among its reasons."""
 MAX_CELLS = 40
+_NEEDS = {
+    "dns": mark("needs DNS"),
+    "tunnel": mark("needs the tunnel"),
+    "gateway": mark("needs its gateway"),
+    "database": mark("needs its database"),
+}
+_INTERRUPTIONS: dict[tuple[str, Outcome], str] = {
+    ("dns", "down"): mark("DNS stays down: names no longer resolve."),
+    ("dns", "unknown"): mark("DNS may stay down."),
+    ("dns", "moves"): mark("Names don't resolve until DNS has moved."),
+    ("tunnel", "down"): mark("The tunnel stays down: the way from the internet closes."),
+    ("tunnel", "moves"): mark("The way from the internet closes until the tunnel has moved."),
+    ("gateway", "moves"): mark("Routes don't answer until their gateway has moved."),
+}
 
 
 @dataclass(frozen=True)
@@ -93,7 +108,7 @@ def describe_failures(world: World) -> Failures | None:
     method = tr("Worked out from where pods and volumes are; no node was switched off.")
     if not world.site.shows_gaps:
         return Failures(f"{_count_survivors(forecast)} {method}")
-    writer = _Writer(world, len(forecast.running))
+    writer = _Writer(world, forecast)
     nodes = sorted(forecast.nodes.values(), key=writer.weigh)
     zones = sorted(forecast.zones.values(), key=writer.weigh)
     assumption = tr("It assumes that the node stays off and isn't replaced.")
@@ -106,21 +121,22 @@ def describe_failures(world: World) -> Failures | None:
 
 
 def _count_survivors(forecast: Forecast) -> str:
-    survivors = set(forecast.running)
-    for loss in forecast.nodes.values():
-        if loss.doubt:
-            survivors.clear()
-        survivors -= loss.storage_users
-        survivors -= {application for application in loss.fates if loss.judge(application) != "moves"}
     return trn(
-        "Whichever node fails, {count} application is sure to keep running or move.",
-        "Whichever node fails, {count} applications are sure to keep running or move.",
-        len(survivors),
+        "Whichever node fails, {count} application is sure to keep running or move, with all that it needs.",
+        "Whichever node fails, {count} applications are sure to keep running or move, with all that they need.",
+        forecast.survivors,
     )
 
 
 def _write_headline(worst: Loss, running: int) -> str:
     counts = worst.count_outcomes(running)
+    if counts["affected"]:
+        return trn(
+            "If {node} fails, {count} application is down or affected",
+            "If {node} fails, {count} applications are down or affected",
+            counts["down"] + counts["affected"],
+            node=worst.name,
+        )
     if counts["down"]:
         return trn(
             "If {node} fails, {count} application stays down",
@@ -143,18 +159,17 @@ def _write_headline(worst: Loss, running: int) -> str:
 class _Writer:
     """Words the failures of one cluster."""
 
-    def __init__(self, world: World, running: int) -> None:
+    def __init__(self, world: World, forecast: Forecast) -> None:
         self._pages = world.application_pages
         self._address = f"{world.root}{DEPENDENCIES}"
-        self._running = running
-        self._users = {
-            application: [edge.user for edge in world.dependencies.used_by(application)] for application in self._pages
-        }
+        self._running = len(forecast.running)
+        self._needs = forecast.needs
 
     def weigh(self, loss: Loss) -> tuple[int, bool, int, int, str]:
         """Return a key that sorts the worst failure first."""
         counts = loss.count_outcomes(self._running)
-        return (-counts["down"], not loss.stops_control_plane, -counts["unknown"], -counts["moves"], loss.name)
+        stopped = counts["down"] + counts["affected"]
+        return (-stopped, not loss.stops_control_plane, -counts["unknown"], -counts["moves"], loss.name)
 
     def list_losses(self, losses: Sequence[Loss]) -> LossList:
         """Return the first failures in detail, and the numbers of the next ones."""
@@ -169,6 +184,7 @@ class _Writer:
     def _describe(self, loss: Loss) -> LossRow:
         counts = loss.count_outcomes(self._running)
         down = trn("{count} down", "{count} down", counts["down"])
+        affected = trn("{count} affected", "{count} affected", counts["affected"]) if counts["affected"] else ""
         rest = join_known(
             trn("{count} uncertain", "{count} uncertain", counts["unknown"]) if counts["unknown"] else "",
             trn("{count} moves", "{count} move", counts["moves"]),
@@ -178,7 +194,7 @@ class _Writer:
             name=loss.name,
             role=_name_role(loss),
             cells=list(_list_cells(counts)),
-            down=join_known(down, tr("control plane stops") if loss.stops_control_plane else ""),
+            down=join_known(down, affected, tr("control plane stops") if loss.stops_control_plane else ""),
             rest=rest,
             warning=" ".join(_list_warnings(loss)),
             causes=list(self._list_causes(loss)),
@@ -186,18 +202,35 @@ class _Writer:
 
     def _list_causes(self, loss: Loss) -> Iterator[Cause]:
         by_reason = defaultdict[Reason, dict[Application, str]](dict)
-        for application, fate in loss.fates.items():
-            by_reason[fate.reason][application] = _describe_shortage(fate.shortage) if fate.shortage else ""
-        for application in sorted(loss.storage_users.difference(loss.fates), key=lambda user: (user.name, user.key)):
-            by_reason["storage"][application] = ""
-        affected = {user: tr("uses {name}", name=used.name) for user, used in loss.trace_affected(self._users).items()}
-        limit = _share_names(map(len, (*by_reason.values(), affected)))
-        for reason in sorted(by_reason, key=REASONS.index):
-            title = TITLES.get(reason) or OUTCOMES[judge_fate(Fate(reason))]
-            explanation = tr(EXPLANATIONS[reason]) if reason in EXPLANATIONS else ""
-            yield self._name(tr(title), explanation, by_reason[reason], limit)
-        if affected:
-            yield self._name(tr("Affected"), "", affected, limit)
+        by_need: dict[Outcome, dict[Application, str]] = {"affected": {}, "unknown": {}}
+        for application in self._needs:
+            outcome = loss.judge(application)
+            if outcome != loss.judge_pods(application):
+                by_need[outcome][application] = self._name_need(application, loss)
+            elif fate := loss.fates.get(application):
+                by_reason[fate.reason][application] = _describe_shortage(fate.shortage) if fate.shortage else ""
+            elif application in loss.storage_users:
+                by_reason["storage"][application] = ""
+        limit = _share_names(map(len, (*by_reason.values(), *by_need.values())))
+        for outcome, words in OUTCOMES.items():
+            for reason in sorted(by_reason, key=REASONS.index):
+                if judge_fate(Fate(reason)) == outcome:
+                    explanation = tr(EXPLANATIONS[reason]) if reason in EXPLANATIONS else ""
+                    yield self._name(tr(TITLES.get(reason, words)), explanation, by_reason[reason], limit)
+            if users := by_need.get(outcome):
+                yield self._name(tr(words), "", users, limit)
+
+    def _name_need(self, application: Application, loss: Loss) -> str:
+        """Return what an application would lack; empty if that's hidden."""
+        lacking = ("down", "affected") if loss.judge(application) == "affected" else ("unknown",)
+        for needed in self._needs[application]:
+            if loss.judge_needed(needed) not in lacking:
+                continue
+            if isinstance(needed, Provider):
+                return tr(_NEEDS[needed.kind])
+            if needed in self._pages:
+                return tr("uses {name}", name=needed.name)
+        return ""
 
     def _name(self, title: str, explanation: str, details: Mapping[Application, str], limit: int) -> Cause:
         """Return a cause with its first applications. Hidden ones are only counted."""
@@ -241,10 +274,12 @@ def _list_warnings(loss: Loss) -> Iterator[str]:
         yield tr("The control plane stops: nothing can be deployed, and Services keep sending requests to lost pods.")
     elif loss.stops_control_plane is None:
         yield tr("The control plane stops, unless etcd runs elsewhere.")
+    interrupted = {(provider.kind, outcome) for provider, outcome in loss.providers.items()}
+    yield from (tr(words) for interruption, words in _INTERRUPTIONS.items() if interruption in interrupted)
     if loss.doubt:
         yield tr("Applications on other nodes may stop too.")
         yield tr(EXPLANATIONS[loss.doubt])
-    elif not loss.fates and not loss.storage_users:
+    elif not loss.workloads and not loss.storage_users:
         yield tr("Every workload has a ready pod elsewhere.")
 
 

@@ -10,6 +10,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.rendering.components.links import DEPENDENCIES
 from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.dependencies.advice import AdviceList, describe_advice
 from kubefolio.rendering.pages.dependencies.failure import Failures, describe_failures
 from kubefolio.rendering.pages.dependencies.rebuild import Rebuild, plan_rebuild
 from kubefolio.rendering.pages.dependencies.shared import SharedRow, list_shared
@@ -30,6 +31,7 @@ class DependenciesView:
     failures: Failures | None
     shared: list[SharedRow]
     rebuild: Rebuild | None
+    advice: AdviceList | None = None
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -42,6 +44,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         failures=describe_failures(world),
         shared=list_shared(world),
         rebuild=plan_rebuild(world),
+        advice=describe_advice(world.facts) if world.site.shows_gaps and world.has_cluster else None,
     )
     description = tr("What happens if a node fails, what applications share, and how to get them back.")
     return (Page(DEPENDENCIES, "dependencies/page.md.j2", tr("Dependencies"), description, view, NEEDS),)

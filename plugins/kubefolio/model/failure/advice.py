@@ -1,0 +1,202 @@
+"""What would help: try changes on the facts, keep the most useful one, and go on from there."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property, partial
+from itertools import islice
+
+from kubefolio.facts.base import Untrusted
+from kubefolio.facts.factset import FactSet, forget_results, once
+from kubefolio.facts.failure import Advice, Holdout, Remedy, Step, Toll
+from kubefolio.facts.workloads import Pod
+from kubefolio.integrations.longhorn_placement import DRIVER
+from kubefolio.model.applications import Application
+from kubefolio.model.failure import remedies
+from kubefolio.model.failure.fates import PodOutcomes, find_pod_outcomes, group_nodes, index_cluster
+from kubefolio.model.failure.losses import Loss, find_losses, find_needs, forecast_failures
+from kubefolio.model.failure.needs import Needs
+from kubefolio.model.failure.remedies import FOR_LACK_OF_ROOM, Applied
+from kubefolio.model.failure.replicas import DOWN, group_replicas
+from kubefolio.model.failure.volumes import find_claims, locate_replicas
+from kubefolio.model.ownership import Key
+
+_MAX_STEPS = 8
+_PODS_PER_STEP = 2_000
+_PODS_IN_ALL = 20_000
+"""Each trial goes through all pods, so a large cluster gets fewer trials, and fewer steps."""
+_MIN_STEPS = 2
+
+_Proposal = tuple[int, Callable[[], Applied | None]]
+"""How many applications a change may help, and how to make it."""
+
+
+@dataclass(frozen=True)
+class Prospect:
+    """A cluster after a change, and what each node's failure would then do."""
+
+    facts: FactSet
+    needs: Needs
+    outcomes: PodOutcomes
+    losses: Mapping[str, Loss]
+
+    @cached_property
+    def tolls(self) -> dict[str, Toll]:
+        """How many applications each failure reaches."""
+        return {name: loss.count_toll(len(self.needs.running)) for name, loss in self.losses.items()}
+
+    @cached_property
+    def harm(self) -> tuple[int, ...]:
+        """A key that's lower for a better cluster: the worst failure first, then all of them."""
+        stopped, uncertain = zip(*(toll.severity for toll in self.tolls.values()), strict=True)
+        down = sum(toll.down for toll in self.tolls.values())
+        control_planes = sum(loss.stops_control_plane is not False for loss in self.losses.values())
+        interruptions = sum(len(loss.providers) for loss in self.losses.values())
+        return max(stopped), sum(stopped) + control_planes, down, sum(uncertain), interruptions
+
+    @cached_property
+    def obstacles(self) -> set[tuple[str, Key, str]]:
+        """Each failure with the workloads that stay down, and why."""
+        obstacles: set[tuple[str, Key, str]] = set()
+        for name, loss in self.losses.items():
+            obstacles.update((name, key, fate.reason) for key, fate in loss.workloads.items() if fate.reason in DOWN)
+        return obstacles
+
+
+@once
+def advise(facts: FactSet) -> Advice | None:
+    """Return what would help; None if public facts don't say. Raise NotReadError if there's no forecast."""
+    if facts.edition == "public":
+        return facts.forecast.advice if facts.forecast else None
+    steps, last = plan_steps(facts)
+    return Advice(
+        steps=tuple(steps),
+        holdouts=tuple(_list_holdouts(last)),
+        worst=max(last.tolls.values(), key=lambda toll: toll.severity),
+        loses_control_plane=any(loss.stops_control_plane for loss in last.losses.values()),
+    )
+
+
+def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
+    """Return the changes in their order, and the cluster after all of them."""
+    losses = forecast_failures(facts).nodes
+    by_node, _ = find_pod_outcomes(facts)
+    current = best = Prospect(facts, find_needs(facts), by_node, losses)
+    pods = len(facts.pods.known)
+    steps: list[Step] = []
+    useful = 0
+    for _ in range(min(max(_PODS_IN_ALL // pods, _MIN_STEPS), _MAX_STEPS)):
+        trials = list(_try_changes(current, max(_PODS_PER_STEP // pods, 1)))
+        if not trials:
+            break
+        remedy, following = min(trials, key=lambda trial: trial[1].harm)
+        steps.append(_describe_step(remedy, current, following))
+        current = following
+        if current.harm < best.harm:
+            best = current
+            useful = len(steps)
+    return steps[:useful], best
+
+
+def _try_changes(before: Prospect, limit: int) -> Iterator[tuple[Remedy, Prospect]]:
+    """Yield the changes that help, or that remove one of several obstacles."""
+    proposals = sorted(_propose(before), key=lambda proposal: -proposal[0])
+    changes = (make() for _, make in proposals[: limit + _MAX_STEPS])
+    for applied in islice(filter(None, changes), limit):
+        facts = applied.facts
+        nodes = group_nodes(facts)
+        outcomes = index_cluster(facts).fail_each(nodes)
+        after = Prospect(facts, before.needs, outcomes, find_losses(facts, before.needs, nodes, outcomes))
+        forget_results(facts)
+        if after.harm < before.harm or (after.harm == before.harm and before.obstacles - after.obstacles):
+            yield applied.remedy, after
+
+
+def _propose(prospect: Prospect) -> Iterator[_Proposal]:
+    facts = prospect.facts
+    replicas = group_replicas(facts)
+    stakes = _weigh_workloads(prospect)
+    yield from _propose_for_volumes(prospect, stakes)
+    for key, stake in stakes.items():
+        if remedies.can_add_replica(facts, replicas[key]):
+            yield stake, partial(remedies.add_replica, facts, replicas[key].pods[0])
+        elif remedies.can_spread(facts, replicas[key]):
+            yield stake, partial(remedies.spread_replicas, facts, replicas[key])
+    if any(loss.stops_control_plane is not False for loss in prospect.losses.values()):
+        yield len(prospect.needs.running), partial(remedies.add_members, facts)
+    for loss in prospect.losses.values():
+        stranded = []
+        for key in filter(stakes.__contains__, loss.workloads):
+            lost = [pod for pod in replicas[key].pods if pod.node == loss.name]
+            stranded += [pod for pod in lost if _explain(prospect, pod) in FOR_LACK_OF_ROOM]
+        if stranded:
+            yield len(stranded), partial(remedies.add_room, facts, loss.nodes[0], stranded)
+
+
+def _explain(prospect: Prospect, pod: Pod) -> str:
+    return prospect.outcomes.fates[pod.namespace, pod.name].reason
+
+
+def _weigh_workloads(prospect: Prospect) -> Counter[Key]:
+    """Return the workloads that may stay down or that interrupt others, each with the applications at stake."""
+    needs = prospect.needs
+    stakes = Counter[Key]()
+    for loss in prospect.losses.values():
+        for key, fate in loss.workloads.items():
+            if fate.reason != "moves" and key in needs.owners:
+                stakes[key] += 1 + needs.users[needs.owners[key]].bit_count()
+        for provider in loss.providers:
+            for key in filter(loss.workloads.__contains__, provider.workloads):
+                stakes[key] += 1 if loss.workloads[key].reason == "moves" else needs.users[provider].bit_count()
+    return stakes
+
+
+def _propose_for_volumes(prospect: Prospect, stakes: Mapping[Key, int]) -> Iterator[_Proposal]:
+    facts = prospect.facts
+    replicas = group_replicas(facts)
+    on_longhorn = find_claims(facts, DRIVER)
+    volumes = {(claim.namespace, claim.name): claim.volume for claim in facts.volume_claims.if_installed}
+    holders = locate_replicas(facts)
+    held = 0
+    single: dict[str, Pod] = {}
+    for key, stake in stakes.items():
+        for pod in replicas[key].pods:
+            claims = [(pod.namespace, claim) for claim in pod.claims if (pod.namespace, claim) in on_longhorn]
+            single |= {volumes[claim]: pod for claim in claims if len(holders.get(claim, ())) == 1}
+            can_be_released = claims and key[0] in ("Deployment", "StatefulSet")
+            if can_be_released and _explain(prospect, pod) in ("attached", "stateful", "release"):
+                held += stake
+    if held:
+        yield held, partial(remedies.release_volumes, facts)
+    if single:
+        yield len(single), partial(remedies.replicate_volumes, facts, single)
+
+
+def _describe_step(remedy: Remedy, before: Prospect, after: Prospect) -> Step:
+    def list_kept(name: str) -> tuple[str, ...]:
+        old, new = before.losses[name], after.losses[name]
+        kept: set[str] = {provider.kind for provider in old.providers if provider not in new.providers}
+        if old.stops_control_plane is not False and new.stops_control_plane is False:
+            kept.add("control-plane")
+        return tuple(sorted(kept))
+
+    def measure_gain(name: str) -> tuple[int, ...]:
+        old, new = before.tolls[name], after.tolls[name]
+        saved = old.severity[0] - new.severity[0]
+        return saved, old.down - new.down, len(list_kept(name)), old.unknown - new.unknown
+
+    node = max(before.losses, key=measure_gain)
+    return Step(remedy, Untrusted(node), before.tolls[node], after.tolls[node], list_kept(node))
+
+
+def _list_holdouts(prospect: Prospect) -> Iterator[Holdout]:
+    """Yield each application that stays down once, with its gravest reason."""
+    replicas = group_replicas(prospect.facts)
+    listed: set[Application] = set()
+    for loss in prospect.losses.values():
+        for key, fate in loss.workloads.items():
+            owner = prospect.needs.owners.get(key)
+            if owner and owner not in listed and fate.reason in DOWN and loss.fates[owner] == fate:
+                listed.add(owner)
+                pod = replicas[key].pods[0]
+                yield Holdout(pod.namespace, pod.name, fate.reason)

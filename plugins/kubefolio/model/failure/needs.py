@@ -1,0 +1,136 @@
+"""What applications need in order to work: DNS, their ways in, and the applications that they use."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Literal
+
+from kubefolio.facts.exposure import Hop, Way
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
+from kubefolio.model.applications import Application, applications
+from kubefolio.model.dependencies import Dependency, Resource, find_dependencies
+from kubefolio.model.dependencies.edges import is_telemetry
+from kubefolio.model.dependencies.evidence import is_tunnel_hop
+from kubefolio.model.dependencies.graph import list_components
+from kubefolio.model.failure.nodes import unite
+from kubefolio.model.failure.replicas import Replicas
+from kubefolio.model.failure.software import is_cluster_dns, is_tunnel
+from kubefolio.model.ownership import Key, key_of
+from kubefolio.model.selection import index_selected
+
+_PROXIES = ("gateway", "class", "entrypoint", "router")
+ApplicationBits = int
+"""A bit for each running application, as one failure can reach thousands."""
+
+
+@dataclass(frozen=True)
+class Provider:
+    """Workloads that applications need, whether or not they're an application themselves."""
+
+    kind: Literal["dns", "tunnel", "gateway", "database"]
+    workloads: tuple[Key, ...]
+    """Which of several carries a request isn't known."""
+    is_certain: bool = True
+    """False if its users may not need it."""
+
+
+Needed = Application | Provider
+
+
+class Needs:
+    """The running applications, their workloads, and who needs what."""
+
+    def __init__(self, facts: FactSet, replicas: Mapping[Key, Replicas]) -> None:
+        """Find what each application needs, and follow that from user to user."""
+        self.owners = _index_owners(applications(facts), replicas)
+        self.running = tuple(dict.fromkeys(self.owners.values()))
+        self.positions = {application: position for position, application in enumerate(self.running)}
+        providers = _Providers(facts, replicas)
+        dependencies = find_dependencies(facts)
+        self.direct: dict[Application, list[Needed]] = {}
+        users: dict[Needed, list[Needed]] = {application: [] for application in self.running}
+        for application in self.running:
+            self.direct[application] = list(providers.list_needed(application, dependencies.uses(application)))
+            for needed in self.direct[application]:
+                users.setdefault(needed, []).append(application)
+        self.providers = [needed for needed in users if isinstance(needed, Provider)]
+        self.users: dict[Needed, ApplicationBits] = {}
+        """Direct or not."""
+        for circle in list_components(users):
+            direct_users = {user for needed in circle for user in users[needed]}
+            reached = self.gather(direct_users) | unite(self.users.get(user, 0) for user in direct_users)
+            self.users |= dict.fromkeys(circle, reached)
+
+    def gather(self, members: Iterable[Needed]) -> ApplicationBits:
+        """Return the set of the applications among these."""
+        return unite(1 << self.positions[member] for member in members if isinstance(member, Application))
+
+
+def _index_owners(candidates: Iterable[Application], replicas: Mapping[Key, Replicas]) -> dict[Key, Application]:
+    by_first_pod = {(group.pods[0].namespace, group.pods[0].name): key for key, group in replicas.items()}
+    owners = {}
+    for application in candidates:
+        for pod in application.pods:
+            if key := by_first_pod.get((pod.namespace, pod.name)):
+                owners[key] = application
+    return owners
+
+
+class _Providers:
+    """Finds the workloads behind DNS, tunnels and gateways."""
+
+    def __init__(self, facts: FactSet, replicas: Mapping[Key, Replicas]) -> None:
+        self._replicas = replicas
+        workloads = seen(*(getattr(facts, field) for field in WORKLOAD_FIELDS))
+        self._behind = defaultdict[Key, list[Key]](list)
+        """The workloads of each Service and Gateway."""
+        for (namespace, name), keys in index_selected(seen(facts.services), workloads).items():
+            self._behind["Service", namespace, name] = keys
+        for workload in workloads:
+            if workload.owner and workload.owner.kind == "Gateway":
+                self._behind["Gateway", workload.namespace, workload.owner.name].append(key_of(workload))
+        resolvers = [key for key in self._behind["Service", "kube-system", "kube-dns"] if key in replicas]
+        resolvers = resolvers or [key for key, group in replicas.items() if is_cluster_dns(group.pods[0])]
+        self._dns = Provider("dns", tuple(resolvers))
+        self._tunnels = tuple(key for key, group in replicas.items() if is_tunnel(group.pods[0]))
+
+    def list_needed(self, application: Application, edges: Iterable[Dependency]) -> Iterator[Needed]:
+        """Yield what an application needs. Storage is left out, as it's judged volume by volume."""
+        uses_nodes_dns = application.workloads and all(workload.host_network for workload in application.workloads)
+        if self._dns.workloads and not uses_nodes_dns:
+            yield self._dns
+        ways = [way for way in application.ways if way.zone != "inside" and not way.is_entrance]
+        yield from filter(None, map(self._find_tunnel, ways))
+        gateways = [self._find_gateway(way) for way in ways if way.through in _PROXIES]
+        yield from filter(None, gateways)
+        for edge in edges:
+            is_settled = edge.reason in ("volume", "tunnel") or (edge.reason == "gateway" and all(gateways))
+            if is_settled or is_telemetry(edge):
+                continue
+            if not isinstance(edge.used, Resource):
+                yield edge.used
+            elif (key := ("Cluster", edge.used.namespace, edge.used.name)) in self._replicas:
+                yield Provider("database", (key,))
+
+    def _find_tunnel(self, way: Way) -> Provider | None:
+        """Return the tunnel that a way begins with. The owner's word doesn't say which, so all count."""
+        if not self._tunnels or way.zone == "network":
+            return None
+        if way.hops and is_tunnel_hop(way.hops[0]):
+            return Provider("tunnel", self._find_connectors(way.hops[0]))
+        if way.is_stated:
+            return Provider("tunnel", self._tunnels)
+        return Provider("tunnel", self._tunnels, is_certain=False) if way.zone == "unknown" and way.through else None
+
+    def _find_connectors(self, hop: Hop) -> tuple[Key, ...]:
+        beside = [key for key in self._tunnels if key[1] == hop.namespace]
+        named = [key for key in beside if key[2] == hop.name]
+        return tuple(named or beside or self._tunnels)
+
+    def _find_gateway(self, way: Way) -> Provider | None:
+        for hop in way.hops:
+            key = (hop.kind, hop.namespace, hop.name)
+            if proxies := [proxy for proxy in self._behind.get(key, [key]) if proxy in self._replicas]:
+                return Provider("gateway", tuple(proxies))
+        return None

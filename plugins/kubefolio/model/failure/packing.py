@@ -1,0 +1,48 @@
+"""On a few nodes, try every placement of the other pods: can they leave a pod no room?"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from kubefolio.model.failure.nodes import Demand, NodeSet, Room, list_positions
+
+_MAX_NODES = 4
+_MAX_RIVALS = 10
+
+
+@dataclass(frozen=True)
+class Packing:
+    """A pod, and the other pods that look for a node."""
+
+    room: Room
+    demand: Demand
+    rivals: Sequence[tuple[Demand, NodeSet]]
+    """What each requests, and where it may go."""
+    freed: NodeSet
+    """Nodes on which evictions may make room for more than fits now."""
+
+    def may_shut_out(self, nodes: NodeSet) -> bool:
+        """Return whether the rivals can fill all of these nodes; True if there are too many ways to try."""
+        if nodes.bit_count() > _MAX_NODES or len(self.rivals) > _MAX_RIVALS:
+            return True
+        teams = {frozenset[int]()}
+        for position in list_positions(nodes):
+            fillers = list(self._list_fillers(position, ()))
+            teams = {team.union(more) for team in teams for more in fillers if team.isdisjoint(more)}
+        return bool(teams)
+
+    def _list_fillers(self, position: int, placed: tuple[int, ...]) -> Iterator[tuple[int, ...]]:
+        """Yield each set of rivals that begins with the placed ones, and leaves too little on a node."""
+        if not self._fits(self.demand, position, placed):
+            yield placed
+            return
+        for number in range(max(placed, default=-1) + 1, len(self.rivals)):
+            demand, candidates = self.rivals[number]
+            if candidates >> position & 1 and (self.freed >> position & 1 or self._fits(demand, position, placed)):
+                yield from self._list_fillers(position, (*placed, number))
+
+    def _fits(self, demand: Demand, position: int, placed: tuple[int, ...]) -> bool:
+        for resource, amount in demand.items():
+            taken = sum(self.rivals[number][0].get(resource, 0) for number in placed)
+            if taken + amount > self.room.supply(resource).free[position]:
+                return False
+        return True

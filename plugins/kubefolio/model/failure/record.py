@@ -1,0 +1,41 @@
+"""Store what the public edition can't work out for itself."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Missing, Untrusted, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.failure import RecordedForecast, RecordedToll
+from kubefolio.model.failure.advice import advise
+from kubefolio.model.failure.fates import record_fates
+from kubefolio.model.failure.losses import Forecast, forecast_failures
+
+
+def record_forecast(facts: FactSet, *, shows_gaps: bool) -> FactSet:
+    """Return the facts with each pod's fates and each failure's toll; with advice only if weak points are public."""
+    if facts.edition == "public":
+        return (
+            replace(facts, forecast=replace(facts.forecast, advice=None))
+            if facts.forecast and not shows_gaps
+            else facts
+        )
+    forecast = attempt(lambda: forecast_failures(facts))
+    if isinstance(forecast, Missing):
+        return record_fates(facts)
+    recorded = RecordedForecast(
+        running=len(forecast.running),
+        survivors=forecast.survivors,
+        tolls=tuple(_list_tolls(forecast)),
+        advice=advise(facts) if shows_gaps else None,
+    )
+    return replace(record_fates(facts), forecast=recorded)
+
+
+def _list_tolls(forecast: Forecast) -> Iterator[RecordedToll]:
+    running = len(forecast.running)
+    for name, loss in forecast.nodes.items():
+        if loss.fates or loss.providers:
+            yield RecordedToll(loss.count_toll(running), node=Untrusted(name))
+    for name, loss in forecast.zones.items():
+        yield RecordedToll(loss.count_toll(running), zone=Untrusted(name))

@@ -1,0 +1,194 @@
+"""The changes that may be advised. Each returns the facts as they'd be afterwards, or None if it can't be made."""
+
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from math import ceil
+
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Namespaced, Untrusted, need
+from kubefolio.facts.cluster import Node
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.failure import Remedy
+from kubefolio.facts.scheduling import recorded
+from kubefolio.facts.workloads import Pod
+from kubefolio.integrations import longhorn_placement
+from kubefolio.model.failure.fates import Cluster, index_cluster, is_of_database
+from kubefolio.model.failure.nodes import NodeSet, list_positions
+from kubefolio.model.failure.replicas import Replicas
+from kubefolio.model.failure.scheduler import Rescheduling, Scheduler, is_modelled
+from kubefolio.model.failure.software import allows_replicas
+
+FOR_LACK_OF_ROOM = ("room", "order", "eviction")
+_GIB = 2**30
+_MEMBERS = 3
+
+
+@dataclass(frozen=True)
+class Applied:
+    """A change, and the facts after it."""
+
+    remedy: Remedy
+    facts: FactSet
+
+
+def release_volumes(facts: FactSet) -> Applied:
+    """Let Longhorn delete the pods of a lost node."""
+    return Applied(Remedy("release"), longhorn_placement.release_all(facts))
+
+
+def replicate_volumes(facts: FactSet, users: dict[str, Pod]) -> Applied | None:
+    """Give each of these Longhorn volumes, which come with a pod that mounts them, a replica on another node."""
+    changed = longhorn_placement.add_replicas(facts, users)
+    places = longhorn_placement.list_volume_places(changed)
+    helped = [users[place.volume] for place in places if place.volume in users and len(place.replica_nodes) > 1]
+    return Applied(Remedy("volume-replica", _name(helped)), changed) if helped else None
+
+
+def can_add_replica(facts: FactSet, replicas: Replicas) -> bool:
+    """Return whether a single pod is known to allow a second one. No two would share a volume."""
+    pod = replicas.pods[0]
+    if len(replicas.pods) > 1 or pod.owner is None:
+        return False
+    return is_of_database(facts, pod) or (pod.owner.kind == "ReplicaSet" and not pod.claims and allows_replicas(pod))
+
+
+def add_replica(facts: FactSet, pod: Pod) -> Applied | None:
+    """Run a second pod on another node. That of a database gets a volume of its own."""
+    node = _find_place(facts, replace(pod, claims=()), [pod])
+    if node is None:
+        return None
+    second = replace(pod, name=Untrusted(f"{pod.name}+1"), node=node, claims=())
+    remedy = Remedy("instance" if is_of_database(facts, pod) else "replica", _name([pod]), (node,))
+    return Applied(remedy, _with_pods(facts, (*facts.pods.known, second)))
+
+
+def can_spread(facts: FactSet, replicas: Replicas) -> bool:
+    """Return whether several pods share a node, but no volume that only one node can mount."""
+    first = replicas.pods[0]
+    if len({pod.node for pod in replicas.pods}) == len(replicas.pods):
+        return False
+    if first.owner is None or first.owner.kind not in ("ReplicaSet", "StatefulSet"):
+        return False
+    shared = set(first.claims).intersection(replicas.pods[1].claims)
+    for claim in facts.volume_claims.if_installed if shared else ():
+        is_shared = claim.namespace == first.namespace and claim.name in shared
+        if is_shared and {"ReadWriteMany", "ReadOnlyMany"}.isdisjoint(need(claim.access_modes)):
+            return False
+    return True
+
+
+def spread_replicas(facts: FactSet, replicas: Replicas) -> Applied | None:
+    """Move pods to nodes that have none, until the workload can spare any node."""
+    pods = list(replicas.pods)
+    moved: list[Pod] = []
+    while True:
+        crowded, count = Counter(pod.node for pod in pods).most_common(1)[0]
+        if len(pods) - count >= replicas.needed:
+            break
+        leaving = [pod for pod in pods if pod.node == crowded][-1]
+        node = _find_place(facts, leaving, pods) if count > 1 else None
+        if node is None:
+            return None
+        arrived = replace(leaving, node=node)
+        moved.append(arrived)
+        pods[pods.index(leaving)] = arrived
+        facts = _with_pods(facts, [arrived if pod is leaving else pod for pod in facts.pods.known])
+    return Applied(Remedy("spread", _name(moved), tuple(pod.node for pod in moved)), facts) if moved else None
+
+
+def _find_place(facts: FactSet, pod: Pod, peers: Iterable[Pod]) -> Untrusted | None:
+    """Return the roomiest node without a peer that takes such a pod now."""
+    cluster = index_cluster(facts)
+    scheduler = cluster.scheduler
+    nodes = scheduler.nodes
+    new = scheduler.plan([pod], nodes.ready & ~nodes.named(peer.node for peer in peers))
+    has_local_data = recorded(pod.rules).has_host_data or any(
+        mount.obstacle in ("data", "storage") for mount in scheduler.list_mounts(pod)
+    )
+    if has_local_data or cluster.is_bound_to_node(pod) or not is_modelled(new):
+        return None
+    demand = Counter(new.demand)
+    for pending in scheduler.pods_by_node[""]:  # they may come first
+        rival = scheduler.plan([pending], nodes.ready)
+        if rival.candidates & new.candidates:
+            demand.update(rival.demand)
+    open_nodes = Rescheduling(scheduler, nodes.ready, []).find_open(new)
+    return _choose_roomiest(scheduler, [scheduler.room.fitting(demand, open_nodes)])
+
+
+def _choose_roomiest(scheduler: Scheduler, choices: Iterable[NodeSet]) -> Untrusted | None:
+    """Return the node that's in most of these sets, and has the most free memory among those."""
+    votes = Counter[int]()
+    for nodes in choices:
+        votes.update(list_positions(nodes))
+    if not votes:
+        return None
+    free = scheduler.room.supply("memory").free
+    best = max(sorted(votes), key=lambda position: (votes[position], free[position]))
+    return Untrusted(scheduler.nodes.names[best])
+
+
+def add_members(facts: FactSet) -> Applied | None:
+    """Give workers the roles and static pods of a control plane node, until there are three. They get no taint."""
+    nodes = facts.nodes.known
+    servers = [node for node in nodes if node.is_control_plane]
+    workers = [node.name for node in nodes if node.ready is True and not node.is_control_plane]
+    if not 0 < len(servers) < _MEMBERS <= len(servers) + len(workers):
+        return None
+    promoted = tuple(workers[: _MEMBERS - len(servers)])
+    model = servers[0]
+    pods = list(facts.pods.known)
+    static = [pod for pod in pods if pod.node == model.name and pod.owner and pod.owner.kind == "Node"]
+    for name in promoted:
+        pods += [replace(pod, name=Untrusted(f"{pod.name}+{name}"), node=name) for pod in static]
+    changed = [replace(node, roles=model.roles) if node.name in promoted else node for node in nodes]
+    return Applied(Remedy("control-plane", nodes=promoted), _with_nodes(_with_pods(facts, pods), changed))
+
+
+def add_room(facts: FactSet, lost: Node, stranded: Sequence[Pod]) -> Applied | None:
+    """Enlarge one node by as little as helps the most pods of a lost one, in whole GiB and cores."""
+    scheduler = index_cluster(facts).scheduler
+    alive = scheduler.nodes.ready & ~scheduler.nodes.named([lost.name])
+    rescheduling = Rescheduling(scheduler, alive, [], scheduler.pods_by_node[lost.name])
+    node = _choose_roomiest(scheduler, (rescheduling.find_possible(scheduler.plan([pod], alive)) for pod in stranded))
+    if node is None:
+        return None
+
+    def count_stranded(gibibytes: int, cores: int) -> int:
+        fates = Cluster(_enlarge(facts, node, gibibytes, cores)).fail_each({lost.name: [lost]}).fates
+        return sum(fates[pod.namespace, pod.name].reason in FOR_LACK_OF_ROOM for pod in stranded)
+
+    rivals = scheduler.pods_by_node[lost.name] + scheduler.pods_by_node[""]
+    most_gibibytes = ceil(sum(pod.memory_request_bytes for pod in rivals) / _GIB)
+    most_cores = ceil(sum(pod.cpu_request_cores for pod in rivals))
+    fewest = count_stranded(most_gibibytes, most_cores)
+    if fewest == len(stranded):
+        return None
+    cores = bisect_left(range(most_cores), True, key=lambda more: count_stranded(most_gibibytes, more) <= fewest)
+    gibibytes = bisect_left(range(most_gibibytes), True, key=lambda more: count_stranded(more, cores) <= fewest)
+    remedy = Remedy("room", nodes=(node,), memory_bytes=gibibytes * _GIB, cpu_cores=cores)
+    return Applied(remedy, _enlarge(facts, node, gibibytes, cores))
+
+
+def _enlarge(facts: FactSet, name: str, gibibytes: int, cores: int) -> FactSet:
+    more = {"memory": gibibytes * _GIB, "cpu": cores * 1000}
+    (small,) = (node for node in facts.nodes.known if node.name == name)
+    rules = recorded(small.rules)
+    allocatable = tuple((resource, amount + more.get(resource, 0)) for resource, amount in rules.allocatable)
+    large = replace(small, rules=replace(rules, allocatable=allocatable))
+    return _with_nodes(facts, [large if node is small else node for node in facts.nodes.known])
+
+
+def _with_pods(facts: FactSet, pods: Iterable[Pod]) -> FactSet:
+    return replace(facts, pods=replace(facts.pods, value=tuple(pods)))
+
+
+def _with_nodes(facts: FactSet, nodes: Iterable[Node]) -> FactSet:
+    return replace(facts, nodes=replace(facts.nodes, value=tuple(nodes)))
+
+
+def _name(pods: Iterable[Pod]) -> tuple[Namespaced, ...]:
+    return tuple(Namespaced(pod.namespace, pod.name) for pod in pods)

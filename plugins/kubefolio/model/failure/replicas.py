@@ -1,0 +1,77 @@
+"""The pods that stand in for each other, and what they do together when some are lost."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from operator import attrgetter
+from typing import Literal, get_args
+
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.merge import seen
+from kubefolio.facts.scheduling import DownReason, Fate
+from kubefolio.facts.workloads import Pod
+from kubefolio.model.failure.daemons import StorageDaemons
+from kubefolio.model.failure.fates import rank
+from kubefolio.model.failure.software import find_quorum_rule
+from kubefolio.model.ownership import Key, key_of
+
+DOWN = frozenset(get_args(DownReason))
+ONE_ON_EACH_NODE = ("Node", "InstanceManager")
+"""Owners of static pods and of a storage system's engines. Each node has its own, and they stand in for each other."""
+
+
+@dataclass(frozen=True)
+class Replicas:
+    """The ready pods of one workload."""
+
+    pods: list[Pod]
+    needed: int = 1
+    quorum_rule: Literal["majority", "consensus"] | None = None
+
+    def combine(self, lost: Sequence[Fate]) -> Fate | None:
+        """Return the workload's fate, given those of its lost pods; None if enough are left."""
+        lacking = self.needed - (len(self.pods) - len(lost))
+        if lacking <= 0:
+            return None
+        best_first = sorted(lost, key=rank, reverse=True)
+        if len(lost) == len(self.pods) and best_first[0].reason in DOWN:
+            return best_first[0]
+        deciding = best_first[lacking - 1]
+        return Fate(self.quorum_rule) if self.quorum_rule and deciding.reason in DOWN else deciding
+
+
+@once
+def group_replicas(facts: FactSet) -> dict[Key, Replicas]:
+    """Return the pods that serve now, by workload. Those of a Rollout are listed as a Deployment's."""
+    ready_nodes = {node.name for node in facts.nodes.known if node.ready is True}
+    serving = [
+        pod for pod in facts.pods.known if pod.ready and pod.is_terminating is not True and pod.node in ready_nodes
+    ]
+    peers: dict[Key, Key] = {}
+    for _, daemons in StorageDaemons(facts).groups:
+        peers |= {_name_workload(pod): _name_workload(daemons[0]) for pod in daemons}
+    groups = defaultdict[Key, list[Pod]](list)
+    for (_, owner, _), alike in groupby(serving, attrgetter("namespace", "owner", "component")):
+        pods = list(alike)
+        if owner is None:
+            groups.update((_name_workload(pod), [pod]) for pod in pods)
+        elif owner.kind != "Job":
+            key = _name_workload(pods[0])
+            groups[peers.get(key, key)] += pods
+    members = {key_of(workload): workload.desired for workload in seen(facts.stateful_sets)}
+    return {key: _count_needed(pods, members.get(key, 1)) for key, pods in groups.items()}
+
+
+def _name_workload(pod: Pod) -> Key:
+    if pod.owner is None:
+        return "Pod", pod.namespace, pod.name
+    if pod.owner.kind == "ReplicaSet":
+        return "Deployment", pod.namespace, pod.owner.name.rpartition("-")[0] or pod.owner.name
+    return pod.owner.kind, pod.namespace, pod.component if pod.owner.kind in ONE_ON_EACH_NODE else pod.owner.name
+
+
+def _count_needed(pods: list[Pod], members: int) -> Replicas:
+    if members > 1 and (rule := find_quorum_rule(pods[0])):
+        return Replicas(pods, min(members // 2 + 1, len(pods)), rule)
+    return Replicas(pods)

@@ -1,0 +1,196 @@
+"""The section on what would help a cluster through the failure of a node."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from kubefolio.core.language import mark, tr, trn
+from kubefolio.facts.base import Missing, Namespaced, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.failure import Advice, Remedy, RemedyKind, Step, Toll
+from kubefolio.facts.scheduling import Reason
+from kubefolio.measures.base import format_value
+from kubefolio.model.applications import Application, applications
+from kubefolio.model.dependencies.edges import software_id
+from kubefolio.model.failure.advice import advise
+from kubefolio.model.failure.losses import find_needs
+from kubefolio.model.failure.replicas import group_replicas
+from kubefolio.model.ownership import Key
+from kubefolio.privacy.aliases import is_hidden
+from kubefolio.rendering.pages.failure_words import EXPLANATIONS
+from kubefolio.rendering.pages.parts import format_more, format_size, join_known
+
+_MAX_NAMES = 5
+_CHANGES: dict[RemedyKind, str] = {
+    "release": mark("Let Longhorn release the volumes of a lost node"),
+    "volume-replica": mark("Keep the volumes of {names} on a second node"),
+    "spread": mark("Spread the replicas of {names} to {nodes}"),
+    "replica": mark("Run a second replica of {names}, on {nodes}"),
+    "instance": mark("Run a second instance of the database {names}, on {nodes}"),
+    "control-plane": mark("Add {nodes} to the control plane"),
+    "room": mark("Add or free {amounts} on {nodes}"),
+}
+_SETTINGS: dict[RemedyKind, str] = {
+    "release": "nodeDownPodDeletionPolicy: delete-both-statefulset-and-deployment-pod",
+    "volume-replica": "numberOfReplicas",
+    "spread": "podAntiAffinity",
+    "replica": "replicas: 2",
+    "instance": "instances: 2",
+}
+_COSTS: dict[RemedyKind, str] = {
+    "release": mark(
+        "Pods are force-deleted. If the node is only cut off, the old pod may still run beside the new one."
+    ),
+    "volume-replica": mark(
+        "It takes the disk space again. Change the volumes themselves, not only their StorageClass."
+    ),
+    "spread": mark("The pods restart. With required anti-affinity, a rollout needs a spare node."),
+    "replica": mark("It doubles the requests, and needs anti-affinity to stay on another node."),
+    "instance": mark("It doubles the requests and the disk space. A failover may lose the last writes."),
+    "control-plane": mark(
+        "Each needs memory and a fast disk for etcd, and must go on taking pods. The API needs a shared address."
+    ),
+    "room": mark("It takes hardware, or lower requests. The room has to stay free."),
+}
+_KEPT = {
+    "control-plane": mark("the control plane goes on"),
+    "dns": mark("names still resolve"),
+    "tunnel": mark("the tunnel stays open"),
+    "gateway": mark("the gateway stays up"),
+    "database": mark("the database stays up"),
+}
+
+
+@dataclass(frozen=True)
+class AdviceRow:
+    """A change with its effect, or applications that none helps."""
+
+    change: str
+    detail: str
+    effect: str = ""
+    condition: str = ""
+    setting: str = ""
+    folder: str = ""
+
+
+@dataclass(frozen=True)
+class AdviceList:
+    """The section."""
+
+    rows: list[AdviceRow]
+    outcome: str
+
+
+def describe_advice(facts: FactSet) -> AdviceList | None:
+    """Return the section, which shows weak points; None if there's nothing to advise."""
+    advice = attempt(lambda: advise(facts))
+    if advice is None or isinstance(advice, Missing):
+        return None
+    if not (advice.steps or advice.holdouts or advice.loses_control_plane):
+        return None
+    subjects = _Subjects(facts)
+    rows = [_describe_step(step, subjects) for step in advice.steps]
+    rows += _list_holdouts(advice, subjects)
+    return AdviceList(rows, _describe_outcome(advice) if advice.steps else "")
+
+
+class _Subjects:
+    """Names the workloads and applications of pods, and finds their folders in Git."""
+
+    def __init__(self, facts: FactSet) -> None:
+        self._applications = applications(facts)
+        self._owners = find_needs(facts).owners
+        self._workloads: dict[tuple[str, str], Key] = {}
+        for key, replicas in group_replicas(facts).items():
+            self._workloads |= {(pod.namespace, pod.name): key for pod in replicas.pods}
+
+    def name(self, pods: Iterable[Namespaced], *, by_application: bool) -> str:
+        """Return the first names. Those of hidden applications are only counted."""
+        names: dict[str, bool] = {}
+        for key in self._find(pods):
+            _, namespace, workload = key
+            application = self._owners[key].name if key in self._owners else workload
+            names[application if by_application else workload] = is_hidden(namespace, workload, application)
+        shown = sorted(name for name, hidden in names.items() if not hidden)[:_MAX_NAMES]
+        if not shown:
+            return trn("{count} application", "{count} applications", len(names))
+        return join_known(*shown, format_more(len(names) - len(shown)) if len(names) > len(shown) else "")
+
+    def locate(self, remedy: Remedy) -> str:
+        """Return the folder in Git where a change is made; empty unless there's exactly one."""
+        owners = {self._owners[key] for key in self._find(remedy.pods) if key in self._owners}
+        if remedy.kind == "release":
+            owners = {application for application in self._applications if software_id(application) == "longhorn"}
+        return _find_folder(owners.pop()) if len(owners) == 1 else ""
+
+    def _find(self, pods: Iterable[Namespaced]) -> Iterator[Key]:
+        return filter(None, (self._workloads.get((pod.namespace, pod.name)) for pod in pods))
+
+
+def _find_folder(application: Application) -> str:
+    if is_hidden(application.name, application.namespace):
+        return ""
+    if application.declared:
+        return application.declared.application.folder
+    sources = application.gitops.sources if application.gitops else ()
+    return next((source.path for source in sources if source.path), "")
+
+
+def _describe_step(step: Step, subjects: _Subjects) -> AdviceRow:
+    remedy = step.remedy
+    amounts = join_known(
+        tr("{size} of memory", size=format_size(remedy.memory_bytes)) if remedy.memory_bytes else "",
+        format_value(remedy.cpu_cores, "cores") if remedy.cpu_cores else "",
+    )
+    names = subjects.name(remedy.pods, by_application=remedy.kind == "volume-replica")
+    effects = [*_compare(step.before, step.after), *(tr(_KEPT[kept]) for kept in step.keeps)]
+    return AdviceRow(
+        change=tr(_CHANGES[remedy.kind], names=names, nodes=", ".join(remedy.nodes), amounts=amounts),
+        detail=tr(_COSTS[remedy.kind]),
+        effect="; ".join(effects) or tr("Needed for the next change"),
+        condition=tr("If {node} fails", node=step.node) if effects else "",
+        setting=_SETTINGS.get(remedy.kind, ""),
+        folder=subjects.locate(remedy),
+    )
+
+
+def _compare(before: Toll, after: Toll) -> Iterator[str]:
+    if after.down != before.down:
+        yield trn("{count} stays down, not {before}", "{count} stay down, not {before}", after.down, before=before.down)
+    if after.affected != before.affected:
+        yield trn(
+            "{count} is affected, not {before}",
+            "{count} are affected, not {before}",
+            after.affected,
+            before=before.affected,
+        )
+    if after.unknown != before.unknown:
+        yield trn(
+            "{count} is uncertain, not {before}",
+            "{count} are uncertain, not {before}",
+            after.unknown,
+            before=before.unknown,
+        )
+
+
+def _list_holdouts(advice: Advice, subjects: _Subjects) -> Iterator[AdviceRow]:
+    by_reason = defaultdict[Reason, list[Namespaced]](list)
+    for holdout in advice.holdouts:
+        by_reason[holdout.reason].append(holdout)
+    for reason, pods in by_reason.items():
+        change = tr("No fix found for {names}", names=subjects.name(pods, by_application=True))
+        yield AdviceRow(change, tr(EXPLANATIONS[reason]), trn("{count} stays down", "{count} stay down", len(pods)))
+    if advice.loses_control_plane:
+        yield AdviceRow(tr("No fix found for the control plane"), tr("It needs three healthy nodes."))
+
+
+def _describe_outcome(advice: Advice) -> str:
+    stopped, uncertain = advice.worst.severity
+    if not stopped and not uncertain:
+        return tr("With all of these, every application works again, whichever node fails.")
+    counts = join_known(
+        trn("{count} down", "{count} down", advice.worst.down),
+        trn("{count} affected", "{count} affected", advice.worst.affected) if advice.worst.affected else "",
+        trn("{count} uncertain", "{count} uncertain", uncertain) if uncertain else "",
+    )
+    return tr("With all of these, if the worst node fails: {counts}.", counts=counts)

@@ -1,0 +1,105 @@
+"""What would help. `tests/real/test_node_failure.py` has the real scheduler judge it."""
+
+import pytest
+
+from kubefolio.facts.failure import Toll
+from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
+from kubefolio.model.failure.advice import advise
+from kubefolio.privacy.decisions import Choice
+from kubefolio.rendering.components.notice import Site
+from tests.model.failure.objects import app, cluster, coredns, node, stored_app
+from tests.model.failure.test_forecast import WITH_ETCD
+from tests.model.failure.test_storage_and_operators import EACH, LONGHORN, NODES, operated
+from tests.model.manifests import thing
+from tests.model.running import conditions
+from tests.privacy import public, redactor
+from tests.rendering.pages.test_failure import read
+
+ONE_SERVER = node("attic", labels=WITH_ETCD) + node("cellar")
+
+
+def list_changes(*parts):
+    return [(step.remedy.kind, *step.remedy.nodes) for step in advise(cluster(*parts)).steps]
+
+
+def disk(name, size):
+    disks = {"diskStatus": {"main": {"storageMaximum": size, "storageAvailable": size}}}
+    return [thing("longhorn.io/v1beta2", "Node", f"longhorn-system/{name}", status=conditions("Ready", "True") | disks)]
+
+
+def homelab():
+    stored = [stored_app(name, "cellar", LONGHORN, replicas=EACH) for name in ("ledger", "wiki")]
+    films = stored_app("films", "cellar", LONGHORN, replicas=["cellar"])
+    return cluster(ONE_SERVER, node("shed"), coredns("shed"), *stored, films)
+
+
+def test_the_most_useful_change_comes_first_with_its_effect_and_risk():
+    assert [step.remedy.kind for step in advise(homelab()).steps] == ["release", "control-plane", "replica"]
+    text = read(homelab())
+    assert "beside the new one. If cellar fails 1 stays down, not 3" in text
+    assert "Add cellar, shed to the control plane" in text
+    assert "If shed fails names still resolve" in text
+    assert "No fix found for films No other node can provide its volume. 1 stays down" in text
+
+
+def test_a_cluster_that_survives_gets_no_advice():
+    assert "What would help" not in read(cluster(NODES, app("web", "attic")))
+
+
+def test_advice_is_only_public_with_the_other_weak_points():
+    facts = homelab()
+    assert "What would help" not in read(facts, Site())
+    assert advise(public(facts)) is None
+    hiding = Choice(hide=(redactor(facts).names.alias_of("films"),))
+    stored = encode_snapshot(public(facts, gaps="publish", names=hiding))
+    assert not any(name in stored for name in (b"films", b"cellar", b"ledger"))
+    assert "No fix found for 1 application" in read(decode_snapshot(stored))
+    assert advise(public(decode_snapshot(stored))) is None
+
+
+@pytest.mark.parametrize(("size", "changes"), [(2**30, [("volume-replica",), ("release",)]), (2**29, [])])
+def test_changes_that_only_help_together_are_advised_together(size, changes):
+    assert list_changes(NODES, disk("shed", size), stored_app("web", "attic", LONGHORN, replicas=["attic"])) == changes
+
+
+def test_room_is_the_least_that_suffices():
+    nodes = node("attic", memory="32Gi") + node("cellar")
+    (step,) = advise(cluster(nodes, app("web", "attic", memory="9Gi"), app("db", "cellar", memory="4500Mi"))).steps
+    assert (step.remedy.nodes, step.remedy.memory_bytes, step.remedy.cpu_cores) == (("cellar",), 6 * 2**30, 0)
+    assert (step.before, step.after) == (Toll(down=1), Toll(moves=1))
+
+
+@pytest.mark.parametrize(
+    ("objects", "changes"),
+    [
+        (app("web", "attic", image="traefik:v3"), [("replica", "cellar")]),
+        (app("web", "attic", image="traefik:v3", memory="9Gi", nodeName="attic"), []),
+        (app("web", "attic"), []),
+        (stored_app("web", "attic", "ebs.csi.aws.com", image="traefik:v3"), []),
+        (app("web", "attic", "attic"), [("spread", "cellar")]),
+        (app("web", "attic", "attic", volumes=[{"hostPath": {"path": "/srv"}}]), []),
+    ],
+)
+def test_a_replica_is_only_advised_where_it_is_known_to_work(objects, changes):
+    assert list_changes(ONE_SERVER, objects) == changes
+
+
+@pytest.mark.parametrize(("mode", "changes"), [("ReadWriteOnce", []), ("ReadWriteMany", [("spread", "cellar")])])
+def test_replicas_on_one_read_write_once_volume_stay_together(mode, changes):
+    _, _, *storage = stored_app("web", "attic", "nfs.csi.k8s.io", mode=mode)
+    web = app("web", "attic", "attic", volumes=[{"persistentVolumeClaim": {"claimName": "data"}}])
+    assert list_changes(ONE_SERVER, web, storage) == changes
+
+
+def test_members_of_a_quorum_each_get_a_node():
+    members = app("db", "attic", "attic", "attic", kind="StatefulSet", image="zookeeper:3.9")
+    assert list_changes(NODES, members) == [("spread", "cellar", "shed")]
+
+
+def test_a_database_gets_a_second_instance():
+    database = operated(stored_app("web", "attic", LONGHORN, replicas=EACH), "Cluster")
+    assert list_changes(NODES, app("cloudnative-pg", "shed"), database) == [("instance", "cellar")]
+
+
+def test_two_nodes_cannot_keep_a_control_plane():
+    assert "No fix found for the control plane It needs three" in read(cluster(ONE_SERVER, app("web", "cellar")))

@@ -1,0 +1,86 @@
+"""Running isn't working: an application is affected if what it needs stays down."""
+
+import pytest
+
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.model.failure.losses import forecast_failures
+from kubefolio.model.zones import state_exposure
+from kubefolio.privacy.decisions import Choice
+from tests.model.failure.objects import app, cluster, coredns, node, served
+from tests.model.failure.test_forecast import measure
+from tests.model.manifests import thing
+from tests.privacy import public, redactor
+from tests.real.random_clusters import HOST
+from tests.rendering.pages.test_failure import read
+
+NODES = node("attic") + node("cellar") + node("shed")
+PINNED = {"nodeSelector": {HOST: "attic"}}
+TUNNEL = "cloudflare/cloudflared:2026.7.3"
+
+
+def judge(facts):
+    forecast = forecast_failures(facts)
+    return {application.name: forecast.nodes["attic"].judge(application) for application in forecast.running}
+
+
+def behind_traefik(place, *others, **options):
+    """Return a cluster in which the owner says that the internet reaches `shop`, and nothing reaches `clock`."""
+    traefik = served("traefik", place, image="traefik:v3.7.1", **options)
+    arguments = ["--entryPoints.web.address=:80", "--providers.kubernetesingress"]
+    traefik[0]["spec"]["template"]["spec"]["containers"][0]["args"] = arguments
+    path = {"path": "/", "pathType": "Prefix", "backend": {"service": {"name": "shop", "port": {"number": 80}}}}
+    spec = {"ingressClassName": "traefik", "rules": [{"host": "shop.example.com", "http": {"paths": [path]}}]}
+    routing = [
+        thing("networking.k8s.io/v1", "IngressClass", "/traefik", {"controller": "traefik.io/ingress-controller"}),
+        thing("networking.k8s.io/v1", "Ingress", "shop/shop", spec),
+    ]
+    facts = cluster(NODES, traefik, routing, served("shop", "cellar"), app("clock", "cellar"), *others)
+    return state_exposure(facts, StatedExposure(internet=("shop.example.com",)))
+
+
+@pytest.mark.parametrize(
+    ("dns", "outcome", "words"),
+    [
+        (coredns("attic", **PINNED), "affected", "names no longer resolve. Affected web (needs DNS)"),
+        (coredns("attic", schedulerName="volcano"), "unknown", "DNS may stay down. Can't tell web (needs DNS)"),
+        (coredns("attic"), "runs", "Names don't resolve until DNS has moved."),
+        (coredns("attic", "shed"), "runs", "Every workload has a ready pod elsewhere."),
+    ],
+)
+def test_everything_needs_dns_although_it_is_no_application(dns, outcome, words):
+    facts = cluster(NODES, dns, app("web", "cellar"))
+    assert judge(facts) == {"web": outcome}
+    assert words in read(facts)
+    assert measure(public(facts))["critical_nodes"].value == (outcome == "affected")
+
+
+def test_a_route_needs_its_gateway():
+    assert judge(behind_traefik("attic", **PINNED)) == {"traefik": "down", "shop": "affected", "clock": "runs"}
+
+
+@pytest.mark.parametrize(("second", "outcome"), [([], "affected"), (app("other", "shed", image=TUNNEL), "unknown")])
+def test_the_internet_needs_the_tunnel_wherever_its_rules_are(second, outcome):
+    outcomes = judge(behind_traefik("shed", app("tunnel", "attic", image=TUNNEL, **PINNED), second))
+    assert (outcomes["shop"], outcomes["clock"]) == (outcome, "runs")
+
+
+@pytest.mark.parametrize(("options", "outcome"), [(PINNED, "affected"), ({"schedulerName": "volcano"}, "unknown")])
+def test_a_loss_reaches_users_of_users_also_in_a_circle(options, outcome):
+    users = served("api", "attic", uses=["ledger", "web"]) + served("web", "cellar", uses=["api"])
+    facts = cluster(NODES, served("ledger", "attic", **options), users, app("clock", "cellar"))
+    outcomes = judge(facts)
+    assert [outcomes[name] for name in ("api", "web", "clock")] == [outcome, outcome, "runs"]
+    assert forecast_failures(facts).survivors == 1
+
+
+def test_an_application_works_without_the_receiver_of_its_logs():
+    users = served("web", "cellar", uses=["loki"]) + served("grafana", "cellar", uses=["loki"])
+    outcomes = judge(cluster(NODES, served("loki", "attic", **PINNED), users))
+    assert outcomes == {"loki": "down", "grafana": "affected", "web": "runs"}
+
+
+def test_public_totals_include_the_users_of_a_hidden_application():
+    facts = cluster(NODES, served("ledger", "attic", **PINNED), served("web", "cellar", uses=["ledger"]))
+    shown = public(facts, names=Choice(hide=(redactor(facts).names.alias_of("ledger"),), others="publish"))
+    assert forecast_failures(shown).survivors == 0
+    assert measure(shown)["applications_down"].value == 2
