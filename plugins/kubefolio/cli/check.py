@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import sys
 from collections.abc import Iterable, Iterator
@@ -13,6 +14,7 @@ import click
 from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.expectation import parse_terms
 from kubefolio.claims.find import blank_code
+from kubefolio.cli.obstacles import Obstacles
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.output import Finding, Level, count, show, working
 from kubefolio.cli.site import OwnSite
@@ -56,9 +58,12 @@ WORDS = {
 @site_options("json", "junit", "sarif")
 @click.option("--strict", is_flag=True, help="Fail if there are names to review.")
 @click.option("--suggest", is_flag=True, help="Propose claims; in a terminal, write those that you accept.")
+@click.option("--private", is_flag=True, help="Name the weak points behind missed claims, as in a terminal.")
 @click.argument("folder", required=False, type=click.Path(exists=True, file_okay=False, path_type=Path))
 @click.pass_context
-def check_command(ctx: click.Context, folder: Path | None, *, strict: bool, suggest: bool) -> None:
+def check_command(
+    ctx: click.Context, folder: Path | None, *, strict: bool, suggest: bool, private: bool = False
+) -> None:
     """Check your claims, and scan FOLDER for private data: by default, the site from `kubefolio build`.
 
     Exits with 0 if all is well, 1 if something needs fixing, 2 if a file has a mistake, and 3 if something couldn't be
@@ -70,6 +75,7 @@ def check_command(ctx: click.Context, folder: Path | None, *, strict: bool, sugg
         asks = sys.stdin.isatty() and sys.stdout.isatty() and not ctx.meta.get("form")
         ctx.exit(show(ask_about_proposals() if asks and count_proposals() else list_proposals()))
     site = OwnSite()
+    is_for_owner = sys.stdout.isatty() and not os.environ.get("CI") and not ctx.meta.get("form")
     unread = {
         line
         for cluster in site.edition.clusters
@@ -87,7 +93,7 @@ def check_command(ctx: click.Context, folder: Path | None, *, strict: bool, sugg
                     for problem in site.problems
                 ),
                 *_find_broken_pages(),
-                *check_own_claims(site),
+                *check_own_claims(site, is_private=private or is_for_owner),
                 *reviewed,
                 *find_private_names(site.edition.known_values),
                 *_find_unapproved_names(site.edition),
@@ -106,7 +112,7 @@ def _find_broken_pages() -> Iterator[Finding]:
 # --- claims
 
 
-def check_own_claims(site: OwnSite) -> Iterator[Finding]:
+def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Finding]:
     """Yield unknown names in pages, the number of true claims, and a finding for each other one."""
     targets = claim_targets(site.profile, site.prose.measured, site.catalogue)
     known = {
@@ -128,9 +134,11 @@ def check_own_claims(site: OwnSite) -> Iterator[Finding]:
     unmeasured = sum(judged.outcome in ("cannot-tell", "stated") for judged in verdicts)
     if passed or unmeasured:
         yield Finding("ok", f"{passed} passed" + (f", {unmeasured} can't be measured" if unmeasured else ""), "Claims")
+    obstacles = Obstacles(site, is_private=is_private)
     for verdict in verdicts:
-        if verdict.outcome == "fails":
-            yield _describe(verdict, "error" if verdict.stops else "warning", _compare(verdict))
+        if verdict.outcome == "fails" and verdict.taken:
+            lines = [_compare(verdict), *obstacles.explain(verdict.taken.measure)]
+            yield _describe(verdict, "error" if verdict.stops else "warning", "\n".join(lines))
         elif verdict.outcome == "cannot-tell" and _has_failed(verdict):
             yield _describe(verdict, "unverified", f"Not verified: {verdict.reason}.")
 

@@ -1,0 +1,49 @@
+"""`check` says what stands in the way of a missed claim."""
+
+import pytest
+import yaml
+from msgspec.structs import replace
+
+from examples.homelab.record import SNAPSHOT
+from kubefolio.facts.snapshot import read_snapshot, write_snapshot
+from kubefolio.facts.workloads import Tracking
+from tests.engines.sites import SmallSite
+
+CLAIMS = {
+    "failure.critical_nodes": "0",
+    "gitops.share": "100 %",
+    "storage.backed_up": ">= 100",
+    "api.availability.30d": "100 %",
+}
+WEAK_POINTS = (
+    "- Let Longhorn release the volumes of a lost node (nodeDownPodDeletionPolicy:",
+    "in infrastructure/longhorn)",
+    "- Not managed by GitOps: Deployment",
+    "- No backup: jellyfin/",
+)
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    site = SmallSite(tmp_path_factory.mktemp("obstacles"))
+    site.configure(snapshot="private.json")
+    facts = read_snapshot(SNAPSHOT)
+    deployments = facts.deployments.known
+    by_hand = replace(deployments[0], name="zorblat", tracking=Tracking())
+    facts = replace(facts, example=False, deployments=replace(facts.deployments, value=(*deployments, by_hand)))
+    write_snapshot(facts, site.folder / "private.json")
+    claims = [{"id": name, "says": "It's good", "measure": name, "expect": value} for name, value in CLAIMS.items()]
+    site.write("claims.yml", yaml.safe_dump(claims))
+    return site
+
+
+def test_the_owner_sees_changes_workloads_volumes_and_outages(site):
+    output = site.run("check", "--private").output
+    assert [line for line in (*WEAK_POINTS, "/zorblat", "- Outage: 2026-11-08") if line not in output] == []
+
+
+def test_output_for_ci_has_no_weak_points(site):
+    output = site.run("check", "-o", "json").output
+    assert [line for line in (*WEAK_POINTS, "zorblat") if line in output] == []
+    assert output.count("kubefolio check --private") == 3
+    assert "- Outage: 2026-11-08" in output
