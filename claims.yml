@@ -18,3 +18,9 @@
     es: Istio 1.30, ambient
   measure: istio.version
   expect: ~ 1.30
+- id: node-failure
+  says:
+    en: no machine takes more than 15 applications with it
+    es: ninguna máquina se lleva consigo más de 15 aplicaciones
+  measure: failure.applications_down
+  expect: "<= 15"

@@ -2,10 +2,12 @@
 
 import html
 import re
+from pathlib import Path
 
 import pytest
 from markdown import markdown
 
+from examples.homelab.record import SNAPSHOT
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.aliases import KEY
 from tests.deploy.test_action import git
@@ -120,3 +122,33 @@ def test_text_stays_text_and_passes_the_gate(repository):
     repository.configure(hardware=hardware)
     assert fill(repository, "hardware") == ["NAS", model, "1"]
     assert "Stated by the owner" in repository.read("README.md")
+
+
+def test_a_diagram_only_goes_stale_with_the_architecture(repository):
+    mark(repository, "diagram")
+    repository.succeed("readme")
+    assert "```mermaid\nflowchart LR\n" in repository.read("README.md")
+    assert "zorblat" not in repository.read("README.md")
+    repository.write("apps/cilium.yaml", repository.read("apps/cilium.yaml").replace("1.2.0", "1.3.0"))
+    repository.succeed("readme", "--check")
+    (repository.folder / "apps/cilium.yaml").unlink()
+    assert "the diagram is out of date" in repository.refuse("readme", "--check")
+
+
+@pytest.mark.parametrize(
+    ("words", "code", "problem"),
+    [
+        ("applications=cillium", 2, "unknown application 'cillium'. Did you mean 'cilium'?"),
+        ("applications=zorblat", 2, "unknown application 'zorblat'. Correct it, or publish it"),
+        ("view=node", 2, "unknown view 'node'. Did you mean 'nodes'?"),
+        ("view=nodes applications=cilium", 2, "the view 'nodes' shows no applications"),
+        ("view=nodes", 3, "diagram: Git doesn't list nodes"),
+    ],
+)
+def test_a_diagram_that_cannot_be_drawn_is_refused_with_its_line(repository, words, code, problem):
+    mark(repository, f"diagram {words}")
+    assert f"README.md:3: {problem}" in repository.refuse("readme", code=code)
+
+
+def test_our_own_readme_shows_the_example_as_it_is():
+    SmallSite(Path(__file__).parents[2]).succeed("readme", "--check", "--from", str(SNAPSHOT))

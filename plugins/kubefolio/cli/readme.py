@@ -25,10 +25,11 @@ from kubefolio.rendering.readme.regions import Region
 @click.argument("files", nargs=-1, metavar="[FILE]...", type=click.Path(dir_okay=False, path_type=Path))
 @click.pass_context
 def readme_command(ctx: click.Context, files: tuple[Path, ...], *, check: bool) -> None:
-    """Fill the marked regions of each FILE, by default README.md, with tables.
+    """Fill the marked regions of each FILE, by default README.md, with tables and diagrams.
 
     A region begins with a line such as `<!-- kubefolio: applications -->` and ends with `<!-- /kubefolio -->`. The
-    tables are applications, platform, nodes and hardware. Without a site, this folder is read as a GitOps repository.
+    tables are applications, platform, nodes and hardware; `diagram` is a Mermaid diagram. Without a site,
+    this folder is read as a GitOps repository.
     """
     paths = {path.resolve(): path for path in files or [Path("README.md")]}
     readmes = [read_readme(path) for path in paths.values()]
@@ -48,14 +49,15 @@ def readme_command(ctx: click.Context, files: tuple[Path, ...], *, check: bool) 
 def _describe(readme: Readme, tables: Mapping[Region, str], *, is_written: bool) -> Iterator[Finding]:
     file = str(readme.path)
     if not tables:
-        yield Finding("ok", f"{count(len(readme.regions), 'table')} up to date", "README", file)
+        yield Finding("ok", f"{count(len(readme.regions), 'region')} up to date", "README", file)
     for region in tables:
         name = region.request.table
         if is_written:
             yield Finding("ok", f"updated the {name}", "README", file, region.line)
         else:
             step = _spell_command("readme", file)
-            yield Finding("error", f"the table '{name}' is out of date", "README", file, region.line, next=step)
+            what = "the diagram" if name == "diagram" else f"the table '{name}'"
+            yield Finding("error", f"{what} is out of date", "README", file, region.line, next=step)
 
 
 def _find_undecided(site: OwnSite) -> Iterator[Finding]:

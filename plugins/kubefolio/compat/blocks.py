@@ -73,7 +73,6 @@ OLD_BLOCKS: Mapping[str, tuple[Callable[[Portfolio, str], Iterator[Row]], str]] 
     "recent": (_list_recent, "the page delivery/index.md"),
     "changes": (_list_changes, "the page delivery/index.md"),
     "applications": (_list_applications, "the list at the end of a project's page"),
-    "diagram": (_list_applications, "the diagram on each application's page"),
 }
 """Name → its rows, and what replaces it."""
 

@@ -15,17 +15,23 @@ from kubefolio.core.files import package_path
 LIBRARY = "assets/mermaid/mermaid.min.js"
 _LICENCE = "assets/mermaid/LICENSE.txt"
 _ELEMENT = re.compile(r"""<(?:pre|div)\b[^<>]* class=["']?mermaid["'\s>]""")
+_GENERATED = re.compile(r"""<div\b[^<>]* data-mermaid=|\bportfolio\(\s*["']diagram\b""")
 _FENCE = re.compile(r"(?:```|~~~)[ {.]*mermaid\b")
 
 
 def has_diagram(html: str) -> bool:
     """Return whether HTML has a diagram."""
-    return "mermaid" in html and bool(_ELEMENT.search(html))
+    return "mermaid" in html and bool(_ELEMENT.search(html) or _GENERATED.search(html))
+
+
+def has_generated_diagram(page: str) -> bool:
+    """Return whether Markdown or HTML has a diagram of ours, which our script draws in any theme."""
+    return bool(_GENERATED.search(page))
 
 
 def may_have_diagram(markdown: str) -> bool:
     """Return whether Markdown has the source of a diagram."""
-    return bool(_FENCE.search(markdown)) or has_diagram(markdown)
+    return bool(_FENCE.search(markdown)) or has_diagram(markdown) or has_generated_diagram(markdown)
 
 
 @cache

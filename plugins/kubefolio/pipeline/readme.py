@@ -19,6 +19,8 @@ from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.problems import DEPLOYED, is_failure
 from kubefolio.pipeline.content import Content
 from kubefolio.rendering.components.notice import site_of
+from kubefolio.rendering.diagram.text import with_html_entities
+from kubefolio.rendering.diagram.views import list_unknown_names
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.readme.regions import END, START, Region, fill_regions, find_regions
 from kubefolio.rendering.readme.tables import render_table
@@ -87,6 +89,8 @@ def _render(region: Region, content: Content, place: str) -> str:
     cluster = clusters[name]
     _refuse_unread(cluster)
     world = World(cluster.facts, site_of(cluster, content.site))
+    if unknown := list(list_unknown_names(world, region.request.applications)):
+        raise SettingsError("\n".join(f"{place}: {problem}" for problem in unknown))
     with use_language(content.site.language):
         table = attempt(lambda: render_table(world, region.request))
     if isinstance(table, Missing):
@@ -104,7 +108,7 @@ def _refuse_unread(cluster: Cluster) -> None:
 
 def _refuse_private(table: str, file_name: str, content: Content, place: str) -> None:
     with TemporaryDirectory(prefix="kubefolio-") as folder:
-        Path(folder, file_name).write_text(table, "utf-8")
+        Path(folder, file_name).write_text(with_html_entities(table), "utf-8")
         report = content.scan(Path(folder), [file_name])
     if report.total:
         lines = [f"{place}: the table would have {finding.what} ({finding.kind})" for finding in report.findings]

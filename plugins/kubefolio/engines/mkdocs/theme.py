@@ -14,7 +14,7 @@ from mkdocs.structure.files import Files
 from mkdocs.theme import Theme
 
 from kubefolio.core.language import ENGLISH, use_language
-from kubefolio.core.mermaid import has_diagram, read_mermaid
+from kubefolio.core.mermaid import has_diagram, has_generated_diagram, read_mermaid
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.templates import CompiledTemplates
@@ -100,12 +100,14 @@ def keep_compiled(env: Environment) -> None:
         env.bytecode_cache = _CompiledTheme()
 
 
-def add_mermaid(files: Files, config: MkDocsConfig) -> None:
-    """Add Mermaid to a site whose rendered pages have a diagram."""
-    if any(file.page and has_diagram(file.page.content or "") for file in files):
+def add_mermaid(files: Files, config: MkDocsConfig, *, look: bool = True, folder: str = "") -> None:
+    """Add Mermaid to a site with a diagram that we draw. Without our look, it goes into the folder of our pages."""
+    draws = has_diagram if look else has_generated_diagram
+    if any(file.page and draws(file.page.content or "") for file in files):
         for path, content in read_mermaid().items():
-            if not files.get_file_from_path(path):
-                files.append(generate_file(config, path, content))
+            target = path if look else f"{folder}{path}"
+            if not files.get_file_from_path(target):
+                files.append(generate_file(config, target, content))
 
 
 def translate_templates(env: Environment, config: MkDocsConfig) -> None:

@@ -61,7 +61,7 @@ def list_access(application: Application, gateways: Mapping[str, Zone] | None = 
     for way in application.ways:
         if way.through and not way.is_entrance:
             hosts = tuple(str(host) for host in way.hosts if not ALIAS.search(host))
-            yield Access(way.zone, _name_door(way, application).strip(), hosts)
+            yield Access(way.zone, name_door(way, application).strip(), hosts)
 
 
 def list_hosts(ways: Iterable[Access]) -> list[str]:
@@ -77,7 +77,8 @@ def name_doors(ways: Iterable[Access]) -> str:
     return ", ".join(dict.fromkeys(way.door for way in ways))
 
 
-def _name_door(way: Way, application: Application) -> str:
+def name_door(way: Way, application: Application) -> str:
+    """Return what the entrance of a way is called."""
     name = way.entrance.rpartition("/")[2]
     if way.through == "gateway" and "gateway" in name:
         return name

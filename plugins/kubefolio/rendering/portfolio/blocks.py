@@ -3,23 +3,26 @@
 from __future__ import annotations
 
 import difflib
+import json
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
 from functools import cache, cached_property
 
 import msgspec
 from jinja2 import Environment
-from markupsafe import Markup
+from markupsafe import Markup, escape
 
 from kubefolio.core.errors import PageError
-from kubefolio.core.language import tr, use_language
-from kubefolio.facts.base import Missing
+from kubefolio.core.language import tr, tr_known, use_language
+from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.merge import seen
 from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.links import ARCHITECTURE, EVIDENCE, RELIABILITY, relative
 from kubefolio.rendering.components.verdict import anchor
+from kubefolio.rendering.diagram.text import list_lines, write_mermaid
+from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.rendering.pages.templating import page_environment
@@ -41,6 +44,7 @@ from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.rendering.portfolio.projects import FindPage, Project, list_unknown, read_status
 from kubefolio.rendering.portfolio.skills import Entry, list_outcomes, list_skills
 from kubefolio.rendering.portfolio.written import join_texts, read_heading, split_texts
+from kubefolio.rendering.readme.regions import check_view
 
 MAX_NOTES = 3
 """Notes on the home page."""
@@ -165,6 +169,23 @@ class Portfolio:
         )
         return self._render_entries(tr("What I've learned"), entries)
 
+    def diagram(self, view: str = "", applications: Sequence[str] = ()) -> Markup:
+        """Return a diagram: by default that of a project's applications, and on other pages the ways in."""
+        project = self._written.get(self.current_file)
+        if isinstance(project, Project) and not view and not applications:
+            applications = project.front.applications
+        try:
+            check_view(view or "ways", applications)
+        except ValueError as error:
+            raise PageError(str(error)) from error
+        is_section = self.find_front(self.current_file).get("prose") is False
+        with use_language(self.world.site.language):
+            diagram = attempt(lambda: draw_diagram(self.world, view, applications))
+            if isinstance(diagram, Missing):
+                return self._render("diagram", is_section=is_section, unread=tr_known(diagram.missing))
+            source = escape(json.dumps(write_mermaid(diagram)))  # minifiers may join the lines of an attribute
+            return self._render("diagram", is_section=is_section, unread="", source=source, lines=list_lines(diagram))
+
     def _render_entries(self, heading: str, entries: tuple[Entry, ...]) -> Markup:
         """Return skills or outcomes; on a page made of blocks, as a section with this heading."""
         if not entries:
@@ -185,6 +206,7 @@ class Portfolio:
             "notes": self.notes,
             "skills": self.skills,
             "outcomes": self.outcomes,
+            "diagram": lambda _page: self.diagram(),
         }
         if name not in blocks:
             close = difflib.get_close_matches(name, blocks, n=1)

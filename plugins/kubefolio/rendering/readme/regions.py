@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
 from kubefolio.core.spelling import suggest, tidy
 from kubefolio.core.text import Mistake, TextError, blank_code_blocks, line_at
+from kubefolio.rendering.diagram.views import VIEWS
 
 COLUMNS = {
     "applications": ("name", "purpose", "namespace", "version"),
@@ -21,6 +22,7 @@ COLUMNS = {
 START = "<!-- kubefolio: applications -->"
 END = "<!-- /kubefolio -->"
 _OPTIONS = ("exclude", "columns", "cluster")
+_DIAGRAM_OPTIONS = ("applications", "view", "cluster")
 _MARKER = re.compile(
     r"^\ufeff?(?P<indent>[ \t]*)<!--\s*(?:(?P<end>/\s*kubefolio)|kubefolio\s*:)(?P<words>[^>]*?)-->"
     r"(?P<rest>[^\r\n]*)(?P<newline>\r?\n)?",
@@ -36,6 +38,9 @@ class Request:
     columns: tuple[str, ...]
     exclude: tuple[str, ...] = ()
     cluster: str = ""
+    view: str = VIEWS[0]
+    applications: tuple[str, ...] = ()
+    """Like `view`, only for a diagram."""
 
     def excludes(self, *names: str) -> bool:
         """Return whether the owner leaves out something with these names."""
@@ -101,17 +106,30 @@ def _build_region(opening: re.Match[str], closing: re.Match[str]) -> Region:
 def _parse_request(words: str) -> Request:
     compact = re.sub(r" ?([,=]) ?", r"\1", tidy(words).lower())
     table, *assignments = shlex.split(compact) or [""]
-    _check_known("table", table, tuple(COLUMNS))
-    options: dict[str, tuple[str, ...]] = dict.fromkeys(_OPTIONS, ())
+    _check_known("table", table, (*COLUMNS, "diagram"))
+    known = _DIAGRAM_OPTIONS if table == "diagram" else _OPTIONS
+    options: dict[str, tuple[str, ...]] = dict.fromkeys(known, ())
     for assignment in assignments:
         name, _, values = assignment.partition("=")
         if not values or values.startswith("["):
-            raise ValueError(f"'{assignment}' isn't an option. Write it as in exclude=sonarr,test-*")
-        _check_known("option", name, _OPTIONS)
+            raise ValueError(f"'{assignment}' isn't an option. Write it as in {known[0]}=sonarr,radarr")
+        _check_known("option", name, known)
         options[name] += tuple(filter(None, values.split(",")))
+    cluster = ",".join(options["cluster"])
+    if table == "diagram":
+        view = ",".join(options["view"]) or VIEWS[0]
+        check_view(view, options["applications"])
+        return Request(table, (), cluster=cluster, view=view, applications=options["applications"])
     for column in options["columns"]:
         _check_known("column", column, COLUMNS[table])
-    return Request(table, options["columns"] or COLUMNS[table], options["exclude"], ",".join(options["cluster"]))
+    return Request(table, options["columns"] or COLUMNS[table], options["exclude"], cluster)
+
+
+def check_view(view: str, applications: Sequence[str]) -> None:
+    """Raise ValueError unless there's such a diagram."""
+    _check_known("view", view, VIEWS)
+    if view == "nodes" and applications:
+        raise ValueError("the view 'nodes' shows no applications. Remove 'view' or 'applications'")
 
 
 def _check_known(kind: str, name: str, known: tuple[str, ...]) -> None:

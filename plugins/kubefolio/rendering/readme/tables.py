@@ -1,4 +1,4 @@
-"""The tables, in GitHub's Markdown.
+"""The tables and diagrams, in GitHub's Markdown.
 
 They have no times, health or aliases, so they only change with what's deployed, and don't depend on the alias key.
 """
@@ -18,9 +18,10 @@ from kubefolio.measures.base import Unit, format_value
 from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
 from kubefolio.model.stack import GROUPS, KUBERNETES, LAYERS
-from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.hardware import list_devices
 from kubefolio.rendering.components.version import label_version
+from kubefolio.rendering.diagram.text import write_mermaid
+from kubefolio.rendering.diagram.views import draw_diagram, if_public
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.readme.regions import Request
 
@@ -44,7 +45,13 @@ _TITLES = {
 
 def render_table(world: World, request: Request) -> str:
     """Return the Markdown of a region from public facts; raise NotReadError if they don't have all of it."""
-    renderers = {"applications": _applications, "platform": _platform, "nodes": _nodes, "hardware": _hardware}
+    renderers = {
+        "applications": _applications,
+        "platform": _platform,
+        "nodes": _nodes,
+        "hardware": _hardware,
+        "diagram": _diagram,
+    }
     return renderers[request.table](world, request)
 
 
@@ -59,7 +66,7 @@ def _applications(world: World, request: Request) -> str:
             {
                 "name": application.name,
                 "purpose": describe(application.software),
-                "namespace": _if_public(application.namespace),
+                "namespace": if_public(application.namespace),
                 "version": _describe_version(application),
             }
         )
@@ -80,10 +87,10 @@ def _platform(world: World, request: Request) -> str:
             versions[key].add(_describe_version(application))
     for server in seen(world.facts.version):
         if not request.excludes(KUBERNETES):
-            versions[KUBERNETES, KUBERNETES, ""].add(_if_public(server.git_version))
+            versions[KUBERNETES, KUBERNETES, ""].add(if_public(server.git_version))
     for part in world.stack:
-        if not part.software and _if_public(part.name) and not request.excludes(part.name):  # what nodes report
-            versions[part.layer, part.name, ""].add(_if_public(part.version))
+        if not part.software and if_public(part.name) and not request.excludes(part.name):  # what nodes report
+            versions[part.layer, part.name, ""].add(if_public(part.version))
     rows = []
     for layer, name, purpose in sorted(versions, key=lambda key: (-LAYERS.index(key[0]), key[1].lower())):
         version = ", ".join(sorted(versions[layer, name, purpose] - {""}))
@@ -99,10 +106,10 @@ def _nodes(world: World, request: Request) -> str:
     rows = [
         {
             "role": tr("Control plane") if node.is_control_plane else tr("Worker"),
-            "name": _if_public(node.name),
+            "name": if_public(node.name),
             "cpu": _format_amount(node.capacity.cpu_cores, "cores"),
             "memory": _format_amount(node.capacity.memory_bytes, "bytes"),
-            "system": _if_public(node.os_image),
+            "system": if_public(node.os_image),
         }
         for node in world.facts.nodes.known
         if not request.excludes(node.name)
@@ -120,13 +127,22 @@ def _hardware(world: World, request: Request) -> str:
     return f"{_format_table(rows, request)}\n\n{note}"
 
 
+def _diagram(world: World, request: Request) -> str:
+    if request.view != "nodes":
+        _check_applications(world)
+    return f"```mermaid\n{write_mermaid(draw_diagram(world, request.view, request.applications))}\n```"
+
+
+def _check_applications(world: World) -> None:
+    if not need(world.all_applications):
+        raise NotReadError(Missing("no applications were found. Name your GitOps repository with --from", "absent"))
+
+
 def _list_wanted(world: World, request: Request) -> list[Application]:
     _check_complete(world, "applications.total")
-    applications = need(world.all_applications)
-    if not applications:
-        raise NotReadError(Missing("no applications were found. Name your GitOps repository with --from", "absent"))
+    _check_applications(world)
     wanted = []
-    for application in applications:
+    for application in need(world.all_applications):
         names = [application.name, application.namespace]
         if software := application.software:
             names += [software.name, f"group:{software.group}"]
@@ -141,15 +157,11 @@ def _check_complete(world: World, measure: str) -> None:
 
 
 def _is_private(world: World, application: Application) -> bool:
-    return application in world.hidden or not _if_public(application.name)
-
-
-def _if_public(text: str) -> str:
-    return "" if ALIAS.search(text) else text
+    return application in world.hidden or not if_public(application.name)
 
 
 def _describe_version(application: Application) -> str:
-    return _if_public(label_version(application))
+    return if_public(label_version(application))
 
 
 def _format_amount(amount: float | Missing, unit: Unit) -> str:
