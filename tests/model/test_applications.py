@@ -38,7 +38,7 @@ def parts(one: Application) -> list[str]:
             "gke",
             {
                 "guestbook": ("", "network", "Degraded", ""),
-                "ingress-nginx": ("Helm", "inside", "Healthy", "v1.13.3"),
+                "ingress-nginx": ("Helm", "internet", "Healthy", "v1.13.3"),
                 "shop": ("Helm", "internet", "Healthy", "2.7.0"),
                 "toolbox": ("", "inside", "Healthy", "13"),
             },

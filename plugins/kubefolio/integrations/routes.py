@@ -20,6 +20,7 @@ ROUTE: dict[str, str | Conversion] = {
     "sign_in": constant(""),
     "clients": constant(None),
     "funnel": constant(None),
+    "has_address": constant(None),
 }
 """The fields that only some kinds of routes have."""
 ADDRESS_ANNOTATIONS = (
