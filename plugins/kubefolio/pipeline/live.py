@@ -28,6 +28,8 @@ from kubefolio.sources.gitops.settings import GitopsSettings
 
 MAX_TEXT = 2000
 """Longer texts are cut: no name or image is that long, and hostile ones would take minutes to search."""
+_MAX_NAMED = 3
+"""Files over a limit that get a warning of their own."""
 
 
 def _choose_cut(mark: Mark, _place: str) -> Step | None:
@@ -106,9 +108,11 @@ def _read_gitops(
         warn(SourceProblem.of_error("gitops", error))
         return {field: Reading(Missing(error.reason, "failed"), origin) for field in GITOPS_FIELDS}
     progress("repository")
-    for problem in repository.problems:
-        if problem.kind_of_problem == "limit":
-            warn(f"gitops: {problem.file}: {problem.message}")
+    over_limit = [problem for problem in repository.problems if problem.kind_of_problem == "limit"]
+    for problem in over_limit[:_MAX_NAMED]:
+        warn(f"gitops: {problem.file}: {problem.message}")
+    if others := over_limit[_MAX_NAMED:]:
+        warn(f"gitops: and {len(others)} more at a limit")
     fields = {}
     for field, name in GITOPS_FIELDS.items():
         value = getattr(repository, name)

@@ -1,6 +1,7 @@
 """A file that would use up time or memory is named with its limit, and the rest of the repository is read."""
 
 import json
+import os
 
 import pytest
 
@@ -109,6 +110,28 @@ def test_the_file_and_the_limit_are_named_and_the_rest_is_read(files, named, lim
     assert {declared.name: declared.images for declared in facts.declared}["good"] == ("nginx:1.27",)
 
 
+def test_a_template_has_no_more_work_than_is_left():
+    with limited_to(10_000), pytest.raises(TemplateLimitError):
+        render("{{ range until 9999 }}{{ . }}{{ end }}", {})
+
+
+def test_slow_charts_share_one_limit(tmp_path):
+    files = {}
+    for name in "abcde":
+        files[f"apps/{name}.yaml"] = application(name, in_folder(name))
+        files[f"{name}/Chart.yaml"] = f"name: {name}"
+        files[f"{name}/templates/web.yaml"] = LONG * 15 + WORKLOAD
+    write(tmp_path, GOOD | files)
+    warnings = []
+    facts = read(GitopsSettings(url=str(tmp_path), max_work=100_000), None, warnings.append)
+    rendered = {declared.name for declared in facts.declared if declared.images}
+    assert {"good"} <= rendered < {"good", *"abcde"}
+    assert ["max_work" in warning for warning in warnings] == [True]
+    assert not [
+        problem for problem in read(GitopsSettings(url=str(tmp_path)), None).problems if "limit" in problem.message
+    ]
+
+
 def test_the_files_after_a_huge_one_in_git_are_read(repository, tmp_path):
     repository.commit(GOOD | {"big/web.yaml": "#" * 9_000_000}, "Add a huge file")
     facts = read(GitopsSettings(url=repository.root.as_uri()), tmp_path / "cache")
@@ -136,3 +159,14 @@ def test_ignore_rules_agree_with_git(rules, repository):
     write(repository.root, dict.fromkeys(paths, "") | {".git/info/exclude": rules})
     kept = repository.git("ls-files", "--others", "--exclude-from=.git/info/exclude").split()
     assert [path for path in paths if not globs.ignored(path, globs.ignore_rules(rules))] == kept
+
+
+def test_what_a_killed_fetch_left_in_the_cache_is_cleared(repository, tmp_path):
+    settings = GitopsSettings(url=repository.root.as_uri(), max_bytes=1_000_000)
+    repository.commit(GOOD, "Begin")
+    read(settings, tmp_path / "cache")
+    (store,) = tmp_path.glob("cache/gitops/*.git")
+    write(store, {"refs/kubefolio/head.lock": "", "objects/pack/tmp_pack_1": "x" * 2_000_000})
+    os.utime(store / "objects/pack/tmp_pack_1", (0, 0))
+    repository.commit({"big/web.yaml": WORKLOAD}, "Go on")
+    assert "big/web.yaml" in {document.file for document in read(settings, tmp_path / "cache").documents}

@@ -16,10 +16,11 @@ MAX_FILE_BYTES = 4_000_000
 CHARACTERS_PER_UNIT = 16
 MAX_TEMPLATE_WORK = 3_000_000
 MAX_APPLICATION_WORK = 5_000_000
-ASSURED_WORK = 100_000
-"""What an application may use whatever the others did."""
-MAX_EXTRA_WORK = 100_000_000
-"""What all applications of a repository together may use beyond that."""
+ASSURED_WORK = 40_000
+"""What an application may use whatever the others did. What it leaves is theirs."""
+MAX_EXTRA_WORK = 10_000_000
+"""What all applications of a repository together may use beyond that, by default."""
+_WORK_PER_SECOND = 1_000_000
 
 
 class LimitError(Exception):
@@ -35,6 +36,11 @@ class Budget:
     matching_s: float = 0.0
     """CPU time of regular expressions, whose work can't be counted."""
 
+    @property
+    def left_s(self) -> float:
+        """The CPU time that the rest of its work is worth."""
+        return (self.limit - self.spent) / _WORK_PER_SECOND - self.matching_s
+
 
 _current: ContextVar[Budget | None] = ContextVar("budget", default=None)
 
@@ -49,6 +55,8 @@ def limited_to(limit: int) -> Iterator[Budget]:
     """Limit the work inside the block. It also counts for the budget around it."""
     spend(1)
     outer = _current.get()
+    if outer:
+        limit = min(limit, outer.limit - outer.spent)
     budget = Budget(limit, matching_s=outer.matching_s if outer else 0.0)
     token = _current.set(budget)
     try:
@@ -59,6 +67,23 @@ def limited_to(limit: int) -> Iterator[Budget]:
         if outer:
             outer.spent += budget.spent
             outer.matching_s = budget.matching_s
+
+
+@dataclass(slots=True)
+class SharedWork:
+    """The work that the applications of a repository share, in all its revisions."""
+
+    left: int
+    has_run_out: bool = False
+
+    @contextmanager
+    def for_application(self) -> Iterator[None]:
+        """Limit the work inside the block to what's left for one more application."""
+        with limited_to(min(MAX_APPLICATION_WORK, ASSURED_WORK + self.left)) as budget:
+            yield
+        matching = int(round(budget.matching_s, 2) * _WORK_PER_SECOND)  # ordinary patterns cost nothing
+        self.left = max(0, self.left + ASSURED_WORK - budget.spent - matching)
+        self.has_run_out |= not self.left
 
 
 def spend(units: int) -> None:

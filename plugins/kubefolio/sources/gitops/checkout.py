@@ -6,6 +6,7 @@ import os
 import posixpath
 import re
 import tempfile
+import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -25,6 +26,8 @@ from kubefolio.sources.options import read_secret
 
 LINK = "120000"
 SUBMODULE = "160000"
+_LONGEST_LOCK_S = 1
+"""A running Git holds its locks for milliseconds."""
 MAX_LINK_BYTES = 4_096
 MAX_ENTRIES = 500_000
 
@@ -170,10 +173,23 @@ def opened(settings: GitopsSettings, cache_dir: Path | None) -> Iterator[Checkou
             store = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="kubefolio-")))
         else:
             store = cache_dir / "gitops" / f"{git.cache_name(settings.url)}.git"
+            _clear_leftovers(store, settings.timeout_s)
         token = read_secret("gitops.token", settings.token_file, settings.token_env)
         limits = {"timeout_s": settings.timeout_s, "max_bytes": settings.max_bytes}
         commit = git.fetch(git.parse_remote(settings.url, token), settings.ref, store, **limits)  # type: ignore[arg-type]
         yield open_commit(settings, store, commit, (settings.url,), stack)
+
+
+def _clear_leftovers(store: Path, timeout_s: float) -> None:
+    """Delete what a killed fetch left in our cache: a lock stops each later one, and half a pack counts as size."""
+    locks = [*store.glob("*.lock"), *store.glob("refs/**/*.lock")]
+    if locks:
+        time.sleep(_LONGEST_LOCK_S)
+    for files, longest_s in ((locks, _LONGEST_LOCK_S), (store.glob("objects/*/tmp_*"), timeout_s)):
+        for file in files:
+            with suppress(OSError):  # it was in use, and is gone
+                if abs(time.time() - file.stat().st_mtime) >= longest_s:
+                    file.unlink()
 
 
 def open_local(settings: GitopsSettings, folder: Path, stack: ExitStack) -> Checkout:

@@ -64,6 +64,7 @@ SAFE = {
     "fetch.recurseSubmodules": "false",
     "submodule.recurse": "false",
     "gc.auto": "0",
+    "pack.threads": "2",
     "maintenance.auto": "false",
     "safe.directory": "*",
     "log.showSignature": "false",

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from kubefolio.core.processes import kill_tree
+from kubefolio.core.processes import count_workers, kill_tree
 from kubefolio.core.terminal import plain
 from kubefolio.sources.gitops.git import KEPT
 
@@ -23,6 +23,10 @@ NOT_INSTALLED = "helm isn't on the PATH. Install Helm 3.17 or newer"
 
 class HelmError(Exception):
     """Helm failed. The text may name hosts and values, so it's for the operator only."""
+
+
+class HelmTimeoutError(HelmError):
+    """Helm was ended at its time limit."""
 
 
 def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float) -> str:
@@ -48,7 +52,7 @@ def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float) -> str:
     except subprocess.TimeoutExpired:
         kill_tree(process)
         process.wait()
-        raise HelmError(f"helm {arguments[0]} took longer than {timeout_s:g} s (chart_timeout_s)") from None
+        raise HelmTimeoutError(f"helm {arguments[0]} took longer than {timeout_s:g} s (chart_timeout_s)") from None
     if process.returncode:
         raise HelmError(_read_error(errors) or f"helm {arguments[0]} ended with {process.returncode}")
     if output.stat().st_size > MAX_OUTPUT_BYTES:
@@ -59,7 +63,7 @@ def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float) -> str:
 def _build_environment(folder: Path) -> dict[str, str]:
     environment = {name: os.environ[name] for name in PASSED_ON if name in os.environ}
     environment |= {name: str(folder / name.lower()) for name in OWN_FOLDERS}
-    return environment | {"KUBECONFIG": os.devnull, "HELM_NO_PLUGINS": "1"}
+    return environment | {"KUBECONFIG": os.devnull, "HELM_NO_PLUGINS": "1", "GOMAXPROCS": str(count_workers())}
 
 
 def _limit_resources(pid: int) -> None:

@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 
 import regex
 
-from kubefolio.sources.gitops.budget import Budget, LimitError, current_budget
+from kubefolio.sources.gitops.budget import MAX_APPLICATION_WORK, Budget, LimitError, current_budget
 
 T = TypeVar("T")
 Match = re.Match[str]
@@ -76,8 +76,8 @@ def _count_copies(pattern: str) -> int:
 
 def _timed(work: Callable[[float], T]) -> T:
     """Call a function with the seconds that are left, and count those that it takes."""
-    budget = current_budget() or Budget(0)
-    left_s = MAX_MATCHING_S - budget.matching_s
+    budget = current_budget() or Budget(MAX_APPLICATION_WORK)
+    left_s = min(MAX_MATCHING_S - budget.matching_s, budget.left_s)
     if left_s > 0:
         began = time.thread_time()
         try:

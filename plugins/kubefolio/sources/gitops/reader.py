@@ -13,6 +13,7 @@ import msgspec
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
+from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import (
     ApplicationVersions,
     DeclaredApplication,
@@ -103,6 +104,9 @@ def read(
             in_use = set(chain.from_iterable(application.charts for application in facts.declared))
             if not (charts and charts.render_missing(in_use)):
                 break
+        if repo.work.has_run_out:
+            problem = f"rendering takes more than {settings.max_work} units of work, so some applications are left out"
+            warn(SourceProblem("gitops", "chart", f"{problem}. Raise sources.gitops.max_work"))
         documents = tuple(
             DeclaredDocument(
                 Untrusted(obj.file),

@@ -21,7 +21,7 @@ from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.documents import ParsedFile, Plain
-from kubefolio.sources.gitops.helm_program import NOT_INSTALLED, HelmError, run_helm
+from kubefolio.sources.gitops.helm_program import NOT_INSTALLED, HelmError, HelmTimeoutError, run_helm
 
 CACHE_FORMAT = 1
 MAX_PARALLEL = 4
@@ -97,6 +97,7 @@ class RemoteCharts:
         self._warn = warn
         self._wanted: dict[Path, Request] = {}
         self._failures: dict[Path, str] = {}
+        self._too_slow: set[Path] = set()
 
     def find(self, request: Request) -> list[Manifest] | str:
         """Return what a chart renders to, or why that isn't known."""
@@ -153,12 +154,17 @@ class RemoteCharts:
         if not all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
             self._failures[file] = "Helm couldn't pull its chart"
             return ""
+        if len(self._too_slow) >= MAX_PARALLEL:
+            self._failures[file] = "Helm couldn't render its chart"
+            return f"{MAX_PARALLEL} charts took longer than chart_timeout_s, so the rest isn't rendered"
         try:
             with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
                 self._write_inputs(request, Path(folder))
                 printed = run_helm(_list_template_arguments(request), Path(folder), self._timeout_s)
             write_whole(file, msgspec.msgpack.encode(_parse_manifests(printed)))
         except (HelmError, OSError, documents.YamlError) as error:
+            if isinstance(error, HelmTimeoutError):
+                self._too_slow.add(file)
             self._failures[file] = "Helm couldn't render its chart"
             return f"can't render the release {request.name!r}: {error}"
         return ""

@@ -22,13 +22,10 @@ from kubefolio.facts.repository import Chart, DocumentProblem, ProblemKind
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.budget import (
-    ASSURED_WORK,
-    MAX_APPLICATION_WORK,
-    MAX_EXTRA_WORK,
     MAX_FILE_BYTES,
     LimitError,
+    SharedWork,
     current_budget,
-    limited_to,
     spend,
     spend_characters,
     spend_on_values,
@@ -281,7 +278,7 @@ class Repo:
         self.problems: set[DocumentProblem] = set(tree.problems)
         self.charts = frozenset(posixpath.dirname(p) for p in tree.files if posixpath.basename(p) == "Chart.yaml")
         self._growth = 0
-        self._extra_work = 0
+        self.work = SharedWork(settings.max_work)
 
     def at(self, revision: str) -> Repo | None:
         """Return the repository at the branch, tag or commit that a manifest names; None if that can't be read."""
@@ -290,6 +287,7 @@ class Repo:
             return self if revision == self._usual_branch else None
         if tree not in self._by_tree:
             self._by_tree[tree] = Repo(tree, self.cache, self.settings, remote_charts=self.remote_charts)
+            self._by_tree[tree].work = self.work
             self._by_tree[tree].problems = self.problems
         return self._by_tree[tree]
 
@@ -307,8 +305,7 @@ class Repo:
         """Render what a file declares. Past a limit, the build is empty and says so, and the file has a problem."""
         if current_budget():  # it's a part of something that has one
             return render()
-        limit = min(MAX_APPLICATION_WORK, ASSURED_WORK + MAX_EXTRA_WORK - self._extra_work)
-        with limited_to(limit) as budget:
+        with self.work.for_application():
             try:
                 build = render()
                 spend_on_values(*(obj.body for obj in build.objects), *build.values)  # others will walk through them
@@ -317,7 +314,6 @@ class Repo:
                 message = f"rendering stopped at a limit ({excess})"
                 self.problem(file, line, "limit", message)
                 build = Build(unknown=[message])
-        self._extra_work += max(0, budget.spent - ASSURED_WORK)
         return build
 
     def problem(self, file: str, line: int, kind: ProblemKind, message: str) -> None:

@@ -2,6 +2,7 @@
 
 import msgspec
 
+from kubefolio.sources.gitops.budget import MAX_EXTRA_WORK
 from kubefolio.sources.options import Count, Seconds, Text
 
 
@@ -34,6 +35,8 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     """Let the `helm` on the PATH pull and render remote charts. It contacts the servers that the repository names."""
     chart_timeout_s: Seconds = 60.0
     """Time limit for pulling one chart, and for rendering it."""
+    max_work: Count = MAX_EXTRA_WORK
+    """Limit for rendering all applications, beyond the minimum that each one gets."""
 
 
 def is_scp_like(url: str) -> bool:
