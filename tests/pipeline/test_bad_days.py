@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import tempfile
 from contextlib import ExitStack
@@ -17,6 +18,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule, run_state_machine_as_test
 
 from kubefolio.cli import main
+from kubefolio.pipeline.publish.record import read_record
 from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
 from tests.privacy import KEY, redactor
 from tests.real.servers.faults import Answer, Faults, status
@@ -40,6 +42,7 @@ plugins:
   - kubefolio: {{sources: {{kubernetes: {CONTEXT}}}, aliases: {{key_file: key}}}}
   - kubefolio/gate
 """
+GROUPS = ("apps/v1", "batch/v1", "networking.k8s.io/v1")
 SNAPSHOT = Path("snapshot.json")
 HISTORY = Path("history.jsonl")
 KEY_FILE = Path("key")
@@ -57,6 +60,10 @@ def describe_deployment(name):
     pod = {"metadata": {"labels": {"app": name}}, "spec": {"containers": containers}}
     spec = {"replicas": 1, "selector": {"matchLabels": {"app": name}}, "template": pod}
     return describe_object(name, namespace=name) | {"spec": spec, "status": {"readyReplicas": 1}}
+
+
+def describe_ingress(name):
+    return describe_object(name, namespace=name) | {"spec": {"rules": [{"host": f"{name}.example.org"}]}}
 
 
 def read_files(paths):
@@ -92,13 +99,15 @@ class _BadDays(RuleBasedStateMachine):
 
     def answer(self, request):
         resource = request.path.partition("?")[0].rstrip("/").rpartition("/")[2]
-        bodies = {
+        return Answer(body=json.dumps({"metadata": {}, "items": []} | self.list_bodies().get(resource, {})).encode())
+
+    def list_bodies(self):
+        return {
             "version": {"gitVersion": "v1.34.0"},
-            "apis": {"groups": [{"versions": [{"groupVersion": group}]} for group in ("apps/v1", "batch/v1")]},
+            "apis": {"groups": [{"versions": [{"groupVersion": group}]} for group in GROUPS]},
             "namespaces": {"items": [describe_object(name) for name in ("kube-system", *self.running)]},
             "deployments": {"items": [describe_deployment(name) for name in self.running]},
         }
-        return Answer(body=json.dumps({"metadata": {}, "items": []} | bodies.get(resource, {})).encode())
 
     def has_key(self):
         return KEY_FILE.exists() and KEY_FILE.read_bytes() == KEY
@@ -119,6 +128,7 @@ class _BadDays(RuleBasedStateMachine):
         for place, data in public.items():
             text = f"{place} {data.decode(errors='replace')}".lower()
             assert not [name for name in self.unapproved if name in text], place
+        return result.output
 
     def read_history(self):
         return [json.loads(line) for line in HISTORY.read_text().splitlines()]
@@ -149,8 +159,11 @@ class _BadDays(RuleBasedStateMachine):
         chance.choice([self.snapshot, self.build, self.build_from_snapshot, self.review, self.diff])()
 
     def snapshot(self):
-        """Save a snapshot, and move the history one day into the past."""
         self.run("snapshot", replaces=(SNAPSHOT, HISTORY))
+        self.age_history()
+
+    def age_history(self):
+        """Move the history one day into the past."""
         lines = self.read_history()
         for line in lines:
             line["at"] = (datetime.fromisoformat(line["at"]) - timedelta(days=1)).isoformat()
@@ -188,10 +201,78 @@ class _BadDaysOfAWholeSite(_BadDays):
     build_command = ("build",)
 
 
-def explore(machine, examples):
+def list_own_words():
+    """Return the words of the built site's styles and markup, alone and in pairs, that need an approval as a name."""
+    files = ("assets/kubefolio.css", "assets/kubefolio.js", "applications/index.html", "checks/index.html")
+    text = re.sub(r"kf-icon--.*", "", "".join(Path("site", file).read_text() for file in files))
+    words = {*re.findall(r"\b[a-z]{4,}\b", text), *re.findall(r"\b[a-z]+-[a-z0-9]+\b", text)}
+    return sorted(word for word in words if NAMES.has_unknown_part(word) and not re.search("zebra|okapi|labs", word))
+
+
+class _Unattended(_BadDays):
+    """Only the cluster changes. Each day has one build, as `--every` runs it."""
+
+    def __init__(self):
+        super().__init__()
+        self.node = "thorin"
+        self.renamed = "grafana"
+        self.routed = set(APPLICATIONS)
+        self.rebuilds = 0
+        self.day = 0
+        self.advice = ""
+
+    def list_bodies(self):
+        bodies = super().list_bodies()
+        bodies["version"] = {"gitVersion": f"v1.34.{self.day}"}
+        bodies["namespaces"]["items"][0]["metadata"]["uid"] = f"cluster-{self.rebuilds}"
+        bodies["deployments"]["items"].append(describe_deployment(self.renamed))
+        bodies["nodes"] = {"items": [describe_object(self.node)]}
+        bodies["ingresses"] = {"items": [describe_ingress(name) for name in self.routed]}
+        return bodies
+
+    def configure(self, option=""):
+        options = f"dependencies: {{add: {{grafana: [grafana]}}}}, {option} aliases:"
+        Path("mkdocs.yml").write_text(CONFIG.replace("aliases:", options))
+
+    @initialize()
+    def publish(self):
+        write_decisions(Decisions(names=Choice(("zebra*",)), domains=Choice(("example.org",))), Path())
+        self.unapproved = {"okapi-labs", "thorin"}
+        self.configure()
+        self.run("build")
+        self.words = list_own_words()
+
+    @rule(chance=st.randoms(use_true_random=True))
+    def pass_a_day(self, chance):
+        self.day += 1
+        self.age_history()
+        self.node, self.renamed = chance.sample(self.words, 2)
+        self.routed ^= {chance.choice(APPLICATIONS)}
+        is_continued = self.advice and chance.random() < 0.7
+        is_rebuilt = self.day == 2 or chance.random() < 0.2
+        if is_continued:
+            self.configure(f"{self.advice},")
+        self.rebuilds += is_rebuilt
+        note(f"node {self.node}, application {self.renamed}")
+        output = self.run("build", "--no-strict")
+
+        version = f"1.34.{self.day}"
+        assert version in Path("site/facts.json").read_text()
+        assert "dependencies.add.grafana" in output
+        assert Path("site/applications", NAMES.alias_of(self.renamed)).exists()
+        assert NAMES.alias_of(self.node).replace("name", "node") in Path("site/architecture/index.html").read_text()
+        assert not any(self.renamed in line.get("applications", ()) for line in self.read_history())
+
+        is_recorded = bool(is_continued) or not (is_rebuilt or self.advice)
+        self.advice = "".join(re.findall(r'rebuilt_from:\s+\["\w+"\]', output))
+        assert (version in HISTORY.read_text(), not self.advice) == (is_recorded, is_recorded)
+        assert read_record(Path("site")).problems == (1 if is_recorded else 2)
+
+
+def explore(machine, examples, steps=12):
     limits = settings(
         max_examples=examples,
-        stateful_step_count=12,
+        stateful_step_count=steps,
         deadline=None,
         database=None,
         phases=[Phase.generate],
@@ -202,6 +283,11 @@ def explore(machine, examples):
 
 def test_nothing_leaks_and_no_day_is_lost():
     explore(_BadDays, examples=5)
+
+
+@pytest.mark.parametrize(("examples", "steps"), [(2, 5), pytest.param(6, 12, marks=pytest.mark.nightly)])
+def test_nothing_in_the_cluster_freezes_the_site_or_silently_ends_its_history(examples, steps):
+    explore(_Unattended, examples, steps)
 
 
 @pytest.mark.nightly

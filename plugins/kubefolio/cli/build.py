@@ -110,12 +110,14 @@ def _build(into: Path | None, *, is_strict: bool, accepts_loss: bool) -> Finding
     config = read_config(CONFIG)
     name = str(config.get("site_dir") or "site")
     docs = Path(str(config.get("docs_dir") or "docs"))
+    before = read_record(into / "current" if into else Path(name))
     policy = Policy(
         is_strict=is_strict,
         stays_online=not is_strict,
         accepts_loss=accepts_loss,
-        readable_before=read_record(into / "current" if into else Path(name)).readable,
+        readable_before=before.readable,
         last_data=None if is_strict else find_last_data(into or Path(name)),
+        served=into / "current/site" if into and before.is_public else None,
     )
     if into:
         copy_committed_history(settings, CONFIG)

@@ -50,7 +50,7 @@ HEALTH = {
 NOT_KNOWN = "Not known"
 INTERNET = "The internet"
 SHARES = {"gitops.share": "Managed through Git", "scorecard.share": "Checks passed"}
-SHARES |= {"api.availability.30d": "Kubernetes API up", "probes.availability.30d": "Public services up"}
+SHARES |= {"api.availability.30d": "Kubernetes API up", "probes.availability.30d": "Monitored services up"}
 """Measures of which more is better."""
 VERBS = {
     "Added": "adds",

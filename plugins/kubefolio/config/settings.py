@@ -134,6 +134,8 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Your corrections to what uses what."""
     applications: StatedApplications = msgspec.field(default_factory=StatedApplications)
     """Your corrections to the list of applications: split, merge, rename, and the image that gives the version."""
+    rebuilt_from: tuple[str, ...] = ()
+    """IDs of clusters that you rebuilt. The new cluster continues their history."""
 
     @property
     def hardware_by_cluster(self) -> Hardware:

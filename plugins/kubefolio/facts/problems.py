@@ -43,12 +43,6 @@ class SourceProblem(str):
         return cls(source, error.kind, str(error).removeprefix(f"{source}: "))
 
 
-class Advice(str):
-    """A warning that the owner must see, though it stops no build."""
-
-    __slots__ = ()
-
-
 def name_cluster(cluster: str, warning: str) -> str:
     """Return a warning that begins with the name of its cluster."""
     if isinstance(warning, SourceProblem):

@@ -171,20 +171,23 @@ def subtract(timeline: Timeline, unwanted: Timeline) -> Timeline:
 
 def average_services(observed: Iterable[Timeline], awaited: Iterable[Timeline]) -> Timeline:
     """Return the mean of what was observed, with its coverage of the services whose data were awaited."""
-    changes = defaultdict[int, Counter[str]](Counter)
+    heard_changes = Counter[int]()
+    up_changes = Counter[int]()
+    awaited_changes = Counter[int]()
     for span in chain.from_iterable(observed):
-        changes[span.start].update(heard=1, up=round(span.share * _PARTS))
-        changes[span.end].subtract(heard=1, up=round(span.share * _PARTS))
+        parts = round(span.share * _PARTS)
+        heard_changes.update({span.start: 1, span.end: -1})
+        up_changes.update({span.start: parts, span.end: -parts})
     for span in chain.from_iterable(awaited):
-        changes[span.start].update(awaited=1)
-        changes[span.end].subtract(awaited=1)
+        awaited_changes.update({span.start: 1, span.end: -1})
     spans = []
-    services = Counter[str]()
-    for start, end in pairwise(sorted(changes)):
-        services.update(changes[start])
-        if heard := services["heard"]:
-            share = round(services["up"] / heard / _PARTS, 9)
-            spans.append(Span(start, end, share, coverage=round(heard / services["awaited"], 9)))
+    heard = up = services = 0
+    for start, end in pairwise(sorted({*heard_changes, *awaited_changes})):
+        heard += heard_changes[start]
+        up += up_changes[start]
+        services += awaited_changes[start]
+        if heard:
+            spans.append(Span(start, end, round(up / heard / _PARTS, 9), coverage=round(heard / services, 9)))
     return join(spans)
 
 

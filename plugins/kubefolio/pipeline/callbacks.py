@@ -10,5 +10,17 @@ Warn = Callable[[str], None]
 """Called with the details of a failure. They may name hosts and files, so they're logged and never published."""
 
 
+class Remark(str):
+    """A text for `Warn` that asks for nothing. Any other one reaches the log, the metrics and `doctor`."""
+
+    __slots__ = ()
+
+
+class Fault(str):
+    """A text for `Warn` about what gets worse until the owner acts. An unattended build counts it as a problem."""
+
+    __slots__ = ()
+
+
 def ignore(_text: str) -> None:
     """Ignore progress and warnings."""

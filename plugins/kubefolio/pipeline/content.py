@@ -21,7 +21,6 @@ from kubefolio.core.errors import KubefolioError, PageError, SourceError
 from kubefolio.core.language import tr, use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.fleet import Cluster
-from kubefolio.facts.problems import Advice
 from kubefolio.measures import Catalogue
 from kubefolio.pipeline import rules, steps
 from kubefolio.pipeline.edition import Edition
@@ -29,7 +28,7 @@ from kubefolio.pipeline.generate import render
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.rules import Problem, Severity
-from kubefolio.pipeline.scan import find_leaks
+from kubefolio.pipeline.scan import find_leaks, judge_site
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
@@ -168,7 +167,7 @@ class Content:
             self.settings,
             now,
             catalogue=self.catalogue,
-            warn=self._note,
+            warn=lambda text: self.report([rules.judge_warning(text, self.policy)]),
             records=self.policy.leaves_traces,
             policy=self.policy,
         )
@@ -219,8 +218,17 @@ class Content:
         self.prose.verdicts = {verdict.claim.id: verdict for verdict in verdicts}
         self.report(Problem(Severity.ADVICE, text) for text in pages.list_broken())
         self._generate(result.claims)
+        if self.policy.stays_online:
+            self._give_way(written)
         self._add_redirects(written)
         return result
+
+    def _give_way(self, written: Sequence[SiteFile]) -> None:
+        """Leave out generated pages at the addresses of the owner's: a new application can have any name."""
+        taken = {re.sub(r"(/index|/README)?\.md$", "/index.md", page.src_uri): page.src_uri for page in written}
+        for page in (taken[file.path] for file in self.made if file.path in taken):
+            self.report([Problem(Severity.ERROR, f"docs/{page} is in the place of a generated page. Rename yours")])
+        self.made = tuple(file for file in self.made if file.path not in taken)
 
     def _add_redirects(self, written: Sequence[SiteFile]) -> None:
         generated = [file for file in self.made if not file.path.endswith("/index.html")]  # a rebuild has them already
@@ -272,7 +280,7 @@ class Content:
         rules.enforce(self.reported, self.policy)
 
     def _note(self, text: str) -> None:
-        self.report([Problem(Severity.ADVICE if isinstance(text, Advice) else Severity.NOTE, text)])
+        self.report([Problem(Severity.NOTE, text)])
 
     def list_warnings(self) -> tuple[str, ...]:
         """Return what the owner should know about a build that succeeded."""
@@ -301,7 +309,7 @@ class Content:
         if self.site.is_private:
             self._note("the private site isn't scanned")
         else:
-            self.report(rules.judge_scan(self.scan(site, expected)))
+            self.report(judge_site(self.measured, site, expected, self.policy.served))
         self.report(rules.judge_pages(find_unchecked(site, self.config_file)))
 
     def scan(self, site: Path, expected: Sequence[str]) -> Report:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import os
+from collections.abc import Callable, Collection
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
@@ -27,9 +28,30 @@ def read_history(path: str | Path, show: Show = str) -> History:
     return History(skip_misdated(list(unfold(lines))))
 
 
-def is_other_history(past: History, facts: FactSet) -> bool:
-    """Return whether a history is known to be of another cluster than these facts."""
-    return bool(past and past[-1].cluster and cluster_of(facts) not in ("", past[-1].cluster))
+def is_other_history(past: History, facts: FactSet, rebuilt_from: Collection[str] = ()) -> bool:
+    """Return whether a history is known to be of another cluster than these facts, and not of its predecessor."""
+    return bool(past) and _is_other(past[-1].cluster, cluster_of(facts), rebuilt_from)
+
+
+def _is_other(recorded: str, cluster: str, rebuilt_from: Collection[str]) -> bool:
+    return bool(cluster) and recorded not in ("", cluster, *rebuilt_from)
+
+
+def describe_other_history(path: str | Path, cluster: str) -> str:
+    """Return what to do about the history of the cluster with this ID."""
+    problem = f"{path}: is the history of another cluster, so nothing is recorded"
+    return f"{problem}. {advise_rebuilt(cluster)}. Otherwise, set another path: 'history'"
+
+
+def advise_rebuilt(cluster: str) -> str:
+    """Return the step that makes a new cluster the successor of the one with this ID."""
+    return f'If you rebuilt that cluster, add the option rebuilt_from: ["{cluster}"]'
+
+
+def is_writable(path: str | Path) -> bool:
+    """Return whether a history could be written at this path."""
+    folder = next(parent for parent in Path(path).absolute().parents if os.path.lexists(parent))
+    return os.access(folder, os.W_OK | os.X_OK) and folder.is_dir() and not Path(path).is_dir()
 
 
 def _read_lines(path: Path) -> list[State]:
@@ -45,14 +67,21 @@ def _read_lines(path: Path) -> list[State]:
         raise SnapshotError(f"{path}: can't be read ({error.strerror})") from error
 
 
-def write_history(path: str | Path, facts: FactSet, catalogue: Catalogue = CATALOGUE, show: Show = str) -> None:
+def write_history(
+    path: str | Path,
+    facts: FactSet,
+    catalogue: Catalogue = CATALOGUE,
+    show: Show = str,
+    *,
+    rebuilt_from: Collection[str] = (),
+) -> None:
     """Append the cluster's current state to its history file, atomically; private names in it get aliases."""
     from kubefolio.pipeline.states import take_state  # noqa: PLC0415  # slow to import
 
-    _append(path, partial(take_state, facts, catalogue), show)
+    _append(path, partial(take_state, facts, catalogue), show, rebuilt_from)
 
 
-def write_uptime(path: str | Path, facts: FactSet) -> None:
+def write_uptime(path: str | Path, facts: FactSet, *, rebuilt_from: Collection[str] = ()) -> None:
     """Append only the cluster's uptime, which has no names, to its history file."""
 
     def take(last: State | None) -> State | None:
@@ -61,10 +90,12 @@ def write_uptime(path: str | Path, facts: FactSet) -> None:
             return None
         return State(facts.observed_at.replace(microsecond=0), cluster_of(facts), uptime=uptime)
 
-    _append(path, take, str)
+    _append(path, take, str, rebuilt_from)
 
 
-def _append(path: str | Path, take: Callable[[State | None], State | None], show: Show) -> None:
+def _append(
+    path: str | Path, take: Callable[[State | None], State | None], show: Show, rebuilt_from: Collection[str]
+) -> None:
     """Append the state that `take` returns for the last one."""
     stored = _read_lines(Path(path))
     lines = [rename(line, show) for line in stored]
@@ -72,8 +103,8 @@ def _append(path: str | Path, take: Callable[[State | None], State | None], show
     state = take(past[-1] if past else None)
     if state:
         last = past[-1] if past else State(state.at)
-        if state.cluster and last.cluster not in ("", state.cluster):
-            raise SnapshotError(f"{path}: is the history of another cluster. Set another path: 'history'")
+        if _is_other(last.cluster, state.cluster, rebuilt_from):
+            raise SnapshotError(describe_other_history(path, last.cluster))
         if _is_latest(state, past):
             lines = add_state(lines, last, state)
     if lines == stored:

@@ -13,6 +13,7 @@ from kubefolio.facts.fleet import Fleet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import failed_sources, is_failure
 from kubefolio.facts.snapshot import Outline, decode_snapshot
+from kubefolio.pipeline.history import advise_rebuilt
 from kubefolio.pipeline.policy import Policy
 
 NOTHING_LISTED = "kubernetes: the cluster answers, but nothing in it can be listed"
@@ -110,10 +111,13 @@ def read_replaced(file: Path) -> FactSet | None:
     return None if replaced.example else replaced
 
 
-def refuse_worse_snapshot(file: Path, replaced: FactSet | None, facts: FactSet) -> None:
+def refuse_worse_snapshot(
+    file: Path, replaced: FactSet | None, facts: FactSet, rebuilt_from: Collection[str] = ()
+) -> None:
     """Raise an error if these facts mustn't be saved in a file that has the `replaced` ones."""
-    if replaced and is_other_cluster(replaced, facts):
-        raise SnapshotError(f"{file}: is from another cluster. Choose another file, or add --accept-loss to replace it")
+    if replaced and is_other_cluster(replaced, facts) and cluster_of(replaced) not in rebuilt_from:
+        problem = f"{file}: is from another cluster. Choose another file, or add --accept-loss to replace it"
+        raise SnapshotError(f"{problem}\n{advise_rebuilt(cluster_of(replaced))}")
     if replaced and (losses := list_losses(list_readable(replaced), facts)):
         _refuse(str(file), (loss.missing for loss in losses))
     if lists_nothing(facts):

@@ -17,7 +17,7 @@ _FINGERPRINT_BYTES = 5
 def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> Memory:
     """Return what the history knows of a cluster's uptime; nothing if it's the history of another one."""
     past = read_history(settings.history)
-    is_ours = past and not is_other_history(past, cluster)
+    is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
     values = past[-1].uptime if is_ours else None
     key = find_lasting_key(settings, warn)
 

@@ -20,6 +20,8 @@ def sum_up(content: Content) -> BuildRecord:
         claims_failed=sum(verdict.stops for verdict in content.prose.verdicts.values()),
         sources_failed=sum(len(_find_failed_sources(cluster.facts)) for cluster in clusters),
         problems=len({problem.text for problem in content.reported if problem.stops(STRICT)}),
+        warnings=len(content.list_warnings()),
+        is_public=not content.site.is_private,
     )
 
 

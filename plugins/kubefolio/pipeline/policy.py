@@ -25,6 +25,8 @@ class Policy:
     """Folder that keeps the last data of each cluster, to stand in for a source that fails; None keeps nothing."""
     is_trial: bool = False
     """The site is thrown away once it's scanned."""
+    served: Path | None = None
+    """The public site that stays online if this build stops."""
 
     @property
     def leaves_traces(self) -> bool:

@@ -24,7 +24,7 @@ from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
-from kubefolio.pipeline.callbacks import Progress, Warn, ignore
+from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
 from kubefolio.pipeline.edition import (
     Edition,
     make_redactor,
@@ -35,7 +35,14 @@ from kubefolio.pipeline.fallback import (
     read_fallback,
     read_untracked,
 )
-from kubefolio.pipeline.history import is_other_history, read_example_history, read_history, write_history, write_uptime
+from kubefolio.pipeline.history import (
+    describe_other_history,
+    is_other_history,
+    read_example_history,
+    read_history,
+    write_history,
+    write_uptime,
+)
 from kubefolio.pipeline.last_data import complete_from_last_data
 from kubefolio.pipeline.live import read_sources
 from kubefolio.pipeline.losses import lists_nothing, refuse_worse_site
@@ -47,6 +54,7 @@ from kubefolio.pipeline.statements import add_statements
 from kubefolio.privacy.redact import Redactor
 
 NO_SNAPSHOT = Missing("the cluster's snapshot could not be read", "failed")
+_OTHER_CLUSTER = Missing("its data is from another cluster", "failed")
 
 
 @dataclass(frozen=True)
@@ -100,8 +108,8 @@ def read_site(
     is_refused = bool(list_blockers(judge_sources(edition), policy))
     clusters = []
     for cluster in edition.clusters:
-        path = _settings_of(settings, cluster.name).history
-        clusters.append(_add_history(cluster, path, edition, catalogue, warn, records=records and not is_refused))
+        own = _settings_of(settings, cluster.name)
+        clusters.append(_add_history(cluster, own, edition, catalogue, warn, records=records and not is_refused))
     return replace(edition, clusters=tuple(clusters))
 
 
@@ -127,24 +135,27 @@ def _prepare(read: _Unredacted, redactor: Redactor | None, software: tuple[Softw
 
 
 def _add_history(
-    cluster: Cluster, path: str, edition: Edition, catalogue: Catalogue, warn: Warn, *, records: bool
+    cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, *, records: bool
 ) -> Cluster:
-    """Return the cluster with the history at `path`. `records` adds a live state; of a private one, the uptime."""
+    """Return the cluster with its history. `records` adds a live state; of a private one, the uptime."""
     facts = cluster.facts
+    path = settings.history
     past = read_example_history() if facts.example else read_history(path, edition.recall)
-    if is_other_history(past, facts):
-        warn(f"{path} isn't shown: it's the history of another cluster")
+    if is_other_history(past, facts, settings.rebuilt_from):
+        warn(Fault(describe_other_history(path, past[-1].cluster)))
         past = NO_HISTORY
     elif records and cluster.is_live:
         has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
         try:
             if is_worth_recording(facts):
-                write_history(path, facts, edition.adapt(catalogue), edition.recall)
+                write_history(path, facts, edition.adapt(catalogue), edition.recall, rebuilt_from=settings.rebuilt_from)
                 past = read_history(path, edition.recall)
-            elif facts.edition == "private" and not has_public_site:
-                write_uptime(path, facts)
+            elif facts.edition == "public":
+                warn(f"{path}: nothing is recorded while a source can't be read")
+            elif not has_public_site:
+                write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
         except SnapshotError as error:
-            warn(str(error))
+            warn(Fault(error))
     return replace(cluster, past=past)
 
 
@@ -184,15 +195,21 @@ def _read_cluster(
     else:
         facts = read_example()
 
-    facts = add_statements(facts, own, warn=warn)
+    facts = add_statements(facts, own, warn=warn, is_unattended=policy.stays_online)
     if fallback:
-        fallback = add_statements(fallback, own, may_be_old=True)
+        fallback = add_statements(fallback, own, may_be_old=True, is_unattended=policy.stays_online)
     read = _Unredacted(Cluster(name, facts, read_duration(own.max_age), own.sources.is_live), fallback)
     if name:
-        _refuse_other_cluster(name, settings.clusters[name].id, read.fact_sets)
+        try:
+            _refuse_other_cluster(name, settings.clusters[name].id, read.fact_sets)
+        except SnapshotError as error:
+            if not policy.stays_online:
+                raise
+            warn(str(error))
+            return _Unredacted(replace(read.cluster, facts=unread(_OTHER_CLUSTER)), None)
     elif facts.edition == "public":
         consequence = ", so the private site shows no more" if settings.edition == "private" else ""
-        warn(f"the snapshot has public data only{consequence}")
+        warn(Remark(f"the snapshot has public data only{consequence}"))
     return read
 
 

@@ -12,6 +12,7 @@ from kubefolio.core.errors import PublishError
 from kubefolio.facts.fleet import Fleet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import list_failed_queries, list_problems
+from kubefolio.pipeline.callbacks import Fault, Remark
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.pipeline.policy import Policy
@@ -64,6 +65,14 @@ def enforce(problems: Iterable[Problem], policy: Policy) -> None:
     """Raise a PublishError with a line for each problem that stops the build, if there is one."""
     if blockers := list_blockers(problems, policy):
         raise PublishError("\n".join(blockers))
+
+
+def judge_warning(text: str, policy: Policy) -> Problem:
+    """Return the problem for what a step has warned of. None of these stops a build."""
+    if isinstance(text, Remark):
+        return Problem(Severity.NOTE, text)
+    is_counted = isinstance(text, Fault) and policy.stays_online
+    return Problem(Severity.FAULT if is_counted else Severity.ADVICE, text)
 
 
 def judge_sources(edition: Edition) -> Iterator[Problem]:

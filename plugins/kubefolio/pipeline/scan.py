@@ -1,13 +1,18 @@
 """The last step: search a built site for private data."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.own_texts import open_own_files, read_own_texts, read_prose
+from kubefolio.pipeline.rules import Problem, Severity, judge_scan
 from kubefolio.pipeline.steps import MeasuredSite
+from kubefolio.privacy.decoding import list_files
 from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import OWN, Exempt, Report, search_site
-from kubefolio.privacy.tracing import trace
+from kubefolio.privacy.known import ORDER
+from kubefolio.privacy.tracing import is_accepted, report_leaks, trace
+from kubefolio.privacy.unapproved import list_coincidences
 
 
 def find_leaks(measured: MeasuredSite, built: Path, expected: Sequence[str]) -> tuple[Report, list[Leak]]:
@@ -19,7 +24,35 @@ def find_leaks(measured: MeasuredSite, built: Path, expected: Sequence[str]) -> 
     written = read_own_texts(measured.config_file, measured.settings, built)
     searched = edition.list_searched(written, read_prose(measured.config_file))
     report, hits = search_site(built, searched, exempt, expected, edition.decisions)
+    if edition.names:
+        values = {hit.value for hit in hits}
+        found = [known for known in searched if known.kind in ORDER and known.value in values]
+        ours = list_coincidences(found, edition.names, read_prose(measured.config_file))
+        hits = [hit for hit in hits if hit.value not in ours or hit.finding.kind not in ORDER]
     if not hits:
         return report, []
     own_files = open_own_files(measured.config_file, searched, edition.decisions)
     return report, trace(hits, own_files, frozenset(expected))
+
+
+def judge_site(measured: MeasuredSite, built: Path, expected: Sequence[str], served: Path | None) -> Iterator[Problem]:
+    """Yield the problems that a scan finds. `served` is the public site that stays online if they stop the build.
+
+    A new node or host can make a word private that has long been on that site. Keeping it would hide nothing.
+    """
+    accepted = measured.settings.public.text if measured.settings.public else ()
+    report, leaks = find_leaks(measured, built, expected)
+    from_cluster = [leak for leak in leaks if leak.kinds.issubset(ORDER) and not is_accepted(leak, accepted)]
+    online = _list_values(measured.edition, served) if served and from_cluster else set()
+    tolerated = [leak for leak in from_cluster if leak.value in online]
+    for leak in tolerated:
+        yield Problem(Severity.FAULT, f"{leak.finding}. It's online already. Remove it, or accept it: kubefolio review")
+    yield from judge_scan(report_leaks(report, [leak for leak in leaks if leak not in tolerated], accepted))
+
+
+def _list_values(edition: Edition, site: Path) -> set[str]:
+    """Return the private values in a site."""
+    if not list_files(site):
+        return set()
+    _, hits = search_site(site, edition.known_values, (), (), edition.decisions)
+    return {hit.value for hit in hits}

@@ -10,9 +10,8 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import Correction, StatedApplications
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.problems import Advice
 from kubefolio.model.applications import Application, applications
-from kubefolio.pipeline.callbacks import Warn, ignore
+from kubefolio.pipeline.callbacks import Fault, Warn, ignore
 from kubefolio.privacy.aliases import ALIAS
 
 _Place = tuple[str, str]
@@ -50,7 +49,7 @@ class _Corrector:
 
     def __init__(self, known: Sequence[Application], warn: Warn) -> None:
         self.corrections: dict[_Place, Correction] = {}
-        self._warn: Warn = lambda text: warn(Advice(text))
+        self._warn: Warn = lambda text: warn(Fault(text))
         self._named = defaultdict[str, list[Application]](list)
         self._successors = defaultdict[str, list[Application]](list)
         self._merged_into: dict[Application, Application] = {}

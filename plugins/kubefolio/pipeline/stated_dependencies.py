@@ -16,16 +16,20 @@ from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Target, find_dependencies
 from kubefolio.model.zones import has_only_git
+from kubefolio.pipeline.callbacks import Fault, Warn
 from kubefolio.privacy.aliases import ALIAS
 
 _Place = tuple[Untrusted, Untrusted]
 
 
-def state_dependencies(facts: FactSet, stated: StatedDependencies, *, may_be_old: bool = False) -> FactSet:
+def state_dependencies(
+    facts: FactSet, stated: StatedDependencies, *, may_be_old: bool = False, warn: Warn | None = None
+) -> FactSet:
     """Return the facts with the owner's edges. A public snapshot keeps those whose names have aliases.
 
     Raises:
-        SettingsError: a name is ambiguous, or unknown although all applications were read.
+        SettingsError: a name is ambiguous, or unknown although all applications were read. With `warn`, that entry is
+            skipped instead.
     """
     bare = replace(facts, stated_edges=()) if facts.stated_edges else facts
     if not (stated.add or stated.remove):
@@ -40,8 +44,19 @@ def state_dependencies(facts: FactSet, stated: StatedDependencies, *, may_be_old
 
     edges = [edge for edge in facts.stated_edges if ALIAS.search("/".join((*edge.user, *edge.used)))]
     for action, user_name, used_name in _list_entries(stated):
-        using = users.find(user_name, f"dependencies.{action}")
-        used = targets.find(used_name, f"dependencies.{action}.{user_name}")
+        try:
+            using = users.find(user_name, f"dependencies.{action}")
+            used = targets.find(used_name, f"dependencies.{action}.{user_name}")
+        except SettingsError:  # its suggestions may be unapproved names
+            if warn is None:
+                raise
+            entry = f"dependencies.{action}.{user_name}: {used_name}"
+            warn(
+                Fault(
+                    f"{entry}: is skipped, since a name fits no application, or several. To see which: kubefolio doctor"
+                )
+            )
+            continue
         edges += [Edge(*ends, is_removed=action == "remove") for ends in product(using, used)]
     return replace(facts, stated_edges=tuple(dict.fromkeys(edges)))
 

@@ -11,9 +11,11 @@ from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 
 
-def add_statements(facts: FactSet, stated: Statements, *, may_be_old: bool = False, warn: Warn = ignore) -> FactSet:
-    """Return the facts with all statements. Old facts may lack what those name."""
+def add_statements(
+    facts: FactSet, stated: Statements, *, may_be_old: bool = False, warn: Warn = ignore, is_unattended: bool = False
+) -> FactSet:
+    """Return the facts with all statements. Old facts may lack what those name; unattended, that only warns."""
     facts = state_applications(facts, stated.applications, warn)
     facts = state_exposure(facts, stated.exposure)
     facts = state_backups(facts, stated.backups)
-    return state_dependencies(facts, stated.dependencies, may_be_old=may_be_old)
+    return state_dependencies(facts, stated.dependencies, may_be_old=may_be_old, warn=warn if is_unattended else None)

@@ -123,3 +123,12 @@ def test_sigkill_during_a_build_keeps_the_old_site(builder: Builder) -> None:
     assert builder.number() == 1
     assert builder.start().wait() == 0
     assert builder.number() == 3
+
+
+def test_a_build_that_is_killed_is_logged(builder: Builder) -> None:
+    loop = builder.start("--every=3600", "--slow=60")
+    wait(builder.counter.exists)
+    build = Path(f"/proc/{loop.pid}/task/{loop.pid}/children").read_text()
+    os.kill(int(build), signal.SIGKILL)
+    wait(lambda: "killed by signal 9" in builder.log.read_text())
+    assert loop.poll() is None

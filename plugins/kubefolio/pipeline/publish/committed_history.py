@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from pathlib import Path
 
 import msgspec
@@ -18,8 +19,9 @@ def copy_committed_history(settings: Settings, config: Path) -> None:
     for in_git, cluster in zip(_list_clusters(committed), _list_clusters(settings), strict=True):
         source = Path(in_git.history)
         target = Path(cluster.history)
-        if source.is_file() and not target.exists():
-            write_whole(target, source.read_bytes(), mode=0o644)
+        with suppress(OSError):  # the build warns that it can't record there
+            if source.is_file() and not target.exists():
+                write_whole(target, source.read_bytes(), mode=0o644)
 
 
 def _list_clusters(settings: Settings) -> list[Settings]:

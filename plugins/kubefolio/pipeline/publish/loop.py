@@ -46,7 +46,8 @@ class Metrics:
         self._max_age = self._gauge("data_max_age_seconds", "The age from which facts count as old.")
         self._claims = self._gauge("claims_failed", "Claims that the site shows as missed, without those that warn.")
         self._sources = self._gauge("sources_failed", "Sources of the site that failed, as a whole or in part.")
-        self._problems = self._gauge("build_problems", "Problems of the site that would stop a strict build.")
+        self._problems = self._gauge("build_problems", "Problems of the site that need its owner.")
+        self._warnings = self._gauge("build_warnings", "Warnings in the log of the site's build, problems included.")
 
     def _gauge(self, name: str, meaning: str) -> Gauge:
         return Gauge(f"kubefolio_{name}", meaning, registry=self.registry)
@@ -61,6 +62,7 @@ class Metrics:
         self._claims.set(record.claims_failed)
         self._sources.set(record.sources_failed)
         self._problems.set(record.problems)
+        self._warnings.set(record.warnings)
         with suppress(OSError, msgspec.MsgspecError):
             file = min(site.rglob("data/status.json"), key=lambda path: len(path.parts), default=site)
             status = msgspec.json.decode(file.read_bytes(), type=Status)
@@ -109,9 +111,13 @@ def _run(command: Sequence[str], folder: Path) -> bool:
         return False
     with subprocess.Popen(command, cwd=folder, env=export_overrides(), start_new_session=True) as child:  # noqa: S603  # our own
         try:
-            return child.wait(LONGEST_BUILD_S) == 0
+            code = child.wait(LONGEST_BUILD_S)
         except subprocess.TimeoutExpired:
             sys.stderr.write(f"The build took longer than {LONGEST_BUILD_S // 60} minutes and was ended.\n")
             return False
         finally:
             kill_tree(child)
+    if code < 0:
+        advice = " If it ran out of memory, raise the builder's limit." if code == -signal.SIGKILL else ""
+        sys.stderr.write(f"The build was killed by signal {-code}, so the old site stays.{advice}\n")
+    return code == 0

@@ -20,7 +20,10 @@ class BuildRecord(msgspec.Struct, frozen=True):
     sources_failed: int = 0
     """Sources that failed as a whole or in part, in all clusters."""
     problems: int = 0
-    """All that would have stopped a strict build."""
+    """All that would have stopped a strict build, and a history that isn't recorded."""
+    warnings: int = 0
+    """All that the build warned of, problems included."""
+    is_public: bool = False
 
 
 def read_record(folder: Path) -> BuildRecord:
