@@ -6,10 +6,11 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.measures import measure_all
+from kubefolio.model.applications import applications
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from tests.comparisons import CASES
 from tests.model.manifests import deployment, labels, service, thing
-from tests.model.running import LONG_AGO, owned_by
+from tests.model.running import JUST_NOW, LATER, LONG_AGO, conditions, owned_by
 from tests.model.upstream import longhorn, node, synced, velero
 
 WIDGET = thing("example.com/v1", "Widget", "shop/web")
@@ -73,6 +74,22 @@ def test_add_on_in_git_counts_as_managed():
 def test_objects_of_operators_and_of_the_distribution_are_not_orphaned():
     facts = read_objects([*STACK, service("kube-system/kube-dns"), service("longhorn-system/debug")])
     assert [orphan.name for orphan in list_orphans(facts)] == ["debug"]
+
+
+def test_what_an_operator_creates_is_part_of_its_application():
+    neighbours = synced("backup-ui", [deployment("longhorn-system/backup-ui")])
+    sizes = {each.name: len(each.workloads) for each in applications(read_objects([*STACK, *neighbours]))}
+    assert sizes == {"backup-ui": 1, "longhorn": 4, "velero": 1, "widgets": 1}
+
+
+@pytest.mark.parametrize(("failed_at", "health"), [(LONG_AGO, "Healthy"), (JUST_NOW, "Degraded")])
+def test_last_run_of_an_operators_job_counts_for_its_health(failed_at, health):
+    objects = velero()
+    objects[-1]["metadata"]["creationTimestamp"] = LATER
+    failed = velero()[-1] | {"status": conditions("Failed", "True")}
+    failed["metadata"] |= {"name": "shop-default-kopia-maintain-job-17", "creationTimestamp": failed_at}
+    (application,) = applications(read_objects([*objects, failed]))
+    assert application.health == health
 
 
 @pytest.mark.comparison

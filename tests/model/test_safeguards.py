@@ -7,7 +7,8 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.model.platform import platform
 from kubefolio.model.safeguards.coverage import judge_coverage
 from kubefolio.model.safeguards.network import judge_default_deny, judge_encryption
-from tests.model.manifests import thing
+from kubefolio.model.storage import Storage
+from tests.model.manifests import deployment, labels, thing
 from tests.model.upstream import AMBIENT, HARDENED, check_shop, cilium, istio, pod, pod_spec, policy, running, shop
 
 EDGE = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "edge"}}}
@@ -133,3 +134,16 @@ def test_mesh_with_an_unrecognised_ztunnel_is_not_known():
 def test_policy_beside_an_unrecognised_istiod_may_be_for_the_whole_mesh():
     coverage = judge_encryption(read_objects([*istio(namespace="mesh", labels={}), *shop(AMBIENT)]), 1).coverage
     assert (coverage.covered, coverage.unknown) == (0, 1)
+
+
+def test_shortened_list_of_workloads_says_how_many_more_fail():
+    parts = [deployment(f"shop/{name}", labels=labels(part_of="shop")) for name in "abcd"]
+    monitor = thing("monitoring.coreos.com/v1", "ServiceMonitor", "other/other")
+    assert check_shop(*parts, monitor)["metrics"].detail == "a, b, c and 1 more"
+
+
+def test_backup_software_is_noticed_by_its_kinds_too():
+    claim = thing("v1", "PersistentVolumeClaim", "shop/data", {"volumeName": "pv"}, status={"phase": "Bound"})
+    kind = thing("apiextensions.k8s.io/v1", "CustomResourceDefinition", "/policies.config.kio.kasten.io")
+    facts = read_objects([claim, kind])
+    assert "Kasten" in Storage(facts).of(facts.volume_claims.known[0]).backed_up.reason.missing

@@ -7,40 +7,49 @@ from functools import lru_cache
 from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.image import is_image_of, list_origins
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.evidence import BackupDoubt
 
 CLUSTER_WIDE = {
-    "CloudCasa": "catalogicsoftware/",
+    "CloudCasa": "catalogicsoftware|amds-kagent",
     "Databasus": "databasus|postgresus",
     "Kasten K10": "kasten",
-    "Kanister": "kanisterio/",
+    "Kanister": "kanister",
     "Portabase": "portabase",
-    "Portworx Backup": "px-backup|openstorage/stork",
-    "Stash": "kubestash|stashed/|appscode/stash",
+    "Portworx Backup": "px-backup|stork",
+    "Stash": "kubestash|stashed-|appscode-stash",
     "Trilio": "trilio",
     "ZnapZend": "znapzend",
 }
-"""Software that backs up other namespaces, with a pattern for its images."""
+"""Software that backs up other namespaces, with a pattern for the origins of its images."""
 FILE_TOOLS = {
     "Backrest": r"\bbackrest",
     "BorgBackup": "borgmatic|borgbackup",
     "Duplicati": "duplicati",
     "Kopia": r"kopia\b",
-    "Rclone": "rclone/rclone",
-    "restic": r"restic(profile)?\b(?!/rest-server)",
+    "Rclone": "(?<!csi-)rclone$",
+    "restic": r"restic(profile)?\b(?!-rest-server)",
 }
 """Software that backs up what it mounts: claims of its namespace, or anything through a hostPath."""
 DATABASE_TOOLS = {
     "Litestream": "litestream",
     "pgBackRest": "pgbackrest",
     "postgres-backup": "postgres-backup|pg-?backup",
-    "WAL-G": "wal-g|/spilo",
+    "WAL-G": "wal-g|spilo",
     "db-backup": "db-backup|mysql-backup|xtrabackup|percona-backup",
 }
 _IMAGES = {tool: re.compile(pattern) for tool, pattern in (CLUSTER_WIDE | FILE_TOOLS | DATABASE_TOOLS).items()}
+_API_GROUPS = {
+    "config.kio.kasten.io": "Kasten K10",
+    "cr.kanister.io": "Kanister",
+    "stash.appscode.com": "Stash",
+    "core.kubestash.com": "Stash",
+    "triliovault.trilio.io": "Trilio",
+}
+"""Software whose images have common names, such as `executor`, which a mirror makes unrecognisable."""
 JOB = "CronJob"
 """Stands for the owner's own script."""
 JOB_NAME = re.compile("back-?up|dump")
@@ -50,7 +59,7 @@ FIELDS = ("deployments", "stateful_sets", "daemon_sets", "cron_jobs")
 def recognise(name: str, images: Iterable[str], *, is_scheduled: bool) -> str:
     """Return the backup software that a workload runs; empty if there's none."""
     for image in images:
-        if "longhorn-manager" in image:  # it runs Longhorn's recurring jobs, whose work is read
+        if is_image_of(image, "longhornio/longhorn-manager"):  # it runs Longhorn's recurring jobs, whose work is read
             return ""
         if tool := _recognise_image(image):
             return tool
@@ -60,7 +69,7 @@ def recognise(name: str, images: Iterable[str], *, is_scheduled: bool) -> str:
 @lru_cache(maxsize=4096)
 def _recognise_image(image: str) -> str:
     for tool, pattern in _IMAGES.items():
-        if pattern.search(image):
+        if any(map(pattern.search, list_origins(image))):
             return tool
     return ""
 
@@ -92,6 +101,10 @@ def list_backups(facts: FactSet) -> Iterator[BackupDoubt]:
             tool in CLUSTER_WIDE or (tool in FILE_TOOLS and mounts_host) or (tool == JOB and _reads_node(workload))
         )
         yield BackupDoubt(reason, "" if reaches_all else workload.namespace)
+    for definition in seen(facts.custom_resource_definitions):
+        if installed := _API_GROUPS.get(definition.name.partition(".")[2]):
+            message = Message("{tool} is installed, and its backups aren't read", tool=installed)
+            yield BackupDoubt(Missing(message, "undecidable"))
 
 
 INTEGRATION = Integration(

@@ -4,10 +4,11 @@ from collections.abc import Callable
 
 from msgspec.structs import replace
 
+from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, NotReadError, Partial, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import known_gitops_applications
-from kubefolio.measures.base import Measure, Value, share
+from kubefolio.measures.base import Bounds, Measure, Value, Windowed, share
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.declared import check_unread
 from kubefolio.model.exposure import is_only_entrance
@@ -15,12 +16,12 @@ from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.model.verdict import NotKnown, Verdict
 
 RULE = (
-    "Deployments, StatefulSets, DaemonSets, Rollouts, CronJobs and Jobs, without those that another controller "
-    "creates, such as a CronJob's Job."
+    "Deployments, StatefulSets, DaemonSets, Rollouts, CronJobs and Jobs, without those that an operator or another "
+    "controller creates, and those that come with the distribution."
 )
 OBJECT_RULE = (
     "Services, routes, Gateways, network policies, volume claims, disruption budgets, autoscalers and quotas, "
-    "without those that another object creates, and default/kubernetes."
+    "without those of operators and of the distribution."
 )
 
 BY_CONTROLLER = ("synced", "out_of_sync", "automated")
@@ -71,9 +72,24 @@ def _count_declared(facts: FactSet) -> int:
     return count
 
 
-def _share(facts: FactSet) -> Value:
+def _share(facts: FactSet) -> Value | Windowed:
     workloads = find_managed_workloads(facts)
-    return share(len(workloads.owned), len(workloads.owned) + len(workloads.unmanaged))
+    owned = len(workloads.owned)
+    decided = owned + len(workloads.unmanaged)
+    if not owned or not workloads.undecided:
+        return share(owned, decided)
+    return _at_least(owned / (decided + len(workloads.undecided)), owned / decided)
+
+
+def _count_unmanaged(facts: FactSet) -> int | Windowed:
+    workloads = find_managed_workloads(facts)
+    count = len(workloads.unmanaged)
+    return _at_least(count, count + len(workloads.undecided)) if workloads.undecided else count
+
+
+def _at_least(low: float, high: float) -> Windowed:
+    note = tr("For some workloads, it isn't known whether an operator runs them for something in Git.")
+    return Windowed(low, None, note, Bounds(low, high), tr("or more"))
 
 
 MEASURES = (
@@ -166,7 +182,7 @@ MEASURES = (
         "gitops.unmanaged",
         "Unmanaged workloads",
         f"Workloads that no GitOps controller manages. {RULE}",
-        lambda facts: len(find_managed_workloads(facts).unmanaged),
+        _count_unmanaged,
         adds_up=True,
     ),
     Measure(

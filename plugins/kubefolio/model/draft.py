@@ -47,7 +47,7 @@ class Draft:
     ways: list[Way] = field(default_factory=list)
     """Those that Git shows apart from its routes."""
     scheduled_jobs: list[Workload] = field(default_factory=list)
-    """The Jobs of its CronJobs."""
+    """The Jobs of its CronJobs, and those that it starts as an operator."""
     pod_owners: list[PodOwner] = field(default_factory=list)
     loose_pods: list[Pod] = field(default_factory=list)
     """Those of its pods whose owner wasn't read, or that have none."""

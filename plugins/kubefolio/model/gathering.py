@@ -25,6 +25,7 @@ from kubefolio.model.declared import Declared, index_declared
 from kubefolio.model.draft import Deployer, Draft
 from kubefolio.model.group_record import GroupRecord
 from kubefolio.model.images import list_running_images
+from kubefolio.model.makers import find_operator
 from kubefolio.model.members import Members, describe_application
 from kubefolio.model.ownership import Key, Register, key_of, resolve, stateful_sets_of
 from kubefolio.model.selection import index_pods, index_selected, index_selected_owners, selects
@@ -207,7 +208,12 @@ class _Grouping:
             return draft
         if gitops:
             return self._units.find(gitops, (kind, item.namespace, item.name))
-        return self._find_by_release(item) or self._find_by_labels(item)
+        return self._find_by_release(item) or self._find_by_labels(item) or self._find_by_operator(item)
+
+    def _find_by_operator(self, item: Tracked) -> Draft | None:
+        """Return the application of the operator that created an object beside itself."""
+        operator = find_operator(self._facts, item)
+        return self._find(key_of(operator)) if operator and operator.namespace == item.namespace else None
 
     def _find_by_release(self, item: Tracked) -> Draft | None:
         marks = item.tracking
@@ -282,7 +288,8 @@ class _Grouping:
         for key, workload in self._workloads.items():
             draft = self._by_object[key]
             is_scheduled_run = workload.owner and workload.owner.kind == "CronJob"
-            if draft and is_scheduled_run:
+            is_operators_run = workload.kind == "Job" and workload.tracking.made_by
+            if draft and (is_scheduled_run or is_operators_run):
                 draft.scheduled_jobs.append(workload)
             elif draft:
                 draft.workloads.append(workload)

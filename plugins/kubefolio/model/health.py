@@ -132,7 +132,9 @@ def _judge_parts(draft: Draft, facts: FactSet) -> Iterator[PartHealth]:
 def _list_current_jobs(draft: Draft) -> list[Workload]:
     """Return the Jobs without those that a later run has replaced, as `migrate-42` replaces `migrate-41`."""
     latest: dict[tuple[str, ...], Workload] = {}
-    for job in sort_latest_first([workload for workload in draft.workloads if workload.kind == "Job"]):
+    jobs = [workload for workload in draft.workloads if workload.kind == "Job"]
+    jobs += [job for job in draft.scheduled_jobs if not job.owner or job.owner.kind != "CronJob"]
+    for job in sort_latest_first(jobs):
         stem = (word for word in job.name.split("-") if word.isalpha())
         images = (parse_image(container.image).repository for container in job.containers)
         latest.setdefault((job.namespace, *stem, *images), job)
