@@ -60,7 +60,7 @@
   resources: [helmreleases]
   verbs: [list]
 - apiGroups: [k8up.io]
-  resources: [snapshots]
+  resources: [backups, snapshots]
   verbs: [list]
 - apiGroups: [kopiur.home-operations.com]
   resources: [clusterrepositories, repositories, snapshotpolicies]

@@ -103,7 +103,7 @@ def test_a_restore_without_volumes_is_filtered(switch, value):
         ({"includedResources": ["secrets"], "defaultVolumesToFsBackup": True}, 0),
         ({"includedResources": ["PersistentVolumeClaim"]}, 1),
         ({"includedResources": ["pv"]}, 1),
-        ({"excludedResources": ["pvc", "pv"]}, 0),
+        ({"excludedResources": ["pvc", "pv", "po"]}, 0),
         ({"excludedNamespaceScopedResources": ["*"]}, 0),
         ({"snapshotVolumes": False, "defaultVolumesToRestic": True}, 1),
         ({"snapshotVolumes": False, "defaultVolumesToFsBackup": True, "excludedResources": ["pods"]}, 0),

@@ -91,6 +91,30 @@ def script_on_node(image="alpine:3"):
     return [thing("batch/v1", "CronJob", "ops/backup", {"jobTemplate": {"spec": {"template": pod}}})]
 
 
+def created(time, objects):
+    """Return objects, the first of which was created at this time."""
+    objects[0]["metadata"]["creationTimestamp"] = time
+    return objects
+
+
+def excluded(objects):
+    objects[0]["metadata"]["labels"] = {"velero.io/exclude-from-backup": "true"}
+    return objects
+
+
+def k8up_run(reason="Succeeded"):
+    status = {"conditions": [{"type": "Completed", "status": "True", "reason": reason}]}
+    return [thing("k8up.io/v1", "Backup", "shop/a", status=status, creationTimestamp=NIGHT)]
+
+
+def two_targets(chosen):
+    longhorn_volume, nas = longhorn("nfs://nas:/b", available=False)
+    _, cloud = longhorn("azblob://b@core.windows.net/")
+    cloud["metadata"]["name"] = "cloud"
+    return [longhorn_volume | {"spec": {"backupTargetName": chosen}}, nas, cloud]
+
+
+SKIPPED = {"result": "Successful", "logs": "== Directory is empty skipping backup ==="}
 NONE = (False, False)
 NOT_KNOWN = (None, None)
 SOMEWHERE = (True, None)
@@ -125,6 +149,29 @@ CASES = {
     "claim without an owner": (volume() + barman(""), OFF_CLUSTER),
     "script on a node": (volume() + script_on_node(), NOT_KNOWN),
     "Longhorn's CronJob": (volume() + script_on_node("longhornio/longhorn-manager:v1.9.0"), NONE),
+    "snapshot of a claim that's gone": (created(LATER, volume(EBS)) + velero(1), NOT_KNOWN),
+    "new claim beside an old one": (created(LATER, volume(EBS)) + volume(EBS, "old") + velero(1), NONE),
+    "old claim beside a new one": (volume(EBS) + created(LATER, volume(EBS, "new")) + velero(1), OFF_CLUSTER),
+    "excluded claim": (excluded(volume(EBS)) + velero(1), NONE),
+    "claim beside an excluded one": (volume(EBS) + excluded(volume(EBS, "other")) + velero(1), OFF_CLUSTER),
+    "driver without snapshots": (volume("efs.csi.aws.com") + velero(1), NONE),
+    "spare snapshots of mixed drivers": (volume("disk.example.com") + volume(EBS, "other") + velero(3), NOT_KNOWN),
+    "snapshots by label": (volume(EBS) + velero(1, labelSelector={"matchLabels": {"a": "b"}}), NOT_KNOWN),
+    "empty selector": (volume(EBS) + velero(1, labelSelector={}), OFF_CLUSTER),
+    "snapshots by policy": (volume(EBS) + velero(1, resourcePolicy={"name": "skip"}), NOT_KNOWN),
+    "upload of a namesake": (created(LATER, volume()) + data_mover(), NOT_KNOWN),
+    "VolSync of a namesake": (created(LATER, volume()) + volsync(), NOT_KNOWN),
+    "K8up of a namesake": (created(LATER, volume()) + k8up("nas"), NOT_KNOWN),
+    "kopiur of a namesake": (created(LATER, volume()) + kopiur(""), NOT_KNOWN),
+    "new claim on Longhorn's old volume": (created(LATER, volume()) + longhorn("s3://b@eu/"), SOMEWHERE),
+    "new replica": (created(LATER, volume()) + barman(""), OFF_CLUSTER),
+    "new database": (volume() + created(LATER, barman("")), NOT_KNOWN),
+    "empty for VolSync": (volume() + volsync(latestMoverStatus=SKIPPED), NOT_KNOWN),
+    "K8up without snapshot sync": (volume() + k8up_run(), NOT_KNOWN),
+    "K8up that failed": (volume() + k8up_run("Failed"), NONE),
+    "K8up of another claim": (volume() + k8up_run() + k8up("nas", "/data/other"), NONE),
+    "own target is up": (volume() + two_targets("cloud"), OFF_CLUSTER),
+    "own target is down": (volume() + two_targets("default"), NOT_KNOWN),
     "script": ([*volume(), thing("batch/v1", "CronJob", "shop/ordersdump")], NOT_KNOWN),
 }
 """Objects, and whether they show a backup and one off-cluster; None if that's not known."""

@@ -46,9 +46,7 @@ def test_the_objects_decide(objects, expected):
     assert judge(read_objects(objects)) == expected
 
 
-@pytest.mark.parametrize(
-    "case", ["data mover", "kopiur", "K8up", "Barman plugin", "claim without an owner", "Kasten", "script"]
-)
+@pytest.mark.parametrize("case", CASES)
 def test_aliases_change_no_verdict(case):
     objects, expected = CASES[case]
     facts = read_objects(objects)

@@ -10,6 +10,7 @@ from kubefolio.facts.backups import (
     DatabaseBackupRun,
     ObjectStore,
     RecoveryWindow,
+    ResticRun,
     ResticSnapshot,
     SnapshotPolicy,
 )
@@ -145,6 +146,7 @@ def _more_storage() -> dict[str, Reading[Any]]:
         "kopiur_policies": found(SnapshotPolicy(db, data, ((db, data),), False, ((db, db),), None)),
         "kopiur_repositories": found(BackupRepository(db, db, "cluster")),
         "kopiur_cluster_repositories": found(BackupRepository(U(""), U("default"), "outside")),
+        "k8up_backups": found(ResticRun(db, db, None, False)),
         "k8up_snapshots": found(ResticSnapshot(db, db, (data,), None, "unknown")),
         "ceph_clusters": found(CephCluster(rook, rook, U("HEALTH_OK"), False, 900 * GIB, 90 * GIB)),
         "ceph_block_pools": found(CephPool(rook, data, data, spares=2)),

@@ -8,6 +8,7 @@ import msgspec
 
 from kubefolio.facts.base import Namespaced, Untrusted
 from kubefolio.facts.editions import Name, Public
+from kubefolio.facts.selector import Selector
 
 Destination = Literal["outside", "cluster", "snapshot", "unknown"]
 """Where a copy is kept: off-cluster, elsewhere in the cluster, in the volume's own storage, or nobody can tell.
@@ -43,6 +44,22 @@ class ResticSnapshot(Namespaced, frozen=True):
     destination: Public[Destination]
 
 
+class ResticRun(Namespaced, frozen=True):
+    """A Backup of K8up. It doesn't say which volumes it saved."""
+
+    created_at: Public[datetime | None]
+    succeeded: Public[bool]
+
+
+class WalArchiving(msgspec.Struct, frozen=True):
+    """How a database's continuous archiving fares."""
+
+    works: Public[bool]
+    since: Public[datetime | None]
+    timeout_s: Public[int]
+    """How long a change may wait to be archived; 0 if there's no known limit."""
+
+
 class DatabaseBackupRun(Namespaced, frozen=True):
     """A Backup of CloudNativePG."""
 
@@ -68,6 +85,37 @@ class ObjectStore(Namespaced, frozen=True):
     windows: Public[tuple[RecoveryWindow, ...]]
 
 
+class Trait(msgspec.Struct, frozen=True, omit_defaults=True):
+    """A setting in Git that decides whether a backup copies a volume, such as an annotation that opts out."""
+
+    kind: Public[str]
+    name: Name[Untrusted] = Untrusted("")
+    """What it refers to, if anything."""
+
+
+Scope = Literal["cluster", "class", "volume", "claim", "pod"]
+
+
+class VolumeTraits(msgspec.Struct, frozen=True, omit_defaults=True):
+    """What one object in Git says about some volumes."""
+
+    scope: Public[Scope]
+    namespace: Name[Untrusted] = Untrusted("")
+    name: Name[Untrusted] = Untrusted("")
+    """Of the class, volume or claim. A pod has that of the claim that it mounts, and the default class has none."""
+    traits: Public[tuple[Trait, ...]] = ()
+    labels: Name[tuple[tuple[Untrusted, Untrusted], ...]] = ()
+
+
+class CopyMethod(msgspec.Struct, frozen=True, omit_defaults=True):
+    """One way in which a backup gets at data. It works for volumes with all traits of `needs` and none of `unless`."""
+
+    needs: Public[tuple[Trait, ...]] = ()
+    unless: Public[tuple[Trait, ...]] = ()
+    finds_by: Public[tuple[Scope, ...]] = ()
+    """The objects of which the backup must select one; empty if it needs none."""
+
+
 class DeclaredBackup(msgspec.Struct, frozen=True, omit_defaults=True):
     """A backup that Git asks for. Whether it ever ran is unknown."""
 
@@ -79,6 +127,14 @@ class DeclaredBackup(msgspec.Struct, frozen=True, omit_defaults=True):
     excluded: Name[tuple[Untrusted, ...]] = ()
     storage: Public[str] = ""
     """Limits it to storage classes with this word in their name."""
+    claims: Name[tuple[Untrusted, ...]] = ()
+    """Limits it to these claims."""
+    database: Public[Trait | None] = None
+    """Limits it to the claims of a database, which have this trait."""
+    selectors: Public[tuple[Selector, ...]] = ()
+    """Limits it to what one of them selects."""
+    methods: Public[tuple[CopyMethod, ...]] = ()
+    """One of them must work. Empty if there are no conditions, or none were recorded."""
 
 
 class StatedBackups(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

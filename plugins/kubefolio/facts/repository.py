@@ -5,7 +5,7 @@ from typing import Literal
 
 import msgspec
 
-from kubefolio.facts.backups import DeclaredBackup
+from kubefolio.facts.backups import DeclaredBackup, VolumeTraits
 from kubefolio.facts.base import NOT_RECORDED, Missing, Untrusted
 from kubefolio.facts.dependencies import Connection, Mention, Offer
 from kubefolio.facts.editions import AliasedImage, AliasedUrl, Message, Name, Private, Public, ReadmeText, Reason
@@ -163,6 +163,7 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """The claims that its manifests and values name, whoever declares those."""
     is_rendered: Public[bool | Missing] = NOT_RECORDED
     """False if charts or remote bases may add objects that Git doesn't show."""
+    volume_traits: Public[tuple[VolumeTraits, ...]] = ()
 
     @property
     def cluster(self) -> object:

@@ -4,7 +4,7 @@ from datetime import datetime
 
 import msgspec
 
-from kubefolio.facts.backups import Destination
+from kubefolio.facts.backups import Destination, WalArchiving
 from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
 from kubefolio.facts.editions import AliasedNode, Name, Private, Public
 from kubefolio.facts.scheduling import VolumeRules
@@ -29,6 +29,9 @@ class VolumeClaim(Tracked, frozen=True):
     stated_backup: Public[bool] = False
     """Whether the option `backups` says that it's backed up."""
     stated_off_cluster: Public[bool] = False
+    created_at: Public[datetime | None] = None
+    excluded_from_backup: Public[bool | Missing] = NOT_RECORDED
+    """Whether a label keeps it out of Velero's backups."""
 
     @property
     def has_volume(self) -> bool:
@@ -71,6 +74,8 @@ class LonghornVolume(Namespaced, frozen=True):
     state: Public[Untrusted | Missing] = NOT_RECORDED
     robustness: Public[Untrusted | Missing] = NOT_RECORDED
     size_bytes: Public[int | Missing] = NOT_RECORDED
+    backup_target: Name[Untrusted] = Untrusted("")
+    """Empty if it wasn't recorded, and before Longhorn 1.8, which had only one."""
 
 
 class LonghornReplica(Namespaced, frozen=True):
@@ -138,6 +143,9 @@ class Backup(Namespaced, frozen=True):
     location: Name[Untrusted | Missing] = NOT_RECORDED
     moves_data: Public[bool | Missing] = NOT_RECORDED
     """Whether the data mover uploads its snapshots."""
+    started_at: Public[datetime | None] = None
+    is_selective: Public[bool | Missing] = NOT_RECORDED
+    """Whether labels or a volume policy choose among the volumes of its namespaces."""
 
 
 class VolumeBackup(Namespaced, frozen=True):
@@ -183,6 +191,9 @@ class Database(Namespaced, frozen=True):
     """Its name in that store; empty for its own."""
     last_archive_at: Public[datetime | Missing | None] = NOT_RECORDED
     last_snapshot_at: Public[datetime | Missing | None] = NOT_RECORDED
+    created_at: Public[datetime | None] = None
+    wal_archiving: Public[WalArchiving | None] = None
+    """None if it's off, hasn't reported, or wasn't recorded."""
 
 
 class ReplicationSource(Namespaced, frozen=True):
@@ -193,6 +204,8 @@ class ReplicationSource(Namespaced, frozen=True):
     """When the last successful copy ended."""
     failed_at: Public[datetime | None] = None
     """When the last run began, if it failed."""
+    found_empty: Public[bool | Missing] = NOT_RECORDED
+    """Whether the last run skipped the volume, which VolSync reports as a success."""
 
 
 class DatabaseBackup(Namespaced, frozen=True):

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from kubefolio.facts.backups import DeclaredBackup
+from kubefolio.facts.backups import DeclaredBackup, Trait
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod, Workload
@@ -58,6 +58,8 @@ class Integration:
     list_backup_schedules: Callable[[FactSet], Iterable[Reference]] = _no_evidence
     list_restores: Callable[[FactSet], Iterable[Restores]] = _no_evidence
     declare_backups: Callable[[Manifest], Iterable[DeclaredBackup]] = _no_evidence
+    list_traits: Callable[[Manifest], Iterable[Trait]] = _no_evidence
+    """Finds the settings that the methods of its declared backups depend on."""
     list_redundancy: Callable[[FactSet], Iterable[Redundancy]] = _no_evidence
     list_storage_systems: Callable[[FactSet], Iterable[StorageSystem]] = _no_evidence
     list_disks: Callable[[FactSet], Iterable[NodeDisks]] = _no_evidence

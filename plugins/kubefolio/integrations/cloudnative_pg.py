@@ -82,7 +82,8 @@ def _find_progress(database: Database) -> Progress:
 INTEGRATION = Integration(
     name="CloudNativePG",
     understood=(
-        "The health of each Cluster, and its backups: by the Barman Cloud plugin, the built-in Barman, or as snapshots."
+        "The health of each Cluster, its WAL archiving, and its backups: by the Barman Cloud plugin, the built-in "
+        "Barman, or as snapshots."
     ),
     pod_owner_fields=("databases",),
     list_pod_owners=list_pod_owners,
@@ -111,4 +112,5 @@ INTEGRATION = Integration(
     list_backups=backups.list_backups,
     list_backup_runs=backups.list_backup_runs,
     declare_backups=backups.declare_backups,
+    list_traits=backups.list_traits,
 )

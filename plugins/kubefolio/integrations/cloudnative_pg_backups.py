@@ -3,18 +3,29 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from datetime import datetime
+from dataclasses import replace
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 import msgspec
 
-from kubefolio.facts.backups import DatabaseBackupRun, DeclaredBackup, Destination, ObjectStore, RecoveryWindow
+from kubefolio.facts.backups import (
+    CopyMethod,
+    DatabaseBackupRun,
+    DeclaredBackup,
+    Destination,
+    ObjectStore,
+    RecoveryWindow,
+    Trait,
+    WalArchiving,
+)
+from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import Database, VolumeClaim
 from kubefolio.facts.workloads import Owner
-from kubefolio.integrations.common import Kind, moment, parse_moment
+from kubefolio.integrations.common import ConditionWire, Kind, find_condition, moment, parse_moment
 from kubefolio.integrations.decode import Text, Wire, convert
 from kubefolio.integrations.destinations import agree_on, locate_address, locate_snapshot
 from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
@@ -22,6 +33,16 @@ from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, BackupRun, 
 TOOL = "CloudNativePG"
 CLAIM = re.compile(r"(?P<database>.+)-\d+(-wal|-tbs-.+)?")
 """The claims of an instance: its data, its WAL and its tablespaces."""
+_OLDER = Missing("its last backup is older than the database", "undecidable")
+_INSTANCE = "cnpg-instance"
+_DURATION = re.compile(r"(\d{1,5}) *(|s|min|h|d)")
+_UNIT_S = {"": 1, "s": 1, "min": 60, "h": 3600, "d": 86400}
+_METHOD_SETTINGS = {
+    "barmanObjectStore": "backup.barmanObjectStore",
+    "volumeSnapshot": "backup.volumeSnapshot",
+    "plugin": "plugins",
+}
+"""What a Cluster must have for each method of backup."""
 
 
 class ParametersWire(Wire):
@@ -91,6 +112,25 @@ def _read_windows(windows: dict[str, WindowWire] | None) -> tuple[RecoveryWindow
     )
 
 
+def _read_archiving(
+    barman: BarmanWire | None,
+    plugins: list[PluginWire] | None,
+    skipping: str | None,
+    timeout: str | int | None,
+    conditions: list[ConditionWire] | None,
+) -> WalArchiving | None:
+    """Read the condition, which also says that archiving works if there's nowhere to archive to."""
+    condition = find_condition(conditions, "ContinuousArchiving")
+    if not archives(barman, None, plugins) or skipping == "enabled" or condition.status not in ("True", "False"):
+        return None
+    duration = _DURATION.fullmatch("5min" if timeout is None else str(timeout))
+    return WalArchiving(
+        works=condition.status == "True",
+        since=parse_moment(condition.last_transition_time),
+        timeout_s=int(duration[1]) * _UNIT_S[duration[2]] if duration else 0,
+    )
+
+
 BARMAN = "spec.backup.barmanObjectStore"
 CLUSTER_FIELDS = {
     "archives": convert(archives, BARMAN, "spec.backup.volumeSnapshot", "spec.plugins"),
@@ -99,6 +139,14 @@ CLUSTER_FIELDS = {
     "server": convert(_read_server, "spec.plugins"),
     "last_archive_at": moment("status.lastSuccessfulBackupByMethod.barmanObjectStore"),
     "last_snapshot_at": moment("status.lastSuccessfulBackupByMethod.volumeSnapshot"),
+    "wal_archiving": convert(
+        _read_archiving,
+        BARMAN,
+        "spec.plugins",
+        "metadata.annotations[cnpg.io/skipWalArchiving]",
+        "spec.postgresql.parameters.archive_timeout",
+        "status.conditions",
+    ),
 }
 KINDS = (
     Kind(
@@ -134,6 +182,10 @@ class _History:
         self._runs: dict[tuple[str, str], list[DatabaseBackupRun]] = defaultdict(list)
         for run in seen(facts.database_backup_runs):
             self._runs[run.namespace, run.database].append(run)
+
+    def locate_archive(self, database: Database) -> Destination:
+        store = self._stores.get((database.namespace, str(database.object_store)))
+        return store.destination if store else agree_on([database.destination])
 
     def of(self, database: Database) -> Iterator[_Attempt]:
         store = self._stores.get((database.namespace, str(database.object_store)))
@@ -216,7 +268,10 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                     yield BackupDoubt(gap, claim.namespace, claim.name)
                     continue
                 destination = locate_snapshot(drivers.get(claim.volume, ""))
-            if destination:
+            if destination and database.created_at and attempt.at < database.created_at:
+                yield BackupDoubt(_OLDER, claim.namespace, claim.name)
+            elif destination:
+                is_with_archive = destination == history.locate_archive(database)
                 yield BackupCopy(
                     by=f"{TOOL} {database.name}",
                     last=attempt.at,
@@ -224,19 +279,52 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                     claim=(claim.namespace, claim.name),
                     evidence=(attempt.shown_by,),
                     destination=destination,
+                    is_by_name=False,  # a new replica has the same data
+                    replays_until=_find_archive_end(facts, database, attempt.at) if is_with_archive else None,
                 )
 
 
+def _find_archive_end(facts: FactSet, database: Database, backed_up_at: datetime) -> datetime | None:
+    """Return until when all changes are archived, if that's after a backup. Only a running instance reports."""
+    archiving = database.wal_archiving
+    if archiving is None or not archiving.timeout_s or not database.ready:
+        return None
+    worked_at = facts.databases.origin.observed_at if archiving.works else archiving.since
+    delay = timedelta(seconds=archiving.timeout_s)
+    return worked_at - delay if worked_at and worked_at - backed_up_at > delay else None
+
+
 def list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
-    """Yield the last backup of a database for each of its claims, if it failed."""
+    """Yield the last backup of a database and its WAL archiving for each of its claims, if they failed."""
     history = _History(facts)
     for claim, database in _list_claims(facts):
         last = max(history.of(database), key=lambda attempt: attempt.at, default=None)
         if last and last.destination is None:
             yield BackupRun.failed(TOOL, last.at, (claim.namespace, claim.name))
+        archiving = database.wal_archiving
+        if archiving and not archiving.works and archiving.since:
+            yield replace(BackupRun.failed(TOOL, archiving.since, (claim.namespace, claim.name)), is_archiving=True)
 
 
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
     """Yield a ScheduledBackup, unless it's suspended."""
     if manifest.is_a("postgresql.cnpg.io", "ScheduledBackup") and manifest.get("suspend") is not True:
-        yield DeclaredBackup(TOOL, manifest.kind, manifest.name)
+        method = manifest.text("method") or "barmanObjectStore"
+        if method in _METHOD_SETTINGS:
+            name = manifest.text("cluster.name")
+            methods = (CopyMethod(unless=(_name_lack(method, manifest.namespace, name),)),)
+            yield DeclaredBackup(TOOL, manifest.kind, manifest.name, database=Trait(_INSTANCE, name), methods=methods)
+
+
+def list_traits(manifest: Manifest) -> Iterator[Trait]:
+    """Yield the methods of backup that a Cluster isn't set up for, and the Cluster that a claim is named after."""
+    if manifest.is_a("", "PersistentVolumeClaim") and (match := CLAIM.fullmatch(manifest.name)):
+        yield Trait(_INSTANCE, Text(match["database"]))
+    if manifest.is_a("postgresql.cnpg.io", "Cluster"):
+        for method, path in _METHOD_SETTINGS.items():
+            if manifest.get(path) is None:
+                yield _name_lack(method, manifest.namespace, manifest.name)
+
+
+def _name_lack(method: str, namespace: str, database: str) -> Trait:
+    return Trait(f"cnpg-no-{method}", Text(f"{namespace}/{database}"))

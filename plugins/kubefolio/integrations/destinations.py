@@ -45,6 +45,11 @@ CLOUD_DISKS = frozenset(
 """CSI drivers whose snapshots outlive the volume and the cluster."""
 LOCAL_SNAPSHOTS = re.compile(r"csi\.ceph\.com|longhorn|openebs|topolvm|hostpath|linstor")
 """CSI drivers whose snapshots are on the disks of the volume."""
+WITHOUT_SNAPSHOTS = re.compile(
+    r"local-path|local-storage|no-provisioner|openebs-hostpath|openebs\.io/local|microk8s.*hostpath"
+    r"|nfs-client|nfs-subdir|\b(smb|efs|s3)\.csi\."
+)
+"""Provisioners that can't take snapshots, and the usual names of their classes."""
 
 
 def locate_address(address: str | None) -> Destination:

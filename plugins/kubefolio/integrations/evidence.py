@@ -1,13 +1,17 @@
 """What integrations tell the model, in terms that are the same for every tool."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from fnmatch import fnmatchcase
 from typing import Self
 
+import msgspec
+
 from kubefolio.facts.backups import Destination
 from kubefolio.facts.base import Missing, Namespaced, Untrusted
+from kubefolio.facts.selector import Requirement, Selector
+from kubefolio.integrations.common import SelectorWire, selector
 
 ClaimKey = tuple[str, str]
 """Namespace and name of a volume claim."""
@@ -38,6 +42,10 @@ class BackupCopy:
     claim: ClaimKey = ("", "")
     evidence: tuple[Reference, ...] = ()
     destination: Destination = "unknown"
+    is_by_name: bool = True
+    """Whether only the claim's name ties it to the volume: an earlier claim may have had that name."""
+    replays_until: datetime | None = None
+    """How far a database's archived log takes a restore beyond `last`."""
 
 
 @dataclass(frozen=True)
@@ -54,6 +62,8 @@ class BackupRun:
     """Tells whether it was meant to back up a namespace."""
     claim: ClaimKey | None = None
     """Set if it was for one claim only."""
+    is_archiving: bool = False
+    """Whether it's a database's continuous archiving, which has been failing since `ended_at`."""
 
     @classmethod
     def failed(cls, tool: str, time: datetime, claim: ClaimKey) -> Self:
@@ -137,6 +147,10 @@ class Manifest:
     namespace: Untrusted
     name: Untrusted
     spec: object
+    labels: Mapping[str, str] = field(default_factory=dict)
+    annotations: Mapping[str, str] = field(default_factory=dict)
+    volume: str = ""
+    """A pod is seen once for each claim, which it mounts under this name. Empty if a chart chooses the name."""
 
     def is_a(self, group: str, kind: str) -> bool:
         """Return whether it's of this kind."""
@@ -148,6 +162,24 @@ class Manifest:
         for key in path.split("."):
             value = value.get(key) if isinstance(value, dict) else None
         return value
+
+    def parts(self, path: str) -> list[Self]:
+        """Return each mapping at a path, which has a list or a single one, as the spec of a manifest like this."""
+        value = self.get(path)
+        items = value if isinstance(value, list) else [value]
+        return [replace(self, spec=item) for item in items if isinstance(item, dict)]
+
+    def selectors(self, path: str) -> tuple[Selector, ...]:
+        """Return the label selectors at a path. An invalid one selects nothing."""
+        try:
+            return tuple(selector(msgspec.convert(part.spec, SelectorWire)) for part in self.parts(path))
+        except msgspec.ValidationError:
+            return (Selector(expressions=(Requirement(Untrusted(""), Untrusted("In"), ()),)),)
+
+    def text(self, path: str) -> Untrusted:
+        """Return the string at a path; empty for anything else."""
+        value = self.get(path)
+        return Untrusted(value if isinstance(value, str) else "")
 
     def texts(self, path: str) -> tuple[Untrusted, ...]:
         """Return the strings in the list at a path."""

@@ -95,7 +95,9 @@ def list_backup_schedules(facts: FactSet) -> Iterator[Reference]:
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
     """Yield a SnapshotPolicy, unless it's suspended."""
     if manifest.is_a(GROUP, "SnapshotPolicy") and manifest.get("suspend") is not True:
-        yield DeclaredBackup("kopiur", manifest.kind, manifest.name)
+        names = [source.text("pvc.name") for source in manifest.parts("sources")]
+        claims = tuple(names) if all(names) else ()
+        yield DeclaredBackup("kopiur", manifest.kind, manifest.name, claims=claims)
 
 
 INTEGRATION = Integration(

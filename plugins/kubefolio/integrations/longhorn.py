@@ -3,8 +3,10 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+import msgspec
+
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import DeclaredBackup, Destination
+from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import NOT_STATED
 from kubefolio.facts.factset import FactSet
@@ -29,6 +31,10 @@ DEFAULT_GROUP = "default"
 COPIES = frozenset({"backup", "backup-force-create"})
 """Tasks of recurring jobs that copy data to a backup target; snapshots stay on the same disks."""
 UNAVAILABLE = Missing("Longhorn can't reach its backup target", "not-reported")
+_JOB = "recurring-job.longhorn.io"
+_GROUP = "recurring-job-group.longhorn.io"
+_ON_LONGHORN = Trait("longhorn-volume")
+_OWN_JOBS = Trait("longhorn-own-jobs")
 
 
 def enabled(prefix: str) -> Conversion:
@@ -58,14 +64,15 @@ def total(field: str) -> Conversion:
 
 
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
-    """Yield the last backup of each claim, if a backup target is available."""
-    targets = seen(facts.longhorn_backup_targets)
+    """Yield the last backup of each claim, if its backup target is available."""
+    all_targets = seen(facts.longhorn_backup_targets)
     volumes = {volume.name: volume for volume in seen(facts.longhorn_volumes)}
     jobs = [job for job in seen(facts.longhorn_jobs) if job.task in COPIES]
     for claim in seen(facts.volume_claims):
         volume = volumes.get(claim.volume)
         if volume is None or volume.last_backup_at is None:
             continue
+        targets = [target for target in all_targets if volume.backup_target in ("", target.name)]
         if not any(target.available for target in targets):
             yield BackupDoubt(UNAVAILABLE, claim.namespace, claim.name)
             continue
@@ -77,6 +84,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             claim=(claim.namespace, claim.name),
             evidence=(Reference.to("Volume", volume),),
             destination=agree_on(target.destination for target in targets),
+            is_by_name=False,
         )
 
 
@@ -93,11 +101,53 @@ def _locate_target(url: str | None) -> Destination:
 
 
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
-    """Yield a recurring job that backs up volumes by default."""
-    if not manifest.is_a("longhorn.io", "RecurringJob"):
+    """Yield a recurring job that backs up volumes."""
+    if not manifest.is_a("longhorn.io", "RecurringJob") or manifest.text("task") not in COPIES:
         return
-    if str(manifest.get("task")) in COPIES and DEFAULT_GROUP in manifest.texts("groups"):
-        yield DeclaredBackup("Longhorn", manifest.kind, manifest.name, included=(Text("*"),), storage="longhorn")
+    groups = manifest.texts("groups")
+    choices = [Trait(_JOB, manifest.name), *(Trait(_GROUP, group) for group in groups)]
+    methods = [CopyMethod(needs=(choice,)) for choice in choices]
+    if DEFAULT_GROUP in groups:
+        methods.append(CopyMethod(needs=(_ON_LONGHORN,), unless=(_OWN_JOBS,)))
+    yield DeclaredBackup("Longhorn", manifest.kind, manifest.name, included=(Text("*"),), methods=tuple(methods))
+
+
+def list_traits(manifest: Manifest) -> Iterator[Trait]:
+    """Yield whether a claim or a class is Longhorn's, and the jobs and groups that it chooses."""
+    if manifest.is_a("", "PersistentVolumeClaim"):
+        storage = manifest.get("storageClassName")
+        choices = list(_list_claim_choices(manifest))
+    elif manifest.is_a("storage.k8s.io", "StorageClass"):
+        storage = manifest.get("provisioner")
+        choices = _list_class_choices(manifest)
+    else:
+        return
+    if "longhorn" in str(storage):
+        yield _ON_LONGHORN
+    if choices:
+        yield from (_OWN_JOBS, *choices)
+
+
+def _list_claim_choices(claim: Manifest) -> Iterator[Trait]:
+    if claim.labels.get(f"{_JOB}/source") != "enabled":  # only then does its volume take over its labels
+        return
+    for key, value in claim.labels.items():
+        kind, _, name = key.partition("/")
+        if kind in (_JOB, _GROUP) and name != "source" and value == "enabled":
+            yield Trait(kind, Text(name))
+
+
+class _ChoiceWire(Wire):
+    name: str = ""
+    is_group: bool = False
+
+
+def _list_class_choices(storage_class: Manifest) -> list[Trait]:
+    try:
+        choices = msgspec.json.decode(storage_class.text("parameters.recurringJobSelector"), type=list[_ChoiceWire])
+    except msgspec.DecodeError:
+        return []
+    return [Trait(_GROUP if choice.is_group else _JOB, Text(choice.name)) for choice in choices]
 
 
 def list_redundancy(facts: FactSet) -> Iterator[Redundancy]:
@@ -128,7 +178,7 @@ INTEGRATION = Integration(
     name="Longhorn",
     understood=(
         "Volumes, replicas and disks, what it does about a lost node, "
-        "and each volume's last backup while a backup target is available."
+        "and each volume's last backup while its backup target is available."
     ),
     kinds=(
         SETTINGS,
@@ -139,10 +189,11 @@ INTEGRATION = Integration(
             claim="status.kubernetesStatus.pvcName",
             written_bytes=default("status.actualSize", NOT_STATED),
             replicas="spec.numberOfReplicas",
-            jobs=enabled("recurring-job.longhorn.io/"),
-            groups=enabled("recurring-job-group.longhorn.io/"),
+            jobs=enabled(f"{_JOB}/"),
+            groups=enabled(f"{_GROUP}/"),
             last_backup_at=moment("status.lastBackupAt"),
             state="status.state",
+            backup_target="spec.backupTargetName",
             robustness="status.robustness",
             size_bytes=convert(_parse_size, "spec.size"),
         ),
@@ -192,6 +243,7 @@ INTEGRATION = Integration(
     list_backups=list_backups,
     declare_backups=declare_backups,
     list_disks=_list_disks,
+    list_traits=list_traits,
     list_redundancy=list_redundancy,
     list_volume_places=list_volume_places,
     list_volume_releases=list_volume_releases,

@@ -2,12 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import DeclaredBackup, Destination
+from kubefolio.facts.backups import Destination
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -17,29 +16,25 @@ from kubefolio.integrations.common import (
     LABELS,
     Kind,
     OwnerReference,
+    SelectorWire,
     label,
+    selector,
 )
-from kubefolio.integrations.decode import Text, Wire, convert
-from kubefolio.integrations.destinations import agree_on, locate_address, locate_snapshot
+from kubefolio.integrations.decode import Wire, convert
+from kubefolio.integrations.destinations import WITHOUT_SNAPSHOTS, agree_on, locate_address, locate_snapshot
 from kubefolio.integrations.evidence import (
     BackupCopy,
     BackupDoubt,
     BackupRun,
     ClaimKey,
-    Manifest,
     Reference,
     Restores,
     is_included,
 )
+from kubefolio.integrations.velero_schedules import declare_backups, list_traits
 
 VELERO = "velero.io/v1"
 CLOUDS = frozenset({"aws", "azure", "gcp"})
-_VOLUME_RESOURCES = {
-    "pods": {"*", "po", "pod", "pods"},
-    "claims": {"*", "pvc", "persistentvolumeclaim", "persistentvolumeclaims"},
-    "volumes": {"*", "pv", "persistentvolume", "persistentvolumes"},
-}
-"""The names in a resource filter that mean each kind through which Velero finds data."""
 UNNAMED = Missing("Velero doesn't say which volumes a backup holds", "not-reported")
 
 
@@ -103,10 +98,28 @@ def _list_snapshots(
         lacks_uploads = not has_uploads and backup.phase == "Completed"  # as after a sync from the bucket
         if lacks_uploads or backup.snapshots:  # a provider's own snapshots aren't moved
             yield from (BackupDoubt(UNNAMED, *claim) for claim in drivers)
-    elif backup.snapshots >= len(drivers) and backup.phase == "Completed":
-        yield from _list_copies(backup, {claim: locate_snapshot(driver) for claim, driver in drivers.items()})
     elif backup.snapshots:
-        yield from (BackupDoubt(UNNAMED, *claim) for claim in drivers if locate_snapshot(drivers[claim]) != "snapshot")
+        newer = _find_newer_claims(facts, backup)
+        candidates = {claim: driver for claim, driver in drivers.items() if claim not in newer}
+        if not _has_snapshot_of_each(backup, candidates):
+            candidates = {}
+        yield from _list_copies(backup, {claim: locate_snapshot(driver) for claim, driver in candidates.items()})
+        if backup.snapshots > len(candidates):  # a newer claim may have been restored from one of the others
+            lasting = [claim for claim in drivers if locate_snapshot(drivers[claim]) != "snapshot"]
+            yield from (BackupDoubt(UNNAMED, *claim) for claim in lasting if claim not in candidates)
+
+
+def _find_newer_claims(facts: FactSet, backup: Backup) -> set[ClaimKey]:
+    start = backup.started_at or backup.completed_at
+    claims = [claim for claim in seen(facts.volume_claims) if start and claim.created_at and claim.created_at > start]
+    return {(claim.namespace, claim.name) for claim in claims}
+
+
+def _has_snapshot_of_each(backup: Backup, drivers: dict[ClaimKey, str]) -> bool:
+    """Return whether its count shows that. It includes claims that are gone, which may hide some that it left out."""
+    if backup.phase != "Completed" or backup.is_selective is True or backup.snapshots < len(drivers):
+        return False
+    return backup.snapshots == len(drivers) or len(set(drivers.values())) == 1
 
 
 def _has_wildcards(backup: Backup) -> bool:
@@ -129,10 +142,11 @@ def _list_copies(backup: Backup, destinations: dict[ClaimKey, Destination]) -> I
 
 
 def _find_drivers(facts: FactSet) -> dict[ClaimKey, str]:
-    """Return the CSI driver of each claim that has one."""
-    drivers = {volume.name: volume.driver for volume in seen(facts.volumes) if volume.driver}
-    claims = [claim for claim in seen(facts.volume_claims) if claim.volume in drivers]
-    return {(claim.namespace, claim.name): drivers[claim.volume] for claim in claims}
+    """Return the CSI driver of each claim of which Velero could take a snapshot."""
+    volumes = [volume for volume in seen(facts.volumes) if not WITHOUT_SNAPSHOTS.search(volume.driver)]
+    drivers = {volume.name: volume.driver for volume in volumes if volume.driver}
+    claims = [claim for claim in seen(facts.volume_claims) if claim.excluded_from_backup is not True]
+    return {(claim.namespace, claim.name): drivers[claim.volume] for claim in claims if claim.volume in drivers}
 
 
 def _find_destination(facts: FactSet, backup: Backup) -> Destination:
@@ -206,6 +220,10 @@ def _is_filtered(
     return not has_all_kinds or excludes_volumes or bool(selector or selectors) or False in switches
 
 
+def _is_selective(labels: SelectorWire | None, alternatives: list[Wire] | None, policy: Wire | None) -> bool:
+    return not selector(labels).selects_all or bool(alternatives or policy)
+
+
 def _read_end(phase: str | None, completed: datetime | None, created: datetime | None) -> datetime | None:
     """Return when a backup ended. One that fails validation, as with an unavailable location, never starts."""
     return completed or (created if phase == "FailedValidation" else None)
@@ -229,56 +247,13 @@ def _name_backup(owners: list[OwnerReference] | None, labels: dict[str, str] | N
     return next(names, (labels or {}).get("velero.io/backup-name", ""))
 
 
-def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
-    """Yield the schedules that include volumes, from a manifest or the values of Velero's chart."""
-    schedules = [manifest] if manifest.is_a("velero.io", "Schedule") else []
-    if manifest.is_a("", "velero"):
-        specs = manifest.get("schedules") or manifest.get("velero.schedules")
-        if isinstance(specs, dict):
-            schedules = [replace(manifest, name=Text(name), spec=spec) for name, spec in specs.items()]
-    for schedule in schedules:
-        is_off = schedule.get("paused") is True or schedule.get("disabled") is True
-        if not is_off and _copies_volumes(schedule):
-            yield DeclaredBackup(
-                tool="Velero",
-                kind=Text("Schedule"),
-                name=schedule.name,
-                included=schedule.texts("template.includedNamespaces") or (Text("*"),),
-                excluded=schedule.texts("template.excludedNamespaces"),
-            )
-
-
-def _copies_volumes(schedule: Manifest) -> bool:
-    """Return whether a schedule has a way to copy data, and includes the objects that this way starts from."""
-    copies_files = schedule.get("template.defaultVolumesToFsBackup") or schedule.get("template.defaultVolumesToRestic")
-    if copies_files and _includes_resource(schedule, "pods", "Namespace"):
-        return True
-    if schedule.get("template.snapshotVolumes") is False:
-        return False
-    if _includes_resource(schedule, "claims", "Namespace"):
-        return True
-    # Without their claims, volumes are only sure to be found if a filter asks for them.
-    has_filter = schedule.get("template.includedResources") or schedule.get("template.includedClusterScopedResources")
-    return bool(has_filter) and _includes_resource(schedule, "volumes", "Cluster")
-
-
-def _includes_resource(schedule: Manifest, resource: str, scope: str) -> bool:
-    names = _VOLUME_RESOURCES[resource]
-    for suffix in ("Resources", f"{scope}ScopedResources"):
-        included = {name.lower() for name in schedule.texts(f"template.included{suffix}")}
-        excluded = {name.lower() for name in schedule.texts(f"template.excluded{suffix}")}
-        if names & excluded or (included and not names & included):
-            return False
-    return True
-
-
 BACKUP_NAME = convert(_name_backup, "metadata.ownerReferences", LABELS)
 
 INTEGRATION = Integration(
     name="Velero",
     understood=(
         "File-system backups, the data mover, restores and storage locations; snapshots if a backup has one for "
-        "every CSI volume of its namespaces."
+        "every CSI volume that its namespaces had then."
     ),
     kinds=(
         Kind(
@@ -321,6 +296,8 @@ INTEGRATION = Integration(
             completed_at=convert(_read_end, "status.phase", "status.completionTimestamp", "metadata.creationTimestamp"),
             location="spec.storageLocation",
             moves_data="spec.snapshotMoveData",
+            started_at="status.startTimestamp",
+            is_selective=convert(_is_selective, "spec.labelSelector", "spec.orLabelSelectors", "spec.resourcePolicy"),
             expires_at="status.expiration",
             snapshots=convert(
                 lambda native, csi: (native or 0) + (csi or 0),
@@ -368,4 +345,5 @@ INTEGRATION = Integration(
     list_backup_schedules=list_backup_schedules,
     list_restores=list_restores,
     declare_backups=declare_backups,
+    list_traits=list_traits,
 )

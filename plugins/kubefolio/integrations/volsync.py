@@ -5,18 +5,23 @@ from datetime import datetime
 
 from kubefolio.core.language import mark
 from kubefolio.facts.backups import DeclaredBackup
+from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind, moment, parse_moment
 from kubefolio.integrations.decode import convert
-from kubefolio.integrations.evidence import BackupCopy, BackupRun, Manifest, Reference
+from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
+
+_EMPTY = Missing("VolSync found the volume empty, and saved nothing in its last run", "not-reported")
 
 
-def list_backups(facts: FactSet) -> Iterator[BackupCopy]:
+def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     """Yield the last successful copy of each ReplicationSource."""
     for source in seen(facts.replication_sources):
-        if source.completed_at:
+        if source.found_empty is True:
+            yield BackupDoubt(_EMPTY, source.namespace, source.claim)
+        elif source.completed_at:
             yield BackupCopy(
                 by="VolSync",
                 last=source.completed_at,
@@ -44,7 +49,13 @@ def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
     if not manifest.is_a("volsync.backube", "ReplicationSource"):
         return
     if manifest.get("paused") is not True and manifest.get("syncthing") is None:
-        yield DeclaredBackup("VolSync", manifest.kind, manifest.name)
+        claim = manifest.text("sourcePVC")
+        claims = (claim,) if claim else ()
+        yield DeclaredBackup("VolSync", manifest.kind, manifest.name, claims=claims)
+
+
+def _found_empty(logs: str | None) -> bool:
+    return "Directory is empty skipping backup" in (logs or "")
 
 
 def _read_failure(result: str | None, started: str | None, synced: str | None) -> datetime | None:
@@ -60,6 +71,7 @@ INTEGRATION = Integration(
             "volsync.backube/v1alpha1 ReplicationSource",
             claim="spec.sourcePVC",
             completed_at=moment("status.lastSyncTime"),
+            found_empty=convert(_found_empty, "status.latestMoverStatus.logs"),
             failed_at=convert(
                 _read_failure, "status.latestMoverStatus.result", "status.lastSyncStartTime", "status.lastSyncTime"
             ),

@@ -2,18 +2,21 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
+from datetime import datetime
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import find_gap, pick
+from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Reference, Restores
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
-__all__ = ["BackupCopy", "BackupRun", "Backups", "Restores", "find_backups"]
+__all__ = ["BackupCopy", "BackupRun", "Backups", "Restores", "find_backups", "list_unarchived_databases"]
 
 NO_DESTINATION = Missing("no object that was read shows whether the backup leaves the cluster", "undecidable")
+_OLDER = Missing("its last backup is older than the volume", "undecidable")
 
 
 class Backups:
@@ -28,26 +31,42 @@ class Backups:
         self._copies: dict[ClaimKey, list[BackupCopy]] = defaultdict(list)
         self._doubts: dict[ClaimKey, Missing] = {}
         self._failures: dict[ClaimKey, BackupRun] = {}
+        self._archiving_failures: dict[ClaimKey, datetime] = {}
+        self._created_at: dict[ClaimKey, datetime | None] = {
+            (claim.namespace, claim.name): claim.created_at for claim in seen(facts.volume_claims)
+        }
         self._unread_destinations: dict[str, Missing] = {}
         for integration in INTEGRATIONS:
             if reason := find_gap(*pick(facts, integration.destination_fields)):
                 self._unread_destinations[integration.name] = reason
             self.schedules.extend(integration.list_backup_schedules(facts))
             self.restores.extend(integration.list_restores(facts))
-            for run in integration.list_backup_runs(facts):
-                if run.claim:
-                    self._failures[run.claim] = run
-                else:
-                    self._runs.append(run)
-            for evidence in integration.list_backups(facts):
-                if isinstance(evidence, BackupDoubt):
-                    self._doubts.setdefault((evidence.namespace, evidence.claim), evidence.reason)
-                else:
-                    self._copies[evidence.claim].append(evidence)
+            self._add_runs(integration.list_backup_runs(facts))
+            self._add_copies(integration.list_backups(facts))
             for field, name in integration.backup_fields.items():
                 if reason := find_gap(getattr(facts, field)):
                     self.unread.setdefault(name, reason)
         self._runs.sort(key=lambda run: (run.ended_at, not run.is_complete, run.is_partial, run.errors), reverse=True)
+
+    def _add_runs(self, runs: Iterable[BackupRun]) -> None:
+        for run in runs:
+            if run.claim is None:
+                self._runs.append(run)
+            elif run.is_archiving:
+                self._archiving_failures[run.claim] = run.ended_at
+            else:
+                self._failures[run.claim] = run
+
+    def _add_copies(self, copies: Iterable[BackupCopy | BackupDoubt]) -> None:
+        for copy in copies:
+            if isinstance(copy, BackupDoubt):
+                self._doubts.setdefault((copy.namespace, copy.claim), copy.reason)
+                continue
+            created_at = self._created_at.get(copy.claim)
+            if copy.is_by_name and created_at and copy.last < created_at:  # the volume may have been restored from it
+                self._doubts.setdefault(copy.claim, _OLDER)
+            else:
+                self._copies[copy.claim].append(copy)
 
     def copies_of(self, claim: VolumeClaim) -> tuple[BackupCopy, ...]:
         """Return the last backup of a claim by each schedule and destination, sorted by tool."""
@@ -92,6 +111,10 @@ class Backups:
         """Return the last run for a claim or its namespace, if it failed."""
         return self._failures.get((claim.namespace, claim.name)) or self.last_failure(claim.namespace)
 
+    def archiving_fails_since(self, claim: VolumeClaim) -> datetime | None:
+        """Return since when the database on a claim can't archive its log."""
+        return self._archiving_failures.get((claim.namespace, claim.name))
+
     def last_failure(self, namespace: str | None = None) -> BackupRun | None:
         """Return the last run for a namespace, or the last of all, if it failed."""
         for run in self._runs:
@@ -104,6 +127,12 @@ class Backups:
 def find_backups(facts: FactSet) -> Backups:
     """Return the backups of a cluster."""
     return Backups(facts)
+
+
+def list_unarchived_databases(facts: FactSet, namespace: str) -> list[str]:
+    """Return the names of the databases that make no backups of their own."""
+    databases = [database for database in seen(facts.databases) if database.namespace == namespace]
+    return [database.name for database in databases if not database.archives]
 
 
 def _gather_evidence(copies: Iterable[BackupCopy]) -> tuple[Reference, ...]:

@@ -11,7 +11,7 @@ from kubefolio.facts.storage import LonghornVolume, VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.evidence import NodeDisks, Redundancy, StorageSystem
 from kubefolio.model.backups import BackupCopy, find_backups
-from kubefolio.model.verdict import NotKnown, Shown, Verdict
+from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
 _NOT_JUDGED = NotKnown(NOT_RECORDED)
 
@@ -28,6 +28,7 @@ class Stored:
     backed_up: Verdict[bool] = _NOT_JUDGED
     off_cluster: Verdict[bool] = _NOT_JUDGED
     is_node_bound: bool | Missing = NOT_RECORDED
+    archiving_fails_since: datetime | None = None
 
     @property
     def lacks_backup(self) -> bool:
@@ -48,6 +49,13 @@ class Stored:
     def last_off_cluster_backup(self) -> datetime | None:
         """Return the time of its latest backup that's shown to be outside the cluster."""
         return max((copy.last for copy in self.backups if copy.destination == "outside"), default=None)
+
+    @property
+    def recovery_point(self) -> datetime | None:
+        """Return the latest state that survives the cluster, with a database's archived log and the owner's word."""
+        destination = "unknown" if isinstance(self.off_cluster, Stated) else "outside"
+        copies = [copy for copy in self.backups if copy.destination == destination]
+        return max((copy.replays_until or copy.last for copy in copies), default=None)
 
     @property
     def written(self) -> float | Missing:
@@ -95,4 +103,5 @@ class Storage:
             backed_up=self.backups.judge(claim),
             off_cluster=self.backups.judge_off_cluster(claim),
             is_node_bound=self._node_bound.get(claim.volume, NOT_RECORDED),
+            archiving_fails_since=self.backups.archiving_fails_since(claim),
         )

@@ -25,9 +25,14 @@ VOLSYNC = "volsync.backube/v1alpha1"
 def read(folder, *objects):
     """Return the facts of a repository that deploys the shop with these objects."""
     claim = thing("v1", "PersistentVolumeClaim", "shop/orders-1", {"storageClassName": "longhorn"})
+    return read_repository(folder, [shop()[0], claim, *objects])
+
+
+def read_repository(folder, objects):
+    """Return the facts of a repository whose Application `shop` deploys these objects."""
     spec = {"source": {"repoURL": "https://git.example/lab", "path": "shop"}, "destination": {"namespace": "shop"}}
     (folder / "shop").mkdir()
-    (folder / "shop/all.yaml").write_text(yaml.safe_dump_all([shop()[0], claim, *objects]))
+    (folder / "shop/all.yaml").write_text(yaml.safe_dump_all(objects))
     (folder / "app.yaml").write_text(yaml.safe_dump(thing("argoproj.io/v1alpha1", "Application", "argocd/shop", spec)))
     repository = reader.read(reader.GitopsSettings(url=str(folder)), None)
     values = {field: getattr(repository, name) for field, name in GITOPS_FIELDS.items()}

@@ -3,6 +3,7 @@
 import re
 
 from kubefolio.integrations.common import (
+    LABELS,
     Amounts,
     Kind,
     is_true,
@@ -10,6 +11,7 @@ from kubefolio.integrations.common import (
 )
 from kubefolio.integrations.decode import Conversion, Wire, constant, convert
 from kubefolio.integrations.kubernetes.scheduling import OF_VOLUME, TermWire
+from kubefolio.integrations.velero_schedules import EXCLUDE_LABEL
 
 NODE_KEY = re.compile(r".*/(hostname|node|nodename|nodeid)|metadata\.name")
 """Topology keys that name a node, unlike those for a zone."""
@@ -38,6 +40,10 @@ def _name_pool(filesystem: str | None, data_pool: str | None, pool: str | None) 
     return filesystem or data_pool or pool or ""
 
 
+def _is_excluded(labels: dict[str, str] | None) -> bool:
+    return (labels or {}).get(EXCLUDE_LABEL) == "true"
+
+
 def stored_bytes(path: str) -> Conversion:
     return convert(lambda amounts: parse_bytes(amounts or {}), path, types=[Amounts])
 
@@ -59,6 +65,7 @@ KINDS = (
         requested_bytes=stored_bytes("spec.resources.requests"),
         capacity_bytes=stored_bytes("status.capacity"),
         access_modes="spec.accessModes",
+        excluded_from_backup=convert(_is_excluded, LABELS),
         stated_backup=constant(value=False),
         stated_off_cluster=constant(value=False),
     ),

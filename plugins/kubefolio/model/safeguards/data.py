@@ -1,6 +1,7 @@
 """Whether data and the control plane survive a loss."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from kubefolio.facts.base import NotReadError, need
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
@@ -36,7 +37,7 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
     tools: set[str] = set()
     for volume in volumes:
         tools.update(copy.tool for copy in volume.backups)
-    return judge_coverage(
+    coverage = judge_coverage(
         len(times),
         len(volumes),
         unknown=len(unseen),
@@ -44,6 +45,9 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
         is_set_up=bool(storage.backups.schedules) or any(isinstance(volume.backed_up, Stated) for volume in unseen),
         at=max(times, default=None),
     )
+    if coverage.state == "works" and any(volume.archiving_fails_since for volume in volumes):
+        return replace(coverage, state="partly")
+    return coverage
 
 
 def judge_restores(storage: Storage) -> Coverage | None:

@@ -39,6 +39,7 @@ from kubefolio.sources.gitops.repository import (
     text,
 )
 from kubefolio.sources.gitops.uncertain import UNREAD_REVISION, forget_versions
+from kubefolio.sources.gitops.volume_traits import find_volume_traits
 
 MAX_NODES = 20_000
 SOURCE_KINDS = frozenset(
@@ -242,6 +243,7 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         mentions=(*list_mentions(node.build, routes, home), *list_referenced(node.build, home, delivery.deployed)),
         offers=tuple(list_offers(node.build, home)),
         backups=storage.find_backups(node.build.objects, node.build.values, node.build.charts, place),
+        volume_traits=find_volume_traits(node.build, claims, place),
         nfs_mounts=storage.count_nfs_mounts(node.build.objects, node.build.values),
         claims=tuple(dict.fromkeys(claims)),
         mounts=tuple(sorted(text(place.fill(name)) for name in mounts)),

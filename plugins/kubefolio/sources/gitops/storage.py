@@ -1,6 +1,7 @@
 """Find backups and NFS shares in manifests and Helm values."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import Any
 
 from kubefolio.facts.backups import DeclaredBackup
@@ -8,18 +9,14 @@ from kubefolio.facts.repository import Chart
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.evidence import Manifest
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.repository import Obj, dotted, mapping, mappings, nested, text
+from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, text
 
 
 def find_backups(
     objects: Iterable[Obj], values: Sequence[Any], charts: Iterable[Chart], place: Place
 ) -> tuple[DeclaredBackup, ...]:
     """Return the backups that an application declares."""
-    manifests = [
-        Manifest(obj.group, text(obj.kind), text(place.of(obj).namespace), text(place.fill(obj.name)), obj.spec)
-        for obj in objects
-        if "." in obj.group
-    ]
+    manifests = [to_manifest(obj, place) for obj in objects if "." in obj.group]
     for chart in charts:
         manifests.extend(Manifest("", chart.name, text(place.namespace), text(place.name), part) for part in values)
     backups: list[DeclaredBackup] = []
@@ -27,6 +24,24 @@ def find_backups(
         for integration in INTEGRATIONS:
             backups.extend(integration.declare_backups(manifest))
     return tuple(dict.fromkeys(backups))
+
+
+def to_manifest(obj: Obj, place: Place) -> Manifest:
+    """Return an object as integrations see it."""
+    spec = obj.body if obj.kind == "StorageClass" else obj.spec
+    manifest = Manifest(obj.group, text(obj.kind), text(place.of(obj).namespace), text(place.fill(obj.name)), spec)
+    return add_metadata(manifest, obj.metadata)
+
+
+def add_metadata(manifest: Manifest, metadata: Body) -> Manifest:
+    """Return a manifest with more labels and annotations."""
+    labels = {**manifest.labels, **_read_texts(metadata, "labels")}
+    annotations = {**manifest.annotations, **_read_texts(metadata, "annotations")}
+    return replace(manifest, labels=labels, annotations=annotations)
+
+
+def _read_texts(metadata: Body, field: str) -> dict[str, str]:
+    return {string(key): string(value) for key, value in mapping(metadata.get(field)).items()}
 
 
 def count_nfs_mounts(objects: Iterable[Obj], values: Iterable[Any]) -> int:

@@ -9,11 +9,10 @@ from typing import NamedTuple
 
 from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
-from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.model.applications import Application
-from kubefolio.model.backups import BackupRun
-from kubefolio.model.declared_backups import list_declared_backups
+from kubefolio.model.backups import BackupRun, list_unarchived_databases
+from kubefolio.model.declared_backups import count_covered_claims, list_declared_backups
 from kubefolio.model.storage import Stored
 from kubefolio.model.verdict import NotKnown, Shown, Stated
 from kubefolio.rendering.components.encode import format_day
@@ -105,9 +104,19 @@ def describe_backup(world: World, application: Application) -> Backup | None:
         return None
     if application.is_local:
         return describe_last_backup(world, application) if application.claims else None
-    if tools := sorted({backup.tool for backup in list_declared_backups(world.facts, application)}):
-        return Backup("", tr("A backup is declared: {tools}", tools=", ".join(tools)))
+    if tools := name_declared_tools(world, application):
+        return Backup("", tr("A backup is declared: {tools}", tools=tools))
     return None
+
+
+def name_declared_tools(world: World, application: Application) -> str:
+    """Return the tools that Git asks to back it up, and for how many volumes unless it's all; empty for none."""
+    tools = ", ".join(sorted({backup.tool for backup in list_declared_backups(world.facts, application)}))
+    count = count_covered_claims(world.facts, application)
+    if count in (0, len(application.claims)):
+        return tools
+    share = tr("{count} of {whole} volumes", count=count, whole=len(application.claims))
+    return f"{tools} ({share})"
 
 
 def explain_backups(world: World, application: Application) -> Iterator[Grounds]:
@@ -195,6 +204,7 @@ def warn_of_backups(world: World, application: Application) -> Iterator[Note]:
     if not world.site.shows_gaps or not application.claims:
         return
     volumes = _list_stored(world, application)
+    yield from _warn_of_archiving(world, volumes)
     failure = _find_failed_run(world, application)
     if all(volume.lacks_backup for volume in volumes):
         count = trn("{count} volume", "{count} volumes", len(volumes))
@@ -210,17 +220,21 @@ def warn_of_backups(world: World, application: Application) -> Iterator[Note]:
         yield Note(tr("No off-cluster backup"), tr("Its backups are kept in this cluster."))
 
 
+def _warn_of_archiving(world: World, volumes: list[Stored]) -> Iterator[Note]:
+    times = [volume.archiving_fails_since for volume in volumes if volume.archiving_fails_since]
+    if since := min(times, default=None):
+        day = format_day(since, world.observed_at, clock=True)
+        text = tr("The database hasn't archived its changes since {day}, and they pile up on its volume.", day=day)
+        yield Note(tr("WAL archiving is failing"), text)
+
+
 def warn_of_databases(world: World, application: Application) -> Iterator[Note]:
     """Yield a warning for each of its databases that keeps no archive."""
     if not world.site.shows_gaps:
         return
-    for database in seen(world.facts.databases):
-        if database.archives or database.namespace != application.namespace:
-            continue
-        if any(database.name in pod.name for pod in application.pods):
-            text = tr(
-                "CloudNativePG makes no backup of {name}, so it can't go back to a point in time.", name=database.name
-            )
+    for name in list_unarchived_databases(world.facts, application.namespace):
+        if any(name in pod.name for pod in application.pods):
+            text = tr("CloudNativePG makes no backup of {name}, so it can't go back to a point in time.", name=name)
             yield Note(tr("The database has no backup of its own"), text)
 
 

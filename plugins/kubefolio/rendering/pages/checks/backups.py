@@ -32,6 +32,8 @@ def find_backups(world: World) -> Proof | None:
     if copied.lacking:
         title = counted("Back up {count} more volume", "Back up {count} more volumes", copied.lacking)
         step = Note(title, sentence("No backup was found."))
+    elif any(volume.archiving_fails_since for volume in volumes):
+        step = Note(sentence("Repair WAL archiving"), sentence("Recent changes of a database aren't saved."))
     return Proof.of(copied, Markup("; ").join([how, *_qualify(volumes)]), step)
 
 
@@ -46,6 +48,8 @@ def _qualify(volumes: list[Stored]) -> Iterator[Markup]:
         yield sentence("{count} off-cluster as the owner states", count=count)
     if count := sum(isinstance(volume.backed_up, NotKnown) for volume in volumes):
         yield sentence("{count} not known", count=count)
+    if count := sum(bool(volume.archiving_fails_since) for volume in volumes):
+        yield sentence("{count} with failing WAL archiving", count=count)
 
 
 def find_restores(world: World) -> Proof | None:

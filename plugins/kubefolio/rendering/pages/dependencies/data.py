@@ -13,11 +13,11 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.measures.base import total
 from kubefolio.model.applications import Application
-from kubefolio.model.declared_backups import list_declared_backups
 from kubefolio.model.storage import Stored
 from kubefolio.model.verdict import NotKnown, Stated
 from kubefolio.rendering.components.encode import format_day, format_span, sentence
 from kubefolio.rendering.components.links import DEPENDENCIES
+from kubefolio.rendering.pages.application.storage import name_declared_tools
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_size, join_known
 from kubefolio.rendering.pages.uses import link_target
@@ -94,10 +94,15 @@ def describe_lost(volumes: Sequence[Stored]) -> str:
 def _describe_changes(world: World, volumes: Sequence[Stored]) -> str:
     if any(isinstance(volume.off_cluster, NotKnown) for volume in volumes):
         return tr("Can't tell: no backup is known to be off-cluster")
-    times = [volume.last_off_cluster_backup for volume in volumes if volume.last_off_cluster_backup]
+    times = [volume.recovery_point for volume in volumes if volume.recovery_point]
     if len(times) < len(volumes) or not world.observed_at:
         return tr("Changes since the last backup, as the owner states")
-    return tr("Changes of {span}", span=format_span(world.observed_at - min(times)))
+    span = format_span(world.observed_at - min(times))
+    if any(isinstance(volume.off_cluster, Stated) for volume in volumes):
+        return tr("Changes of {span}, as the owner states", span=span)
+    if any(copy.replays_until == min(times) for volume in volumes for copy in volume.backups):
+        return tr("Changes of {span}, with the WAL archive", span=span)
+    return tr("Changes of {span}", span=span)
 
 
 def _describe_backup(world: World, volumes: Sequence[Stored]) -> str:
@@ -130,6 +135,5 @@ def _describe_restore(world: World, volumes: Sequence[Stored]) -> str:
 
 
 def _describe_declared(world: World, application: Application) -> DataRow:
-    tools = ", ".join(sorted({backup.tool for backup in list_declared_backups(world.facts, application)}))
-    backup = tools or tr("None found")
+    backup = name_declared_tools(world, application) or tr("None found")
     return DataRow(link_target(world, application, DEPENDENCIES), backup, restore="", loss="")

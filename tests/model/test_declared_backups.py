@@ -1,0 +1,134 @@
+"""A backup in Git covers a volume only if it selects it, and has a way to copy its data."""
+
+import pytest
+
+from kubefolio.model.applications import applications
+from kubefolio.model.declared_backups import count_covered_claims
+from tests.model.backup_objects import CNPG
+from tests.model.manifests import deployment, thing
+from tests.privacy import public
+from tests.sources.gitops.test_storage import VOLSYNC, draw, read_repository
+
+OPT_IN = "backup.velero.io/backup-volumes"
+CHOSEN = {"tier": "planted"}
+SELECTOR = {"matchLabels": CHOSEN}
+AWS = [{"provider": "aws"}]
+
+
+def shop(storage="longhorn", pod=None, **metadata):
+    """Return a Deployment, and the claim `orders` that it mounts as `data`."""
+    workload = deployment("shop/shop")
+    workload["spec"]["template"]["metadata"] = pod or {}
+    workload["spec"]["template"]["spec"]["volumes"] = [
+        {"name": "data", "persistentVolumeClaim": {"claimName": "orders"}}
+    ]
+    spec = {"storageClassName": storage, "volumeName": "disk"}
+    return [workload, thing("v1", "PersistentVolumeClaim", "shop/orders", spec, **metadata)]
+
+
+def stateful_shop(pod):
+    workload = deployment("shop/shop") | {"kind": "StatefulSet"}
+    workload["spec"]["template"]["metadata"] = pod
+    workload["spec"] |= {"replicas": 2, "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": {}}]}
+    return [workload]
+
+
+def chart(name, **values):
+    source = {"repoURL": "https://charts.example", "chart": name, "helm": {"valuesObject": values}}
+    spec = {"source": source, "destination": {"namespace": name}}
+    return [thing("argoproj.io/v1alpha1", "Application", f"argocd/{name}", spec)]
+
+
+def velero(*, agent=True, **configuration):
+    return chart("velero", deployNodeAgent=agent, configuration={"backupStorageLocation": AWS, **configuration})
+
+
+def schedule(**template):
+    return [thing("velero.io/v1", "Schedule", "shop/nightly", {"template": template})]
+
+
+def files(**template):
+    return schedule(defaultVolumesToFsBackup=True, snapshotVolumes=False, **template)
+
+
+def default_class(provisioner, **parameters):
+    annotations = {"storageclass.kubernetes.io/is-default-class": "true"}
+    storage_class = thing("storage.k8s.io/v1", "StorageClass", "/fast", annotations=annotations)
+    return [storage_class | {"provisioner": provisioner, "parameters": parameters}]
+
+
+def longhorn(group):
+    return [thing("longhorn.io/v1beta2", "RecurringJob", "shop/nightly", {"task": "backup", "groups": [group]})]
+
+
+def k8up(**backup):
+    return [thing("k8up.io/v1", "Schedule", "shop/nightly", {"backup": {"schedule": "@daily", **backup}})]
+
+
+def database(**spec):
+    return [
+        thing(CNPG, "Cluster", "shop/shop-db", {"instances": 2, "storage": {"size": "1Gi"}, **spec}),
+        thing(CNPG, "ScheduledBackup", "shop/shop-db", {"cluster": {"name": "shop-db"}}),
+    ]
+
+
+IN_GROUP = {"recurring-job.longhorn.io/source": "enabled", "recurring-job-group.longhorn.io/planted": "enabled"}
+GROUP_CLASS = default_class("driver.longhorn.io", recurringJobSelector='[{"name": "planted", "isGroup": true}]')
+WIKI = {"persistence": {"data": {"size": "1Gi"}, "cache": {"size": "1Gi"}}}
+ONLY_ANNOTATED = chart("k8up", k8up={"skipWithoutAnnotation": True})
+CASES = {
+    "no way": (shop() + velero() + schedule(), 0),
+    "files by the schedule": (shop() + velero() + files(), 1),
+    "files by the server": (shop() + velero(defaultVolumesToFsBackup=True) + schedule(), 1),
+    "schedule wins": (shop() + velero(defaultVolumesToFsBackup=True) + schedule(defaultVolumesToFsBackup=False), 0),
+    "no node agent": (shop() + velero(agent=False) + files(), 0),
+    "opt-in": (shop(pod={"annotations": {OPT_IN: "cache,data"}}) + schedule(snapshotVolumes=False), 1),
+    "opt-in of another volume": (shop(pod={"annotations": {OPT_IN: "cache"}}) + velero() + schedule(), 0),
+    "opt-in of a StatefulSet": (stateful_shop({"annotations": {OPT_IN: "data"}}) + velero() + schedule(), 2),
+    "opt-in of a chart": (chart("wiki", podAnnotations={OPT_IN: "data"}, **WIKI) + velero() + schedule(), 1),
+    "files of a chart": (chart("wiki", **WIKI) + files(), 2),
+    "opt-out": (shop(pod={"annotations": {f"{OPT_IN}-excludes": "data"}}) + files(), 0),
+    "not mounted": ([deployment("shop/shop"), shop()[1], *files()], 0),
+    "hostPath": ([*shop(), thing("v1", "PersistentVolume", "/disk", {"hostPath": {"path": "/a"}}), *files()], 0),
+    "excluded": (shop(labels={"velero.io/exclude-from-backup": "true"}) + schedule(), 0),
+    "excluded kinds": (shop() + schedule(excludedResources=["pvc", "pv"]), 0),
+    "selected pod": (shop(pod={"labels": CHOSEN}) + files(labelSelector=SELECTOR), 1),
+    "files need the pod": (shop(labels=CHOSEN) + files(labelSelector=SELECTOR), 0),
+    "selected claim": (shop(labels=CHOSEN) + schedule(orLabelSelectors=[SELECTOR]), 1),
+    "not selected": (shop() + schedule(labelSelector=SELECTOR), 0),
+    "invalid selector": (shop() + schedule(labelSelector={"matchLabels": []}), 0),
+    "CSI": (shop("gp3") + velero(features="EnableCSI") + schedule(), 1),
+    "local-path": (shop("local-path") + schedule(), 0),
+    "default class without snapshots": (shop(None) + default_class("rancher.io/local-path") + schedule(), 0),
+    "same disks": (shop("ceph-block") + schedule(), 0),
+    "data mover": (shop("ceph-block") + schedule(snapshotMoveData=True), 1),
+    "provider": (shop("gp3") + velero(volumeSnapshotLocation=AWS) + schedule(), 1),
+    "provider of other disks": (shop() + velero(volumeSnapshotLocation=AWS) + schedule(), 0),
+    "Longhorn as the default": (shop(None) + default_class("driver.longhorn.io") + longhorn("default"), 1),
+    "not Longhorn's": (shop("gp3") + longhorn("default"), 0),
+    "group of a claim": (shop(labels=IN_GROUP) + longhorn("planted"), 1),
+    "group of a class": (shop("fast") + GROUP_CLASS + longhorn("planted"), 1),
+    "left the default group": (shop(labels=IN_GROUP) + longhorn("default"), 0),
+    "K8up's opt-out": (shop(annotations={"k8up.io/backup": "false"}) + k8up(), 0),
+    "K8up's selector": (shop() + k8up(labelSelectors=[SELECTOR]), 0),
+    "K8up's opt-in": (shop(annotations={"k8up.io/backup": "true"}) + ONLY_ANNOTATED + k8up(), 1),
+    "K8up without opt-in": (shop() + ONLY_ANNOTATED + k8up(), 0),
+    "source": ([*shop(), thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "orders"})], 1),
+    "misspelt source": ([*shop(), thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "order"})], 0),
+    "database": (shop() + database(backup={"barmanObjectStore": {}}), 2),
+    "database without a store": (shop() + database(), 0),
+}
+
+
+@pytest.mark.parametrize(("objects", "count"), CASES.values(), ids=CASES)
+def test_both_editions_count_the_covered_volumes(objects, count, tmp_path):
+    private = read_repository(tmp_path, objects)
+    for facts in (private, public(private)):
+        assert any(application.claims for application in applications(facts))
+        assert sum(count_covered_claims(facts, application) for application in applications(facts)) == count
+    assert "planted" not in repr(public(private))
+
+
+def test_the_page_says_that_only_some_volumes_are_covered(tmp_path):
+    facts = read_repository(tmp_path, CASES["database"][0])
+    assert draw(facts).copy.note == "A backup is declared: CloudNativePG (2 of 3 volumes)"
