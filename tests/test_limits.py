@@ -16,6 +16,13 @@ GUIDE = (Path(__file__).parents[1] / "guide/docs/reference/options.md").read_tex
 LIMITS = {
     "`history.jsonl`, in bytes": "pipeline.history.MAX_HISTORY_BYTES",
     "`claims.yml`, in bytes": "pipeline.written.MAX_BYTES",
+    "A dump, in bytes": "sources.kubernetes.dump_text.MAX_FILE_BYTES",
+    "YAML in a dump, in bytes": "sources.kubernetes.dump_text.MAX_YAML_BYTES",
+    "Values in a dump's JSON": "sources.kubernetes.dump_text.MAX_JSON_VALUES",
+    "Values in a dump's YAML": "sources.kubernetes.dump_text.MAX_YAML_VALUES",
+    "Objects, lists and files in a dump": "sources.kubernetes.dump_text.MAX_OBJECTS",
+    "An object in a dump, in bytes": "sources.kubernetes.dump_text.MAX_OBJECT_BYTES",
+    "Facts from a dump, in bytes": "sources.kubernetes.dump_text.MAX_FACT_BYTES",
     "Files and folders in a repository": "sources.gitops.checkout.MAX_ENTRIES",
     "A YAML or JSON file in a repository, in bytes": "sources.gitops.repository.MAX_FILE_BYTES",
     "Commits in the history": "sources.gitops.git.MAX_COMMITS",

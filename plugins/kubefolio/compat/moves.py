@@ -294,6 +294,9 @@ MOVED_NAMES = {
     "sources.kubernetes.client": {
         "facts.quantity": "parse_quantity",
     },
+    "sources.kubernetes.dump_files": {
+        "sources.kubernetes.dump_text": "MAX_FILE_BYTES UNREADABLE",
+    },
     "sources.kubernetes.kinds.gitops": {
         "integrations.flux": (
             "Conditions FLUX INVENTORY_SEPARATORS ReleaseWire Releases folder health inventory latest_release "

@@ -1,10 +1,8 @@
-"""Read a cluster from the output of `kubectl get`. Secrets are dropped, and kinds that it lacks are not known."""
+"""Read a cluster from the files that a tool saved. Secrets are dropped, and kinds that it lacks are not known."""
 
-from collections import defaultdict
-from collections.abc import Sequence
-from contextlib import suppress
-from dataclasses import dataclass, field
+from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -13,101 +11,144 @@ import msgspec
 from kubefolio.core.errors import SourceError
 from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
-from kubefolio.facts.cluster import ServerVersion
+from kubefolio.facts.problems import SourceProblem
 from kubefolio.integrations import Kind
-from kubefolio.sources.gitops.repository import Body, dotted, mappings, string
-from kubefolio.sources.kubernetes.dump_files import UNREADABLE, list_files, read_objects
+from kubefolio.sources.kubernetes.dump_contents import Contents, Part
+from kubefolio.sources.kubernetes.dump_files import list_files, open_dump
+from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS, KindIndex, is_of_one_namespace
+from kubefolio.sources.kubernetes.dump_text import UNREADABLE, Allowance
 from kubefolio.sources.kubernetes.lists import describe_partial
 from kubefolio.sources.kubernetes.objects import Listing
 
 NO_VERSION = Missing(mark("the dump lacks the output of kubectl version"), "not-dumped")
 SOME_NAMESPACES = Missing(mark("the dump has only some namespaces"), "not-dumped")
 CUSTOM_KUBERNETES_GROUPS = ("gateway.networking.k8s.io", "snapshot.storage.k8s.io", "externaldns.k8s.io")
+_IN_EVERY_CLUSTER = frozenset({"default", "kube-system", "kube-public", "kube-node-lease"})
 
 
-@dataclass
+def read_dump(
+    path: Path, kinds: Sequence[Kind], now: datetime, warn: Callable[[str], None] = lambda _: None
+) -> dict[str, Reading[Any]]:
+    """Return the readings in a file, folder or archive, as of when it was saved. `warn` gets each damaged file.
+
+    Raises:
+        SourceError: nothing can be read, or the dump exceeds a limit.
+    """
+    contents = Contents(KindIndex(kinds), Allowance(), now)
+    with open_dump(path, contents.allowance) as files:
+        for file in files:
+            contents.add_file(file)
+    parts = list(chain.from_iterable(contents.parts.values()))
+    if not any(part.objects for part in parts):
+        step = "Save some: kubectl get nodes,all,ingresses,pvc -A -o yaml"
+        empty = SourceError(f"kubernetes: {path.name} has no objects that kubefolio reads. {step}", UNREADABLE)
+        raise next(iter(contents.errors.values()), empty)
+    dump = _Dump(contents, parts)
+    costly = {part.path for part in parts if part.is_damaged}
+    for name, error in contents.errors.items():
+        if name in costly or not dump.is_bundle:  # a bundle has files of all sorts
+            warn(SourceProblem.of_error("kubernetes", error))
+    modified = min(file.stat().st_mtime for file in list_files(path) if file.exists())
+    saved = min(contents.last_seen or now, datetime.fromtimestamp(int(modified), UTC))  # a copy of a file looks new
+    readings = {kind.field: dump.read(kind, saved) for kind in kinds}
+    version = (contents.version,) if contents.version else NO_VERSION
+    return {"version": Reading(version, Origin("kubernetes", "/version", saved)), **readings}
+
+
 class _Dump:
-    """What the files hold of the kinds that we read."""
+    """Says how much of each kind the files have: tools don't record what they were asked for."""
 
-    objects: defaultdict[str, dict[tuple[str, str], bytes]] = field(default_factory=lambda: defaultdict(dict))
-    """JSON by field of the FactSet, then by namespace and name: files may overlap."""
-    namespaces: set[str] = field(default_factory=set)
-    heartbeats: list[datetime] = field(default_factory=list)
-    version: ServerVersion | None = None
+    def __init__(self, contents: Contents, parts: Sequence[Part]) -> None:
+        self._contents = contents
+        self.is_bundle = any(BUNDLE_OBJECTS in part.path.parts for part in parts)
+        self._saved_namespaces = {namespace for part in parts for namespace, _ in part.objects if namespace}
+        self._saved_namespaces.update(part.path.stem for part in parts if is_of_one_namespace(part.path))
+        self._known_namespaces = self._saved_namespaces | self._list_names("namespaces")
+        self._definitions = self._list_names("custom_resource_definitions")
+        self._has_all_namespaces = self._looks_whole()
 
-    def add(self, body: Body, kind: Kind | None) -> None:
-        if version := string(dotted(body, "serverVersion.gitVersion")):
-            platform = string(dotted(body, "serverVersion.platform"))
-            self.version = ServerVersion(Untrusted(version), Untrusted(platform))
-        name = string(dotted(body, "metadata.name"))
-        namespace = string(dotted(body, "metadata.namespace"))
-        if kind is None or not name:
-            return
-        body["metadata"] |= {"name": name, "namespace": namespace}
-        self.objects[kind.field][namespace, name] = msgspec.json.encode(body)
-        if namespace:
-            self.namespaces.add(namespace)
-        if kind.field == "nodes":
-            for condition in mappings(dotted(body, "status.conditions")):
-                with suppress(ValueError, OverflowError):
-                    heartbeat = datetime.fromisoformat(string(condition.get("lastHeartbeatTime")))
-                    self.heartbeats.append(heartbeat.astimezone(UTC))
+    def _list_names(self, field: str) -> set[str]:
+        return {name for part in self._contents.parts[field] for _, name in part.objects}
 
-    @property
-    def has_all_namespaces(self) -> bool:
-        """Return whether it looks like `--all-namespaces`, which kubectl doesn't record."""
-        return "kube-system" in self.namespaces and len(self.namespaces) > 1
+    def _looks_whole(self) -> bool:
+        """Return whether it was saved with `--all-namespaces`."""
+        lists = self._contents.list_kinds
+        if 1 < lists.count("ReplicationController") < len(_IN_EVERY_CLUSTER):
+            return False  # `kubectl cluster-info dump` has such a list for each namespace, and always kube-system
+        if self.is_bundle and "Namespace" not in lists and "kube-public" not in self._known_namespaces:
+            return False  # it only lists the namespaces if it takes all
+        return "kube-system" in self._saved_namespaces and len(self._saved_namespaces) > 1
 
-    def lacks_definition(self, kind: Kind) -> bool:
+    def read(self, kind: Kind, saved: datetime) -> Reading[Any]:
+        origin = Origin("kubernetes", kind.path(kind.versions[0]), saved)
+        parts = self._contents.parts[kind.field]
+        if not any(part.objects or part.is_damaged for part in parts) and self._lacks_definition(kind):
+            return Reading(Missing(Message("the cluster does not serve {kind}", kind=kind.label), "absent"), origin)
+        if not parts and not self._is_left_out_if_empty(kind):
+            return Reading(Missing(Message("the dump has no {kind}", kind=kind.label), "not-dumped"), origin)
+        reason = SOME_NAMESPACES
+        if any(part.is_damaged for part in parts):
+            reason = Missing(Message("a file of the dump with {kind} is damaged", kind=kind.label), "not-dumped")
+        namespaces = self._find_covered(kind, parts)
+        if namespaces == set():
+            return Reading(reason, origin)
+        listing = _join(kind, parts)
+        partial = describe_partial(listing, ())
+        if namespaces:
+            partial = Partial(reason, tuple(map(Untrusted, sorted(namespaces))), tuple(listing.skipped))
+        return Reading(tuple(listing.facts), msgspec.structs.replace(origin, partial=partial))
+
+    def _find_covered(self, kind: Kind, parts: Sequence[Part]) -> set[str] | None:
+        """Return the namespaces in which the dump has every object of a kind; None if it has them in all."""
+        lost = {self._find_namespace(part) for part in parts if part.is_damaged}
+        if "" in lost:
+            return set()
+        namespaces = {namespace for part in parts for namespace, _ in part.objects}
+        is_namespaced = any(namespaces) if namespaces else "namespace" in kind.fact.__struct_fields__
+        if not is_namespaced and not lost:
+            return None
+        named = {self._find_namespace(part) for part in parts} - {""}
+        has_wider_file = any(part.objects and not self._find_namespace(part) for part in parts)
+        if named and not has_wider_file and not self._is_left_out_if_empty(kind):
+            is_whole = self._has_all_namespaces and named >= self._known_namespaces
+            return None if is_whole and not lost else named - lost
+        return None if self._has_all_namespaces and not lost else self._saved_namespaces - lost
+
+    def _find_namespace(self, part: Part) -> str:
+        """Return the one namespace that a list is of, as in `shop/pods.json` or `pods/shop.json`; else nothing."""
+        if BUNDLE_OBJECTS in part.path.parts:
+            return part.path.stem if is_of_one_namespace(part.path) else ""
+        words = part.path.parent.parts
+        if not self._contents.index.of_path(part.path):
+            words = (*words, part.path.stem)
+        for word in words:
+            is_namespace = word in self._known_namespaces or word in _IN_EVERY_CLUSTER
+            if part.is_list and is_namespace and all(namespace == word for namespace, _ in part.objects):
+                return word
+        return ""
+
+    def _is_left_out_if_empty(self, kind: Kind) -> bool:
+        is_defined = any(f"{kind.resource}.{group}" in self._definitions for group in kind.groups)
+        return is_defined and self._contents.has_custom_objects and kind not in self._contents.refused
+
+    def _lacks_definition(self, kind: Kind) -> bool:
         """Return whether its CustomResourceDefinitions show that a kind isn't installed."""
-        definitions = self.objects["custom_resource_definitions"]
-        if not definitions:
+        parts = self._contents.parts["custom_resource_definitions"]
+        if not parts or any(part.is_damaged for part in parts):
             return False
         if all(group.endswith(".openshift.io") for group in kind.groups):  # OpenShift has an API server of its own
-            return not any(name.endswith(".openshift.io") for _, name in definitions)
-        return all(_is_custom(group) and ("", f"{kind.resource}.{group}") not in definitions for group in kind.groups)
+            return not any(name.endswith(".openshift.io") for name in self._definitions)
+        return all(_is_custom(group) and f"{kind.resource}.{group}" not in self._definitions for group in kind.groups)
+
+
+def _join(kind: Kind, parts: Sequence[Part]) -> Listing:
+    objects = {key: listing for part in parts for key, listing in part.objects.items()}
+    joined = Listing(kind)
+    for key in sorted(objects):
+        joined.facts += objects[key].facts
+        joined.skipped += objects[key].skipped
+    return joined
 
 
 def _is_custom(group: str) -> bool:
     return group in CUSTOM_KUBERNETES_GROUPS or ("." in group and not group.endswith(".k8s.io"))
-
-
-def read_dump(path: Path, kinds: Sequence[Kind], now: datetime) -> dict[str, Reading[Any]]:
-    """Return the readings in a file or a folder, as of when it was saved; raise SourceError if it's damaged."""
-    files = list(list_files(path))
-    dump = _load(files, kinds)
-    if not dump.objects:
-        step = "Save some: kubectl get nodes,all,ingresses,pvc -A -o yaml"
-        raise SourceError(f"kubernetes: {path.name} has no objects that kubefolio reads. {step}", UNREADABLE)
-    modified = datetime.fromtimestamp(int(min(file.stat().st_mtime for file in files)), UTC)
-    saved = min(now, modified, max(dump.heartbeats, default=now))  # a copy of a file looks new
-    readings = {kind.field: _read_kind(dump, kind, saved) for kind in kinds}
-    version = (dump.version,) if dump.version else NO_VERSION
-    return {"version": Reading(version, Origin("kubernetes", "/version", saved)), **readings}
-
-
-def _load(files: Sequence[Path], kinds: Sequence[Kind]) -> _Dump:
-    by_name: dict[tuple[str, str], Kind] = {}
-    for kind in kinds:
-        by_name |= {(group, kind.name): kind for group in kind.groups}
-    dump = _Dump()
-    for file in files:
-        for body in read_objects(file):
-            group = string(body.get("apiVersion")).rpartition("/")[0]
-            dump.add(body, by_name.get((group, string(body.get("kind")))))
-    return dump
-
-
-def _read_kind(dump: _Dump, kind: Kind, saved: datetime) -> Reading[Any]:
-    origin = Origin("kubernetes", kind.path(kind.versions[0]), saved)
-    objects = dump.objects[kind.field]
-    if not objects and dump.lacks_definition(kind):
-        return Reading(Missing(Message("the cluster does not serve {kind}", kind=kind.label), "absent"), origin)
-    if not objects:
-        return Reading(Missing(Message("the dump has no {kind}", kind=kind.label), "not-dumped"), origin)
-    listing = Listing(kind)
-    listing.add_page(msgspec.json.encode({"items": [msgspec.Raw(objects[key]) for key in sorted(objects)]}))
-    partial = describe_partial(listing, ())
-    if not dump.has_all_namespaces and any(namespace for namespace, _ in objects):
-        partial = Partial(SOME_NAMESPACES, tuple(map(Untrusted, sorted(dump.namespaces))), tuple(listing.skipped))
-    return Reading(tuple(listing.facts), msgspec.structs.replace(origin, partial=partial))

@@ -1,35 +1,42 @@
-"""Recognise and parse what `kubectl get -o yaml` and `-o json` print."""
+"""Recognise a dump, and open its files."""
 
+import gzip
 import os
 import re
-from collections.abc import Iterator
+import tarfile
+import zlib
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from functools import partial
+from io import BytesIO, FileIO
 from itertools import islice
-from pathlib import Path
-
-import msgspec
-import yaml
-from yaml.cyaml import CParser  # type: ignore[attr-defined]
+from pathlib import Path, PurePosixPath
+from typing import IO, NamedTuple, Self
 
 from kubefolio.core.errors import SourceError
-from kubefolio.core.go_yaml import Builder, Plain, YamlError, decode
+from kubefolio.core.go_yaml import Plain, decode
+from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS
+from kubefolio.sources.kubernetes.dump_text import Allowance, decode_item, list_batches, read_text, refuse
 
 SUFFIXES = (".yaml", ".yml", ".json")
-MAX_FILE_BYTES = 500_000_000
 SAMPLED_FILES = 50
 SAMPLED_BYTES = 200_000
 API_VERSION = re.compile(r'\bapiVersion"?:')
 FROM_SERVER = re.compile(r"""\bresourceVersion"?: *["'\d]""")
 MAY_BE_FROM_SERVER = re.compile(r'\b(uid|status)"?:')
 BUILD_FILES = ("kustomization.yaml", "kustomization.yml", "Chart.yaml")
-UNREADABLE = "the output of kubectl can't be read"
+_MAX_HEADER_BYTES = 4096
+_SKIPPING_IS_FASTER = 5
+"""Logs in an archive are only unpacked, which is so many times faster than reading objects."""
 
 
 def is_dump(path: Path) -> bool:
     """Return whether a path is a file of Kubernetes objects, or a folder whose objects mostly came from a server."""
     if not path.is_dir():
-        return bool(API_VERSION.search(_read_beginning(path)))
-    if (path / ".git").exists():
-        return False
+        return _is_archive(path) or bool(API_VERSION.search(_read_beginning(path)))
+    is_bundle = any((path / BUNDLE_OBJECTS / name).is_file() for name in ("nodes.json", "namespaces.json"))
+    if is_bundle or (path / ".git").exists():
+        return is_bundle
     beginnings = {file: _read_beginning(file) for file in islice(list_files(path), SAMPLED_FILES)}
     manifests = [file for file, text in beginnings.items() if API_VERSION.search(text)]
     half = len(manifests) / 2
@@ -41,26 +48,32 @@ def is_dump(path: Path) -> bool:
     candidates = [file for file in manifests if file not in versioned and MAY_BE_FROM_SERVER.search(beginnings[file])]
     if len(versioned) + len(candidates) < half:  # spares a repository the parsing
         return False
-    live = versioned + [file for file in candidates if _are_live(_try_reading(file))]
+    allowance = Allowance()
+    live = versioned + [file for file in candidates if _are_live(_try_reading(file, allowance))]
     if len(live) == half:
-        return any(_has_live_node(_try_reading(file)) for file in live)
+        return any(_has_live_node(_try_reading(file, allowance)) for file in live)
     return len(live) > half
 
 
-def _try_reading(file: Path) -> list[dict[str, Plain]]:
+class _Sample(NamedTuple):
+    is_node: bool
+    is_live: bool
+
+
+def _try_reading(file: Path, allowance: Allowance) -> list[_Sample]:
     try:
-        return list(read_objects(file))
+        return [_Sample(body.get("kind") == "Node", _is_live(body)) for body in read_objects(file, allowance)]
     except SourceError:
         return []
 
 
-def _are_live(objects: list[dict[str, Plain]]) -> bool:
+def _are_live(objects: list[_Sample]) -> bool:
     """Return whether a server wrote a Node among these objects, or most of them."""
-    return _has_live_node(objects) or sum(map(_is_live, objects)) > len(objects) / 2
+    return _has_live_node(objects) or sum(sample.is_live for sample in objects) > len(objects) / 2
 
 
-def _has_live_node(objects: list[dict[str, Plain]]) -> bool:
-    return any(body.get("kind") == "Node" and _is_live(body) for body in objects)
+def _has_live_node(objects: list[_Sample]) -> bool:
+    return any(sample.is_node and sample.is_live for sample in objects)
 
 
 def _is_live(body: dict[str, Plain]) -> bool:
@@ -99,76 +112,70 @@ def list_files(path: Path) -> Iterator[Path]:
         yield from (Path(folder, name) for name in sorted(names) if name.endswith(SUFFIXES) and name[0] != ".")
 
 
-def read_objects(file: Path) -> Iterator[dict[str, Plain]]:
+def read_objects(file: Path, allowance: Allowance | None = None) -> Iterator[dict[str, Plain]]:
     """Yield a file's documents, and in place of a list its items. A SourceError never quotes the file."""
-    for document in _parse(file):
-        if not isinstance(document, dict):
-            continue
-        if not isinstance(document.get("items"), list):
-            yield document
-            continue
-        if "kind" not in document:  # kubectl prints it after the items
-            raise _refuse(file.name, "the list is cut off")
-        shared = {"apiVersion": document.get("apiVersion"), "kind": str(document["kind"]).removesuffix("List")}
-        yield from (shared | item for item in document["items"] if isinstance(item, dict))
+    allowance = allowance or Allowance()
+    text = DumpFile(PurePosixPath(file.name), partial(FileIO, file)).read(allowance)
+    for batch in list_batches(file.name, text, allowance):
+        shared = {"apiVersion": batch.api_version, "kind": batch.kind} if batch.kind else {}
+        yield from (shared | body for item in batch.items if (body := decode_item(file.name, item)))
 
 
-def _parse(file: Path) -> list[Plain]:
+class DumpFile(NamedTuple):
+    """A file in a folder or an archive."""
+
+    path: PurePosixPath
+    open: Callable[[], IO[bytes] | None]
+
+    def read(self, allowance: Allowance) -> bytearray:
+        """Return its text, or raise SourceError."""
+        try:
+            with self.open() or BytesIO() as stream:
+                return read_text(stream, allowance)
+        except OSError as error:
+            raise refuse(str(self.path), str(error.strerror), "Correct the path") from None
+
+
+@contextmanager
+def open_dump(path: Path, allowance: Allowance) -> Iterator[Iterator[DumpFile]]:
+    """Give the files of a dump; read each before taking the next. An archive is never unpacked onto the disk."""
+    if not _is_archive(path):
+        yield _list_on_disk(path, allowance)
+        return
     try:
-        if file.stat().st_size > MAX_FILE_BYTES:
-            raise _refuse(file.name, f"it's larger than {MAX_FILE_BYTES} bytes", "Save each kind in its own file")
-        text = decode(file.read_bytes())
-        if text.lstrip().startswith("{"):
-            return msgspec.json.Decoder().decode_lines(text)  # also several outputs, one after another
-        return list(_parse_yaml(text))
-    except OSError as error:
-        raise _refuse(file.name, str(error.strerror), "Correct the path") from None
-    except (msgspec.DecodeError, RecursionError):
-        raise _refuse(file.name, "it isn't valid JSON") from None
-    except YamlError as error:
-        raise _refuse(file.name, str(error)) from None
-    except yaml.YAMLError as error:
-        mark = getattr(error, "problem_mark", None)
-        raise _refuse(f"{file.name}:{mark.line + 1}" if mark else file.name, "it isn't valid YAML") from None
+        with gzip.open(path) as unpacked, tarfile.open(fileobj=unpacked, mode="r:", tarinfo=_Member) as archive:
+            yield _list_in_archive(archive, allowance)
+    except (tarfile.TarError, OSError, EOFError, zlib.error, RecursionError):
+        raise refuse(path.name, "the archive is damaged", "Copy it again") from None
 
 
-def _refuse(place: str, problem: str, step: str = "Save it again with kubectl get") -> SourceError:
-    return SourceError(f"kubernetes: {place}: {problem}. {step}", UNREADABLE)
+def _is_archive(path: Path) -> bool:
+    return path.name.endswith((".tar.gz", ".tgz")) and path.is_file()
 
 
-def _parse_yaml(text: str) -> Iterator[Plain]:
-    parser = CParser(text)
-    try:
-        while parser.check_event():
-            event = parser.get_event()
-            if isinstance(event, yaml.MappingStartEvent):
-                yield from _parse_top_level(parser)
-    finally:
-        parser.dispose()
+def _list_on_disk(path: Path, allowance: Allowance) -> Iterator[DumpFile]:
+    base = path if path.is_dir() and path.name != BUNDLE_OBJECTS else path.parent
+    for file in list_files(path):
+        allowance.spend(1, "objects and files")
+        yield DumpFile(PurePosixPath(file.relative_to(base).as_posix()), partial(FileIO, file))
 
 
-def _parse_top_level(parser: Plain) -> Iterator[Plain]:
-    """Yield the document that has just begun. After `>>`, a repeated key begins the next one."""
-    document: dict[str, Plain] = {}
-    while not isinstance(event := parser.get_event(), yaml.MappingEndEvent):
-        key = str(_build(parser, event))
-        if key in document:
-            yield document
-            document = {}
-        event = parser.get_event()
-        if key == "items" and isinstance(event, yaml.SequenceStartEvent):
-            document[key] = []
-            while not isinstance(event := parser.get_event(), yaml.SequenceEndEvent):
-                document[key].append(_build(parser, event))
+class _Member(tarfile.TarInfo):
+    """Refuses huge names and attributes, which tarfile would read into memory."""
+
+    @classmethod
+    def frombuf(cls, buf: bytes | bytearray, encoding: str, errors: str) -> Self:
+        member = super().frombuf(buf, encoding, errors)
+        if not member.isfile() and member.size > _MAX_HEADER_BYTES:
+            raise tarfile.ReadError
+        return member
+
+
+def _list_in_archive(archive: tarfile.TarFile, allowance: Allowance) -> Iterator[DumpFile]:
+    for member in archive:
+        allowance.spend(1, "objects and files")
+        path = PurePosixPath(member.name)
+        if member.isfile() and path.suffix in SUFFIXES and not path.name.startswith("."):
+            yield DumpFile(path, partial(archive.extractfile, member))
         else:
-            document[key] = _build(parser, event)
-    yield document
-
-
-def _build(parser: Plain, event: Plain) -> Plain:
-    """Build one value. The limits on size apply to each object, so aliases could multiply them."""
-    builder = Builder(parser)
-    value = builder.build(event)
-    if builder.anchors:
-        raise YamlError("it has YAML anchors, which kubectl doesn't print")
-    return value
+            allowance.spend(member.size // _SKIPPING_IS_FASTER, "bytes")

@@ -68,10 +68,11 @@ class Listing:
         except UNREADABLE:
             page = msgspec.json.decode(body, type=_Page[msgspec.Raw])
             for item in page.items or ():
-                self._add_object(item)
+                self.add_object(item)
         return page.metadata.continue_
 
-    def _add_object(self, item: msgspec.Raw) -> None:
+    def add_object(self, item: bytes | msgspec.Raw) -> None:
+        """Add one object that has a name."""
         shape = self.kind.shape
         try:
             self.facts.append(shape.parse(msgspec.json.decode(item, type=shape.wire)))

@@ -1,0 +1,236 @@
+"""Split a file of a dump into its objects, within limits that hold for the whole dump."""
+
+import codecs
+import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import IO, NamedTuple
+
+import msgspec
+import yaml
+from yaml.cyaml import CParser  # type: ignore[attr-defined]
+
+from kubefolio.core.errors import SourceError
+from kubefolio.core.go_yaml import Builder, Plain, YamlError
+
+UNREADABLE = "the output of kubectl can't be read"
+MAX_FILE_BYTES = 500_000_000
+"""Of all files together."""
+MAX_YAML_BYTES = 100_000_000
+MAX_JSON_VALUES = 15_000_000
+MAX_YAML_VALUES = 5_000_000
+MAX_OBJECTS = 100_000
+MAX_OBJECT_BYTES = 4_000_000
+"""An API server takes 3 MiB."""
+MAX_FACT_BYTES = 100_000_000
+_LIMITS = {
+    "bytes": MAX_FILE_BYTES,
+    "bytes of YAML": MAX_YAML_BYTES,
+    "values in JSON": MAX_JSON_VALUES,
+    "values in YAML": MAX_YAML_VALUES,
+    "objects and files": MAX_OBJECTS,
+    "bytes of facts": MAX_FACT_BYTES,
+}
+_MAX_TOP_LEVEL_KEYS = 1000
+_CHUNK_BYTES = 1 << 20
+_CONTROLS = bytes([*range(9), 11, 12, *range(14, 32), 127])
+_WITHOUT_CONTROLS = bytes.maketrans(_CONTROLS, b" " * len(_CONTROLS))
+_LOG_MARK = re.compile(rb"==== (START|END) logs for (container \S{1,253} of pod \S{1,400}) ====")
+_FIRST_CHARACTER = re.compile(rb"\s*+(.)")
+
+
+class DumpTooLargeError(SourceError):
+    """A dump exceeds a limit, so none of it is used."""
+
+
+class Allowance:
+    """What the files of a dump have used so far."""
+
+    def __init__(self) -> None:
+        """Begin with nothing used."""
+        self._used = Counter[str]()
+
+    def spend(self, amount: int, unit: str) -> None:
+        """Count an amount, or raise DumpTooLargeError."""
+        self._used[unit] += amount
+        if self._used[unit] > _LIMITS[unit]:
+            step = "Save it as JSON without logs, events and ReplicaSets, or read the cluster itself"
+            raise DumpTooLargeError(f"kubernetes: the dump has more than {_LIMITS[unit]:,} {unit}. {step}", UNREADABLE)
+
+
+class Batch(NamedTuple):
+    """A list, or a single object. Items stay JSON until they're needed, which takes a tenth of the memory."""
+
+    items: list[msgspec.Raw]
+    api_version: str = ""
+    kind: str = ""
+    """Of its items, if the list says so: `Pod` for a `PodList`."""
+
+
+class _Counted(msgspec.Struct, gc=False):
+    """Stands for an object, in as little memory as possible."""
+
+
+class _Header(msgspec.Struct, rename="camel"):
+    api_version: str | None = None
+    kind: str | None = None
+    items: msgspec.Raw = msgspec.Raw()
+
+
+def read_text(stream: IO[bytes], allowance: Allowance) -> bytearray:
+    """Return a file as UTF-8, without a second copy in memory. An invalid character only damages its own value."""
+    chunk = stream.read(_CHUNK_BYTES)
+    encoding = "utf-16" if chunk.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig"
+    decoder = codecs.getincrementaldecoder(encoding)("replace")
+    text = bytearray()
+    while chunk:
+        converted = decoder.decode(chunk).encode().translate(_WITHOUT_CONTROLS)
+        allowance.spend(len(converted), "bytes")
+        text += converted
+        chunk = stream.read(_CHUNK_BYTES)
+    return text
+
+
+def refuse(place: str, problem: str, step: str = "Save it again with kubectl get") -> SourceError:
+    """Return the error about a damaged file. It never quotes the file."""
+    return SourceError(f"kubernetes: {place}: {problem}. {step}", UNREADABLE)
+
+
+def list_batches(name: str, text: bytearray, allowance: Allowance) -> list[Batch]:
+    """Return the lists and objects in the text of a file, or raise SourceError."""
+    batches: list[Batch] = []
+    try:
+        for start, end in _list_spans_between_logs(name, text, allowance):
+            first = _FIRST_CHARACTER.match(text, start, end)
+            if first and first[1] in (b"{", b"["):
+                allowance.spend(sum(text.count(sign, start, end) for sign in b",{["), "values in JSON")
+                batches += _split_json(memoryview(text)[start:end], allowance, is_array=first[1] == b"[")
+            elif first:
+                allowance.spend(end - start, "bytes of YAML")
+                batches += _YamlReader(CParser(bytes(memoryview(text)[start:end])), allowance).list_batches()
+    except (msgspec.ValidationError, RecursionError):
+        raise refuse(name, "it isn't a list of objects") from None
+    except msgspec.DecodeError:
+        raise refuse(name, "it isn't valid JSON") from None
+    except YamlError as error:
+        raise refuse(name, str(error)) from None
+    except yaml.YAMLError as error:
+        if mark := getattr(error, "problem_mark", None):
+            line = text.count(b"\n", 0, start) + mark.line + 1
+            name = f"{name}:{line}"
+        raise refuse(name, "it isn't valid YAML") from None
+    return batches
+
+
+def decode_item(name: str, item: msgspec.Raw) -> dict[str, Plain]:
+    """Return an object of a file; empty if the item is something else."""
+    if len(item) > MAX_OBJECT_BYTES:
+        raise refuse(name, f"an object is larger than {MAX_OBJECT_BYTES:,} bytes", "Leave its kind out")
+    try:
+        body = msgspec.json.decode(item)
+    except (msgspec.DecodeError, RecursionError):
+        raise refuse(name, "it isn't valid JSON") from None
+    return body if isinstance(body, dict) else {}
+
+
+def _list_spans_between_logs(name: str, text: bytearray, allowance: Allowance) -> Iterator[tuple[int, int]]:
+    """Yield where `kubectl cluster-info dump` has objects. A pod can print an end mark, so its last one counts."""
+    starts = []
+    ends = {}
+    for mark in _LOG_MARK.finditer(text):
+        allowance.spend(1, "objects and files")
+        if mark[1] == b"END":
+            ends[mark[2]] = mark.end()
+        elif text[mark.start() - 1] == ord("\n"):
+            starts.append(mark)
+    position = 0
+    for mark in starts:
+        if mark.start() < position:
+            continue
+        yield position, mark.start()
+        position = ends.get(mark[2], 0)
+        if position < mark.end():
+            raise refuse(name, "it's cut off inside a log", "Save it again")
+    yield position, len(text)
+
+
+def _split_json(text: memoryview, allowance: Allowance, *, is_array: bool) -> Iterator[Batch]:
+    if is_array:
+        yield Batch(_split_array(text, allowance))
+        return
+    allowance.spend(len(msgspec.json.Decoder(_Counted).decode_lines(text)), "objects and files")
+    for document in msgspec.json.Decoder(msgspec.Raw).decode_lines(text):  # also several outputs, one after another
+        header = msgspec.json.decode(document, type=_Header)
+        if header.items:
+            yield _build_list(_split_array(header.items, allowance), header.api_version, header.kind)
+        else:
+            yield Batch([document])
+
+
+def _split_array(text: memoryview | msgspec.Raw, allowance: Allowance) -> list[msgspec.Raw]:
+    count = len(msgspec.json.Decoder(list[_Counted | None] | None).decode(text) or ())
+    allowance.spend(count, "objects and files")
+    return msgspec.json.decode(text, type=list[msgspec.Raw]) if count else []
+
+
+def _build_list(items: list[msgspec.Raw], api_version: object, kind: object) -> Batch:
+    return Batch(items, str(api_version or ""), str(kind or "").removesuffix("List"))
+
+
+@dataclass
+class _YamlReader:
+    """Turns YAML into JSON, an object at a time."""
+
+    parser: Plain
+    allowance: Allowance
+
+    def list_batches(self) -> Iterator[Batch]:
+        while self.parser.check_event():
+            event = self.parser.get_event()
+            self.allowance.spend(1, "values in YAML")
+            if isinstance(event, yaml.MappingStartEvent):
+                yield from map(self._finish, self._read_documents())
+            elif isinstance(event, yaml.SequenceStartEvent):
+                yield Batch(self._read_items())
+
+    def _read_documents(self) -> Iterator[dict[str, Plain]]:
+        """Yield the document that has just begun. After `>>`, a repeated key begins the next one."""
+        document: dict[str, Plain] = {}
+        while not isinstance(event := self.parser.get_event(), yaml.MappingEndEvent):
+            key = str(self._build(event))
+            if key in document:
+                yield document
+                document = {}
+            if len(document) > _MAX_TOP_LEVEL_KEYS:
+                raise YamlError("it isn't a list of objects")
+            event = self.parser.get_event()
+            is_list = key == "items" and isinstance(event, yaml.SequenceStartEvent)
+            document[key] = self._read_items() if is_list else self._build(event)
+        yield document
+
+    def _read_items(self) -> list[msgspec.Raw]:
+        items = []
+        while not isinstance(event := self.parser.get_event(), yaml.SequenceEndEvent):
+            self.allowance.spend(1, "objects and files")
+            items.append(msgspec.Raw(msgspec.json.encode(self._build(event))))
+        return items
+
+    def _finish(self, document: dict[str, Plain]) -> Batch:
+        self.allowance.spend(1, "objects and files")
+        if "items" not in document or not isinstance(document["items"], list | None):
+            return Batch([msgspec.Raw(msgspec.json.encode(document))])
+        if "kind" not in document:  # kubectl prints it after the items
+            raise YamlError("the list is cut off")
+        return _build_list(document["items"] or [], document.get("apiVersion"), document["kind"])
+
+    def _build(self, event: Plain) -> Plain:
+        """Build one value. Most limits on size apply to each object, so aliases could multiply them."""
+        builder = Builder(self.parser)
+        try:
+            value = builder.build(event)
+        finally:
+            self.allowance.spend(builder.size.values, "values in YAML")
+        if builder.anchors:
+            raise YamlError("it has YAML anchors, which kubectl doesn't print")
+        return value
