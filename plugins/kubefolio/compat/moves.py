@@ -270,6 +270,10 @@ MOVED_NAMES = {
     "sources.gitops.documents": {
         "core.go_yaml": "BOOLEANS CONTROL ENDS INTEGER NULLS TYPES mapping resolve",
     },
+    "sources.gitops.flux": {
+        "sources.gitops.flux_variables": "DISABLED fill",
+        "compat.templates": "VARIABLE",
+    },
     "sources.gitops.patches": {
         "facts.selector": "EQUAL_TERM SET_TERM TERM",
         "compat.templates": "holds",
@@ -278,7 +282,7 @@ MOVED_NAMES = {
         "compat.templates": "RANGE",
     },
     "sources.gitops.template_functions": {
-        "compat.templates": "CONSTRAINT VERSION parse_version satisfies",
+        "compat.templates": "CONSTRAINT PLAIN VERSION parse_version satisfies",
     },
     "sources.gitops.folders": {
         "facts.kinship": "is_store",

@@ -9,6 +9,9 @@ from kubefolio.sources.gitops.template_functions import semver, semver_compare
 VERSION = re.compile(r"v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z.-]+))?(?:\+.*)?$")
 CONSTRAINT = re.compile(r"(>=|<=|!=|=|>|<|\^|~>?)?\s*v?([0-9xX*][0-9A-Za-z.*+-]*)")
 RANGE = re.compile(r"[*^~<>=]|\d\.[xX]\b")
+PLAIN = re.compile(r"[\w./](?:[\w./@+,%-]|:(?=[^\s])| (?=[\w./(]))*\Z", re.ASCII)
+"""Strings that don't need quotes in YAML."""
+VARIABLE = re.compile(r"\$(\$)?\{([_a-zA-Z][_a-zA-Z0-9]*)(?:(:?[-=])([^{}]*)|(:[0-9]+(?::[0-9]+)?)|(\^\^?|,,?))?\}")
 
 
 def parse_version(text: str) -> tuple[tuple[int, ...], bool, str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+import yaml
 
 from kubefolio.sources.gitops.reader import GitopsFacts
 from tests.sources.gitops.conftest import World
@@ -202,3 +203,15 @@ def test_image_updater_overrides_are_applied(world: World) -> None:
     files |= {"web/kustomization.yaml": "resources: [d.yaml]\n", "web/d.yaml": DEPLOYMENT}
     files |= {"web/.argocd-source-a.yaml": "kustomize: {images: ['nginx:1.27']}\npath: elsewhere\n"}
     assert {a.name: a.images for a in world(files).declared} == {"a": ("nginx:1.27",), "b": ("nginx:1.25",)}
+
+
+@pytest.mark.parametrize("options", ["directory: {recurse: false, jsonnet: {}}", "helm: {valueFiles: []}"])
+def test_options_with_only_defaults_do_not_choose_the_tool(world, options):
+    root = yaml.safe_load(application("web", in_folder("web")))
+    root["spec"]["source"] |= yaml.safe_load(options)
+    files = {
+        "web.yaml": yaml.safe_dump(root),
+        "web/pod.yaml": "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{image: 'web:1.0'}]}}",
+        "web/kustomization.yaml": "{resources: [pod.yaml], images: [{name: web, newTag: '2.0'}]}",
+    }
+    assert world(files).declared[0].images == ("web:2.0",)

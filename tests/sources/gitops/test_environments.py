@@ -185,3 +185,12 @@ def test_an_outdated_environment_has_a_date(repository: GitFolder) -> None:
     shop = next(one for one in facts.versions if one.name == "shop").versions
     behind = [(one.version, one.superseded_at and one.superseded_at.day) for one in shop]
     assert behind == [("v6", None), ("v6", None), ("v4", 3)]
+
+
+@pytest.mark.parametrize("environment", [None, "prod"])
+def test_two_clusters_of_one_stage_are_two_environments(world, environment):
+    files = cluster("staging/east", {"web": "2.0.0", "trial": "1.0.0"})
+    files |= cluster("prod/east", {"web": "1.1.0"}) | cluster("prod/west", {"web": "1.4.0"})
+    facts = world(files, environment=environment)
+    assert versions(facts)["web"] == {"staging": "2.0.0", "prod-east": "1.1.0", "prod-west": "1.4.0"}
+    assert [(shown.name, shown.charts[0].version) for shown in facts.declared if shown.charts] == [("web", "")]

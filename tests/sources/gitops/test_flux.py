@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from kubefolio.sources.gitops.reader import GitopsFacts
 from tests.sources.gitops.conftest import World
 from tests.sources.gitops.manifests import DEPLOYMENT, HELM_REPOSITORY, kustomization, release
@@ -264,3 +266,18 @@ spec:
         "local": ("Kustomization/apps", ("nginx:1.25",)),
         "db": ("Kustomization/common", ()),
     }
+
+
+@pytest.mark.parametrize(("copied", "path"), [("apps/NAME/**", "./"), ("**", "./apps/NAME")])
+def test_an_artifact_generator_copies_from_an_oci_artifact_of_a_subfolder(world, copied, path):
+    files = {"kubernetes/cluster/root.yaml": kustomization("root", "./kubernetes/cluster")}
+    for name in ("notes", "wiki"):
+        generator = (
+            "---\napiVersion: source.extensions.fluxcd.io/v1beta1\nkind: ArtifactGenerator\nmetadata: {name: NAME}\n"
+            "spec:\n  sources: [{alias: all, kind: OCIRepository, name: manifests}]\n"
+            f"  artifacts: [{{name: NAME, copy: [{{from: '@all/{copied}', to: '@artifact/'}}]}}]\n"
+        )
+        step = kustomization(name, path).replace("GitRepository, name: flux-system", "ExternalArtifact, name: NAME")
+        files[f"kubernetes/cluster/{name}.yaml"] = (step + generator).replace("NAME", name)
+        files[f"kubernetes/apps/{name}/release.yaml"] = release(name)
+    assert [declared.name for declared in world(files).declared if declared.kind == "HelmRelease"] == ["notes", "wiki"]

@@ -56,7 +56,25 @@ def print_values(name, before=""):
     return before + CONFIG.replace("NAME", name) + VALUES
 
 
+TEMPLATED = """\
+name: web
+inner:
+  starts: '{{ .Values.missing | default "a" }}.example.org'
+  follows: a-{{ printf "%s-%s" .Values.name "b" }}
+  colon: 'it''s: {{ "a" }}'
+  number: 1{{ len "ab" }}
+  list: ["{{ \\"a\\" }}", "{{ if true }}\\n{{ \\"b\\" }}\\n{{ end }}", "true", "", "-", "a #b", "tab\\t"]
+  block: |
+    {{- range list "a" "b" }}
+    - {{ . | quote }}
+    {{- end }}
+"""
 CHARTS = {
+    "toYaml inside tpl": {
+        "values.yaml": TEMPLATED,
+        "templates/c.yaml": CONFIG.replace("NAME", "c")
+        + "text: {{ toYaml .Values.inner | toJson }}\nfilled: {{ tpl (toYaml .Values.inner) . | nindent 2 }}\n",
+    },
     "functions": {
         "values.yaml": MERGED,
         "templates/c.yaml": CONFIG.replace("NAME", "c")

@@ -7,6 +7,7 @@ from kubefolio.facts.image import repository_path
 from kubefolio.sources.gitops import documents, globs, patches
 from kubefolio.sources.gitops.budget import spend, spend_on_text
 from kubefolio.sources.gitops.checkout import OwnRepository, join
+from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.helm import Helm, Release
 from kubefolio.sources.gitops.images import split_image
 from kubefolio.sources.gitops.kustomize import Kustomize
@@ -140,7 +141,7 @@ class ArgoCD:
     def kind_of(self, folder: str, source: Body) -> str:
         """Return how Argo CD renders a folder."""
         for kind in ("directory", "helm", "kustomize"):
-            if mapping(source.get(kind)):
+            if _says_something(mapping(source.get(kind))):
                 return kind
         if self.repo.kustomization(folder):
             return "kustomize"
@@ -219,6 +220,13 @@ class ArgoCD:
         ref, _, rest = name[1:].partition("/")
         owner = next((s for s in sources if string(s.get("ref")) == ref), {})
         return join("", rest) if self.own.is_own(string(owner.get("repoURL")), "" if self.own.own else rest) else None
+
+
+def _says_something(options: Plain) -> bool:
+    """Return whether options have more than defaults. Argo CD drops those that don't, and then looks at the files."""
+    if isinstance(options, dict):
+        return any(map(_says_something, options.values()))
+    return bool(options)
 
 
 def _revision_of(source: Body) -> str:

@@ -20,6 +20,7 @@ from kubefolio.sources.gitops.checkout import OwnRepository, join
 from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.entrances import read_network
 from kubefolio.sources.gitops.flux import Flux, instance_as_kustomization
+from kubefolio.sources.gitops.flux_artifacts import list_artifacts, list_origins
 from kubefolio.sources.gitops.folders import is_retired_path
 from kubefolio.sources.gitops.helm import Helm
 from kubefolio.sources.gitops.images import of_build
@@ -80,19 +81,20 @@ class Delivery:
         self.providers = [obj for obj in current if obj.kind == "ResourceSetInputProvider"]
         for obj in objects:
             if obj.kind == "ArtifactGenerator":
-                for artifact in mappings(obj.spec.get("artifacts")):
-                    external_artifact = obj.with_body(
-                        {"kind": "ExternalArtifact", "metadata": {"name": artifact.get("name")}, "spec": artifact}
-                    )
-                    self.written.setdefault((external_artifact.kind, external_artifact.name), []).append(
-                        external_artifact
-                    )
+                for artifact in list_artifacts(obj):
+                    self.written.setdefault((artifact.kind, artifact.name), []).append(artifact)
             if obj.kind in SOURCE_KINDS and obj.group in ("", FLUX_SOURCE):
                 self.written.setdefault((obj.kind, obj.name), []).append(obj)
         for obj in deliveries(current):
             source = mapping(obj.spec.get("sourceRef"))
             if obj.kind == "Kustomization" and source.get("kind") != "GitRepository":
-                self.flux.applied[string(source.get("name"))].add(string(obj.spec.get("path")))
+                self._note_applied(source, string(obj.spec.get("path")), obj.namespace)
+
+    def _note_applied(self, ref: Body, path: str, namespace: str) -> None:
+        """Note a path that a source must have, which helps to find the folder that it was made from."""
+        artifact = self.find(ref, namespace) if ref.get("kind") == "ExternalArtifact" else None
+        for source, origin in list_origins(artifact, path) if artifact else [(ref, path)]:
+            self.flux.applied[string(source.get("name"))].add(origin)
 
     def find(self, ref: Body, namespace: str) -> Obj | None:
         """Return the referenced source or ConfigMap: the deployed one, else the best match in the repository."""

@@ -3,7 +3,7 @@
 import posixpath
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from itertools import pairwise
 from pathlib import Path
@@ -42,7 +42,43 @@ class Start(NamedTuple):
 def labelled(starts: Sequence[Start]) -> list[Start]:
     """Set each start's environment, if its file or folder is named after one."""
     environment_of = label_places([start.place for start in starts], _find_homes(starts))
-    return [start._replace(environment=start.environment or environment_of[start.place]) for start in starts]
+    named = [start._replace(environment=start.environment or environment_of[start.place]) for start in starts]
+    by_environment = defaultdict(list)
+    for start in named:
+        by_environment[start.environment].append(start)
+    clusters = {name: _find_clusters(own) for name, own in by_environment.items() if name}
+    return [each for start in named for each in _assign(start, clusters.get(start.environment, []))]
+
+
+def _find_clusters(starts: Sequence[Start]) -> list[tuple[str, str]]:
+    """Return parent and name of the folders in one environment that define the same root in different ways."""
+    versions: dict[tuple[str, tuple[str, ...]], dict[str, Body]] = defaultdict(dict)
+    for start in starts:
+        for parent, name in segments(start.place):
+            is_inside = start.environment in parent.split("/")
+            if is_inside and name not in (*SHARED, "flux-system") and not _NO_ENVIRONMENT.search(name):
+                versions[parent, start.obj.identity][name] = start.obj.spec
+    clusters = set()
+    for (parent, _), by_name in versions.items():
+        first, *others = by_name.values()
+        if any(other != first for other in others):
+            clusters |= {(parent, name) for name in by_name}
+    return sorted(clusters)
+
+
+def _assign(start: Start, clusters: Sequence[tuple[str, str]]) -> list[Start]:
+    """Return a start for its own cluster, such as `prod-east`; one that's beside the clusters is for each of them."""
+    if not clusters:
+        return [start]
+    own = [name for parent, name in segments(start.place) if (parent, name) in clusters]
+    if own:
+        return [start._replace(environment="-".join((start.environment, *own)))]
+    return [start._replace(environment=f"{start.environment}-{name}") for _, name in clusters]
+
+
+def list_meant(name: str, known: Collection[str]) -> list[str]:
+    """Return the environments that a name stands for: itself, or its clusters, as `prod` does for `prod-east`."""
+    return [name] if name in known else [other for other in known if other.startswith(f"{name}-")]
 
 
 def _find_homes(starts: Sequence[Start]) -> set[str]:

@@ -15,11 +15,12 @@ from kubefolio.sources.gitops import documents, globs
 from kubefolio.sources.gitops.argocd import parse_values
 from kubefolio.sources.gitops.budget import (
     LimitError,
-    spend_on_text,
     spend_on_top_level,
 )
-from kubefolio.sources.gitops.checkout import OwnRepository, Tree, join
+from kubefolio.sources.gitops.checkout import OwnRepository, join
 from kubefolio.sources.gitops.documents import Plain, is_object
+from kubefolio.sources.gitops.flux_artifacts import artifact_folder
+from kubefolio.sources.gitops.flux_variables import substituted
 from kubefolio.sources.gitops.folders import is_retired_path
 from kubefolio.sources.gitops.gotemplate import TemplateLimitError, render
 from kubefolio.sources.gitops.helm import Helm, Release
@@ -39,51 +40,13 @@ from kubefolio.sources.gitops.repository import (
     string,
     strings,
 )
-from kubefolio.sources.gitops.template_functions import GoTemplateError, map_strings
+from kubefolio.sources.gitops.template_functions import GoTemplateError
 from kubefolio.sources.gitops.uncertain import forget_versions
 from kubefolio.sources.gitops.values import Values, as_nulls, parse_parameter
 
 BOOTSTRAPPED = "flux-system"
 """The GitRepository of `flux bootstrap` is the repository itself, so it counts twice."""
-VARIABLE = re.compile(r"\$(\$)?\{([_a-zA-Z][_a-zA-Z0-9]*)(?:(:?[-=])([^{}]*)|(:[0-9]+(?::[0-9]+)?)|(\^\^?|,,?))?\}")
-DISABLED = "kustomize.toolkit.fluxcd.io/substitute"
 UNKNOWN = re.compile(r"\$\{([_a-zA-Z][_a-zA-Z0-9]*)\}")
-
-
-def substituted(obj: Obj, variables: dict[str, str], *, complete: bool) -> Obj:
-    """Substitute variables in an object.
-
-    A variable that isn't set becomes its default or nothing; if some variables are unknown (not `complete`), it
-    stays.
-    """
-    if "disabled" in (obj.annotations.get(DISABLED), mapping(obj.metadata.get("labels")).get(DISABLED)):
-        return obj
-    body: Body = map_strings(obj.body, lambda text: fill(text, variables, complete=complete))
-    return obj.with_body(body)
-
-
-def fill(text: str, variables: dict[str, str], *, complete: bool) -> str:
-    if "${" not in text:
-        return text
-
-    def one(match: re.Match[str]) -> str:
-        escaped, name, sign, fallback, cut, case = match.groups()
-        if escaped:
-            return match[0][1:]
-        if name in variables:
-            value = spend_on_text(variables[name])
-            if not value and sign in (":-", ":="):
-                return str(fallback)
-            offset, _, length = (cut or ":0")[1:].partition(":")
-            value = value[int(offset) :][: int(length) if length else None]
-            changes = {"^^": value.upper(), ",,": value.lower(), "^": value[:1].upper() + value[1:],
-                       ",": value[:1].lower() + value[1:]}  # fmt: skip
-            return changes.get(case or "", value)
-        if sign in (":=", ":-", "=", "-") and complete:
-            return str(fallback)
-        return "" if complete else match[0]
-
-    return VARIABLE.sub(one, text)
 
 
 Find = Callable[[Body, str], Obj | None]
@@ -152,11 +115,16 @@ class Flux:
         ref = mapping(obj.spec.get("sourceRef"))
         path = string(obj.spec.get("path")) or "."
         source = self.find(ref, obj.namespace)
+        if source is not None and source.kind == "ExternalArtifact":
+            return artifact_folder(source, path, self.repo.tree, self._locate)
+        return self._locate({"namespace": obj.namespace} | ref, path)
+
+    def _locate(self, ref: Body, path: str) -> str | None:
+        """Return the folder for a path in a Git repository, an OCI artifact or a bucket."""
+        source = self.find(ref, "")
         url = string(source.spec.get("url")) if source is not None else ""
         if ref.get("kind") == "GitRepository":
             return join("", path) if not url or "${" in url or self.own.is_own(url, path) else None
-        if source is not None and source.kind == "ExternalArtifact":
-            return artifact_folder(source, path, self.repo.tree)
         root = self.artifact_root(string(ref.get("name")), url)
         if root is None and not self.own.exists(path):
             return None
@@ -170,9 +138,9 @@ class Flux:
                 return below
         paths = {path for applied in self.applied[name] if (path := join("", applied))}
         roots: Counter[str] = Counter()
-        for path in paths:
-            matching = (folder for folder in self.repo.tree.folders if f"/{folder}".endswith(f"/{path}"))
-            roots.update(folder.removesuffix(path).rstrip("/") for folder in matching)
+        for folder in self.repo.tree.folders:
+            parts = folder.split("/")
+            roots.update("/".join(parts[:depth]) for depth in range(len(parts)) if "/".join(parts[depth:]) in paths)
         is_own = name == BOOTSTRAPPED or (bool(url) and self.own.is_own(url))
         needed = max(len(paths) / 2, 1 if is_own else 2)
         likely = [root for root, count in roots.items() if count >= needed and not is_retired_path(f"{root}/")]
@@ -295,7 +263,7 @@ class Flux:
         if source.kind == "HelmChart":
             return self.chart_source(source)._replace(file=source.file)
         if source.kind == "ExternalArtifact":
-            return ChartSource(chart(source.name, "", ""), artifact_folder(source, ".", self.repo.tree))
+            return ChartSource(chart(source.name, "", ""), artifact_folder(source, ".", self.repo.tree, self._locate))
         return _read_oci_chart(source)
 
     def _read_chart_spec(self, spec: Body, namespace: str) -> ChartSource:
@@ -364,21 +332,6 @@ def release_name(obj: Obj) -> str:
 
 def destination(obj: Obj) -> str:
     return string(obj.spec.get("targetNamespace")) or obj.namespace
-
-
-def artifact_folder(artifact: Obj, path: str, tree: Tree) -> str | None:
-    wanted = join("", path)
-    for copy in reversed(mappings(artifact.spec.get("copy"))):
-        fixed = re.split(r"[*?\[{]", string(copy.get("from")).partition("/")[2], maxsplit=1)[0]
-        source = join("", fixed)
-        target = join("", string(copy.get("to")).partition("/")[2])
-        if wanted is None or source is None or target is None or source not in tree.folders:
-            continue
-        below = posixpath.relpath(wanted or ".", target or ".")
-        folder = join(source, below) if not below.startswith("..") else source if not wanted else None
-        if folder is not None and folder in tree.folders:
-            return folder
-    return None
 
 
 def instance_as_kustomization(obj: Obj) -> Obj:

@@ -6,6 +6,7 @@ import posixpath
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import product
 
 from kubefolio.facts.image import repository_path
 from kubefolio.sources.gitops import documents, patches
@@ -15,6 +16,7 @@ from kubefolio.sources.gitops.budget import (
 )
 from kubefolio.sources.gitops.checkout import join
 from kubefolio.sources.gitops.documents import Plain, is_object
+from kubefolio.sources.gitops.field_specs import OPTIONS, edit_fields
 from kubefolio.sources.gitops.helm import Helm, Release
 from kubefolio.sources.gitops.images import apply_rules
 from kubefolio.sources.gitops.remote_charts import Archive
@@ -217,12 +219,11 @@ class Kustomize:
     def transform(self, folder: str, file: str, spec: Body, build: Build) -> Build:
         """Apply a kustomization's changes in kustomize's order."""
         self._apply_patches(folder, file, spec | {"patchesJson6902": []}, build)
-        build.objects = [renamed(obj, spec) for obj in build.objects]
+        self._read_configurations(folder, spec, build)
+        build.objects = _edit_metadata(spec, build)
         if namespace := string(spec.get("namespace")):
             build.unrendered = [replace(chart, namespace=namespace) for chart in build.unrendered]
         self._apply_patches(folder, file, {"patches": spec.get("patchesJson6902")}, build)
-        for entry in strings(spec.get("configurations")):
-            build.image_fields += mappings(self.repo.value(self.repo.tree.file(folder, entry)).get("images"))
         if rules := mappings(spec.get("images")) + mappings(spec.get("imageTags")):
             apply_rules(build, rules, mappings(spec.get("imageFields", build.image_fields)))
         for item in self.replacements(folder, spec, build):
@@ -236,6 +237,14 @@ class Kustomize:
             if spec.get(key) and any(obj.is_delivery for obj in build.objects):
                 self.repo.problem(file, 0, "unsupported", f"{key} aren't supported")
         return build
+
+    def _read_configurations(self, folder: str, spec: Body, build: Build) -> None:
+        for entry in strings(spec.get("configurations")):
+            configuration = self.repo.value(self.repo.tree.file(folder, entry))
+            spend_on_values(configuration)
+            build.image_fields += mappings(configuration.get("images"))
+            for option in OPTIONS:
+                build.field_specs += [(option, field) for field in mappings(configuration.get(option))]
 
     def _apply_patches(self, folder: str, file: str, spec: Body, build: Build) -> None:
         for patch, target in self.patches(folder, spec, build):
@@ -342,6 +351,20 @@ def apply(obj: Obj, patch: Plain) -> Obj | None:
         body = patches.apply_json(obj.body, patch)
         return obj.with_body(body) if is_object(body) else obj
     return patches.apply_merge(obj, patch) if isinstance(patch, dict) else obj
+
+
+def _edit_metadata(spec: Body, build: Build) -> list[Obj]:
+    """Write namespace, affixes, labels and annotations. A transformer only does so where its `fieldSpecs` say."""
+    if "fieldSpecs" not in spec:
+        further = [(option, field) for option, field in build.field_specs if field.get("path") != "metadata/name"]
+        return edit_fields([renamed(obj, spec) for obj in build.objects], spec, further)
+    own_namespace = {key: spec.get(key) for key in ("namespace", "unsetOnly")}  # it needs no field spec
+    objects = [obj if obj.kind == "Namespace" else renamed(obj, own_namespace) for obj in build.objects]
+    fields = [field for field in mappings(spec["fieldSpecs"]) if field.get("path") != "metadata/namespace"]
+    edited = edit_fields(objects, spec, list(product(OPTIONS, fields)))
+    if spec.get("namePrefix") or spec.get("nameSuffix"):
+        return [old if old.kind in UNNAMED else new for old, new in zip(objects, edited, strict=True)]
+    return edited
 
 
 def renamed(obj: Obj, spec: Body) -> Obj:

@@ -25,7 +25,7 @@ from kubefolio.facts.repository import (
     Unread,
     WaveStep,
 )
-from kubefolio.facts.stages import production, promotion
+from kubefolio.facts.stages import PRODUCTION, production, promotion, stage
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.sources.gitops import checkout, environments, flux
 from kubefolio.sources.gitops.checkout import OwnRepository
@@ -172,9 +172,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
         unread += find_unreached(repo, written, nodes)
 
     choice = _choose_environment(walks, settings)
-    shown = [walks[choice.environment]] if choice.environment in walks else [*walks.values()]
     applications = add_readmes(ordered(choice.applications), repo.tree)
-    deployed_sets = tuple(dict.fromkeys(chain.from_iterable(walk.sets for walk in shown)))
+    deployed_sets = tuple(dict.fromkeys(chain.from_iterable(walk.sets for walk in choice.walks)))
     rest = [delivery.node(obj) for obj in find_retired(roots.written, nodes)]
     dead_ends = list(find_dead_ends(repo, applications, deployed_sets))
     if any(part.kind == "generator" for part in dead_ends):
@@ -188,7 +187,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
             unread=(*unread, *dead_ends, *find_other_tools(repo, written, applications)),
         ),
         declared=connect_applications(applications),
-        order=_list_steps(applications, shown),
+        order=_list_steps(applications, choice.walks),
         retired=ordered(
             forget_mentions(declared(node, delivery)) for node in rest if node.obj.kind != "ApplicationSet"
         ),
@@ -227,9 +226,11 @@ class _Choice(NamedTuple):
     applications: list[DeclaredApplication]
     compared: tuple[str, ...]
     versions: tuple[ApplicationVersions, ...]
+    walks: list[Walk]
 
 
 def _choose_environment(walks: dict[str, Walk], settings: GitopsSettings) -> _Choice:
+    shown = list(walks)
     if "" in walks:
         chosen = settings.environment or ""
         by_name = environments.group_by_stage(walks[""].applications)
@@ -240,12 +241,16 @@ def _choose_environment(walks: dict[str, Walk], settings: GitopsSettings) -> _Ch
         chosen = settings.environment or production(walks)
         by_name = {name: list(walk.applications) for name, walk in walks.items()}
         versions = environments.versions(by_name, str)
-        applications = by_name.get(chosen) or environments.common(by_name)
+        in_production = [name for name in walks if stage(name) == PRODUCTION]
+        shown = environments.list_meant(chosen, walks) or in_production or shown
+        applications = by_name.get(chosen) or environments.common({name: by_name[name] for name in shown})
+        applications = applications or environments.common(by_name)
     for name in (*settings.environments, chosen):
-        if name and name not in by_name:
+        if name and not environments.list_meant(name, by_name):
             known = f"It has {', '.join(by_name)}" if by_name else "It has only one"
             raise SourceError(f"gitops: unknown environment {name!r}. {known}", NOT_THERE)
-    return _Choice(chosen, applications, settings.environments or tuple(by_name), versions)
+    compared = tuple(chain.from_iterable(environments.list_meant(name, by_name) for name in settings.environments))
+    return _Choice(chosen, applications, compared or tuple(by_name), versions, [walks[name] for name in shown])
 
 
 def _list_steps(applications: Iterable[DeclaredApplication], walks: Iterable[Walk]) -> tuple[WaveStep, ...]:

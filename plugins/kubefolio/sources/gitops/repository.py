@@ -189,15 +189,18 @@ class Build:
     unrendered: list[UnrenderedChart] = field(default_factory=list)
     image_fields: list[Body] = field(default_factory=list)
     """Where kustomize's `images` apply besides containers; overlays inherit them."""
+    field_specs: list[tuple[str, Body]] = field(default_factory=list)
+    """The same for its other options, each with the option's name."""
 
     def add(self, other: Build) -> None:
         """Add another build, up to `MAX_OBJECTS`: kustomizations can multiply each other."""
         if len(self.objects) + len(other.objects) > MAX_OBJECTS and TOO_MANY not in self.unknown:
             self.unknown.insert(0, TOO_MANY)
-        for name in ("objects", "charts", "values", "places", "unknown", "local_charts", "unrendered", "image_fields"):
+        for name in self.__dataclass_fields__:
             own = getattr(self, name)
-            room = max(0, MAX_OBJECTS - len(own))
-            own.extend(getattr(other, name)[:room])
+            if isinstance(own, list):
+                room = max(0, MAX_OBJECTS - len(own))
+                own.extend(getattr(other, name)[:room])
         self.paths |= other.paths
 
 

@@ -12,7 +12,6 @@ from functools import partial, reduce
 from typing import NoReturn
 from urllib.parse import quote_plus, urlsplit
 
-from kubefolio.core import go_yaml
 from kubefolio.core.version_ranges import parse_range
 from kubefolio.core.versions import VersionNumber, parse_semver
 from kubefolio.sources.gitops import documents
@@ -26,10 +25,9 @@ from kubefolio.sources.gitops.budget import (
 )
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.patterns import Pattern
+from kubefolio.sources.gitops.yaml_output import write_scalar
 
 VERB = re.compile(r"%([-+# 0]*+)(\d*)(?:\.(\d+))?([a-zA-Z%])")
-PLAIN = re.compile(r"[\w./](?:[\w./@+,%-]|:(?=[^\s])| (?=[\w./(]))*\Z", re.ASCII)
-"""Strings that don't need quotes in YAML."""
 GROUP = re.compile(r"\$(?:\{(\w+)\}|(\w+))")
 MAX_WIDTH = 1_000
 MAX_TEXT = 1_000_000
@@ -207,21 +205,26 @@ def to_yaml(value: Plain) -> str:
 
 
 def yaml_lines(value: Plain) -> list[str]:
-    """Return the lines of a value in block style; strings that need quotes are written as JSON."""
+    """Return the lines of a value in block style."""
+    lines = []
     if isinstance(value, dict) and value:
-        lines = []
         for key, item in sorted(value.items()):
+            head = json.dumps(key) if "\n" in str(key) else write_scalar(key)[0]
             inner = yaml_lines(item)
-            nested = isinstance(item, dict | list) and item
-            head = f"{yaml_lines(key)[0]}:"
-            shift = "  " if isinstance(item, dict) else ""
-            lines += [head, *(shift + line for line in inner)] if nested else [f"{head} {inner[0]}"]
-        return lines
-    if isinstance(value, list) and value:
-        return [("  " if at else "- ") + line for item in value for at, line in enumerate(yaml_lines(item))]
-    if isinstance(value, str) and PLAIN.match(value) and go_yaml.resolve(value) is value:
-        return [value]
-    return [json.dumps(plain(value), ensure_ascii=False)]
+            if isinstance(item, dict | list) and item:
+                shift = "  " if isinstance(item, dict) else ""
+                lines += [f"{head}:", *(shift + line for line in inner)]
+            else:
+                lines += [f"{head}: {inner[0]}", *inner[1:]]
+    elif isinstance(value, list) and value:
+        for item in value:
+            first, *rest = yaml_lines(item)
+            shift = "" if isinstance(item, str) else "  "
+            lines += [f"- {first}", *(shift + line for line in rest)]
+    else:
+        lines = write_scalar(plain(value))
+    spend(len(lines))
+    return lines
 
 
 def from_yaml(text: str) -> Plain:

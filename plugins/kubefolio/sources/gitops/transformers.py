@@ -13,8 +13,7 @@ def as_kustomization(transformer: Obj) -> Body | None:
         return None
     if transformer.kind in NEUTRAL:
         return {}
-    is_of_names = any(spec == {"path": "metadata/name"} for spec in mappings(body.get("fieldSpecs")))
-    affixes = {"namePrefix": body.get("prefix"), "nameSuffix": body.get("suffix")} if is_of_names else {}
+    affixes = {"namePrefix": body.get("prefix"), "nameSuffix": body.get("suffix")}
     merge_patches = [{"path": path} for path in sequence(body.get("paths"))]
     fields: dict[str, Body] = {
         "ImageTagTransformer": {"images": [body.get("imageTag")], "imageFields": body.get("fieldSpecs")},
@@ -29,7 +28,9 @@ def as_kustomization(transformer: Obj) -> Body | None:
         "SuffixTransformer": affixes,
         "PrefixSuffixTransformer": affixes,
     }
-    return fields.get(transformer.kind)
+    if transformer.kind not in fields:
+        return None
+    return fields[transformer.kind] | {"fieldSpecs": body.get("fieldSpecs")}
 
 
 def edit_kustomization(spec: Body, edits: Body) -> Body:
