@@ -83,3 +83,13 @@ def test_source_text_stops_the_build_with_its_line(tmp_path, engine):
     site.write("overrides/main.html", f"{site.read('overrides/main.html')}\n{banner}")
     places = re.findall(r"✗ (\S+): .* isn't checked", site.refuse("build"))
     assert set(places) == {"overrides/main.html:2", *(f"docs/a.md:{line}" for line in (2, 6, 8, 10))}
+
+
+def test_a_notice_stays_out_of_the_owners_layout(tmp_path):
+    site = write_site(tmp_path, "mkdocs", '<div class="hero"><h1>Me</h1>[99.9% up](claim:up)</div>')
+    claim = "- {id: up, says: 99.9% up, measure: probes.availability.30d, expect: '>= 99.9 %', severity: warn}"
+    site.write("claims.yml", claim)
+    site.succeed("build")
+    page = BeautifulSoup(site.read("site/a/index.html"), "html.parser")
+    assert page.select(".kf-notice")
+    assert re.fullmatch(r"Me99.9% up \(not true today: it's 99.\d+%\)", page.select_one(".hero").text)

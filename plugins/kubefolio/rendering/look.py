@@ -21,6 +21,10 @@ _AFTER_PAGES = ("icons", "map", "person")
 """Files of `assets/css/` for generated HTML that belong to no single page. All their classes begin with `kf-`."""
 _COMMENT = re.compile(r"/\*.*?\*/\s*", re.DOTALL)
 _INDENTATION = re.compile(r"\n +")
+_REM = re.compile(r"(?<![\w.-])(-?[\d.]+)rem\b(?![^;{}]*\{)")
+"""A length in a declaration, not in a query."""
+_UNIT = ":root { --kf-rem: 20px; }\n:root:has(> body > .md-container) { --kf-rem: 1rem; }\n"
+"""Our lengths and charts are made for Material's rem. That of other themes is 16 or 10 pixels."""
 _FILES = package_path("assets")
 _OURS = '[class^="kf-"]:not(.kf-left, .kf-center, .kf-right)'
 
@@ -53,7 +57,7 @@ def _join(kind: str, *names: str) -> str:
 def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
     """Return CSS that only applies to generated HTML, and that the site's own theme can't override."""
     inside = f":is({_OURS}, {_OURS} *):not(#_)"
-    return f"""{tokens.replace("color-scheme: light dark;", "")}
+    css = f"""{tokens.replace("color-scheme: light dark;", "")}
 :is(th, td).kf-center.kf-center.kf-center {{ text-align: center; }}
 :is(th, td).kf-right.kf-right.kf-right {{ text-align: end; }}
 {inside}, {inside}::before, {inside}::after {{ all: revert-layer; }}
@@ -67,5 +71,8 @@ def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
 }}
 {pages}
 .kf-demo {{ padding-inline: 0.8rem; }}
+.kf-notice {{ margin-bottom: 1.2rem; }}
+.kf-fact:not(:has(data)) {{ white-space: normal; }}
 }}
 """
+    return _UNIT + _REM.sub(r"calc(\1 * var(--kf-rem))", css)

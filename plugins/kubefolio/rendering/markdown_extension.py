@@ -34,6 +34,8 @@ from kubefolio.rendering.mentions import Mention, replace_mentions
 T = TypeVar("T")
 
 _OURS = re.compile(r'class="kf-(?!left|center|right)')
+_OPENS = re.compile(r"<(?:div|section|header)\b")
+_CLOSES = re.compile(r"</(?:div|section|header)>")
 _ALIGNED = re.compile(r"text-align: (left|center|right);")
 
 
@@ -119,7 +121,10 @@ class Prose:
             rest = f'<div lang="{code}">{rest}</div>'
         elif code:
             head = f'<div lang="{code}">{head}</div>'
-        return f"{head}{heading}{above}{rest}{below}" if heading else f"{above}{head}{below}"
+        is_in_layout = len(_OPENS.findall(head)) > len(_CLOSES.findall(head))  # such as the owner's hero
+        if heading and not is_in_layout:
+            return f"{head}{heading}{above}{rest}{below}"
+        return f"{above}{head}{heading}{rest}{below}"
 
 
 def find(known: Mapping[str, T], name: str, kind: str, hint: str) -> T:

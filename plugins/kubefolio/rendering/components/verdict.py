@@ -83,13 +83,17 @@ def render_claim(verdict: Verdict, words: Markup, page: str) -> Markup:
 def render_caveat(verdict: Verdict) -> Markup:
     """Return what follows the words of a claim that's missed or can't be checked; empty for any other."""
     if verdict.outcome == "fails" and verdict.taken:
-        return fill(' <strong class="kf-isbad">({})</strong>', encode(_describe_miss(verdict.taken)))
+        return fill(
+            ' <strong class="kf-isbad">({})</strong>', encode(_describe_miss(verdict.claim.says, verdict.taken))
+        )
     if verdict.outcome == "cannot-tell":
         return fill(' <span class="kf-old">({})</span>', encode(tr("not measured")))
     return Markup()
 
 
-def _describe_miss(taken: Measurement) -> str:
+def _describe_miss(says: str, taken: Measurement) -> str:
+    if taken.measure.unit == "ratio" and "%" in says:  # the claim's own words say of what
+        return tr("not true today: it's {value}", value=taken.text)
     if taken.measure.id == "failure.critical_nodes" and isinstance(taken.value, int | float) and not taken.bounds:
         count = int(taken.value)
         return trn("not true today: {count} node is critical", "not true today: {count} nodes are critical", count)

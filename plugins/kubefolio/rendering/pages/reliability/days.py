@@ -17,8 +17,10 @@ _DAYS_IN_CHART = 30
 _LEAST_DOWN_MIN = 0.5
 """Less is rounded to 0 minutes."""
 _BAR_WIDTH = 2.6
-_LABEL_WIDTH = 23
 """In per cent of a chart."""
+_LABEL_DAYS = 7
+_EDGE_DAYS = 10
+"""A bar's label that is nearer to the end of a chart takes the place of the date there."""
 
 _CHART = '<svg role="group" aria-label="{}">{}</svg>'
 _BAR = '<rect class="{}" x="{}%" width="{}%" y="30" height="50"><title>{}</title></rect>'
@@ -61,17 +63,28 @@ def draw_months(objective: Objective, days: Sequence[Day], outages: Sequence[Out
     for start in range(0, len(days), _DAYS_IN_CHART):
         end = start + _DAYS_IN_CHART
         first_day = day_and_month(days[start].date)
-        shapes = list(_draw_bars(days[start:end], outage_dates))
-        shapes.append(fill(_FIRST_LABEL, encode(first_day)))
-        if end >= len(days):
+        labelled = _choose_labelled(days[start:end], outage_dates)
+        shapes = list(_draw_bars(days[start:end], outage_dates, labelled))
+        if all(index >= _EDGE_DAYS for index in labelled):
+            shapes.append(fill(_FIRST_LABEL, encode(first_day)))
+        if end >= len(days) and all(index < _DAYS_IN_CHART - _EDGE_DAYS for index in labelled):
             shapes.append(fill(_LAST_LABEL, encode(day_and_month(days[-1].date))))
         label = tr("{name}, 30 days from {day}", name=title, day=first_day)
         drawings.append(fill(_CHART, encode(label), Markup().join(shapes)))
     return Months(title, drawings)
 
 
-def _draw_bars(days: Sequence[Day], outage_dates: set[date]) -> Iterator[Markup]:
-    last_label = 0.0
+def _choose_labelled(days: Sequence[Day], outage_dates: set[date]) -> list[int]:
+    """Return the positions of the outages that have room for their date."""
+    chosen: list[int] = []
+    for index, day in enumerate(days):
+        has_room = max(chosen, default=0) + _LABEL_DAYS <= index <= _DAYS_IN_CHART - _LABEL_DAYS
+        if has_room and _choose_class(day) and day.date in outage_dates:
+            chosen.append(index)
+    return chosen
+
+
+def _draw_bars(days: Sequence[Day], outage_dates: set[date], labelled: Sequence[int]) -> Iterator[Markup]:
     for index, day in enumerate(days):
         left = 100 * index / _DAYS_IN_CHART
         css_class = _choose_class(day)
@@ -80,10 +93,9 @@ def _draw_bars(days: Sequence[Day], outage_dates: set[date]) -> Iterator[Markup]
         if not css_class or day.date not in outage_dates:
             yield bar
             continue
-        if last_label + _LABEL_WIDTH <= left < 100 - _LABEL_WIDTH:
+        if index in labelled:
             middle = left + _BAR_WIDTH / 2
             bar += fill(_BAR_LABEL, f"{middle:.2f}", encode(day_and_month(day.date)))
-            last_label = left
         yield fill(_LINKED_BAR, day.date.isoformat(), description, bar)
 
 

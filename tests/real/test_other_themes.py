@@ -1,29 +1,36 @@
-"""Our pages in a theme that swaps pages without loading them. Chromium is the judge."""
+"""Our pages in other themes: with instant navigation, and in other fonts. Chromium is the judge."""
 
 from __future__ import annotations
 
 import re
+from pathlib import Path
 
 import pytest
 import yaml
+from msgspec.structs import replace
 from playwright.sync_api import expect
 
+from kubefolio.facts.snapshot import write_snapshot
 from tests.engines.sites import SmallSite
 from tests.real.servers.ports import free_port
+from tests.rendering.pages.test_environments import world_of
+from tests.scenarios.objects import U, found
 
 PAGES = (
     *("architecture", "applications", "applications/immich", "dependencies", "delivery"),
     *("reliability", "checks", "evidence", "measures", "data"),
 )
 FEATURES = ["navigation.instant", "navigation.instant.progress", "navigation.indexes", "navigation.tracking"]
+MATERIAL = {"name": "material", "font": False, "features": FEATURES}
+OVERLAPS = Path(__file__).with_name("overlaps.js").read_text("utf-8")
 
 
-def build(folder, engine, port, pages, **options):
+def build(folder, engine, port, pages, theme=MATERIAL, **options):
     site = SmallSite(folder, engine)
     config = {
         "site_name": "Handbook",
         "site_url": f"http://127.0.0.1:{port}/",
-        "theme": {"name": "material", "font": False, "features": FEATURES},
+        "theme": theme,
         "plugins": [{"kubefolio": {"engine": engine, "look": False, "prefix": "cluster/", **options}}],
     }
     site.write("mkdocs.yml", yaml.safe_dump(config))
@@ -77,3 +84,34 @@ def test_every_page_works_after_a_click(tmp_path, engine, serve_site, browser):
     site = build(tmp_path, engine, port, PAGES)
     assert {page.parent.name for page in site.glob("cluster/*/index.html")} <= set(PAGES)
     click_through(browser, serve_site(site, port=port).url, (*PAGES, *ACTIONS))
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_the_pages_of_clusters_teams_and_environments_work_after_a_click(tmp_path, engine, serve_site, browser):
+    facts = world_of({"router": ("v2", "v2", "v1")}).facts
+    namespaces = found(*(replace(namespace, team=U("web")) for namespace in facts.namespaces.value))
+    write_snapshot(replace(facts, namespaces=namespaces), tmp_path / "home.json")
+    pages = ("clusters", "clusters/home", "clusters/home/environments", "clusters/home/applications/teams/web")
+    port = free_port()
+    site = build(tmp_path, engine, port, pages, edition="private", clusters={"home": {"snapshot": "home.json"}})
+    click_through(browser, serve_site(site, port=port).url, pages)
+
+
+@pytest.mark.parametrize(
+    "theme",
+    [MATERIAL | {"language": "es"}, {"name": "readthedocs", "locale": "es", "highlightjs": False}],
+    ids=lambda theme: theme["name"],
+)
+def test_labels_and_notices_have_room_in_a_wide_font(tmp_path, theme, serve_site, browser):
+    port = free_port()
+    pages = ["architecture", "reliability"]
+    url = serve_site(build(tmp_path, "mkdocs", port, pages, theme, only=pages), port=port).url
+    with browser.page() as page:
+        for name in pages:
+            page.goto(f"{url}/cluster/{name}/")
+            page.evaluate("document.body.style.setProperty('--md-text-font-family', 'monospace')")
+            for width in (375, 800, 1280):
+                page.set_viewport_size({"width": width, "height": 900})
+                assert page.evaluate(OVERLAPS) == [], (name, width)
+            notice = page.locator(".kf-notice").first.bounding_box()
+            assert page.locator("h1").bounding_box()["y"] - notice["y"] - notice["height"] >= 16
