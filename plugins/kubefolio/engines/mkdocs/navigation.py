@@ -44,29 +44,34 @@ def arrange(nav: Navigation, files: Files, content: Content) -> None:
         applications.parent.children.append(environments)
 
 
-def tidy_section(nav: Navigation, files: Files, content: Content) -> None:
+def tidy_section(nav: Navigation, content: Content) -> None:
     """In a menu that was made from the folders, replace a section for each of our pages by one for all."""
-    folders = [page.parent for page in nav.pages if page.parent and _is_alone_in_folder(page)]
-    section = folders[0].parent if folders else None
+    prefix = content.places.folder
+    folders = {page.file.src_uri: page.parent for page in nav.pages if page.parent and _heads_folder(page, prefix)}
+    section = next((folder.parent for folder in folders.values()), None)
     if section is None:
         return
-    prefix = content.places.folder
-    pages = [_find_page(files, path.removesuffix("index.md")) for path in list_menu_pages(content.made, prefix)]
-    unplaced = [page for page in pages if page and page.parent in folders]
-    others = [item for item in section.children if item not in folders]
-    section.children = [*others, *(unplaced or (folder.children[0] for folder in folders))]
-    for folder in folders:
+    paths = [path for path in list_menu_pages(content.made, prefix) if path in folders] or list(folders)
+    section.children = [item for item in section.children if item not in folders.values()]
+    for page in nav.pages:
+        if is_listed_elsewhere(page.file.src_uri, prefix):  # literate-nav lists them all
+            page.parent = None
+    for folder in folders.values():
         folder.children[0].parent = section
+    section.children += [folders[path].children[0] for path in paths if folders[path].parent is section]
     if _is_named_after(section, PurePosixPath(prefix)):
         titles = (item.title or "" for item in nav.items if item is not section)
         section.title = name_section(content.site.language, titles)
     link_pages(nav)
 
 
-def _is_alone_in_folder(page: Page) -> bool:
-    if not (isinstance(page, GeneratedPage) and page.parent and len(page.parent.children) == 1):
+def _heads_folder(page: Page, prefix: str) -> bool:
+    """Return whether one of our main pages stands first in a section that only has its folder's name."""
+    folder = PurePosixPath(page.file.src_uri).parent
+    if not isinstance(page, GeneratedPage) or page.parent is None or folder.parent != PurePosixPath(prefix):
         return False
-    return _is_named_after(page.parent, PurePosixPath(page.file.src_uri).parent)
+    first, *others = page.parent.children
+    return first is page and _is_named_after(page.parent, folder) and not any(other.is_page for other in others)
 
 
 def _is_named_after(section: Section, folder: PurePosixPath) -> bool:

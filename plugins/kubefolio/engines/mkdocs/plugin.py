@@ -104,6 +104,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self._add_look(config)
         if "i18n" not in config.plugins:  # it copies the theme for each language
             internals.skip_listing_icons(config)
+        if "section-index" in config.plugins and not config.nav:  # it would turn our folders into pages first
+            internals.run_last(config, "nav", [config.plugins["section-index"]])
         readers = [plugin for name, plugin in config.plugins.items() if name.startswith(_NEED_A_FILE)]
         internals.hide_pages(config, readers, GeneratedPage)
         if macros := config.plugins.get("macros"):
@@ -212,7 +214,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         """Store the navigation, and make pages that another page lists children of that page."""
         self._nav = nav
         if self.content.places.folder and not self._has_written_menu:
-            tidy_section(nav, files, self.content)
+            tidy_section(nav, self.content)
         arrange(nav, files, self.content)
         return nav
 
