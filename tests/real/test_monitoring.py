@@ -50,6 +50,7 @@ def list_api_servers():
     yield series("up", {MONTH: 1, 15 * DAY + 30: 0, 15 * DAY: 1}, job="apiserver", cluster="whole")
     yield series("up", {10 * DAY: 1, DAY + 30: 0, DAY: 1}, job="kubernetes-api-servers", cluster="young")
     yield series("up", {10 * DAY: 1, DAY + 60: 0, DAY: 1}, job="kubernetes-apiservers", cluster="young-and-bad")
+    yield series("up", {MONTH: 1, DAY + 40: None, DAY: 1}, job="apiserver", cluster="away")
     for cluster, boots in {"power-cut": (2, 2), "one-reboot": (2, 9 * DAY), "rolling": (2, 12)}.items():
         yield series("up", GAP, job="apiserver", cluster=cluster)
         for node, boot in enumerate(boots):
@@ -143,6 +144,13 @@ OPEN = ("warn", "lightgrey", "cannot-tell")
 )
 def test_heading_badge_and_claim_agree(url, cluster, heading, verdicts):
     assert list_verdicts(read(url, cluster, API.queries)) == (heading, *verdicts)
+
+
+def test_minutes_without_data_count_against_what_is_left(url):
+    world = World(read(url, "away", API.queries))
+    budget = build_pages(world)[0].view.budgets[-1]
+    assert (budget.verdict, budget.left) == ("good", "3\u00a0min")
+    assert world.measured["api.error_budget.30d"].text.endswith("at most, with no data for 40\u00a0min")
 
 
 def test_the_site_remembers_what_the_server_forgot(settings, front):
