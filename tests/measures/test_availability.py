@@ -194,3 +194,9 @@ def test_time_without_data_is_no_downtime_and_days_that_were_up_are_not_in_it(
 
 def test_missing_days_have_a_reason() -> None:
     assert isinstance(attempt(lambda: list_days(scenario("missing"), API)), Missing)
+
+
+def test_unobserved_minutes_may_have_used_up_the_error_budget():
+    budget = measure_all(thirty(1.0, 43_200 - 100, NOW - timedelta(days=40)))["api.error_budget.30d"]
+    assert budget.bounds == pytest.approx((43.2 - 100, 43.2))
+    assert budget.decide(lambda minutes: minutes >= 0) is None

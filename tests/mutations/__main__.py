@@ -1,7 +1,7 @@
 """`python -m tests.mutations SEED`: try 40 mistakes on a copy of the last commit.
 
 Each first meets a few tests that run its line. Those that are left meet all tests together, and then each meets the
-tests that failed. So the whole suite runs twice, and not 40 times.
+tests that failed. So the whole suite runs once, and not 40 times.
 """
 
 import json
@@ -12,22 +12,22 @@ from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from tests.mutations.mistakes import plant
+from tests.mutations.mistakes import PACKAGES, plant
 
 COUNT = 40
 FIRST_TRY_S = 5
 
 
-def run_tests(mistakes=(), tests=()):
-    """Run these tests up to the first failure, or all quick ones to the end."""
+def run_tests(mistakes=(), tests=(), folders=()):
+    """Run these tests or folders, or else all quick tests. A single mistake only needs one failure."""
     Path("order.json").write_text(json.dumps({"mistakes": list(mistakes), "tests": tests}))
     Path("result.json").unlink(missing_ok=True)
     command = [sys.executable, "-m", "pytest", "-p", "tests.quick", "-p", "tests.mutations.switches", "--tb=no"]
-    files = dict.fromkeys(test.partition("::")[0] for test in tests)
+    files = dict.fromkeys(test.partition("::")[0] for test in (*tests, *folders))
     command += [
         "-Wignore::ResourceWarning",
         "--continue-on-collection-errors",
-        f"--maxfail={1 if tests else 0}",
+        f"--maxfail={int(len(mistakes) == 1 and bool(tests))}",
         *files,
     ]
     environment = os.environ | {"PYTHONPATH": str(Path("plugins").absolute())}
@@ -61,13 +61,15 @@ def say(line):
 
 def measure(seed):
     left = plant(Path("plugins/kubefolio"), seed, COUNT)
-    baseline = run_tests()
-    for test in baseline["failed"]:
-        say(f"not counted, since it fails without a mistake: {test}")
+    baseline = run_tests(folders=[f"tests/{name}" for name in (*PACKAGES, "integrations")])
     for number, description in list(left.items()):
         if is_caught(number, description, choose_nearest(number, description.partition("/")[0], baseline)):
             del left[number]
-    failing = [test for test in run_tests(left)["failed"] if test not in baseline["failed"]]
+    failing = run_tests(left)["failed"]
+    broken = failing and run_tests(tests=failing)["failed"]
+    for test in broken:
+        say(f"not counted, since it fails without a mistake: {test}")
+    failing = [test for test in failing if test not in broken]
     missed = [description for number, description in left.items() if not is_caught(number, description, failing)]
     for description in missed:
         say(f"MISSED {description}")

@@ -221,3 +221,9 @@ def test_the_public_edition_has_the_same_predictions_and_no_rules():
     assert shown == {texts.name(name): reason for name, reason in predict(*parts).items()}
     assert set(shown.values()) == {"moves", "pinned", "data"}
     assert b"123456789012" not in encode_snapshot(public(facts))
+
+
+@pytest.mark.parametrize(("labels", "critical"), [({}, 0), (WITH_ETCD, 1)])
+def test_the_only_control_plane_node_is_critical_without_any_application(labels, critical):
+    facts = cluster(node("attic", labels=labels), node("cellar"), node("shed"), app("web", "cellar", "shed"))
+    assert measure(facts)["critical_nodes"].value == critical

@@ -228,3 +228,10 @@ def test_a_policy_that_was_not_read_has_no_default():
 def test_no_other_setting_of_longhorn_is_kept():
     target = thing("longhorn.io/v1beta2", "Setting", "longhorn-system/backup-target") | {"value": "nfs://nas.example"}
     assert b"nas.example" not in encode_snapshot(cluster([target]))
+
+
+@pytest.mark.parametrize(("failed_at", "outcome"), [("", "runs"), ("2026-01-02T00:00:00Z", "down")])
+def test_a_failed_longhorn_replica_keeps_no_data(failed_at, outcome):
+    objects = stored_app("web", "cellar", LONGHORN, replicas=["attic", "cellar"])
+    objects[-1]["spec"]["failedAt"] = failed_at
+    assert judge(NODES, objects) == outcome
