@@ -27,11 +27,11 @@ CHILD = """\
 import sys
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 from kubefolio.integrations import KINDS
-from kubefolio.sources.kubernetes.lists import list_api_versions, list_kind
+from kubefolio.sources.kubernetes.lists import Lister, list_api_versions
 settings = KubernetesSettings(kubeconfig=sys.argv[1])
 connection = connect(settings)
 kind = next(kind for kind in KINDS if kind.field == "pods")
-path, pods = list_kind(connection, kind, list_api_versions(connection), settings)
+pods = Lister(connection, list_api_versions(connection), settings).read(kind).known
 assert len(pods) == int(sys.argv[2]), pods
 """
 

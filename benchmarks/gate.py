@@ -16,7 +16,8 @@ import time
 from pathlib import Path
 from typing import NamedTuple
 
-from kubefolio.privacy.gate import scan_site
+from kubefolio.privacy.decisions import Decisions
+from kubefolio.privacy.gate import search_site
 
 MEGABYTES = 100
 VALUES = 20_000
@@ -81,7 +82,7 @@ def main() -> None:
         for processes in (1, None):
             wall = time.perf_counter()
             cpu = _cpu_s()
-            report = scan_site(site, known, processes=processes)
+            report, _ = search_site(site, known, (), (), Decisions(), processes)
             wall = time.perf_counter() - wall
             cpu = _cpu_s() - cpu
             found = sum(one.what.startswith("a known value") for one in report.findings)

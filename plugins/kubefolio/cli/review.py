@@ -30,7 +30,6 @@ from kubefolio.facts.problems import DEPLOYED, refuse_unread
 from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.pipeline.edition import list_published, make_redactor
 from kubefolio.privacy.decisions import FILE, write_decisions
-from kubefolio.privacy.key_check import describe_other_key
 from kubefolio.privacy.names import Names
 from kubefolio.privacy.review import Group, list_groups, make_decisions
 
@@ -141,12 +140,6 @@ def _decide(rows: Sequence[Row], names: Names) -> None:
         last_key = _edit(rows, KEYS, read)
     if last_key != "s":
         click.get_current_context().exit(show([Finding("skipped", "Nothing was saved")]))
-
-
-def refuse_other_key(names: Names) -> None:
-    """Raise an error if private names were saved with another alias key, since they couldn't be matched."""
-    if names.private_aliases and names.decisions.key not in ("", names.key):
-        raise SettingsError(describe_other_key(names))
 
 
 def _sum_up(groups: Iterable[Group]) -> str:

@@ -126,6 +126,9 @@ MOVED_NAMES = {
     "cli.options": {
         "compat.environment": "environment put",
     },
+    "cli.review": {
+        "compat.gate": "refuse_other_key",
+    },
     "cli.serve": {
         "cli.port": "PORT",
     },
@@ -135,6 +138,9 @@ MOVED_NAMES = {
     },
     "content": {
         "pipeline.stories": "POSTS",
+    },
+    "core.owner_file": {
+        "compat.owner_file": "invalid_option",
     },
     "deploy": {
         "scaffold.cluster": "PORT find_prometheus",
@@ -188,6 +194,15 @@ MOVED_NAMES = {
     "model.mesh": {
         "compat.protections": "MESHES runs",
         "integrations.istio": "ISTIOD ROOT_NAMESPACE ZTUNNEL",
+    },
+    "model.zones": {
+        "compat.zones": "find_tunnels locate_declared most_open",
+    },
+    "privacy.gate": {
+        "compat.gate": "scan_site",
+    },
+    "privacy.scripts": {
+        "compat.gate": "check_scripts",
     },
     "rendering.pages.checks.proof": {
         "compat.protections": "judge_share",
@@ -249,6 +264,12 @@ MOVED_NAMES = {
         "rendering.portfolio.incident_charts": "AROUND draw_bars",
         "rendering.portfolio.incident_events": "BEFORE LEAST MINUTE NEAR",
     },
+    "rendering.pages.exposure": {
+        "compat.zones": "locate_gateways",
+    },
+    "rendering.pages.map": {
+        "compat.zones": "locate_gateways",
+    },
     "scaffold.cluster": {
         "compat.deploy": "PORT find_prometheus",
     },
@@ -273,6 +294,9 @@ MOVED_NAMES = {
     "sources.gitops.flux": {
         "sources.gitops.flux_variables": "DISABLED fill",
         "compat.templates": "VARIABLE",
+    },
+    "sources.gitops.images": {
+        "compat.sources": "of_values with_image",
     },
     "sources.gitops.patches": {
         "facts.selector": "EQUAL_TERM SET_TERM TERM",
@@ -324,6 +348,7 @@ MOVED_NAMES = {
         "integrations.kubernetes.storage": "stored_bytes",
     },
     "sources.kubernetes.lists": {
+        "compat.sources": "list_kind",
         "sources.kubernetes.objects": "ListMetaWire",
     },
     "sources.prometheus": {

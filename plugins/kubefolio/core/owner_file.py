@@ -22,7 +22,6 @@ __all__ = [
     "child",
     "compose",
     "error_at",
-    "invalid_option",
     "read_duration",
     "read_owner_file",
     "refuse_repeated",
@@ -44,7 +43,7 @@ class OwnerFile(Generic[T]):
 
     def error(self, where: str, what: str) -> SettingsError:
         """Return an error for a path like `$.measures[2].query`: file, line and what to do, in one line."""
-        return error_at(self.path, _find(self.root, where), what)
+        return error_at(self.path, find_node(self.root, where), what)
 
 
 def read_owner_file(path: Path, kind: type[T]) -> OwnerFile[T]:
@@ -74,18 +73,7 @@ def refuse_repeated(path: Path, root: yaml.Node) -> None:
             raise TextError(*mistakes)
 
 
-def invalid_option(path: Path, root: yaml.Node, message: str, kind: type[msgspec.Struct]) -> SettingsError:
-    """Return the error for a file that msgspec refused with this message, with the line of each mistake."""
-    try:
-        with naming(path):
-            convert(construct(root), kind, root)
-    except SettingsError as error:
-        return error
-    what, _, where = message.partition(" - at ")
-    return error_at(path, _find(root, where), what)
-
-
-def _find(root: yaml.Node | None, where: str) -> yaml.Node | None:
+def find_node(root: yaml.Node | None, where: str) -> yaml.Node | None:
     """Return the node at a path like `$.measures[2].unit`, or its closest existing parent."""
     node = root
     for name, index in _STEP.findall(where):

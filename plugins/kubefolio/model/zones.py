@@ -1,18 +1,14 @@
 """Store with each route, Service, Gateway and node who can reach it. `reach` finds that out."""
 
-from collections.abc import Callable, Collection, Iterable
-from itertools import chain
+from collections.abc import Callable
 from typing import Any
 
 from msgspec import structs
 
-from kubefolio.facts.base import Origin, Reading, collect_origins
-from kubefolio.facts.exposure import ZONES, Backend, StatedExposure, Zone
+from kubefolio.facts.base import Reading, collect_origins
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, seen
-from kubefolio.facts.network import DeclaredNetwork, Route
-from kubefolio.facts.repository import DeclaredApplication
-from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.integrations.addresses import HOSTS, PRIVATE, PRIVATE_RANGES, zone_of
 from kubefolio.integrations.cloudflare_tunnel import TUNNEL
 from kubefolio.integrations.openshift import ROUTERS
@@ -25,20 +21,12 @@ __all__ = [
     "PRIVATE_RANGES",
     "ROUTERS",
     "TUNNEL",
-    "find_tunnels",
     "has_only_git",
     "locate",
-    "locate_declared",
-    "most_open",
     "state_exposure",
     "survey_of",
     "zone_of",
 ]
-
-
-def most_open(zones: Iterable[Zone]) -> Zone:
-    """Return the zone that's known to let the most people in."""
-    return min(zones, key=ZONES.index, default="inside")
 
 
 def has_only_git(facts: FactSet) -> bool:
@@ -90,24 +78,3 @@ def _locate_in_git(facts: FactSet) -> FactSet:
         return facts
     located = tuple(locate_applications(facts, survey_of(facts)))
     return structs.replace(facts, declared_applications=Reading(located, facts.declared_applications.origin))
-
-
-def find_tunnels(facts: FactSet) -> frozenset[Backend]:
-    """Return the Services that tunnels from the internet lead to, according to Git."""
-    return frozenset(chain.from_iterable(application.tunnel for application in seen(facts.declared_applications)))
-
-
-def locate_declared(route: Route, targets: Collection[Backend]) -> Route:
-    """Set the zone of a single route in Git, given the Services that a tunnel leads to."""
-    rules = tuple(TunnelRule(service=target, has_path=True) for target in targets)
-    application = DeclaredApplication(
-        name=route.name,
-        namespace=route.namespace,
-        engine="argocd",
-        kind="Application",
-        routes=(route,),
-        tunnel=tuple(targets),
-        network=DeclaredNetwork(tunnels=(TunnelConfiguration(route.namespace, route.name, rules),)),
-    )
-    facts = FactSet(declared_applications=Reading((application,), Origin("gitops", "")))
-    return survey_of(facts).locate_route(route)

@@ -106,12 +106,6 @@ def _shape(match: re.Match[bytes]) -> bytes:
     return match["attributes"][source.start() :] if source else _PATH.sub(b'""', match["body"] or b"")
 
 
-def check_scripts(document: bytes, known: frozenset[bytes]) -> Iterator[tuple[int, str, str]]:
-    """Yield line, reason and value of everything that could run and isn't known."""
-    for script in find_scripts(document, known):
-        yield script.line, script.reason, script.name
-
-
 def find_scripts(document: bytes, known: frozenset[bytes] = frozenset()) -> Iterator[Script]:
     """Yield everything that could run and isn't known."""
     for match in _SCRIPT.finditer(document):

@@ -8,11 +8,8 @@ from typing import NamedTuple
 from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import Way, Zone
-from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.pod_groups import list_pod_groups
-from kubefolio.model.zones import locate, most_open
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
@@ -39,21 +36,6 @@ def name_zone(site: Site, zone: Zone) -> str:
     if zone == "network" and site.network:
         return site.network
     return tr_known(NAMES[zone])
-
-
-@once
-def locate_gateways(facts: FactSet) -> dict[str, Zone]:
-    """Return the zone that can reach each Gateway, by `namespace/name`; without a cluster, according to Git."""
-    located = locate(facts)
-    zones: dict[str, Zone] = {}
-    for application in seen(located.declared_applications):
-        for route in application.routes:
-            for way in route.ways:
-                if way.through == "gateway":
-                    zones[way.entrance] = most_open([way.zone, zones.get(way.entrance, way.zone)])
-    for gateway in seen(located.gateways):
-        zones[f"{gateway.namespace}/{gateway.name}"] = gateway.zone
-    return zones
 
 
 def list_access(application: Application, gateways: Mapping[str, Zone] | None = None) -> Iterator[Access]:  # noqa: ARG001

@@ -12,7 +12,19 @@ from kubefolio.sources.gitops.helm import Helm, Release
 from kubefolio.sources.gitops.images import split_image
 from kubefolio.sources.gitops.kustomize import Kustomize
 from kubefolio.sources.gitops.remote_charts import Archive
-from kubefolio.sources.gitops.repository import Body, Build, Obj, Repo, chart, mapping, mappings, string, strings
+from kubefolio.sources.gitops.repository import (
+    NO_JSONNET,
+    NO_PATH,
+    Body,
+    Build,
+    Obj,
+    Repo,
+    chart,
+    mapping,
+    mappings,
+    string,
+    strings,
+)
 from kubefolio.sources.gitops.template_functions import map_strings
 from kubefolio.sources.gitops.uncertain import forget_tags, forget_versions
 from kubefolio.sources.gitops.values import Values, parse_parameter
@@ -115,9 +127,9 @@ class ArgoCD:
     def folder(self, obj: Obj, source: Body, sources: list[Body]) -> Build:
         folder = self.repo.tree.folder("", string(source.get("path")))
         if folder is None:
-            message = f"its path isn't in the repository: {obj.kind} {obj.name}, {string(source.get('path'))}"
+            message = f"{NO_PATH}: {obj.kind} {obj.name}, {string(source.get('path'))}"
             self.repo.problem(obj.file, obj.line, "not-found", message)
-            return Build(unknown=["its path isn't in the repository"])
+            return Build(unknown=[NO_PATH])
         source = self.overridden(obj, folder, source)
         kind = self.kind_of(folder, source)
         build = Build()
@@ -164,7 +176,7 @@ class ArgoCD:
             if not self.repo.is_chart_template(path) and not self.repo.file(path).hidden:
                 build.objects += self.repo.objects(path)
         if any(path.endswith(".jsonnet") for path in self.repo.tree.under(folder)):
-            build.unknown.append("Jsonnet isn't supported")
+            build.unknown.append(NO_JSONNET)
         return build
 
     def values(self, source: Body, sources: list[Body], folder: str, build: Build) -> list[Body]:

@@ -28,6 +28,8 @@ from kubefolio.sources.gitops.kustomize import Kustomize
 from kubefolio.sources.gitops.remote_charts import Archive
 from kubefolio.sources.gitops.repository import (
     FLUX_KUSTOMIZE,
+    NO_INPUTS,
+    NO_PATH,
     YAML,
     Body,
     Build,
@@ -101,9 +103,9 @@ class Flux:
         if folder is None:
             return Build(unknown=["its source is another repository"])
         if folder not in self.repo.tree.folders:
-            message = f"its path isn't in the repository: Kustomization {obj.name}, {string(obj.spec.get('path'))}"
+            message = f"{NO_PATH}: Kustomization {obj.name}, {string(obj.spec.get('path'))}"
             self.repo.problem(obj.file, obj.line, "not-found", message)
-            return Build(unknown=["its path isn't in the repository"])
+            return Build(unknown=[NO_PATH])
         if self.repo.kustomization(folder):
             build = self.kustomize.build_edited(folder, obj.file, _list_edits(obj))
         else:
@@ -373,7 +375,7 @@ def resources(obj: Obj, providers: list[Obj], repo: Repo) -> Iterator[Obj]:
             given.append(mapping(provider.spec.get("defaultValues")))
         else:
             kind = string(provider.spec.get("type")) or "inputsFrom"
-            repo.problem(obj.file, obj.line, "undecidable", f"its inputs aren't in Git: ResourceSet {obj.name}, {kind}")
+            repo.problem(obj.file, obj.line, "undecidable", f"{NO_INPUTS}: ResourceSet {obj.name}, {kind}")
     for inputs in given or ([] if obj.spec.get("inputsFrom") else [{}]):
         try:
             bodies = [instantiated(item, inputs) for item in mappings(obj.spec.get("resources"))]

@@ -21,6 +21,8 @@ from kubefolio.sources.gitops.gotemplate import Library, Parsed, TemplateLimitEr
 from kubefolio.sources.gitops.images import find_in_values
 from kubefolio.sources.gitops.remote_charts import PINNED, Archive, Manifest, Request
 from kubefolio.sources.gitops.repository import (
+    AT_LIMIT,
+    NOT_RENDERED,
     WORK_PER_OBJECT,
     YAML,
     Body,
@@ -343,10 +345,10 @@ class Helm:
         return self._objects_by_digest[digest]
 
     def unreadable(self, path: str, error: GoTemplateError, build: Build) -> None:
-        message = f"Helm template could not be rendered: {error}"
+        message = f"{NOT_RENDERED}: {error}"
         if isinstance(error, TemplateLimitError):
             self._over_limit[path] = TemplateLimitError(str(error))  # without the traceback, which holds its values
-            self.repo.problem(path, 0, "limit", f"rendering stopped at a limit ({error})")
+            self.repo.problem(path, 0, "limit", f"{AT_LIMIT} ({error})")
         else:
             self.repo.problem(path, 0, "template", message)
         build.unknown.append(f"{message}, in {path}")

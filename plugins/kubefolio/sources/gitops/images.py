@@ -85,17 +85,13 @@ def of_objects(objects: Iterable[Obj]) -> set[Untrusted]:
     return {Untrusted(image) for image in images if image}
 
 
-def of_values(values: Plain) -> set[Untrusted]:
-    """Return the images that Helm values pin."""
-    return _list_pinned(find_in_values(values))
-
-
 def of_build(build: Build) -> set[Untrusted]:
     """Return the images in manifests, and those that values pin for charts that weren't rendered."""
-    return of_objects(build.objects).union(*(_list_pinned(chart.images) for chart in build.unrendered))
+    return of_objects(build.objects).union(*(list_pinned(chart.images) for chart in build.unrendered))
 
 
-def _list_pinned(images: Iterable[ValueImage]) -> set[Untrusted]:
+def list_pinned(images: Iterable[ValueImage]) -> set[Untrusted]:
+    """Return those images that have a name, and a tag or a digest."""
     return {text(image.reference) for image in images if image.name and (image.tag or image.digest)}
 
 
@@ -143,7 +139,7 @@ def _read_section(section: Body, path: tuple[str, ...]) -> ValueImage | None:
 def compose(values: Body) -> str:
     """Build an image from the usual keys of a chart; empty if they're missing."""
     image = _read_section(values, ())
-    return min(_list_pinned([image] if image else []), default="")
+    return min(list_pinned([image] if image else []), default="")
 
 
 def change_images(build: Build, change_image: Change) -> None:
@@ -233,11 +229,6 @@ def replaced(objects: list[Obj], rules: list[Body]) -> list[Obj]:
 def change(value: Plain, rules: dict[str, Body]) -> Plain:
     """Return a manifest after the rules for these image names."""
     return _change_containers(value, _by_name(rules))
-
-
-def with_image(container: Plain, rules: dict[str, Body]) -> Plain:
-    """Return a container after the rules for these image names."""
-    return _change_field(container, ["image"], _by_name(rules))
 
 
 def _by_name(rules: dict[str, Body]) -> Change:

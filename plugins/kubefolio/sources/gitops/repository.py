@@ -127,6 +127,13 @@ def text(value: Plain) -> Untrusted:
 MAX_OBJECTS = 20_000
 WORK_PER_OBJECT = 8
 TOO_MANY = f"it renders to more than {MAX_OBJECTS} objects. The rest is left out"
+NO_PATH = "its path isn't in the repository"
+NO_INPUTS = "its inputs aren't in Git"
+NO_JSONNET = "Jsonnet isn't supported"
+NOT_RENDERED = "Helm template could not be rendered"
+AT_LIMIT = "rendering stopped at a limit"
+HIDING_OBJECTS = (TOO_MANY, NO_PATH, NO_JSONNET, NOT_RENDERED, AT_LIMIT)
+"""The reasons in `Build.unknown` that mean missing objects. Details may follow each."""
 
 
 class ValueImage(NamedTuple):
@@ -314,7 +321,7 @@ class Repo:
                 spend_on_values(*(obj.body for obj in build.objects), *build.values)  # others will walk through them
             except (LimitError, RecursionError) as error:
                 excess = error if isinstance(error, LimitError) else "nested too deep"
-                message = f"rendering stopped at a limit ({excess})"
+                message = f"{AT_LIMIT} ({excess})"
                 self.problem(file, line, "limit", message)
                 build = Build(unknown=[message])
         return build

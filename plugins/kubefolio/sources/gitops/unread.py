@@ -13,7 +13,7 @@ from kubefolio.sources.gitops.delivery import Node
 from kubefolio.sources.gitops.documents import decode
 from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_within, list_parents
 from kubefolio.sources.gitops.members import is_workload
-from kubefolio.sources.gitops.repository import Obj, Repo, text
+from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, Obj, Repo, text
 
 OTHER_REPOSITORY = "its source is another repository"
 _REMOTE_BASE = "a remote base isn't read"
@@ -147,18 +147,14 @@ def find_dead_ends(
         is_step = application.listed is False and application.role != "app"
         if is_remote(application) and (is_step or OTHER_REPOSITORY in application.unknown):
             remote.append(application.file)
-        elif is_step and any(_hides_objects(reason) for reason in application.unknown):
+        elif is_step and any(reason.startswith(HIDING_OBJECTS) for reason in application.unknown):
             unrendered.append(application.file)
     yield from _report("repository", remote)
     yield from _report("unrendered", unrendered)
     generators = [item.file for item in sets if item.deployed is True and isinstance(item.children, Missing)]
-    resource_sets = (problem.file for problem in repo.problems if problem.message.startswith("its inputs aren't"))
+    resource_sets = (problem.file for problem in repo.problems if problem.message.startswith(NO_INPUTS))
     generators += [file for file in resource_sets if not is_retired_path(file)]
     yield from _report("generator", generators)
-
-
-def _hides_objects(reason: str) -> bool:
-    return reason.startswith(("its path", "Helm template", "rendering stopped", "it renders to", "Jsonnet"))
 
 
 def find_unreached(repo: Repo, written: Sequence[Obj], nodes: Sequence[Node]) -> Iterator[Unread]:

@@ -1,0 +1,30 @@
+"""Released helpers of the readers of Git and of the cluster."""
+
+from typing import Any
+
+from kubefolio.facts.base import Missing, Untrusted
+from kubefolio.integrations import Kind
+from kubefolio.sources.gitops.documents import Plain
+from kubefolio.sources.gitops.images import change, find_in_values, list_pinned
+from kubefolio.sources.gitops.repository import Body
+from kubefolio.sources.http import Connection
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.kubernetes.lists import Lister
+
+
+def of_values(values: Plain) -> set[Untrusted]:
+    """Return the images that Helm values pin."""
+    return list_pinned(find_in_values(values))
+
+
+def with_image(container: Plain, rules: dict[str, Body]) -> Plain:
+    """Return a container after the rules for these image names."""
+    return change({"containers": [container]}, rules)["containers"][0]
+
+
+def list_kind(
+    connection: Connection, kind: Kind, served: frozenset[str], settings: KubernetesSettings
+) -> tuple[str, tuple[Any, ...] | Missing]:
+    """Return the API path with all facts of the kind, sorted, or why they're missing; never a part of them."""
+    reading = Lister(connection, served, settings).read(kind)
+    return reading.origin.locator, reading.gap() or reading.value
