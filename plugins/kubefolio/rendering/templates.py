@@ -40,35 +40,12 @@ class CompiledTemplates(BytecodeCache):
             write_whole(self._folder / bucket.key, bucket.bytecode_to_string())
 
 
-_FORMATS = ("format", "format_map")
-"""Methods that Jinja's sandbox replaces."""
-
-
 class Sandbox(ImmutableSandboxedEnvironment):
-    """Jinja's sandbox with its answers cached by type and attribute, which is all they depend on."""
-
-    def __init__(self, **options: Any) -> None:  # noqa: ANN401  # Jinja's own
-        super().__init__(**options)
-        self._answers: dict[tuple[type, str], bool] = {}
+    """Jinja's sandbox, with all of its own checks."""
 
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
         """Return a template's globals as a plain dictionary, which is faster; ours are set before any is loaded."""
         return {**self.globals, **(d or {})}
-
-    def is_safe_attribute(self, obj: object, attr: str, value: object) -> bool:
-        asked = type(obj), attr
-        if asked not in self._answers:
-            self._answers[asked] = super().is_safe_attribute(obj, attr, value)
-        return self._answers[asked]
-
-    def getattr(self, obj: object, attribute: str) -> Any:  # noqa: ANN401  # Jinja's own
-        """Return an attribute; an allowed one without asking the sandbox again, except for format methods."""
-        if attribute in _FORMATS or not self._answers.get((type(obj), attribute)):
-            return super().getattr(obj, attribute)
-        try:
-            return getattr(obj, attribute)
-        except AttributeError:
-            return super().getattr(obj, attribute)
 
 
 @cache
