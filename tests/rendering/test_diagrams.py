@@ -9,6 +9,7 @@ from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.diagram.text import list_lines, write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World
+from tests.engines.sites import SmallSite
 from tests.model.failure.objects import cluster, node, served
 from tests.model.manifests import thing
 from tests.privacy import public, redactor
@@ -71,3 +72,11 @@ def test_an_alias_is_counted_and_a_hidden_application_has_no_arrow():
     facts = cluster(served("immich", "", uses=["ledger", "diary"]), served("ledger", ""), served("diary", ""))
     names = Choice(publish=("immich",), hide=(redactor(facts).names.alias_of("diary"),))
     assert read(World(public(facts, names=names)), names=["immich"]) == ["immich → 1 application"]
+
+
+def test_an_unknown_name_in_a_page_has_its_file_line_and_a_suggestion(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure()
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("- kubefolio/gate", "- macros\n- kubefolio/gate"))
+    site.write("docs/index.md", '# Home\n\n{{ portfolio("diagram", applications=["imich"]) }}\n')
+    assert "docs/index.md:3: unknown application 'imich'. Did you mean 'immich'?" in site.refuse("build")

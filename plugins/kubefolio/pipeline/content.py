@@ -25,6 +25,7 @@ from kubefolio.measures import Catalogue
 from kubefolio.pipeline import rules, steps
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
+from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.rules import Problem, Severity
@@ -43,6 +44,7 @@ from kubefolio.rendering.components.links import DATA, EVIDENCE, NOTES, Places
 from kubefolio.rendering.components.notice import Site, frame_page
 from kubefolio.rendering.components.prose import MeasureInProse, Printed
 from kubefolio.rendering.components.verdict import render_measure
+from kubefolio.rendering.diagram.views import list_unknown_names
 from kubefolio.rendering.look import PAGE_SCRIPTS
 from kubefolio.rendering.markdown_extension import NO_FRAME, Prose, find
 from kubefolio.rendering.pages.base import File
@@ -365,7 +367,7 @@ class Content:
         facts = {cluster.name: Printed(cluster.facts) for cluster in self.edition.clusters}
         return {"facts": facts[""]} if "" in facts else {"clusters": facts}
 
-    def list_macros(self, page: Callable[[], str], path: Callable[[], str] = str) -> dict[str, Callable[[str], object]]:
+    def list_macros(self, page: Callable[[], str], path: Callable[[], str] = str) -> dict[str, Callable[..., object]]:
         """Return the macros by name; `page` returns the address of the current page, `path` its path in docs/."""
 
         def measure(name: str) -> MeasureInProse:
@@ -378,14 +380,25 @@ class Content:
             with use_language(self.site.language):
                 return Markup('<a href="claim:{}">{}</a>').format(claimed.id, encode(claimed.sentence))
 
-        def portfolio(name: str) -> Markup:
+        def portfolio(name: str, *, view: str = "", applications: str | Iterable[str] = ()) -> Markup:
             on_page = dataclasses.replace(self.portfolio, current_file=path())
             try:
+                if name == "diagram":
+                    return self._draw(on_page, view, applications)
                 return self._adapt(render_block(on_page, name, page(), self.config_file), page())
             except KubefolioError as error:
                 raise PageError(f"portfolio({name!r}): {error}") from error
 
         return {"measure": measure, "claim": claim, "portfolio": portfolio}
+
+    def _draw(self, portfolio: Portfolio, view: str, applications: str | Iterable[str]) -> Markup:
+        """Return a diagram. An unknown name is a warning, so that a renamed application freezes no site."""
+        names = (
+            applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
+        )
+        for problem in list_unknown_names(portfolio.world, names):
+            self.prose.warnings.append(describe_macro_mistake(self.config_file, portfolio.current_file, problem))
+        return portfolio.diagram(view, names)
 
 
 def walk_nav(nav: object, section: str = "") -> Iterator[tuple[str, str, str]]:

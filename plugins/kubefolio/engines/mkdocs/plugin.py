@@ -278,8 +278,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             self.content.check_pages()
         report_progress("applying the theme")
         translate_templates(env, config)
+        add_mermaid(files, config, look=self.content.site.look, folder=self.content.site.places.folder)
         if self.content.site.look:
-            add_mermaid(files, config)
             keep_compiled(env)
             share_blocks(env, config, self._nav, files)
         env.globals["kubefolio"] = {
