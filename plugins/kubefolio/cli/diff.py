@@ -196,7 +196,7 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
 def _read_commit(settings: Settings, commit: str | None) -> FactSet:
     """Return what a commit would deploy, of the site's GitOps repository or the one in this folder."""
     source = msgspec.structs.replace(settings.sources.gitops or GitopsSettings(url="."), ref=commit)
-    only = Settings(sources=SourcesSettings(gitops=source))
+    only = Settings(sources=SourcesSettings(gitops=source), applications=settings.applications)
     told = list[str]()
     facts = collect(only, datetime.now(UTC), warn=told.append)
     if isinstance(missing := facts.repository.value, Missing):

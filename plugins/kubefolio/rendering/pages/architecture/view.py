@@ -74,9 +74,12 @@ def _list_layers(world: World) -> list[Layer]:
     version = world.measured["cluster.version"]
     if not isinstance(version.value, Missing) and not platform(world.facts).distribution:
         layers[KUBERNETES].append(Detail(KUBERNETES, version.text))
-    labels = {app.software.id: label_version(app) for app in world.application_pages if app.software}
+    labels = defaultdict[object, set[str]](set)
+    for application in world.application_pages:
+        if application.software:
+            labels[application.software].add(label_version(application))
     for software in world.stack:
         if software.layer != GROUPS["people"]:
-            label = labels.get(software.software.id, "") if software.software else ""
-            layers[software.layer].append(Detail(software.name, software.version or label))
+            label = ", ".join(sorted(labels[software.software] - {""}))
+            layers[software.layer].append(Detail(software.name, label or software.version))
     return [Layer(name, layers[name]) for name in reversed(LAYERS) if name in layers]
