@@ -113,3 +113,17 @@ def test_a_variable_may_come_from_the_config_map_of_another_unit(declare):
 )
 def test_a_name_does_not_overrule_the_image(name, images, software):
     assert getattr(our_software().find(name, (), images), "id", None) == software
+
+
+@pytest.mark.parametrize(("file", "version"), [("cert-manager.yaml", "v1.18.2"), ("cert-manager.crds.yaml", "")])
+def test_the_manifest_of_a_release_tells_the_version(declare, tmp_path, file, version):
+    url = f"https://github.com/cert-manager/cert-manager/releases/download/v1.18.2/{file}"
+    write(tmp_path, {"certificates/kustomization.yaml": f"resources: ['{url}']"})
+    assert [one.version for one in declare(certificates=in_folder("certificates"))] == [version]
+
+
+def test_a_general_chart_beside_its_own_does_not_give_the_version(declare, tmp_path):
+    charts = [{"name": name, "repository": "https://charts.example.org"} for name in ("traefik", "app-template")]
+    values = "app-template: {controllers: {waf: {containers: {waf: {image: {repository: acme/waf, tag: v4.2}}}}}}"
+    write(tmp_path, {"traefik/Chart.yaml": f"name: traefik\ndependencies: {charts}", "traefik/values.yaml": values})
+    assert [one.version for one in declare(traefik=in_folder("traefik"))] == [""]

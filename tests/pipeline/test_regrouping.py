@@ -197,3 +197,9 @@ def test_old_addresses_links_and_notes_lead_on(tmp_path):
     assert "Fed daily." in page("applications/quokka")
     assert "Its own note." in page("applications/gitea")
     assert "part of what Application zoo applies" in page("applications/gitea")
+
+
+def test_a_hidden_workload_hides_the_application_that_takes_it_in():
+    facts = read_objects([*program("default/quokka-web", "acme/a:1"), *program("default/quokka-sync", "acme/b:1")])
+    assert list_shown(facts) == ["quokka"]
+    assert list_shown(public(facts, names=Choice(hide=("quokka-sync",), others="publish"))) == []

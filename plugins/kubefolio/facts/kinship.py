@@ -19,7 +19,7 @@ COMPANIONS = frozenset(
 RUNTIMES = frozenset(
     {"alpine", "busybox", "bash", "curl", "debian", "ubuntu", "kubectl", "k8s", "python", "node", "php", "ruby"}
     | {"golang", "openjdk", "nginx", "nginx-unprivileged", "httpd", "caddy", "static-web-server"}
-    | {"pause", "netshoot", "aws-cli", "git-sync"}
+    | {"pause", "netshoot", "aws-cli", "git-sync", "uv", "bun", "deno"}
 )
 """Images that run the owner's scripts or serve the owner's files."""
 ALIASED = re.compile(r"\b(name|hidden)-[b-df-hjkmnp-tv-xz2-9]{7,}\b")

@@ -103,6 +103,14 @@ def _list_presumed(namespace: str, neighbours: Sequence[Draft]) -> list[tuple[st
     return [] if neighbours or namespace == "default" else [(namespace, namespace)]
 
 
+def _list_absorbed(group: Group) -> list[tuple[str, str]]:
+    """Return the members that would be applications of their own, if only a namesake or a namespace took them in."""
+    if group.name == group.namespace or group.joins or len(group.members) == 1:
+        return []
+    names = {member.name for member in group.members}
+    return [(group.namespace, name) for name in sorted(names) if names.isdisjoint(list_runs(name)[1:])]
+
+
 class _Grouping:
     """Finds the application of each object."""
 
@@ -256,6 +264,7 @@ class _Grouping:
             draft.bonds.update(group.bonds)
             if not (group.joins or draft.gitops):
                 draft.former += _list_presumed(namespace, list(neighbours.values()))
+            draft.former += _list_absorbed(group)
             self._by_object |= dict.fromkeys(map(astuple, group.members), draft)
         for key in made:
             del self._by_object[key]

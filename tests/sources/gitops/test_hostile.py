@@ -108,4 +108,4 @@ def test_the_unchanged_repository_is_read_in_full() -> None:
     files = {path: body if isinstance(body, str) else json.dumps(body) for path, body in WORLD.items()}
     with tempfile.TemporaryDirectory() as folder:
         facts = read(GitopsSettings(url=str(write(Path(folder), files))), None)
-    assert {a.name for a in facts.declared} == {"root", "h", "o", "k", "r", "a", "b", "c"}
+    assert {a.name for a in facts.declared} == {"root", "h", "o", "k", "r", "a", "b", "c", "x"}

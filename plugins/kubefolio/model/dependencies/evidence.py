@@ -132,7 +132,8 @@ def _list_keys(application: Application) -> Iterator[tuple[str, ...]]:
     if application.gitops and not application.is_local:
         return
     yield "name", application.name
-    yield "software", software_id(application)
+    if application.images or application.charts or application.may_have_more:  # not only its settings
+        yield "software", software_id(application)
     yield from (("Service", service.namespace, service.name) for service in application.services)
     for route in application.routes:
         yield from (("host", host) for host in route.hosts)

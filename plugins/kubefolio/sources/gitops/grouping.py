@@ -4,7 +4,7 @@ The rules group what runs. Other objects go to the application that they lead to
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from msgspec.structs import replace
@@ -73,13 +73,24 @@ def distribute(
         for part in parts:
             owners.add(part).former_names.add(whole.name)
         if left or whole.joins:
-            group = owners.add(replace(whole, members=tuple(sorted(left))))
-            group.former_names.update(own_folders[key] for key in left if key in own_folders)
-            if not whole.joins and all(members.by_key[key].is_store for key in left):
-                group.former_names.update(key.name for key in left)
+            kept = replace(whole, members=tuple(sorted(left)))
+            group = owners.add(kept)
+            group.former_names.update(_list_other_names(kept, members, own_folders))
     routes_last = sorted(members.others, key=lambda obj: obj.kind != "Service")
     rest = [obj for obj in routes_last if not owners.assign(obj)]
     return owners.groups, rest
+
+
+def _list_other_names(
+    group: rules.Group, members: Members, own_folders: Mapping[rules.MemberKey, str]
+) -> Iterator[str]:
+    """Yield what a group's members are called by their folders, or would be as applications of their own."""
+    are_stores = not group.joins and all(members.by_key[key].is_store for key in group.members)
+    for key in group.members:
+        if key in own_folders:
+            yield own_folders[key]
+        if are_stores or not (key in own_folders or key.name.startswith(f"{group.name}-")):
+            yield key.name
 
 
 def _name_own_folders(found: Sequence[rules.Group], members: Members) -> dict[rules.MemberKey, str]:

@@ -7,7 +7,7 @@ from functools import partial
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.kinship import is_same_name
+from kubefolio.facts.kinship import is_product, is_same_name
 from kubefolio.sources.gitops.budget import spend, spend_on_values
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.operated import name_operated_image
@@ -32,6 +32,7 @@ POD_PARENTS = frozenset(
 REFERENCE = re.compile(r"[a-zA-Z0-9][\w.\-/:]*(@sha256:[0-9a-f]{64})?\Z")
 TAG = re.compile(r"\w[\w.+-]*")
 DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
+_RELEASE = re.compile(r"/(v?\d+\.\d+\.\d+)/.*\.ya?ml$")
 
 Change = Callable[[str], str]
 """Returns the image that replaces another."""
@@ -88,6 +89,14 @@ def of_objects(objects: Iterable[Obj]) -> set[Untrusted]:
 def of_build(build: Build) -> set[Untrusted]:
     """Return the images in manifests, and those that values pin for charts that weren't rendered."""
     return of_objects(build.objects).union(*(list_pinned(chart.images) for chart in build.unrendered))
+
+
+def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
+    """Return a remote base. The installation manifest of a release of known software runs that version."""
+    release = _RELEASE.search(url)
+    if release and is_product(project, ()) and "crd" not in url.lower():
+        return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
+    return UnrenderedChart(project, file=file)
 
 
 def list_pinned(images: Iterable[ValueImage]) -> set[Untrusted]:

@@ -60,6 +60,8 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
         if group.release:
             companions[delivery.key_of(group.release)] = group
             continue
+        if whole.role == "app" and "stated" not in group.bonds:
+            group.former_names.clear()  # it has only ever had the name of the whole
         if whole.role == "app" or (is_in_one_place and not is_collection(whole.name)):
             group.former_names.add(whole.name)
         yield _declare_part(group, build, whole, delivery)

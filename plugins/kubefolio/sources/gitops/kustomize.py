@@ -18,14 +18,13 @@ from kubefolio.sources.gitops.checkout import join
 from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.field_specs import OPTIONS, edit_fields
 from kubefolio.sources.gitops.helm import Helm, Release
-from kubefolio.sources.gitops.images import apply_rules
+from kubefolio.sources.gitops.images import apply_rules, describe_remote_base
 from kubefolio.sources.gitops.remote_charts import Archive
 from kubefolio.sources.gitops.repository import (
     Body,
     Build,
     Obj,
     Repo,
-    UnrenderedChart,
     chart,
     mapping,
     mappings,
@@ -148,7 +147,7 @@ class Kustomize:
             self.repo.problem(file, 0, "not-read", f"a remote base belongs to another repository: {shown}")
             build.unknown.append(f"a remote base isn't read: {shown}")
             project = shown.partition("/")[2].partition("/")[0]
-            build.unrendered.append(UnrenderedChart(project.removesuffix(".git"), file=file))
+            build.unrendered.append(describe_remote_base(entry, project.removesuffix(".git"), file))
         elif not entry.endswith((".enc.yaml", ".sops.yaml")):
             self.repo.problem(file, 0, "not-found", f"a resource isn't in the repository: {entry}")
 

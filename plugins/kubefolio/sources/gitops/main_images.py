@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name
+from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name, list_prefixes
 from kubefolio.sources.gitops.images import pod_specs, read_image
 from kubefolio.sources.gitops.operated import find_operator, name_operated_image
 from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, ValueImage, mappings, string
@@ -39,6 +39,8 @@ def find_main_images(name: str, build: Build) -> MainImages:
     containers = _list_containers(build.objects, LONG_RUNNING)
     chart_names = _name_own_charts(name, build)
     names = [name, *sorted(chart_names - GENERAL_CHARTS)]
+    if build.unrendered and not chart_names:
+        names += list_prefixes(name)[1:]  # `n8n-service` beside a remote base
     own_charts = [chart for chart in build.unrendered if chart.name in chart_names]
     operated = [
         _Container(read_image(name_operated_image(obj)), obj.name) for obj in build.objects if find_operator(obj)
@@ -68,7 +70,7 @@ def _name_own_charts(name: str, build: Build) -> set[str]:
         return charts
     same = {chart for chart in charts if is_same_name(chart, name)}
     similar = {chart for chart in charts if is_similar_name(chart, name) and not is_companion(chart, name)}
-    return (same or similar) | (charts & GENERAL_CHARTS)
+    return same or similar | (charts & GENERAL_CHARTS)
 
 
 def _list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[_Container]:
