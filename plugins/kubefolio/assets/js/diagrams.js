@@ -83,6 +83,7 @@
     let canvas = figure;
     if (block) {
       canvas = figure.appendChild(document.createElement("div")).attachShadow({ mode: "open" }); // keeps themes out
+      canvas.host.setAttribute("aria-hidden", "true");
       figure.setAttribute("role", "img");
       figure.setAttribute("aria-label", block.dataset.label);
       block.querySelector("ul").className = "kf-hidden";
