@@ -93,7 +93,7 @@ class Obstacles:
             return []
         if self._is_private:
             return _collect(_WEAK_POINTS[name], self._private_clusters, cluster)
-        if edition.decisions.gaps == "publish":
+        if edition.decisions.gaps == "publish" or edition.facts.example:
             return _collect(_WEAK_POINTS[name], edition.clusters, cluster)
         return ["What stands in its way is private. To see it: kubefolio check --private"]
 

@@ -2,8 +2,9 @@
 
 import pytest
 
+from examples.homelab.record import SNAPSHOT
 from kubefolio.facts.failure import Toll
-from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
+from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot
 from kubefolio.model.failure.advice import advise
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
@@ -103,3 +104,7 @@ def test_a_database_gets_a_second_instance():
 
 def test_two_nodes_cannot_keep_a_control_plane():
     assert "No fix found for the control plane It needs three" in read(cluster(ONE_SERVER, app("web", "cellar")))
+
+
+def test_the_public_example_has_advice():
+    assert "release" in [step.remedy.kind for step in advise(public(read_snapshot(SNAPSHOT))).steps]

@@ -3,6 +3,7 @@
   const SMALLEST_SCALE = 0.7; // a wider diagram scrolls, so that its text can be read
   const SERIES = 6;
   const NARROW = 520; // below this width, our own diagrams go from top to bottom
+  const COMPACT = { wrappingWidth: 110, nodeSpacing: 12, rankSpacing: 28, padding: 6 };
   const LIBRARY = new URL("mermaid/mermaid.min.js", document.currentScript.src);
   const SCHEMES = ["data-scheme", "data-md-color-scheme", "data-bs-theme"];
   const hasOurLook = document.currentScript.src.includes("/diagrams.js"); // other themes draw their owner's fences
@@ -61,7 +62,7 @@
     const element = block.querySelector("figure") ?? block.appendChild(document.createElement("figure"));
     const source = JSON.parse(block.dataset.mermaid);
     const isNarrow = block.clientWidth > 0 && block.clientWidth < NARROW;
-    return { element, block, source: isNarrow ? source.replace(/^( *\w+) LR$/gm, "$1 TB") : source };
+    return { element, block, isNarrow, source: isNarrow ? source.replace(/^( *\w+) LR$/gm, "$1 TB") : source };
   };
 
   const draw = async (diagram) => {
@@ -75,6 +76,7 @@
       theme: "base",
       fontFamily: themeVariables.fontFamily,
       themeVariables,
+      flowchart: diagram.isNarrow ? COMPACT : {},
     });
     const { svg } = await mermaid.render(`kf-diagram-${drawn++}`, diagram.source);
     const figure = document.createElement("figure");

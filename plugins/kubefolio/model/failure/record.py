@@ -27,7 +27,7 @@ def record_forecast(facts: FactSet, *, shows_gaps: bool) -> FactSet:
         running=len(forecast.running),
         survivors=forecast.survivors,
         tolls=tuple(_list_tolls(forecast)),
-        advice=advise(facts) if shows_gaps else None,
+        advice=advise(facts) if shows_gaps or facts.example else None,
     )
     return replace(record_fates(facts), forecast=recorded)
 

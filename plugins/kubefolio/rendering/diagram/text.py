@@ -71,8 +71,10 @@ def write_mermaid(diagram: Diagram) -> str:
         framed = [f"  {line}" for line in ("direction LR", *inside)]
         inside = [f'subgraph cluster["{_escape(diagram.title)}"]', *framed, "end", "style cluster fill:none"]
     lines += inside
+    lengths = _align_sources(diagram)
     for (start, end), label in diagram.arrows.items():
-        arrow = "-.->" if start.style == "unknown" and start.shape == "outside" else "-->"
+        length = lengths.get((start, end), 1)
+        arrow = f"-{'.' * length}->" if start.style == "unknown" and start.shape == "outside" else f"-{'-' * length}>"
         text = f'|"{_escape(label)}"|' if label else ""
         lines.append(f"{ids[start]} {arrow}{text} {ids[end]}")
     for style, rules in _STYLES.items():
@@ -90,6 +92,13 @@ def list_lines(diagram: Diagram) -> Iterator[str]:
         if len(chain) > 1 or chain[0] not in connected:
             text = " → ".join(map(str, chain))
             yield f"{text} ({label})" if label else text
+
+
+def _align_sources(diagram: Diagram) -> dict[tuple[Box, ...], int]:
+    """Return how long the first arrow of each way in must be, so that all begin in one column."""
+    ways = [chain for chain in diagram.chains if chain[0].shape == "outside"]
+    longest = max(map(len, ways), default=0)
+    return {chain[:2]: 1 + longest - len(chain) for chain in ways}
 
 
 def _declare(box: Box, name: str) -> str:
