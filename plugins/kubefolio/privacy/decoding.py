@@ -38,6 +38,9 @@ _MARKS = (
     *((codecs.BOM_UTF32_LE, "utf-32"), (codecs.BOM_UTF32_BE, "utf-32")),
     *((codecs.BOM_UTF16_LE, "utf-16"), (codecs.BOM_UTF16_BE, "utf-16")),
 )
+_PLAIN_GZIP = (GZIP + b"\x08\x00", GZIP + b"\x08\x08")
+"""How a gzip file begins whose header has no text, or only the file's name."""
+_GZIP_HEADER_BYTES = 10
 
 
 class Unreadable(Exception):  # noqa: N818  # becomes a finding
@@ -72,12 +75,17 @@ def _walk(folder: str, prefix: str) -> Iterator[str]:
 
 
 def read_blocks(path: Path) -> Iterator[Block]:
-    """Yield the blocks of a file, and of what's compressed in it."""
+    """Yield the blocks of a file, and of what's compressed in it. Packed bytes can look like a mailbox by chance."""
     try:
         with _open(path) as file:
             head = file.read(4)
             file.seek(0)
-            yield from _blocks(_without_pixels(file) if head == PNG else iter(lambda: file.read(BLOCK), b""))
+            if head == PNG:
+                yield from _blocks(_without_pixels(file))
+            elif head in _PLAIN_GZIP:
+                yield from _blocks(_around_gzip(file))
+            elif path.suffix != ".br":
+                yield from _blocks(iter(lambda: file.read(BLOCK), b""))
             file.seek(0)
             if head.startswith(GZIP):
                 yield from _blocks(_gunzip(file), "gzip")
@@ -141,6 +149,19 @@ def _wide_encoding(start: bytes) -> str:
     if odd.count(0) * 2 > len(odd) and not even.count(0):
         return "utf-16-le"
     return "utf-16-be" if even.count(0) * 2 > len(even) and not odd.count(0) else ""
+
+
+def _around_gzip(file: BinaryIO) -> Iterator[bytes]:
+    """Yield a gzip file without its packed bytes, if those are short: the name in its header, and what follows them."""
+    data = file.read(BLOCK)
+    unpacker = zlib.decompressobj(wbits=31)
+    unpacker.decompress(data, BLOCK)
+    if unpacker.eof:
+        has_name = data.startswith(_PLAIN_GZIP[1])
+        name = data[_GZIP_HEADER_BYTES:].partition(b"\0")[0] if has_name else b""
+        data = b"%b\n%b" % (name, unpacker.unused_data)
+    yield data
+    yield from iter(lambda: file.read(BLOCK), b"")
 
 
 def _gunzip(file: BinaryIO) -> Iterator[bytes]:

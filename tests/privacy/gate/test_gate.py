@@ -15,7 +15,7 @@ import pytest
 
 from kubefolio.core.errors import PublishError, SettingsError
 from kubefolio.privacy.decisions import Choice, Decisions
-from kubefolio.privacy.decoding import BLOCK, OVERLAP
+from kubefolio.privacy.decoding import BLOCK, OVERLAP, read_blocks
 from kubefolio.privacy.gate import Exempt, Report, parse_exempt, scan_site, summarise
 from kubefolio.privacy.known import KnownValue
 from tests.privacy.gate.planted import Planted
@@ -338,3 +338,11 @@ def test_file_names_cannot_inject_escape_codes(tmp_path: Path) -> None:
     (finding,) = scan_site(tmp_path).findings
     assert "\x1b" not in str(finding)
     assert len(str(finding).splitlines()) == 1
+
+
+def test_a_gzip_file_is_read_without_its_packed_bytes(tmp_path: Path) -> None:
+    path = tmp_path / "sitemap.xml.gz"
+    with gzip.open(path, "wb") as file:
+        file.write(b"content")
+    path.write_bytes(path.read_bytes() + b"appended")
+    assert [block.data for block in read_blocks(path)] == [b"sitemap.xml\nappended", b"content"]
