@@ -52,3 +52,17 @@ def test_the_most_open_listener_decides(second, expected):
 
 def test_a_restricted_rule_may_be_the_only_one():
     assert shop(cluster(gateway(), route(), policy({"rules": [LAN]}, section="admin"))).zone == "unknown"
+
+
+@pytest.mark.parametrize(
+    ("of_gateway", "of_route", "expected"),
+    [
+        ({"rules": [LAN, rule("Deny", *ALL)]}, {"defaultAction": "Allow"}, "network"),
+        ({"defaultAction": "Allow", "rules": [LAN]}, {"defaultAction": "Deny"}, "network"),
+        ({"defaultAction": "Allow"}, {"rules": [LAN]}, "internet"),
+    ],
+)
+def test_a_merge_keeps_what_the_route_does_not_set(of_gateway, of_route, expected):
+    own = policy(of_route)
+    own["spec"]["mergeType"] = "StrategicMerge"
+    assert shop(cluster(gateway(), route(), policy(of_gateway, "Gateway", "edge/main"), own)).zone == expected

@@ -77,6 +77,9 @@ class Setup:
         ]
         self.routes = {name: self.random.choice(builders)(name) for name in NAMES}
         self.objects += self.routes.values()
+        for name, route in self.routes.items():
+            if "example" not in str(route["spec"] | {"tls": None}):  # it takes any host, also a public one
+                self.hosts[name] = f"{name}.example.com"
 
     def _chance(self, share):
         return self.random.random() < share

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import shlex
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -16,8 +16,10 @@ from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.scaffold.join import choose_prefix, plan_edits
 from kubefolio.scaffold.join.engine import find_engines
+from kubefolio.scaffold.starter import name_cluster
 
 _MENU_FILES = {"awesome-nav": ".nav.yml", "awesome-pages": ".pages", "literate-nav": "SUMMARY.md"}
 """Plugins that make the menu → the file that they read."""
@@ -28,7 +30,15 @@ def can_join(folder: Path) -> bool:
     return bool(list_config_files(folder)) and PLUGIN not in list_plugins(read_config(folder / CONFIG))
 
 
-def join_site(folder: Path, about: str, enter: str, *, asks: bool = False) -> list[Finding]:
+def join_site(
+    folder: Path,
+    about: str,
+    enter: str,
+    *,
+    asks: bool = False,
+    tunnels: Sequence[str] = (),
+    exposure: StatedExposure | None = None,
+) -> list[Finding]:
     """Add kubefolio to a site, and return what changed.
 
     `about` are its sources as on the command line, and `enter` is the command that leads to its folder.
@@ -37,9 +47,13 @@ def join_site(folder: Path, about: str, enter: str, *, asks: bool = False) -> li
     files = list_config_files(folder)
     config = read_config_file(files[-1] if engine == "zensical" else files[0])
     prefix = choose_prefix(folder, config)
-    options = {"look": False, "prefix": prefix, **_list_origins(folder, about)}
+    options: dict[str, Any] = {"look": False, "prefix": prefix, **_list_origins(folder, about)}
     if engine != "mkdocs":
         options["engine"] = engine
+    if tunnels:
+        options["sources"]["kubernetes"] = name_cluster(options["sources"]["kubernetes"], tunnels)
+    if exposure:
+        options["exposure"] = {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
     parse_settings(options, folder)  # nothing is saved that the next command would refuse
     edits = plan_edits(folder, options)
     for edit in edits:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -38,6 +39,13 @@ class Answers:
     exposure: StatedExposure | None = None
     dump: str = ""
     """File or folder with the output of kubectl."""
+    tunnels: tuple[str, ...] = ()
+
+
+def name_cluster(context: str, tunnels: Sequence[str]) -> dict[str, object]:
+    """Return the option `sources.kubernetes` for a cluster whose tunnels tell their rules."""
+    named = {} if context == "-" else {"context": context}
+    return {**named, "tunnels": list(tunnels)}
 
 
 def _read_templates() -> dict[str, str]:
@@ -63,6 +71,8 @@ def build_starter(answers: Answers) -> dict[str, str]:
     del values["exposure"]
     if answers.dump:
         values["context"] = {"dump": answers.dump}
+    elif answers.tunnels:
+        values["context"] = name_cluster(answers.context, answers.tunnels)
     values |= {"name": answers.name, "site_url": f"{answers.site_url.rstrip('/')}/"}
     files = _read_templates()
     as_yaml = {key: json.dumps(value, ensure_ascii=False) for key, value in values.items()}

@@ -108,12 +108,15 @@ def test_sign_in_in_front_of_a_route_is_private_by_default(tmp_path, target, exp
     assert len(edges(public(facts, gaps="publish"))) == len(expected)
 
 
-def test_a_middleware_counts_for_the_routes_that_name_it(tmp_path):
+@pytest.mark.parametrize("name", ["sso", "secured"])
+def test_a_middleware_counts_for_the_routes_that_name_it_or_its_chain(tmp_path, name):
     forward = {"forwardAuth": {"address": "http://keycloak.auth.svc/verify"}}
-    rules = [{"match": "Host(`wiki.example.com`)", "middlewares": [{"name": "sso", "namespace": "data"}]}]
+    rules = [{"match": "Host(`wiki.example.com`)", "middlewares": [{"name": name, "namespace": "data"}]}]
     guarded = manifest("traefik.io/v1alpha1", "IngressRoute", "shop/wiki", spec={"routes": rules})
     middleware = manifest("traefik.io/v1alpha1", "Middleware", "data/sso", spec=forward)
-    facts = read_repository(tmp_path, [*application("shop/wiki"), guarded], [*POSTGRES, middleware], KEYCLOAK)
+    links = {"chain": {"middlewares": [{"name": "sso"}]}}
+    chain = manifest("traefik.io/v1alpha1", "Middleware", "data/secured", spec=links)
+    facts = read_repository(tmp_path, [*application("shop/wiki"), guarded], [*POSTGRES, middleware, chain], KEYCLOAK)
     assert {edge for edge in edges(facts) if "sign-in" in edge} == SIGN_IN
 
 

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 
+from kubefolio.cli.exposure import ask_exposure
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
@@ -10,9 +11,10 @@ from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.read import collect
 from kubefolio.sources.gitops.settings import GitopsSettings
+from kubefolio.sources.kubernetes import KubernetesSettings
 from tests.comparisons import CASES
-from tests.model.manifests import thing
-from tests.model.reach import HOME, HOST, OPEN, TUNNEL, ingress_route, shop
+from tests.model.manifests import deployment, service, thing
+from tests.model.reach import HOME, HOST, OPEN, TUNNEL, gateway, ingress_route, route, shop
 from tests.privacy import public
 from tests.scenarios.moments import NOW
 from tests.sources.gitops.conftest import write
@@ -61,6 +63,42 @@ def test_a_tunnel_in_front_of_charts(tmp_path, host, origin, expected):
     saved = encode_snapshot(public(facts, names=OPEN))
     assert shop(decode_snapshot(saved)).zone == expected
     assert HOME.encode() not in saved
+
+
+def read_folder(tmp_path, *objects):
+    """Return the facts of one Application with `shop` and these objects."""
+    manifests = [deployment("shop/shop"), service("shop/shop"), *objects]
+    root = application("shop")
+    del root["spec"]["sources"][0]
+    return read(
+        write(
+            tmp_path / "infra",
+            {"argocd/shop.yaml": yaml.safe_dump(root), "shop/all.yaml": yaml.safe_dump_all(manifests)},
+        )
+    )
+
+
+@pytest.mark.parametrize(("replicas", "expected"), [(1, "internet"), (0, "unknown")])
+def test_a_tunnel_has_the_rules_of_its_own_namespace_while_it_has_replicas(tmp_path, replicas, expected):
+    rules = yaml.safe_dump({"ingress": [{"hostname": HOST, "service": "http://shop.shop.svc"}]})
+    tunnel = TUNNEL | {"spec": TUNNEL["spec"] | {"replicas": replicas}}
+    facts = read_folder(tmp_path, tunnel, thing("v1", "ConfigMap", "tunnel/rules") | {"data": {"config.yaml": rules}})
+    assert shop(facts).zone == expected
+
+
+def test_a_gateway_has_the_address_of_its_envoy_proxy(tmp_path):
+    asked = {"provider": {"kubernetes": {"envoyService": {"annotations": {"metallb.io/loadBalancerIPs": HOME}}}}}
+    edge = gateway()
+    edge["spec"]["infrastructure"] = {"parametersRef": {"kind": "EnvoyProxy", "name": "lan"}}
+    proxy = thing("gateway.envoyproxy.io/v1alpha1", "EnvoyProxy", "edge/lan", asked)
+    assert shop(read_folder(tmp_path, edge, proxy, route())).zone == "network"
+
+
+@pytest.mark.comparison
+def test_one_answer_gives_every_application_of_upstreams_charts_a_zone():
+    facts = collect(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / "stack.json")))), NOW)
+    answered = state_exposure(facts, ask_exposure(facts, lambda *_: "1"))
+    assert {application.zone for application in applications(answered)} == {"internet", "network", "inside"}
 
 
 @pytest.mark.comparison

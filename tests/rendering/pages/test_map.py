@@ -23,6 +23,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map, locate_gateways
 from tests.model.manifests import deployment, read_world, service
+from tests.model.reach import TRAEFIK, TUNNEL, cluster, ingress_route
 from tests.privacy import public
 from tests.rendering.components.inert import take_apart
 from tests.rendering.pages.rendered import edition
@@ -181,3 +182,11 @@ def test_gateway_without_a_tunnel_is_not_on_the_internet() -> None:
         "net/inner": "unknown",
         "net/outer": "internet",
     }
+
+
+def test_without_zones_the_map_groups_by_entrance() -> None:
+    html = draw(cluster(TUNNEL, TRAEFIK, ingress_route()))
+    assert "2 applications. 1 has an address." in html
+    assert re.findall(r'class="sky"><b>1</b> <span>(.*?)<', html) == ["Have an address", "No way in found"]
+    assert "<h4>Traefik websecure</h4>" in html
+    assert "Colours show" not in html

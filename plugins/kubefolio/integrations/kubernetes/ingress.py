@@ -27,6 +27,7 @@ from kubefolio.integrations.traefik.instances import list_instances
 from kubefolio.integrations.traefik.routers import serve_ingress
 
 _NO_STATUS = Missing("its controller has given an address to other Ingresses, but not to this one", "undecidable")
+_NO_CLASS = Missing("its Ingress has neither an address nor a class that exists", "undecidable")
 _KNOWN_TLS = re.compile(r"\b(nginx|cilium|istio|contour|alb|gce)\b")
 """Controllers whose ways to turn on TLS are all read."""
 
@@ -60,13 +61,21 @@ def _has_second_controller(facts: FactSet, ingress: Route) -> bool:
 def _attach(facts: FactSet, ingress: Route, entrance: Entrance) -> Iterator[Attachment]:
     is_traefiks = "traefik" in entrance.class_name or may_add_tls(entrance)
     names_entry_points = ingress.entry_points and "nginx" not in entrance.class_name
-    if (is_traefiks or names_entry_points) and not entrance.zone:
+    knows_traefik = list_instances(facts) is not None and not facts.ingress_classes.gap()
+    if (is_traefiks or names_entry_points) and not entrance.zone and not knows_traefik:
         yield from attach_ingress(facts, ingress, entrance)
         return
-    is_passed_over = not ingress.addresses and not _list_publishing(facts).isdisjoint(entrance.services)
-    doubt = _NO_STATUS if is_passed_over else None
+    doubt = None if ingress.addresses or entrance.zone else _explain_missing_address(facts, entrance)
     for rule in list_rules(ingress):
         yield Attachment(ingress, rule, entrance, _has_tls(ingress, entrance), doubt=doubt)
+
+
+def _explain_missing_address(facts: FactSet, entrance: Entrance) -> Missing | None:
+    """Return why an Ingress without an address may not be served at all."""
+    if not _list_publishing(facts).isdisjoint(entrance.services):
+        return _NO_STATUS
+    classes = [entry.name for entry in seen(facts.ingress_classes)]
+    return _NO_CLASS if classes and entrance.name not in ("", *classes) else None
 
 
 @once

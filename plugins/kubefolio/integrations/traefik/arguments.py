@@ -54,7 +54,9 @@ def _is_elsewhere(container: Program, options: _Options) -> bool:
     if "configfile" in options or _DEFAULT_FILE.search(bytes(container.volume_mounts)):
         return True
     if not options:
-        return bool(container.env_from) or any(name.startswith("TRAEFIK_") for name in read_variables(container))
+        return bool(container.env_from or container.volume_mounts) or any(
+            name.startswith("TRAEFIK_") for name in read_variables(container)
+        )
     return any(is_placeholder(value) for name, value in options.items() if name.endswith(_FILTERS))
 
 

@@ -4,8 +4,10 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from kubefolio.facts.base import Missing
+from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.network import Route
+from kubefolio.facts.merge import seen
+from kubefolio.facts.network import Route, Service
 from kubefolio.facts.routing import Middleware, RouteRule
 from kubefolio.integrations.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
 from kubefolio.integrations.traefik.instances import CRD, INGRESS, Instance, selects, watches
@@ -15,6 +17,7 @@ from kubefolio.integrations.traefik.middlewares import OF_INGRESS, Chain, choose
 _INVALID_RULE = Missing("the route's rule isn't valid in this version of Traefik", "absent")
 _OTHER_NAMESPACE = Missing("the route refers to another namespace, and Traefik lacks allowCrossNamespace", "absent")
 _EXTERNAL_NAME = Missing("the route leads to an ExternalName, and Traefik lacks allowExternalNameServices", "absent")
+_GATEWAY_EXTERNAL_NAME = Missing("Traefik follows no ExternalName from a Gateway's route", "absent")
 _NO_MIDDLEWARE = Missing("Traefik can't find a middleware of the route", "absent")
 _NO_PROVIDER = Missing("the name of a middleware lacks its provider, such as @kubernetescrd", "absent")
 _NO_PLUGIN = Missing("a middleware of the route needs a plugin that Traefik doesn't load", "absent")
@@ -45,15 +48,24 @@ def list_faults(facts: FactSet, instance: Instance, route: Route, rule: RouteRul
         yield Fault(_BY_VERSION)
     if route.kind.startswith("Ingress"):
         yield from _check_references(facts, instance, route, rule)
+    elif rule.targets and all(_is_external_name(facts, target.backend) for target in rule.targets):
+        yield Fault(_GATEWAY_EXTERNAL_NAME)
+    if not route.kind.startswith("IngressRoute"):  # only there does Traefik turn the dots of a reference into dashes
+        yield from (Fault(_NO_MIDDLEWARE, name) for name in rule.middlewares if "." in name and "@" not in name)
     for name, middleware in chain.items():
         if middleware:
             yield from _check_middleware(instance, middleware)
         elif name.endswith(OF_INGRESS):
             yield Fault(_NO_PROVIDER, name.removesuffix(OF_INGRESS))
         elif not _may_be_unread(facts, instance, route, name):
-            yield Fault(_NO_MIDDLEWARE, name)
+            yield Fault(_BY_VERSION if _may_use_old_group(facts, instance) else _NO_MIDDLEWARE, name)
     if has_circle(chain):
         yield Fault(_CIRCLE)
+
+
+def _is_external_name(facts: FactSet, backend: Backend) -> bool:
+    service = index_services(facts).get(backend)
+    return service is not None and service.type == "ExternalName"
 
 
 def _may_be_unread(facts: FactSet, instance: Instance, route: Route, middleware: str) -> bool:
@@ -61,6 +73,12 @@ def _may_be_unread(facts: FactSet, instance: Instance, route: Route, middleware:
     if provider:
         return provider in ("internal", *instance.providers) or provider.startswith("plugin")
     return bool(choose_reading(facts, route).gap())
+
+
+def _may_use_old_group(facts: FactSet, instance: Instance) -> bool:
+    """Return whether a middleware may be in an API group that Traefik 2 reads beside the one that we do."""
+    names = {definition.name for definition in seen(facts.custom_resource_definitions)}
+    return instance.settings.version < (3,) and names >= {"middlewares.traefik.io", "middlewares.traefik.containo.us"}
 
 
 def _check_references(facts: FactSet, instance: Instance, route: Route, rule: RouteRule) -> Iterator[Fault]:
@@ -74,8 +92,14 @@ def _check_references(facts: FactSet, instance: Instance, route: Route, rule: Ro
             yield Fault(NO_SERVICE, target.backend.service)
         elif service and service.type == "ExternalName" and not provider.allows_external_names:
             yield Fault(_EXTERNAL_NAME, service.name)
-        elif service and lacks_port(service, target.port):
+        elif service and _lacks_port(route, service, target.port):
             yield Fault(NO_PORT, f"{service.name}:{target.port}")
+
+
+def _lacks_port(route: Route, service: Service, port: str) -> bool:
+    if route.kind == "Ingress" and service.type == "ExternalName":  # only its own kinds take any number there
+        return not any(port in (str(own.port), own.name) for own in service.ports)
+    return lacks_port(service, port)
 
 
 def _check_middleware(instance: Instance, middleware: Middleware) -> Iterator[Fault]:

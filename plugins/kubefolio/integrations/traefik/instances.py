@@ -139,10 +139,9 @@ def list_unread_services(facts: FactSet) -> set[Service]:
 def list_instances(facts: FactSet) -> list[Instance] | None:
     """Return the Traefiks that run; None if there's no complete picture of them."""
     readable = [instance for instance in _list_all(facts) if instance.settings.entry_points]
-    # A Rollout's Services select labels that only its pods have.
-    lacks_services = any(
-        facts.services.gap(instance.workload.namespace) or instance.workload.kind == "Rollout" for instance in readable
-    )
-    if not readable or lacks_services or list_unread_services(facts):
-        return None
-    return [instance for instance in readable if instance.workload.desired]
+    running = [instance for instance in readable if instance.workload.desired]
+    is_complete = not facts.deployments.gap() and not list_unread_services(facts)
+    # Without an entrance, something that we don't follow leads to it, such as a sidecar.
+    are_reached = all(any(instance.entrances.values()) for instance in running)
+    has_services = not any(facts.services.gap(instance.workload.namespace) for instance in running)
+    return running if readable and is_complete and are_reached and has_services else None

@@ -86,7 +86,7 @@ def _has_no_other_controller(facts: FactSet, ingress: Route, instances: Sequence
 def serve_at_gateway(facts: FactSet, attachment: Attachment) -> list[_Outcome]:
     """Return what the Traefiks make of a rule at a Gateway; the attachment itself if it isn't known to be theirs."""
     instances = list_instances(facts)
-    classes = (entry.name for entry in seen(facts.gateway_classes) if entry.controller == GATEWAY_CONTROLLER)
+    classes = [entry.name for entry in seen(facts.gateway_classes) if entry.controller == GATEWAY_CONTROLLER]
     if instances is None or attachment.entrance.class_name not in classes or not attachment.listeners:
         return [attachment]
     outcomes: list[_Outcome] = []
@@ -115,7 +115,10 @@ def _serve(facts: FactSet, route: Route, rule: RouteRule, entry_points: tuple[st
     outcomes: list[_Outcome] = []
     for instance in list_instances(facts) or ():
         if instance.takes(route):
-            points = instance.choose_entry_points(entry_points, is_udp=route.kind == "IngressRouteUDP")
+            names = entry_points
+            if not names and not rule.is_understood:  # a parent's may be any
+                names = tuple(instance.entrances)
+            points = instance.choose_entry_points(names, is_udp=route.kind == "IngressRouteUDP")
             outcomes += _build_routers(facts, instance, route, rule, points)
     return _sum_up(outcomes) or [Detachment(route, _NOT_TAKEN)]
 

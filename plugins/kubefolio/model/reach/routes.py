@@ -135,13 +135,16 @@ class RouteJudge:
     def _state(self, way: Way, attachment: Attachment, host: str, names: list[str], guards: Sequence[Guard]) -> Way:
         """Return a way as the owner states it. Only its own host speaks for a route; the rest speaks for its port."""
         statement = self._statements.find(names, host, self._shared.list_names(attachment))
-        if statement and statement.entry.lower() == host.lower():
+        if statement and _is_exact(host) and statement.entry.lower() == host.lower():
             return statement.apply(way)
         if statement and statement.opens:
             self.open_names.update((*names, host.lower()))
             opened = self._guard_stated(replace(_STATED_OPEN, hops=way.hops), attachment.entrance, guards)
-            return way if way.zone == "internet" else opened
-        by_other_hosts = replace(widest(self._by_stated_hosts(attachment, host)), hops=way.hops)
+            changes_nothing = way.zone == "internet" or (opened.zone == "network" and way.zone != "unknown")
+            return way if changes_nothing else opened
+        by_other_hosts = replace(
+            widest(self._by_stated_hosts(attachment, host, is_closed=bool(statement))), hops=way.hops
+        )
         by_other_hosts = self._guard_stated(by_other_hosts, attachment.entrance, guards)
         return widest([statement.apply(way) if statement else way, by_other_hosts])
 
@@ -150,7 +153,7 @@ class RouteJudge:
             return _guard_tunnel(way, guards)
         return self._guard_port(way, entrance, guards)
 
-    def _by_stated_hosts(self, attachment: Attachment, host: str) -> Iterator[Way]:
+    def _by_stated_hosts(self, attachment: Attachment, host: str, *, is_closed: bool) -> Iterator[Way]:
         """Yield the ways to a rule without an exact host, by the public hosts that it matches too."""
         if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or not (host or attachment.rule.backends):
             return
@@ -158,11 +161,12 @@ class RouteJudge:
         for entry in self._statements.list_public_hosts(host):
             serving = self._shared.find_serving(entry)
             controllers = {port.controller for port in serving}
+            may_lead_anywhere = not serving or ("*" in entry and not is_closed)
             if host and not serving:  # the owner can mean no other rule
                 yield self._statements.apply(_STATED_OPEN, (), entry)
             elif len(controllers) == 1 and own & serving and "*" in entry and not attachment.rule.has_host_pattern:
                 yield _STATED_OPEN
-            elif not serving or any(port.controller in controllers for port in own):
+            elif may_lead_anywhere or any(port.controller in controllers for port in own):
                 yield Way("unknown", reason=_MAY_MATCH)
 
     def _state_by_backend(self, way: Way, attachment: Attachment) -> Way:

@@ -1,8 +1,10 @@
 """The line for `mkdocs.yml` that settles what isn't known. Taken as it is, it calls nothing public private."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Sequence
 from itertools import chain
+
+from msgspec.structs import replace
 
 from kubefolio.facts.exposure import StatedExposure, Way, is_entry
 from kubefolio.facts.factset import FactSet, once
@@ -17,15 +19,15 @@ _ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, MAY_BE_F
 _INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
 
 
-def suggest_option(located: FactSet, ways: Iterable[Way]) -> str:
+def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
     """Return the owner's option with entries for some unknown ways, and for all that `internet` would close."""
     stated = located.exposure or StatedExposure()
     entries = list(_list_closed_by_omission(located))
-    for way in ways:
+    for way in [way for way in ways if not way.is_entrance] or ways:  # its routes stand for a gateway
         if way.reason in _ABOUT_ENTRANCE:
             entries.append(name_entry(way))
         elif not (_is_behind_tunnel(way) and _is_route(way)):
-            entries += name_exactly(way)
+            entries += name_exactly(replace(way, hosts=tuple(host for host in way.hosts if "*" not in host)))
     inward = _list_inward_entrances(located)
     internet = dict.fromkeys([*(stated.internet or ()), *(entry for entry in entries if entry not in inward)])
     network = dict.fromkeys([*stated.network, *(entry for entry in entries if entry in inward)])

@@ -83,7 +83,8 @@ class Survey:
             ways = [CLOSED]
         elif service.namespace in aws_load_balancer.list_namespaces_with_actions(self._facts):
             is_settled = self.statements.settles_tunnels
-            ways = [*ways, replace(CLOSED, is_stated=True) if is_settled else doubt(CLOSED, UNREAD_ACTION)]
+            by_action = Way("unknown", backends=(place_of(service),), reason=UNREAD_ACTION)
+            ways = [*ways, replace(CLOSED, is_stated=True) if is_settled else by_action]
         return replace(service, zone=zone, ways=tuple(map(self._settle, ways)))
 
     def locate_gateway(self, gateway: Gateway) -> Gateway:
@@ -99,7 +100,7 @@ class Survey:
         """While a tunnel's rules are hidden, only the owner can say that it doesn't lead somewhere."""
         if not self.tunnels.hidden or way.is_stated or way.zone == "internet":
             return way
-        if not self.statements.settles_tunnels:
+        if self.tunnels.lacks_answer or not self.statements.settles_tunnels:
             return doubt(way, way.reason or self.tunnels.hidden)
         return replace(way, is_stated=way.zone != "unknown")
 

@@ -12,6 +12,7 @@ from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.exposure import Backend, Hop
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
+from kubefolio.facts.network import DeclaredNetwork
 from kubefolio.facts.proxies import Cloudflared
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.facts.workloads import Workload
@@ -49,6 +50,8 @@ class Tunnels:
     """Says that there's another."""
     has_stopped: bool = False
     """Whether a Cloudflare Tunnel has no replicas, so that its DNS records lead nowhere."""
+    lacks_answer: bool = False
+    """Whether one that the owner relies on hasn't told its rules. What `internet` leaves out may then be public."""
 
 
 class _Process(NamedTuple):
@@ -56,6 +59,7 @@ class _Process(NamedTuple):
     namespace: str
     is_running: bool = True
     answer: TunnelConfiguration | None = None
+    lacks_answer: bool = False
 
 
 def list_tunnels(facts: FactSet) -> Tunnels:
@@ -78,7 +82,7 @@ def list_tunnels(facts: FactSet) -> Tunnels:
         if len(own) < len(running) or any(not config.rules or _has_unclear_target(config) for config in own):
             hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
     has_stopped = any(process.forwarder.has_rules_in_git and not process.is_running for process in processes)
-    return Tunnels(tuple(readable), hidden, has_stopped)
+    return Tunnels(tuple(readable), hidden, has_stopped, any(process.lacks_answer for process in processes))
 
 
 def _follow_node_port(facts: FactSet, rule: TunnelRule) -> TunnelRule:
@@ -112,8 +116,8 @@ def _list_running(facts: FactSet) -> Iterator[_Process]:
         if workload.kind in ("Job", "CronJob"):
             continue
         for forwarder in _recognise(_list_images(workload), []):
-            answer = _find_answer(workload) if forwarder.has_rules_in_git else None
-            yield _Process(forwarder, workload.namespace, bool(workload.desired), answer)
+            process = _Process(forwarder, workload.namespace, bool(workload.desired))
+            yield _add_answer(process, workload) if forwarder.has_rules_in_git else process
     for pod in seen(facts.pods):
         is_of_workload = pod.owner and pod.tracking is None
         if not is_of_workload and pod.phase == "Running":
@@ -121,18 +125,22 @@ def _list_running(facts: FactSet) -> Iterator[_Process]:
                 yield _Process(forwarder, pod.namespace)
 
 
-def _find_answer(workload: Workload) -> TunnelConfiguration | None:
-    if isinstance(workload.proxy, Cloudflared) and workload.proxy.rules is not None:
-        return TunnelConfiguration(workload.namespace, workload.name, workload.proxy.rules)
-    return None
+def _add_answer(process: _Process, workload: Workload) -> _Process:
+    told = workload.proxy
+    if not isinstance(told, Cloudflared) or (told.rules is None and not told.is_relied_on):
+        return process
+    answer = TunnelConfiguration(workload.namespace, workload.name, told.rules or ())
+    return process._replace(answer=answer, lacks_answer=told.is_relied_on and not told.rules)
 
 
 def _list_declared(facts: FactSet) -> Iterator[_Process]:
     for application in seen(facts.declared_applications):
-        images: list[str] = [cloudflare_tunnel.IMAGE] if application.tunnel else list(application.images)
-        declared = application.network.forwarders if application.network else ()
+        network = application.network or DeclaredNetwork()
+        images: list[str] = list(application.images)
+        if application.tunnel and network.tunnels:
+            images.append(cloudflare_tunnel.IMAGE)
         for forwarder in _recognise(images, [chart.name for chart in application.charts]):
-            workloads = [workload for workload in declared if workload.tool in (forwarder.name, "")]
+            workloads = [workload for workload in network.forwarders if workload.tool in (forwarder.name, "")]
             for workload in workloads:
                 yield _Process(forwarder, workload.namespace, workload.has_replicas)
             if not workloads:

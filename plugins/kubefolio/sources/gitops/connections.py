@@ -8,7 +8,9 @@ from msgspec.structs import replace
 from kubefolio.facts.dependencies import Connection, Mention, Rule
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.routing import Middleware
 from kubefolio.integrations.mentions import list_services_meant
+from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 from kubefolio.sources.gitops.repository import text
 
 
@@ -44,10 +46,12 @@ class _Directory:
         self._routes = defaultdict[Connection, list[Route]](list)
         self._backends = defaultdict[Connection, set[Backend]](set)
         self._middlewares: dict[str, Mention] = {}
+        self._chains: dict[str, Middleware] = {}
 
     def add(self, application: DeclaredApplication) -> None:
         """Note what an application or a step offers."""
         self._middlewares |= {mention.middleware: mention for mention in application.mentions if mention.middleware}
+        self._chains |= index_middlewares((application.network or DeclaredNetwork()).middlewares)
         if application.listed is not True:
             for offer in application.offers:
                 if offer.store:
@@ -99,7 +103,8 @@ class _Directory:
             for parent in route.parents:
                 yield from _choose(self._gateways[parent], "gateway", application)
             for rule in route.rules:
-                mentions += [self._middlewares[name] for name in rule.middlewares if name in self._middlewares]
+                chain = follow_chains(rule.middlewares, self._chains)
+                mentions += [self._middlewares[name] for name in chain if name in self._middlewares]
         for mention in mentions:
             yield from _choose(self._find(mention), mention.rule, application)
 

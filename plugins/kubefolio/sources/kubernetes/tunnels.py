@@ -81,7 +81,9 @@ def ask_named(facts: FactSet, urls: Sequence[str], api: Connection | None) -> tu
     for url in urls:
         short = url.replace(".cluster.local", "").removesuffix("/")
         named = [connector for connector in connectors if short in connector.urls]
-        answers += [ask(facts, connector, api) for connector in named]
+        for connector in named:
+            settings = structs.replace(connector.settings, is_relied_on=True)
+            answers.append(ask(facts, replace(connector, settings=settings), api))
         if not named:
             problems.append(f"no cloudflared runs with its metrics at {url}. Correct sources.kubernetes.tunnels")
     problems += [

@@ -72,11 +72,12 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
 
 
 def _place(world: World, entries: Sequence[Entry]) -> dict[Zone, list[Entry]]:
-    """Return where the entries are drawn. If nothing is proven to be inside, those without an address go there."""
+    """Return where the entries are drawn. If most without an address are unknown, they all share one area."""
     by_zone = {zone: [entry for entry in entries if entry.zone == zone] for zone in ZONES}
     can_tell = not world.has_cluster or any(map(_has_address, entries))
-    if can_tell and not by_zone["inside"]:
-        by_zone["inside"] = [entry for entry in by_zone["unknown"] if not _has_address(entry)]
+    unproven = [entry for entry in by_zone["unknown"] if not _has_address(entry)]
+    if can_tell and len(unproven) > len(by_zone["inside"]):
+        by_zone["inside"] = [*unproven, *by_zone["inside"]]
         by_zone["unknown"] = list(filter(_has_address, by_zone["unknown"]))
     return {zone: members for zone, members in by_zone.items() if members}
 
@@ -87,7 +88,7 @@ def _has_address(entry: Entry) -> bool:
 
 def _name_area(world: World, zone: Zone, entries: Sequence[Entry], doors: Doors) -> str:
     if zone == "inside" and entries[0].zone == "unknown":
-        return tr("No route found") if world.has_cluster else tr("No address in Git")
+        return tr("No way in found") if world.has_cluster else tr("No address in Git")
     if zone == "unknown" and all(map(_has_address, entries)):
         if not (doors["internet"] or doors["network"]):
             return tr("Have an address")
@@ -103,7 +104,7 @@ def _group_by_entrance(entries: Sequence[Entry], *, has_cards: bool) -> Iterator
     for entry in entries:
         by_entrance[_name_entrances(entry)].append(entry)
     for name in sorted(by_entrance, key=lambda name: (not name, -len(by_entrance[name]), name)):
-        yield Group(name or tr("No route found"), by_entrance[name], has_cards=has_cards and bool(name))
+        yield Group(name or tr("No way in found"), by_entrance[name], has_cards=has_cards and bool(name))
 
 
 def _name_entrances(entry: Entry) -> str:

@@ -1,0 +1,104 @@
+"""The question "Which of these does the internet reach?", and the lines that are suggested."""
+
+import os
+import pty
+import signal
+import subprocess
+import sys
+
+import pytest
+import urllib3
+import yaml
+from click.testing import CliRunner
+
+from kubefolio.cli import main
+from kubefolio.cli.exposure import ask_exposure
+from kubefolio.config.load import load_settings
+from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.model.applications import applications
+from kubefolio.model.zones import state_exposure
+from tests.model.manifests import deployment, service
+from tests.model.reach import HOST, TRAEFIK, TUNNEL, cluster, ingress, ingress_route, shop
+from tests.real.servers.ports import free_port
+from tests.real.servers.process import wait_until
+
+BLOG = (
+    deployment("blog/blog"),
+    service("blog/blog"),
+    ingress("traefik", "", place="blog/blog", hosts={"blog.example.org": "blog"}),
+)
+HIDDEN = (TUNNEL, TRAEFIK, ingress_route(), *BLOG)
+
+
+def zones(facts):
+    return [application.zone for application in applications(facts) if application.routes]
+
+
+def answer(facts, *lines):
+    typed = iter(lines)
+    return state_exposure(facts, ask_exposure(facts, lambda *_: next(typed)))
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("2", ["network", "internet"]),
+        ("1-2", ["internet", "internet"]),
+        ("'*.example.org',", ["internet", "network"]),
+        ("entrypoint/websecure", ["internet", "internet"]),
+        ("All", ["internet", "internet"]),
+        ("none", ["network", "network"]),
+        (" ", ["unknown", "unknown"]),
+    ],
+)
+@pytest.mark.parametrize("controller", [[TRAEFIK], []], ids=["address", "no address"])
+def test_one_answer_settles_every_route(line, expected, controller):
+    assert zones(answer(cluster(TUNNEL, *controller, ingress_route(), *BLOG), line)) == expected
+
+
+@pytest.mark.parametrize("mistake", ["0", "9", "2-1"])
+def test_a_number_outside_the_list_is_asked_again(mistake, capsys):
+    assert shop(answer(cluster(*HIDDEN), mistake, "2")).zone == "internet"
+    assert f"{mistake} isn't in the list. Choose from 1 to 4" in capsys.readouterr().err
+
+
+def test_the_rest_never_includes_what_a_tunnel_reaches():
+    facts = cluster(ingress_route(), *BLOG, rules=[{"hostname": "*.example.com", "service": "https://traefik.traefik"}])
+    assert zones(facts) == ["unknown", "internet"]
+    assert zones(answer(facts, "none")) == ["network", "internet"]
+
+
+def test_no_line_on_a_page_makes_another_route_private():
+    for application in applications(cluster(*HIDDEN)):
+        stated = yaml.safe_load(application.exposure.setting)["exposure"]
+        assert zones(cluster(*HIDDEN, **stated)) == ["internet", "internet"]
+
+
+def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
+    write_snapshot(cluster(*HIDDEN), tmp_path / "home.json")
+    port = free_port()
+
+    def read_home():
+        return urllib3.request("GET", f"http://127.0.0.1:{port}/", timeout=100).data.decode()
+
+    terminal, theirs = pty.openpty()
+    command = [sys.executable, "-m", "kubefolio", "try", "home.json", f"--port={port}"]
+    with subprocess.Popen(command, stdin=theirs, stdout=theirs, stderr=theirs) as child:
+        os.close(theirs)
+        try:
+            said = b""
+            while b"Internet: " not in said:
+                said += os.read(terminal, 4096)
+            assert said.index(b"Open ") < said.index(b"Which of these does the internet reach?")
+            assert "2 have an address." in read_home()
+            os.write(terminal, b"2\n")
+            wait_until(lambda: "The internet reaches 1." in read_home(), "the page shows the answer")
+        finally:
+            child.send_signal(signal.SIGINT)
+    os.close(terminal)
+    assert child.returncode == 0
+    CliRunner().invoke(main, ["init", "--name", "Ann", "--deploy", "none"])
+    assert load_settings(tmp_path / "portfolio/mkdocs.yml").exposure.internet == (HOST,)

@@ -1,0 +1,216 @@
+"""An entrance is a port of a controller. `tests/isolated/test_traefik.py` holds these rules against real Traefik."""
+
+import pytest
+
+from kubefolio.cli.exposure import list_rejections
+from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.measures import measure_all
+from kubefolio.model.applications import applications
+from tests.model.manifests import service, thing
+from tests.model.reach import (
+    DNS_TARGET,
+    HOME,
+    HOST,
+    LAN_ONLY,
+    OPEN,
+    PUBLIC,
+    TRAEFIK,
+    TUNNEL,
+    balancer,
+    cluster,
+    gateway,
+    ingress,
+    ingress_route,
+    route,
+    shop,
+    traefik,
+)
+from tests.privacy import public
+from tests.real.servers.traefik import build_traefik, list_usual_arguments
+from tests.rendering.single_cluster import render
+from tests.scenarios import SITE
+
+CLASS = thing("networking.k8s.io/v1", "IngressClass", "/traefik", {"controller": "traefik.io/ingress-controller"})
+WITH_PORT = service("shop/web", to="shop", ports=[{"port": 80, "targetPort": 8080}])
+BLOG = ingress("traefik", HOME, place="blog/blog", hosts={"blog.example.com": "blog"}), service("blog/blog")
+
+
+def running(*arguments, address=PUBLIC, replicas=1, **container):
+    _, workload, proxy = build_traefik("traefik", arguments=[*list_usual_arguments("traefik"), *arguments])
+    workload["spec"]["replicas"] = replicas
+    workload["spec"]["template"]["spec"]["containers"][0].update(container)
+    return CLASS, workload, proxy | {"status": {"loadBalancer": {"ingress": [{"ip": address}]}}}
+
+
+def ingress_to(port, class_name="nginx"):
+    manifest = ingress(class_name, hosts={HOST: "web"})
+    manifest["spec"]["rules"][0]["http"]["paths"][0]["backend"]["service"]["port"] = {"number": port}
+    return WITH_PORT, manifest
+
+
+def route_to(port):
+    manifest = route()
+    manifest["spec"]["rules"] = [{"backendRefs": [{"name": "web", "port": port}]}]
+    return WITH_PORT, manifest
+
+
+def plugin(name):
+    return traefik("Middleware", "plugin", {"plugin": {name: {}}}), ingress_route("plugin")
+
+
+TWO_HOSTS = ingress_route(match=f"Host(`{HOST}`, `www.{HOST}`)")
+REDIRECT = (
+    traefik("Middleware", "https", {"redirectScheme": {"scheme": "https"}}),
+    ingress_route("https", entry_point="web"),
+)
+NGINX = balancer("nginx/ingress-nginx", PUBLIC, ports={"http": 80})
+PATHS = {
+    "served": ("internet", *running(), ingress_route()),
+    "no replicas": ("inside", *running(replicas=0), ingress_route()),
+    "missing middleware": ("inside", *running(), ingress_route("gone")),
+    "under another image name": ("inside", *running(image="acme/edge:7"), ingress_route("gone")),
+    "middleware in a file": ("unknown", *running("--providers.file.directory=/etc"), ingress_route("lan@file")),
+    "no file provider": ("inside", *running(), ingress_route("lan@file")),
+    "allow list on the entry point": (
+        "network",
+        *running("--entrypoints.websecure.http.middlewares", "shop-lan@kubernetescrd"),
+        LAN_ONLY,
+        ingress_route(),
+    ),
+    "configuration in a file": ("unknown", *running("--configFile=/traefik.yml"), ingress_route()),
+    "file at the default place": ("unknown", *running(volumeMounts=[{"mountPath": "/etc/traefik"}]), ingress_route()),
+    "filter in a variable": ("unknown", *running("--providers.kubernetescrd.namespaces=$(OWN)"), ingress_route()),
+    "other namespaces": ("inside", *running("--providers.kubernetescrd.namespaces=blog"), ingress_route()),
+    "other labels": ("inside", *running("--providers.kubernetescrd.labelSelector=edge"), ingress_route()),
+    "class of nobody": ("inside", *running(), ingress("gone")),
+    "class of another controller": ("network", *running(), ingress("caddy", HOME)),
+    "two hosts in v3": ("inside", *running(), TWO_HOSTS),
+    "two hosts in v2": ("internet", *running(image="traefik:2.11.2"), TWO_HOSTS),
+    "two hosts in any version": ("unknown", *running(image="traefik:latest"), TWO_HOSTS),
+    "unfinished rule": ("unknown", *running(), ingress_route(match="(" * 2000)),
+    "dot in a reference": (
+        "inside",
+        *running(),
+        traefik("Middleware", "a.b", {}),
+        ingress("traefik", annotations={"traefik.ingress.kubernetes.io/router.middlewares": "shop-a.b@kubernetescrd"}),
+    ),
+    "bouncer": ("internet", *running("--experimental.plugins.bouncer.version=v1"), *plugin("bouncer")),
+    "other plugin": ("unknown", *running("--experimental.plugins.ddns.version=v1"), *plugin("ddns")),
+    "plugin that isn't loaded": ("inside", *running(), *plugin("bouncer")),
+    "only a redirect": ("inside", *running(), *REDIRECT),
+    "redirect behind a proxy": ("unknown", *running("--entryPoints.web.forwardedHeaders.insecure"), *REDIRECT),
+    "target port in Traefik": ("inside", *running(), *ingress_to(8080, "traefik")),
+    "target port in nginx": ("internet", *ingress_to(8080)),
+    "wrong port in nginx": ("inside", *ingress_to(81)),
+    "nginx's second Service": (
+        "internet",
+        NGINX,
+        balancer("nginx/lan", HOME, to="ingress-nginx"),
+        ingress(address=HOME),
+    ),
+    "passed over by nginx": ("unknown", NGINX, ingress(place="blog/blog"), ingress(address="")),
+    "nginx's snippet": ("unknown", ingress(annotations={"nginx.ingress.kubernetes.io/server-snippet": "deny all;"})),
+    "right port in Envoy": ("internet", gateway(), *route_to(80)),
+    "wrong port in Envoy": ("inside", gateway(), *route_to(8080)),
+    "Envoy's second Service": (
+        "internet",
+        gateway(address=HOME),
+        balancer("edge/envoy", HOME),
+        balancer("edge/wan", PUBLIC, to="envoy"),
+        route(),
+    ),
+    "record of a stopped tunnel": (
+        "network",
+        TUNNEL | {"spec": TUNNEL["spec"] | {"replicas": 0}},
+        ingress(address=HOME, annotations={DNS_TARGET: "1234.cfargotunnel.com"}),
+    ),
+}
+
+
+@pytest.mark.parametrize("name", PATHS)
+def test_a_path_has_its_zone(name):
+    expected, *objects = PATHS[name]
+    assert shop(cluster(*objects)).zone == expected
+
+
+@pytest.mark.parametrize("controller", [running(address=HOME), [TRAEFIK], []], ids=["arguments", "Service", "nothing"])
+@pytest.mark.parametrize("served", [ingress_route(), ingress("traefik", "")], ids=["IngressRoute", "Ingress"])
+@pytest.mark.parametrize(
+    "names", [("entrypoint/websecure", "class/traefik"), ("class/traefik", "entrypoint/websecure")]
+)
+def test_any_name_opens_a_port_and_no_other_closes_it(controller, served, names):
+    assert shop(cluster(TUNNEL, *controller, served, internet=names[:1], network=names[1:])).zone == "internet"
+
+
+def test_gateways_of_one_proxy_are_one_entrance():
+    gateways = gateway(address=HOME), gateway(address=HOME, name="wan"), route(), route(place="blog/blog", name="wan")
+    gateways[-1]["spec"]["rules"] = []
+    assert shop(cluster(*gateways, balancer("edge/envoy", HOME), internet=["gateway/wan"])).zone == "internet"
+    assert shop(cluster(*gateways, internet=["gateway/wan"])).zone == "network"
+
+
+@pytest.mark.parametrize(
+    ("match", "entry", "expected"),
+    [
+        ("PathPrefix(`/admin`)", "*.example.com", "internet"),
+        ("Host(`shop.lan`) || PathPrefix(`/admin`)", "*.example.com", "internet"),
+        ("PathPrefix(`/admin`)", "blog.example.com", "unknown"),
+        (r"HostRegexp(`^.+\.dev\.example\.com$`)", "*.example.com", "internet"),
+        (r"HostRegexp(`^(a|b)\.example\.org$`)", "*.example.com", "network"),
+        (r"HostRegexp(`^a\.example\.com|b\.example\.org$`)", "*.example.com", "unknown"),
+    ],
+)
+def test_a_rule_without_an_exact_host_matches_stated_hosts(match, entry, expected):
+    assert (
+        shop(cluster(TUNNEL, *running(address=HOME), *BLOG, ingress_route(match=match), internet=[entry])).zone
+        == expected
+    )
+
+
+@pytest.mark.parametrize(
+    ("tunnels", "entry", "expected"),
+    [([], "class/traefik", "network"), ([TUNNEL], "class/traefik", "unknown"), ([TUNNEL], HOST, "internet")],
+)
+def test_an_allow_list_holds_behind_a_stated_entrance(tunnels, entry, expected):
+    assert (
+        shop(cluster(*tunnels, *running(address=HOME), LAN_ONLY, ingress_route("lan"), internet=[entry])).zone
+        == expected
+    )
+
+
+@pytest.mark.parametrize(
+    ("origin", "expected"),
+    [
+        ("https://traefik.traefik", "internet"),
+        ("http://traefik.traefik", "network"),
+        ("http://traefik.traefik:443", "network"),
+        ("https://192.168.1.2:30443", "internet"),
+    ],
+)
+def test_a_tunnel_reaches_only_the_port_that_it_names(origin, expected):
+    *objects, proxy = running(address=HOME)
+    proxy["spec"]["ports"][1]["nodePort"] = 30443
+    assert (
+        shop(cluster(*objects, proxy, ingress_route(), rules=[{"hostname": HOST, "service": origin}])).zone == expected
+    )
+
+
+@pytest.mark.parametrize(("address", "zone"), [(PUBLIC, "internet"), (HOME, "network")])
+def test_a_controller_has_the_zone_of_its_address_and_is_not_counted(address, zone):
+    facts = cluster(*running(address=address))
+    assert {application.name: application.zone for application in applications(facts)} == {
+        "shop": "inside",
+        "traefik": zone,
+    }
+    assert measure_all(facts)["applications.internet"].value == 0
+
+
+def test_only_the_owner_learns_which_middleware_is_missing():
+    facts = cluster(
+        *running("--providers.kubernetesingress.ingressClass=planted", "--hub.token=unkept"), ingress_route("planted")
+    )
+    (finding,) = list_rejections(facts)
+    assert finding.text.startswith("Not served: IngressRoute shop/shop (shop-planted)\nReason: Traefik can't find")
+    assert b"unkept" not in encode_snapshot(facts)
+    shown = public(facts, names=OPEN)
+    assert "planted" not in encode_snapshot(shown).decode() + str(render(shown, SITE))
