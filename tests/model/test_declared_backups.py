@@ -74,7 +74,10 @@ def database(**spec):
 
 IN_GROUP = {"recurring-job.longhorn.io/source": "enabled", "recurring-job-group.longhorn.io/planted": "enabled"}
 GROUP_CLASS = default_class("driver.longhorn.io", recurringJobSelector='[{"name": "planted", "isGroup": true}]')
-WIKI = {"persistence": {"data": {"size": "1Gi"}, "cache": {"size": "1Gi"}}}
+SIZE = {"size": "1Gi"}
+WIKI = {"persistence": {"data": SIZE, "cache": SIZE}}
+EXCLUDED = {"labels": {"velero.io/exclude-from-backup": "true"}}
+OPTED_PART = {"persistence": SIZE, "podAnnotations": {OPT_IN: "data"}}
 ONLY_ANNOTATED = chart("k8up", k8up={"skipWithoutAnnotation": True})
 CASES = {
     "no way": (shop() + velero() + schedule(), 0),
@@ -87,10 +90,17 @@ CASES = {
     "opt-in of a StatefulSet": (stateful_shop({"annotations": {OPT_IN: "data"}}) + velero() + schedule(), 2),
     "opt-in of a chart": (chart("wiki", podAnnotations={OPT_IN: "data"}, **WIKI) + velero() + schedule(), 1),
     "files of a chart": (chart("wiki", **WIKI) + files(), 2),
+    "excluded part of a chart": (chart("wiki", persistence=SIZE, redis={"persistence": SIZE | EXCLUDED}) + files(), 1),
+    "opt-in of a chart's part": (chart("wiki", persistence=SIZE, redis=OPTED_PART) + velero() + schedule(), 1),
+    "group in a chart": (
+        chart("wiki", server={"persistentVolume": SIZE | {"labels": IN_GROUP}}) + longhorn("planted"),
+        1,
+    ),
+    "excluded database": (shop() + database(inheritedMetadata=EXCLUDED) + files(), 1),
     "opt-out": (shop(pod={"annotations": {f"{OPT_IN}-excludes": "data"}}) + files(), 0),
     "not mounted": ([deployment("shop/shop"), shop()[1], *files()], 0),
     "hostPath": ([*shop(), thing("v1", "PersistentVolume", "/disk", {"hostPath": {"path": "/a"}}), *files()], 0),
-    "excluded": (shop(labels={"velero.io/exclude-from-backup": "true"}) + schedule(), 0),
+    "excluded": (shop(**EXCLUDED) + schedule(), 0),
     "excluded kinds": (shop() + schedule(excludedResources=["pvc", "pv"]), 0),
     "selected pod": (shop(pod={"labels": CHOSEN}) + files(labelSelector=SELECTOR), 1),
     "files need the pod": (shop(labels=CHOSEN) + files(labelSelector=SELECTOR), 0),

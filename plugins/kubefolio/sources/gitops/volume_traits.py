@@ -1,7 +1,10 @@
 """Find what decides whether a backup copies a volume: its claim, its pods, its class, and the tool's settings."""
 
+import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import reduce
 
 from kubefolio.facts.backups import Scope, Trait, VolumeTraits
 from kubefolio.facts.storage import VolumeClaim
@@ -9,29 +12,39 @@ from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.decode import pairs
 from kubefolio.integrations.evidence import Manifest
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.repository import Body, Build, mapping, nested, text
+from kubefolio.sources.gitops.repository import Body, Build, UnrenderedChart, dotted, mapping, nested, text
 from kubefolio.sources.gitops.storage import add_metadata, to_manifest
+from kubefolio.sources.gitops.volumes import ChartVolume, list_chart_volumes
 
 _CLAIM = "PersistentVolumeClaim"
 _DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 _BUILT_IN = frozenset({_CLAIM, "PersistentVolume", "Pod", "Deployment", "StatefulSet", "DaemonSet"})
 """Not Jobs: only the volumes of running pods are copied."""
 _TOOLS = tuple(integration for integration in INTEGRATIONS if integration.backup_fields)
+_ORDINAL = re.compile(r"-\d+(-wal)?$")
+
+_Claims = defaultdict[tuple[str, str], list[VolumeClaim]]
+"""By namespace, and name without the number of their pod."""
 
 
 def find_volume_traits(build: Build, claims: Sequence[VolumeClaim], place: Place) -> tuple[VolumeTraits, ...]:
     """Return what an application says about the volumes of its claims, and about those of others."""
     manifests = [to_manifest(obj, place) for obj in build.objects if obj.kind in _BUILT_IN or "." in obj.group]
-    manifests += [Manifest("", text(chart.name), text(""), text(""), chart.values) for chart in build.unrendered]
+    by_stem: _Claims = defaultdict(list)
+    for claim in claims:
+        by_stem[claim.namespace, _ORDINAL.sub("", claim.name)].append(claim)
     subjects: list[VolumeTraits] = []
     for manifest in manifests:
-        subjects.extend(_read_manifest(manifest, claims))
-    written = {(subject.namespace, subject.name) for subject in subjects if subject.scope == "claim"}
-    mounted = {(subject.namespace, subject.name) for subject in subjects if subject.scope == "pod"}
+        subjects.extend(_read_manifest(manifest, by_stem))
+    for chart in build.unrendered:
+        subjects.extend(_read_chart(chart, claims, place.of_chart(chart)))
+    known = {(subject.scope, subject.namespace, subject.name) for subject in subjects}
     for claim in claims:
-        is_made_by_others = (claim.namespace, claim.name) not in written  # a chart or an operator, with its pod
-        if is_made_by_others or (build.unrendered and (claim.namespace, claim.name) not in mounted):
-            subjects.extend(_read_values(build, claim))
+        is_made_by_operator = ("claim", claim.namespace, claim.name) not in known
+        if is_made_by_operator:
+            subjects.append(_describe("claim", _as_manifest(claim), claim.name))
+        if ("pod", claim.namespace, claim.name) not in known and (is_made_by_operator or build.unrendered):
+            subjects.append(VolumeTraits("pod", claim.namespace, claim.name))
     return tuple(dict.fromkeys(subject for subject in subjects if subject.traits or subject.scope in ("claim", "pod")))
 
 
@@ -44,7 +57,7 @@ def _describe(scope: Scope, manifest: Manifest, name: str = "") -> VolumeTraits:
     return VolumeTraits(scope, name=text(name), traits=tuple(traits))
 
 
-def _read_manifest(manifest: Manifest, claims: Sequence[VolumeClaim]) -> Iterator[VolumeTraits]:
+def _read_manifest(manifest: Manifest, claims: _Claims) -> Iterator[VolumeTraits]:
     if manifest.kind == _CLAIM:
         yield _describe("claim", manifest, manifest.name)
     elif manifest.kind == "PersistentVolume":
@@ -57,6 +70,7 @@ def _read_manifest(manifest: Manifest, claims: Sequence[VolumeClaim]) -> Iterato
         yield from _read_mounts(manifest)
     else:
         yield _describe("cluster", manifest)
+        yield from _read_inherited(manifest, claims)
         for template in manifest.parts("template"):
             pod = _instantiate(template, "Pod")
             yield from _read_mounts(pod)
@@ -74,37 +88,45 @@ def _read_mounts(pod: Manifest) -> Iterator[VolumeTraits]:
             yield _describe("pod", replace(pod, volume=text(volume.get("name"))), claim)
 
 
-def _read_claim_templates(workload: Manifest, pod: Manifest, claims: Sequence[VolumeClaim]) -> Iterator[VolumeTraits]:
+def _read_claim_templates(workload: Manifest, pod: Manifest, claims: _Claims) -> Iterator[VolumeTraits]:
     for part in workload.parts("volumeClaimTemplates"):
         template = add_metadata(_instantiate(part, _CLAIM), {"labels": workload.get("selector.matchLabels")})
-        for claim in claims:
-            if claim.name.rpartition("-")[0] == f"{template.name}-{workload.name}":
-                yield _describe("claim", template, claim.name)
-                yield _describe("pod", replace(pod, volume=template.name), claim.name)
+        for claim in claims[workload.namespace, f"{template.name}-{workload.name}"]:
+            yield _describe("claim", template, claim.name)
+            yield _describe("pod", replace(pod, volume=template.name), claim.name)
 
 
-def _read_values(build: Build, claim: VolumeClaim) -> Iterator[VolumeTraits]:
-    """Yield a claim and its pod as most charts would render them."""
-    labels = {"app.kubernetes.io/instance": build.unrendered[0].release} if build.unrendered else {}
-    pod = Manifest("", text("Pod"), claim.namespace, text(""), {}, labels)
-    rendered = Manifest(
-        "", text(_CLAIM), claim.namespace, claim.name, {"storageClassName": claim.storage_class}, labels
-    )
-    for section in nested([chart.values for chart in build.unrendered]):
-        for metadata in _list_pod_metadata(section):
-            pod = add_metadata(pod, metadata)
-        persistence = mapping(section.get("persistence"))
-        if persistence:
-            rendered = add_metadata(rendered, persistence)
-        for name, volume in persistence.items():
-            if claim.name.endswith(f"-{name}") or claim.name == mapping(volume).get("existingClaim"):
-                pod = replace(pod, volume=name)
-                rendered = add_metadata(rendered, mapping(volume))
-    yield _describe("claim", rendered, claim.name)
-    yield _describe("pod", pod, claim.name)
+def _read_inherited(owner: Manifest, claims: _Claims) -> Iterator[VolumeTraits]:
+    """Yield the claims and pods to which an operator passes `inheritedMetadata` on."""
+    if metadata := mapping(owner.get("inheritedMetadata")):
+        for claim in claims[owner.namespace, owner.name]:
+            manifest = add_metadata(_as_manifest(claim), metadata)
+            yield _describe("claim", manifest, claim.name)
+            yield _describe("pod", replace(manifest, kind=text("Pod")), claim.name)
 
 
-def _list_pod_metadata(section: Body) -> Iterator[Body]:
-    if "podLabels" in section or "podAnnotations" in section:
-        yield {"labels": section.get("podLabels"), "annotations": section.get("podAnnotations")}
-    yield from (mapping(section[key]) for key in ("defaultPodOptions", "pod") if key in section)
+def _as_manifest(claim: VolumeClaim) -> Manifest:
+    return Manifest("", text(_CLAIM), claim.namespace, claim.name, {"storageClassName": claim.storage_class})
+
+
+def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Place) -> Iterator[VolumeTraits]:
+    """Yield its settings, and its claims and pods as most charts would render them."""
+    yield _describe("cluster", Manifest("", text(chart.name), text(place.namespace), text(place.name), chart.values))
+    labels = {"app.kubernetes.io/instance": chart.release}
+    by_name = {str(claim.name): claim for claim in claims}
+    for volume in list_chart_volumes(chart):
+        name = place.fill(volume.claim)
+        pod = Manifest("", text("Pod"), text(place.namespace), text(""), {}, labels, volume=volume.name)
+        yield _describe("pod", reduce(add_metadata, _list_pod_metadata(volume), pod), name)
+        if name in by_name and not volume.settings.get("existingClaim"):
+            metadata = [{"labels": labels}, *nested(volume.settings)]
+            yield _describe("claim", reduce(add_metadata, metadata, _as_manifest(by_name[name])), name)
+
+
+def _list_pod_metadata(volume: ChartVolume) -> Iterator[Body]:
+    component = volume.component
+    yield {"labels": component.get("podLabels"), "annotations": component.get("podAnnotations")}
+    yield from (mapping(component.get(key)) for key in ("podMetadata", "defaultPodOptions", "pod"))
+    controllers = mapping(component.get("controllers"))
+    for name in mapping(volume.settings.get("advancedMounts")) or controllers:
+        yield mapping(dotted(controllers.get(name), "pod"))

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from itertools import takewhile
 from typing import Any, NamedTuple
 
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
@@ -34,6 +35,19 @@ class _Request(NamedTuple):
     """The keys that tell it from others."""
     spec: Body
     replicas: int
+    path: tuple[str, ...]
+    settings: Body
+
+
+class ChartVolume(NamedTuple):
+    """Where a chart's values describe a volume."""
+
+    claim: str
+    name: str
+    """What its pod probably calls it; empty if the chart decides."""
+    settings: Body
+    component: Body
+    """The values of the part of the chart that mounts it."""
 
 
 def claims(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple[VolumeClaim, ...]:
@@ -54,6 +68,21 @@ def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> se
     settings += [chart.values for chart in charts]
     sections = (section for section in nested(settings) if section.get("enabled") is not False)
     return {string(section.get("claimName") or section.get("existingClaim")) for section in sections} - {""}
+
+
+def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
+    """Yield the claims that a chart makes, and the existing ones in its `persistence`."""
+    for request in _find_requests(chart.values, (), 1):
+        component = chart.values
+        for key in takewhile(lambda key: not _STORAGE_KEY.search(key), request.path):
+            component = mapping(component.get(key))
+        name = "" if _STORAGE_KEY.search(request.path[-1]) else request.path[-1]
+        yield ChartVolume("-".join((chart.full_name, *request.words)), name, request.settings, component)
+    for component in nested(chart.values):
+        persistence = mapping(component.get("persistence"))
+        for name, settings in {"": persistence, **persistence}.items():
+            if claim := string(mapping(settings).get("existingClaim")):
+                yield ChartVolume(claim, name, settings, component)
 
 
 def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
@@ -88,7 +117,7 @@ def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Itera
     replicas = _count(section.get("replicas") or section.get("count"), replicas)
     spec = _read_spec(section)
     if spec["resources"] and _is_about_storage(path):
-        yield _Request(_name_path(path), spec, replicas)
+        yield _Request(_name_path(path), spec, replicas, path, section)
         return
     inner: list[_Request] = []
     for key, child in _list_children(section):
@@ -96,7 +125,7 @@ def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Itera
     yield from inner
     is_asked_for = section.get("enabled") is True or spec["storageClassName"]
     if is_asked_for and not inner and path and _CLAIM_KEY.fullmatch(path[-1]):
-        yield _Request(_name_path(path), spec, replicas)
+        yield _Request(_name_path(path), spec, replicas, path, section)
 
 
 def _list_children(section: Body) -> Iterator[tuple[tuple[str, ...], Body]]:
