@@ -4,9 +4,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from kubefolio.cli.deploy.argocd import SiteApplication, check_application
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.verdict import NotKnown
+from kubefolio.scaffold.repository import to_https
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.isolated.manifests import web_application
@@ -24,14 +26,9 @@ def read(cluster, minutes_later=0):
     return FactSet(**kubernetes.read(settings, now, print, print))
 
 
-def find_verdict(facts, name):
-    (verdict,) = (application.git_verdict for application in applications(facts) if application.name == name)
-    return verdict
-
-
 def compare(facts, name):
     """Return how an application compares with Git, or why that isn't known."""
-    verdict = find_verdict(facts, name)
+    (verdict,) = (application.git_verdict for application in applications(facts) if application.name == name)
     if isinstance(verdict, NotKnown):
         return verdict.reason.missing
     return SAME if verdict.value.is_same else "differs"
@@ -64,13 +61,15 @@ def deploy(cluster, git, argocd):
     return deploy
 
 
-def test_the_status_that_a_stopped_controller_left_behind_proves_nothing(cluster, argocd, deploy):
+def test_the_status_that_a_stopped_controller_left_behind_proves_nothing(cluster, git, argocd, deploy):
     deploy("shop")
     with argocd.stopped_controller():
         assert compare(read(cluster), "shop") == SAME
         later = read(cluster, minutes_later=61)
-        assert compare(later, "shop") == "Argo CD hasn't compared it for over an hour"
-        assert "Not compared: Argo CD hasn't compared it for over an hour" in show(later)
+        assert compare(later, "shop") == "Argo CD's status is over an hour old"
+        assert "Not compared: Argo CD's status is over an hour old" in show(later)
+        site = SiteApplication("shop", "argocd", "shop", to_https(git.url("shop")), "app")
+        assert "was synced, but" in next(check_application(site, later, [])).text
 
         set_image(cluster, "shop")
         assert argocd.applications()["shop"]["status"]["sync"]["status"] == "Synced"
@@ -96,7 +95,7 @@ def test_ignored_fields_and_skipped_applications_were_not_compared(cluster, argo
     deploy("blog", ignoreDifferences=[{"group": "apps", "kind": "Deployment", "jsonPointers": ["/spec/template"]}])
     set_image(cluster, "blog")
     wait_until_settled(argocd, "blog", "9.9.9")
-    assert find_verdict(read(cluster), "blog").value.ignores_fields
+    assert compare(read(cluster), "blog") == "Argo CD is told to ignore its images"
 
     annotations = {"argocd.argoproj.io/skip-reconcile": "true"}
     cluster.server.patch(f"{API}/applications/blog", {"metadata": {"annotations": annotations}})

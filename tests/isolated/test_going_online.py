@@ -19,7 +19,7 @@ from tests.isolated.manifests import web_application
 from tests.model.manifests import thing
 from tests.real.servers.argocd import API, build_application
 from tests.real.servers.pods import PodRunner
-from tests.real.servers.process import wait_until
+from tests.real.servers.process import answers, run_tool, wait_until
 from tests.real.servers.programs import find_program
 from tests.real.servers.traefik import build_gateway, build_traefik, running_traefik
 from tests.real.test_init_deploy import Computer
@@ -137,6 +137,9 @@ def test_a_site_goes_online_follows_git_and_is_uninstalled(cluster, git, argocd,
     with running_site(pod, git) as wait_for_build:
         wait_for_build(1)
         wait_until(lambda: traefik.get(8000, HOST, "/readyz").status == 200, "Traefik leads to nginx")
+        if "::1" in run_tool(["ip", "address"]):  # a cluster may have only IPv6
+            wait_until(lambda: answers("http://[::1]:8080/readyz"), "nginx answers over IPv6")
+            wait_until(lambda: answers("http://[::1]:9180/metrics"), "the builder answers over IPv6")
         assert "Three small computers" in visit(traefik, "/rack/")
         listed = visit(traefik, "/cluster/applications/")
         assert [word for word in ("freshrss", "jellyfin", "traefik") if word in listed] == ["freshrss", "traefik"]

@@ -133,3 +133,33 @@ def test_a_range_of_chart_versions_shows_the_deployed_one():
 def test_the_hydrators_source_is_the_dry_one():
     application = argo_application(sourceHydrator={"drySource": {"repoURL": "https://git.example/ops", "path": "web"}})
     assert judge(application).gitops.sources[0].path == "web"
+
+
+@pytest.mark.parametrize(
+    ("path", "sync"),
+    [
+        (".spec.replicas", "Synced"),
+        (".spec.volumeClaimTemplates[].spec", "Synced"),
+        (".spec.template.spec.containers[].resources", "Synced"),
+        (".spec.template.spec.containers[]?.image", "Unknown"),
+        (".spec.template.spec.containers[0]", "Unknown"),
+        (".spec", "Unknown"),
+    ],
+)
+def test_argo_cd_does_not_vouch_for_an_image_that_it_ignores(path, sync):
+    application = judge(argo_application(ignoreDifferences=[{"kind": "*", "jqPathExpressions": [path]}]), workload())
+    assert application.sync == sync
+    assert sync == "Unknown" or application.git_verdict.value.ignores_fields
+
+
+def test_no_part_of_an_application_from_a_failing_set_is_as_in_git():
+    states = {"jellyfin": "Synced", "grafana": "OutOfSync"}
+    resource = {"group": "apps", "kind": "Deployment", "namespace": "shop"}
+    resources = [resource | {"name": name, "status": state} for name, state in states.items()]
+    unit = argo_application(status={"sync": {"status": "OutOfSync"}, "resources": resources})
+    unit["metadata"] |= {"name": "apps", "ownerReferences": [{"kind": "ApplicationSet", "name": "all"}]}
+    error = {"conditions": [{"type": "ErrorOccurred", "status": "True"}]}
+    generator = thing("argoproj.io/v1alpha1", "ApplicationSet", "argocd/all", status=error)
+    workloads = [workload(name=name, image=f"{name}/{name}:1.0", labels={}) for name in states]
+    parts = applications(read_objects([unit, generator, *workloads]))
+    assert {part.name: part.sync for part in parts} == {"jellyfin": "Unknown", "grafana": "OutOfSync"}

@@ -89,6 +89,7 @@ class GitopsApplication(msgspec.Struct, frozen=True):
     """When Argo CD last compared it with the newest commit, if that was recorded."""
     ignores_fields: Public[bool | Missing] = NOT_RECORDED
     """Whether its controller is told to overlook some differences."""
+    ignores_images: Public[bool | Missing] = NOT_RECORDED
 
     @property
     def is_local(self) -> bool:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import chain
 
@@ -12,6 +13,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import (
     IN_CLUSTER,
     REMOTE,
+    RUNNING_KINDS,
     ApplicationSource,
     Deployed,
     GitopsApplication,
@@ -49,9 +51,12 @@ _STATES: Mapping[str, HealthState] = {
 _NOT_COMPARED = Missing(mark("Argo CD hasn't been able to compare it"), "not-reported")
 _MAX_AGE = timedelta(hours=1)
 """By default, Argo CD compares every three minutes. Its last status stays when it stops or hangs."""
-_STALE = Missing("Argo CD hasn't compared it for over an hour", "not-reported")
+_STALE = Missing("Argo CD's status is over an hour old", "not-reported")
 _STOPPED = Missing("Argo CD's application controller isn't running", "not-reported")
 _SKIPPED = Missing("an annotation tells Argo CD to skip it", "not-reported")
+_IGNORED = Missing("Argo CD is told to ignore its images", "not-reported")
+_AROUND_IMAGE = re.compile(r"(^.spec|template(.spec)?|containers|image)[/\d\[\]?]*$")
+"""The end of a path to an image, or to something that has one in it."""
 _FAILING_SET = Missing("its ApplicationSet has an error", "not-reported")
 
 
@@ -128,6 +133,20 @@ def _is_skipped(annotation: str | None) -> bool:
     return (annotation or "").lower() in ("1", "t", "true")
 
 
+class _IgnoredWire(Wire):
+    kind: str = ""
+    json_pointers: list[str] | None = None
+    jq_path_expressions: list[str] | None = None
+
+
+def _ignores_images(rules: list[_IgnoredWire] | None) -> bool:
+    for rule in rules or ():
+        paths = (*(rule.json_pointers or ()), *(rule.jq_path_expressions or ()))
+        if rule.kind in (*RUNNING_KINDS, "*") and any(map(_AROUND_IMAGE.search, paths)):
+            return True
+    return False
+
+
 def _has_error(conditions: list[ConditionWire] | None) -> bool:
     return find_condition(conditions, "ErrorOccurred").status == "True"
 
@@ -193,8 +212,10 @@ def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
             yield _distrust(msgspec.structs.replace(located, health=Text("Unknown")), outdated)
         elif application.sync == "Unknown" or application.last_sync == "no-source":
             yield _distrust(located, _NOT_COMPARED)
-        elif application.sync == "Synced" and (application.namespace, application.owner) in failing_sets:
-            yield _distrust(located, _FAILING_SET)
+        elif (application.namespace, application.owner) in failing_sets:
+            yield _keep_differences(located, _FAILING_SET)
+        elif application.ignores_images is True:
+            yield replace(_keep_differences(located, _IGNORED), is_faulty=False)
         else:
             yield Delivery(located, _STATES.get(application.health), watches_health=True, not_compared=_NOT_COMPARED)
 
@@ -202,6 +223,18 @@ def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
 def _distrust(application: GitopsApplication, reason: Missing) -> Delivery:
     unknown = msgspec.structs.replace(application, sync=Text("Unknown"))
     return Delivery(unknown, _STATES.get(application.health), watches_health=True, not_compared=reason, is_faulty=True)
+
+
+def _keep_differences(application: GitopsApplication, reason: Missing) -> Delivery:
+    """Believe what differs, but not what's Synced."""
+    delivery = _distrust(application, reason)
+    if application.sync != "OutOfSync":
+        return delivery
+    objects = [
+        msgspec.structs.replace(child, status=Text("Unknown")) if child.status == "Synced" else child
+        for child in application.objects
+    ]
+    return replace(delivery, application=msgspec.structs.replace(application, objects=tuple(objects)))
 
 
 def _find_outdated(application: GitopsApplication, now: datetime | None) -> Missing | None:
@@ -288,7 +321,8 @@ INTEGRATION = Integration(
             app_version=constant(""),
             suspended=convert(_is_skipped, "metadata.annotations[argocd.argoproj.io/skip-reconcile]"),
             compared_at=moment("status.reconciledAt"),
-            ignores_fields=convert(bool, "spec.ignoreDifferences", types=[list[Wire]]),
+            ignores_fields=convert(bool, "spec.ignoreDifferences", types=[list[_IgnoredWire]]),
+            ignores_images=convert(_ignores_images, "spec.ignoreDifferences"),
         ),
         Kind(
             "application_sets",

@@ -263,6 +263,7 @@ FLUX: dict[str, str | Conversion] = {
     "destination_namespace": convert(namespace, "spec.targetNamespace", "metadata.namespace"),
     "destination_cluster": convert(_name_cluster, "spec.kubeConfig"),
     "compared_at": constant(None),
+    "ignores_images": constant(NOT_RECORDED),
     "ignores_fields": constant(NOT_RECORDED),
     "last_sync": convert(_read_last_sync, "status.conditions"),
     "health": convert(health, "status.conditions", "spec.suspend"),

@@ -74,13 +74,13 @@ def compare_with_git(draft: Draft, facts: FactSet, main_image: str) -> Shown[Com
     return NotKnown(delivery.not_compared)
 
 
-def list_uncompared(facts: FactSet) -> dict[Missing, list[str]]:
-    """Return the names of all that a controller should compare and doesn't, parents too, by the reason."""
-    names = defaultdict(list)
+def list_uncompared(facts: FactSet) -> dict[Missing, list[GitopsApplication]]:
+    """Return all that a controller should compare and doesn't, parents too, by the reason."""
+    by_reason = defaultdict(list)
     for delivery in index_deliveries(facts).values():
-        if delivery.is_faulty:
-            names[delivery.not_compared].append(str(delivery.application.name))
-    return names
+        if delivery.is_faulty and delivery.application.sync != "OutOfSync":
+            by_reason[delivery.not_compared].append(delivery.application)
+    return by_reason
 
 
 def list_generators(facts: FactSet) -> Sequence[ApplicationSet]:

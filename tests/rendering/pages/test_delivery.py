@@ -12,6 +12,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Change
 from kubefolio.pipeline.read import read_example
+from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.delivery.view import build_pages
@@ -115,7 +116,7 @@ def test_equal_versions_do_not_replace_a_stale_comparison():
     stale = with_(
         "argocd_applications", "vaultwarden", compared_at=SITE.now - timedelta(days=30), last_sync="succeeded"
     )
-    assert "Not compared: Argo CD hasn't compared it for over an hour vaultwarden" in show(stale)
+    assert "Not compared: Argo CD's status is over an hour old vaultwarden" in show(stale)
     assert "1 more wasn't compared" in show(stale)
 
 
@@ -127,3 +128,8 @@ def test_a_controller_without_a_ready_pod_compares_nothing(ready):
     for facts in (private, public(private)):
         assert ("application controller isn't running" in show(facts)) == (ready == 0)
         assert ("Nothing was compared with Git" in show(facts)) == (ready == 0)
+
+
+def test_a_hidden_application_is_not_listed_as_stale():
+    stale = with_("argocd_applications", "vaultwarden", compared_at=SITE.now - timedelta(days=30))
+    assert "Not compared" not in show(public(stale, names=Choice(hide=("vaultwarden",))))

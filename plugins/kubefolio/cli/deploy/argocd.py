@@ -22,6 +22,7 @@ from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.model.health import waits_for_address
+from kubefolio.model.ownership import identify, index_deliveries
 from kubefolio.model.workload_health import judge_replicas
 from kubefolio.privacy.aliases import key_path, read_key
 from kubefolio.scaffold.layout import find_application
@@ -115,6 +116,9 @@ def _list_key_steps(site: SiteApplication, facts: FactSet) -> Iterator[str]:
 
 
 def _check_health(live: GitopsApplication, facts: FactSet, kubectl: str) -> Finding:
+    delivery = index_deliveries(facts)[identify(live)]
+    if live.sync == "Synced" and delivery.is_faulty:
+        return Finding("warning", f"Application {live.name} was synced, but {delivery.not_compared.missing}", "Argo CD")
     if live.sync == "Synced" and live.health == "Healthy":
         is_commit = re.fullmatch(r"[0-9a-f]{40,64}", live.revision)
         if is_commit and run("git", "rev-list", f"{live.revision}..HEAD", "--", "."):

@@ -19,6 +19,7 @@ from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
 from kubefolio.model.drift import list_generators, list_uncompared
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
+from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.drift import Difference, list_differences
 from kubefolio.rendering.components.encode import format_day, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
@@ -143,7 +144,8 @@ def list_faults(facts: FactSet) -> Iterator[NameList]:
     """Yield what keeps a controller from comparing applications with Git."""
     failing = [generator.name for generator in list_generators(facts) if generator.has_error is True]
     yield from _list_names(tr("ApplicationSets with an error"), failing)
-    for reason, names in list_uncompared(facts).items():
+    for reason, applications in list_uncompared(facts).items():
+        names = [application.name for application in applications if not is_hidden(application.destination_namespace)]
         yield from _list_names(tr("Not compared: {reason}", reason=tr_known(reason.missing)), names)
 
 
@@ -196,5 +198,5 @@ def _identify(applications: Iterable[GitopsApplication | DeclaredApplication]) -
 
 
 def _list_names(title: str, names: Sequence[str]) -> Iterator[NameList]:
-    if names:
-        yield NameList(title, sorted(names)[:MAX_NAMES], more=len(names[MAX_NAMES:]))
+    if shown := sorted(name for name in names if not is_hidden(name)):
+        yield NameList(title, shown[:MAX_NAMES], more=len(shown[MAX_NAMES:]))
