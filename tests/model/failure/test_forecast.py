@@ -227,3 +227,9 @@ def test_the_public_edition_has_the_same_predictions_and_no_rules():
 def test_the_only_control_plane_node_is_critical_without_any_application(labels, critical):
     facts = cluster(node("attic", labels=labels), node("cellar"), node("shed"), app("web", "cellar", "shed"))
     assert measure(facts)["critical_nodes"].value == critical
+
+
+def test_two_pods_surely_move_to_two_nodes_that_each_take_one():
+    nodes = node("attic") + node("cellar", memory="3Gi") + node("shed", memory="3Gi")
+    apps = app("web", "attic", memory="3Gi") + app("db", "attic", memory="3Gi")
+    assert predict(nodes, apps) == {"web": "moves", "db": "moves"}

@@ -39,6 +39,7 @@ def test_only_the_gps_position_is_removed_from_a_photo(form: str, tmp_path: Path
     assert after.tobytes() == before.tobytes()
     assert (after.getexif()[Base.Orientation], after.getexif()[Base.Model]) == (6, "Pixel 11")
     assert not after.getexif().get_ifd(IFD.GPSInfo)
+    assert path.stat().st_size == len(original)
     assert b"52,31" not in path.read_bytes()
     assert form == "PNG" or b'dc:title="Rack"' in path.read_bytes()
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from kubefolio.privacy.gate import scan_site
-from kubefolio.privacy.scripts import policy
+from kubefolio.privacy.scripts import add_policies, policy
 from tests.engines.mkdocs.test_plugins import build_site, write_site
 
 NGINX = Path(__file__).parents[3] / "nginx.conf"
@@ -30,3 +30,12 @@ def test_data_blocks_need_no_csp_hash(tmp_path: Path) -> None:
     assert policy(page.encode()) == policy()
     assert "'sha256-" in policy(b"<script>new()</script>")
     assert scan_site(tmp_path).findings == ()
+
+
+def test_a_page_gets_its_policy_and_keeps_everything_else(tmp_path):
+    page = tmp_path / "index.html"
+    page.write_text("<!doctype html><head><title>A</title>")
+    add_policies(tmp_path)
+    rules = policy().replace("frame-ancestors 'none'; ", "")
+    tag = f'<meta http-equiv="Content-Security-Policy" content="{rules}">'
+    assert page.read_text() == f"<!doctype html><head>\n{tag}<title>A</title>"

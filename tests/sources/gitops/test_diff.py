@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 from pathlib import Path
 
@@ -10,6 +11,7 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from tests.comparisons import CASES
+from tests.model.manifests import thing
 from tests.sources.gitops.conftest import GitFolder
 
 CASE = CASES / "gitops" / "vehagn+homelab"
@@ -68,3 +70,16 @@ def test_a_repository_without_applications_is_not_unchanged(tmp_path: Path) -> N
 def test_a_commit_missing_from_a_shallow_clone_says_what_to_set(repository: GitFolder) -> None:
     said = "This checkout doesn't have the commit release. In GitHub Actions, set\n    fetch-depth: 0 for actions/"
     assert said in diff(repository, "release", "HEAD")
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "area"),
+    [("12.0.0-rc.1", "12.0.0", "Upgraded"), ("12.0.0", "12.0.0-rc.1", "Downgraded"), ("12.0.0", "latest", "Changed")],
+)
+def test_a_comment_only_names_a_direction_if_the_tags_have_an_order(tmp_path, before, after, area):
+    repository = GitFolder(tmp_path / "infra")
+    for tag in (before, after):
+        pod = {"spec": {"containers": [{"name": "grafana", "image": f"grafana/grafana:{tag}"}]}}
+        deployment = thing("apps/v1", "Deployment", "monitoring/grafana", {"template": pod})
+        repository.commit({"apps/grafana/all.yaml": json.dumps(deployment)}, "Change")
+    assert f"| {area} | Grafana | {before} | {after} |" in diff(repository, "HEAD~1", "HEAD", "-o", "markdown")
