@@ -270,6 +270,9 @@ MOVED_NAMES = {
     "rendering.pages.map": {
         "compat.zones": "locate_gateways",
     },
+    "rendering.templates": {
+        "compat.templates": "Sandbox",
+    },
     "scaffold.cluster": {
         "compat.deploy": "PORT find_prometheus",
     },

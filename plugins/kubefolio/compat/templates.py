@@ -1,6 +1,8 @@
-"""Released helpers of Go templates, patches and revisions."""
+"""Released helpers of templates, patches and revisions."""
 
 import re
+
+from jinja2.sandbox import ImmutableSandboxedEnvironment
 
 from kubefolio.sources.gitops.patches import selected
 from kubefolio.sources.gitops.repository import Body
@@ -28,3 +30,7 @@ def satisfies(version: str, sign: str, bound: str) -> bool:
 def holds(term: str, labels: Body) -> bool:
     """Evaluate one term of a label selector."""
     return selected(term, labels)
+
+
+class Sandbox(ImmutableSandboxedEnvironment):
+    """Jinja's sandbox, unchanged."""

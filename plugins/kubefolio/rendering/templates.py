@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import MutableMapping
 from functools import cache
 from importlib.metadata import version
 from pathlib import Path
-from typing import Any
 
 from jinja2 import FileSystemLoader, StrictUndefined
 from jinja2.bccache import Bucket, BytecodeCache
@@ -40,14 +38,6 @@ class CompiledTemplates(BytecodeCache):
             write_whole(self._folder / bucket.key, bucket.bytecode_to_string())
 
 
-class Sandbox(ImmutableSandboxedEnvironment):
-    """Jinja's sandbox, with all of its own checks."""
-
-    def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
-        """Return a template's globals as a plain dictionary, which is faster; ours are set before any is loaded."""
-        return {**self.globals, **(d or {})}
-
-
 @cache
 def environment(folder: Path) -> ImmutableSandboxedEnvironment:
     """Return the Jinja environment for a folder of templates.
@@ -55,7 +45,7 @@ def environment(folder: Path) -> ImmutableSandboxedEnvironment:
     `is missing` tests for a value that couldn't be read, and `why` returns its reason. `_` and `_n` are `tr` and `trn`
     for sentences of the template, which may have HTML; `say` is `tr_known`; `aged` prints a time and its age.
     """
-    sandbox = Sandbox(
+    sandbox = ImmutableSandboxedEnvironment(
         loader=FileSystemLoader(folder),
         bytecode_cache=CompiledTemplates(),
         auto_reload=False,  # installed files don't change while it runs
