@@ -71,7 +71,9 @@ def is_up_to_date(wheel: Path) -> bool:
         return False
     dockerfile = layout.read_if_there(layout.find_builder_dockerfile())
     chart = layout.read_if_there(f"{vendor.CHART}/Chart.yaml")
-    return not chart or vendor.name_contents(content + requirements.encode() + dockerfile.encode()) in chart
+    if not (chart and dockerfile):
+        return True
+    return vendor.name_contents(content + requirements.encode() + dockerfile.encode()) in chart
 
 
 def _guess_remote(root: Path) -> str:

@@ -97,7 +97,7 @@ def _list_used() -> Iterator[str]:
     yield str(read_options(_CONFIG).get("engine") or "mkdocs")
     config = read_config(_CONFIG)
     theme = config.get("theme")
-    names = {
+    names: dict[str, list[object]] = {
         "mkdocs.themes": [theme.get("name") if isinstance(theme, dict) else theme],
         "mkdocs.plugins": list(list_plugins(config)),
         "markdown.extensions": list(list_plugins({"plugins": config.get("markdown_extensions")})),

@@ -185,8 +185,7 @@ class Bounded(_Base):
 
     def connect(self) -> None:
         self._bound_reads()
-        if isinstance(self, HTTPSConnection):
-            self.ssl_context = _create_tls_context(self)
+        _verify_like_kubectl(self)
         super().connect()
 
     def getresponse(self) -> Any:  # noqa: ANN401  # urllib3's own type of answer
@@ -198,14 +197,16 @@ class Bounded(_Base):
         self.response_class = partial(_Answer, self)  # type: ignore[assignment]  # http.client only calls it
 
 
-def _create_tls_context(connection: HTTPSConnection) -> ssl.SSLContext:
-    """Return a context that verifies as kubectl does, on every Python. urllib3 adds the connection's certificates."""
+def _verify_like_kubectl(connection: object) -> None:
+    """Give a connection with TLS the same rules on every Python. urllib3 adds the connection's certificates."""
+    if not isinstance(connection, HTTPSConnection):
+        return
     context = create_urllib3_context(cert_reqs=resolve_cert_reqs(connection.cert_reqs))
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # the CAs of older MicroK8s and EKS lack extensions
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # a kubeconfig may have only an intermediate CA
     if not (connection.ca_certs or connection.ca_cert_data):
         context.load_default_certs()
-    return context
+    connection.ssl_context = context
 
 
 class _Answer(HTTPResponse):
