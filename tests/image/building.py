@@ -48,11 +48,12 @@ class Workshop:
     """A folder with buildah's images, including the base."""
 
     folder: Path
+    driver: str
 
     @property
     def command(self) -> list[str]:
         """Return buildah, with its images in this folder."""
-        store = ["--storage-driver=vfs", f"--root={self.folder}/store", f"--runroot={self.folder}/run"]
+        store = [f"--storage-driver={self.driver}", f"--root={self.folder}/store", f"--runroot={self.folder}/run"]
         return [str(find_program("buildah")), *store]
 
     @property
@@ -91,7 +92,7 @@ class Workshop:
         """Download the wheels for the Dockerfile's Python."""
         for name in ("uv", "build", "site", "sbom"):
             self.download("--no-deps", "--require-hashes", "-r", REPOSITORY / "requirements" / f"{name}.txt")
-        (self.folder / "pip.conf").write_text("[global]\nno-index = true\nfind-links = /wheels\n")
+        (self.folder / "pip.conf").write_text("[global]\nno-index = true\nfind-links = /wheels\ncompile = false\n")
         (self.folder / "uv.toml").write_text('no-index = true\nfind-links = ["/wheels"]\n')
 
     def download(self, *requirements: str | Path) -> None:
@@ -123,14 +124,14 @@ class Workshop:
 @contextmanager
 def workshop(folder: Path) -> Iterator[Workshop]:
     """Yield a workshop with base image and wheels, and delete it at the end."""
-    made = Workshop(folder)
+    probe = subprocess.run([*Workshop(folder / "probe", "overlay").command, "info"], capture_output=True, check=False)
+    made = Workshop(folder, "vfs" if probe.returncode else "overlay")  # vfs copies all files for each layer
     try:
         made.make_base()
         made.download_wheels()
         yield made
     finally:
-        subprocess.run(["buildah", "--storage-driver", "vfs", "--root", folder / "store", "--runroot", folder / "run",
-                        "umount", "--all"], check=False, capture_output=True)  # fmt: skip
+        subprocess.run([*made.command, "umount", "--all"], check=False, capture_output=True)
         shutil.rmtree(folder, ignore_errors=True)
 
 

@@ -57,6 +57,7 @@ def run_jobs(computer, site, shop, registry):
     """Run the scripts of both jobs. buildah keeps a layer for each step, as a cache in CI would."""
     buildah = f"""buildah() {{
       options=(--tls-verify=false)
+      [ "$1" != push ] || options+=(--compression-level=1)
       [ "$1" != bud ] || options=(--layers {shlex.join(shop.build_options)})
       {shlex.join(shop.command)} "$1" "${{options[@]}}" "${{@:2}}"
     }}"""
