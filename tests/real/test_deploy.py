@@ -66,7 +66,7 @@ def test_custom_resources_fit_the_schemas_of_their_projects(start_apiserver) -> 
 def test_the_real_api_server_accepts_the_argo_cd_application(namespaces: ApiServer) -> None:
     application, project = argocd()
     assert dry_run(namespaces, [application, project]) == [("AppProject", NAME), ("Application", NAME)]
-    guide = (DEPLOY.parent / "guide/docs/how-to/deploy.md").read_text()
+    guide = (DEPLOY.parent / "guide/docs/reference/deployment.md").read_text()
     (sources,) = (
         yaml.safe_load(f"sources:{one}") for one in re.findall(r"```yaml\nsources:(.+?)```", guide, re.DOTALL)
     )
