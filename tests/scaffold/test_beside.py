@@ -162,6 +162,12 @@ def test_ci_installs_included_files_and_what_no_file_names():
     assert [line.partition("==")[0] for line in lines] == ["glightbox>1", "mkdocs-minify-plugin", "zensical"]
 
 
+def test_requirements_of_a_program_or_of_another_python_are_no_obstacle():
+    Path("requirements.txt").write_text("-e .\n")
+    Path("docs/requirements.txt").write_text("mkdocs==1.4 ; python_version < '3.8'\n")
+    assert "Added" in init()
+
+
 @pytest.mark.parametrize(("file", "line"), [("requirements.txt", "glightbox\n"), ("kubefolio.Dockerfile", "ENV A=1\n")])
 def test_a_change_to_the_image_is_noticed_and_gets_a_new_tag(file, line):
     init()

@@ -17,7 +17,8 @@ from kubefolio.scaffold.requirements import Line, contradict, find_own_lines, me
 
 REQUIREMENTS = "requirements.txt"
 _COPY = "vendor/requirements.txt"
-_OWN_FILES = (REQUIREMENTS, "requirements-docs.txt", "docs/requirements.txt")
+_OWN_FILES = ("docs/requirements.txt", "requirements-docs.txt", REQUIREMENTS)
+"""The first that exists is the site's. Beside it, `requirements.txt` belongs to a program."""
 _CONFIG = Path("mkdocs.yml")
 _INCLUDE = re.compile(r"(?:-r|-c|--requirement|--constraint)[= ]?([^:\s]+)")
 _LOCAL = re.compile(r"((-e|--editable)[= ]?)?([./]|file:|[\w-]+/)|\S+ ?@ ?file:")
@@ -56,8 +57,10 @@ def read_own_requirements() -> list[Line]:
 
 
 def copy_own_requirements() -> list[Line]:
-    """Return the lines of the owner's own files and of those that they include, or raise a SettingsError."""
-    files = [Path(path) for path in _OWN_FILES] if find_requirements() == _COPY else []
+    """Return the lines of the owner's own file and of those that it includes, or raise a SettingsError."""
+    if find_requirements() != _COPY:
+        return []
+    files = [file for file in map(Path, _OWN_FILES) if file.exists()][:1]
     lines = []
     for file in files:  # grows with each included file
         for line in _read_lines(file):
@@ -78,6 +81,8 @@ def _refuse_unfit(line: Line, file: Path) -> None:
         raise SettingsError(f"{file}: a URL has a password, which would be in the image. Write it as ${{VARIABLE}}")
     if _LOCAL.match(line.requirement) and not re.fullmatch(r"(\./)?vendor/[^/]+\.whl", line.requirement):
         raise SettingsError(f"{file}: {line.requirement} isn't in the image. Name its Git URL, or a wheel in vendor/")
+    if ";" in line.requirement:  # it may be for another Python or system
+        return
     for needed in map(Line, metadata.requires("kubefolio") or ()):
         is_needed = "extra ==" not in needed.text or needed.package == "zensical"
         if is_needed and contradict(line, needed):
