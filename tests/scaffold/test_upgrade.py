@@ -72,6 +72,15 @@ def test_an_upgrade_refreshes_untouched_files_and_names_the_others(site):
     assert (site / chart).read_bytes() != current[chart], "other requirements need another image tag"
 
 
+def test_an_older_project_without_its_finalizer_is_named(site):
+    assert "uninstalling would hang" not in init()
+    file = site / "deploy/application.yaml"
+    application, project = yaml.safe_load_all(file.read_text())
+    del project["metadata"]["finalizers"]
+    file.write_text(yaml.safe_dump_all([application, project]))
+    assert "uninstalling would hang" in init()
+
+
 def test_a_damaged_record_changes_nothing(site):
     RECORD.parent.mkdir()
     RECORD.write_text("<<<<<<< HEAD")

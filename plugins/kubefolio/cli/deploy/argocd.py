@@ -41,13 +41,16 @@ class SiteApplication:
     repository: str
     path: str = ""
     """Of the chart in the repository."""
+    keeps_project: bool = True
+    """Whether its AppProject stays until Argo CD has deleted the site."""
 
 
 def read_application() -> SiteApplication:
     """Return the Application of this folder's site, or raise a SettingsError."""
     try:
-        documents = yaml.safe_load_all(Path(find_application()).read_bytes())
-        manifest = next(document for document in documents if document and document["kind"] == "Application")
+        documents = list(filter(None, yaml.safe_load_all(Path(find_application()).read_bytes())))
+        projects = [document for document in documents if document["kind"] == "AppProject"]
+        manifest = next(document for document in documents if document["kind"] == "Application")
         spec = manifest["spec"]
         sources = spec.get("sources") or [spec["source"]]
         git_source = next(source for source in sources if "chart" not in source)
@@ -57,6 +60,7 @@ def read_application() -> SiteApplication:
             namespace=msgspec.convert(spec["destination"]["namespace"], str),
             repository=to_https(git_source["repoURL"]),
             path=msgspec.convert(git_source.get("path", ""), str),
+            keeps_project=all(project["metadata"].get("finalizers") for project in projects),
         )
     except (
         FileNotFoundError,

@@ -40,6 +40,10 @@ def check_values(
     if site.argocd_namespace and site.argocd_namespace not in namespaces and argocd in namespaces:
         text = f"there's no namespace {site.argocd_namespace}. Argo CD is in {argocd}"
         yield Finding("error", text, file=find_application())
+    if not site.keeps_project:
+        line = "finalizers: [resources-finalizer.argocd.argoproj.io]"
+        text = f"uninstalling would hang. Add this to the AppProject's metadata, and apply the file\n{line}"
+        yield Finding("warning", text, file=find_application())
     if values.get("mode") != "collector":
         yield from _check_route(values, site, facts, cluster)
         yield from _check_host(str(values.get("host")), site, facts)
