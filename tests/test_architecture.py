@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import importlib
+import re
 import subprocess
 from graphlib import TopologicalSorter
 from pathlib import Path
@@ -122,3 +123,17 @@ def test_no_modules_import_each_other_in_a_circle():
     graph = grimp.build_graph("kubefolio", cache_dir=None)
     imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
     assert set(TopologicalSorter(imports).static_order()) == graph.modules  # a circle raises, and is named
+
+
+def test_rendering_reads_no_tools_field() -> None:
+    of_kubernetes = (integrations.kubernetes.INTEGRATION, integrations.metrics_server.INTEGRATION)  # metrics.k8s.io
+    tools = [tool for tool in integrations.INTEGRATIONS if tool not in of_kubernetes]
+    fields = "|".join(kind.field for tool in tools for kind in tool.kinds)
+    reading = re.compile(rf"""facts(?:\.|, \(?["'])({fields})\b""")
+    assert reading.findall("seen(world.facts.longhorn_nodes), getattr(facts, 'backups')") == [
+        "longhorn_nodes",
+        "backups",
+    ]
+    files = [file for file in (PACKAGE / "rendering").rglob("*") if file.suffix in (".py", ".j2")]
+    read = [(name_of(file), field) for file in files for field in reading.findall(file.read_text("utf-8"))]
+    assert read == [], "let the integration yield evidence, and the model make the verdict"
