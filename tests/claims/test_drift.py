@@ -32,7 +32,7 @@ CLAIMS = """\
 - {id: applications, says: 30+ applications, measure: applications.healthy, expect: '>= 30'}
 - {id: kubernetes, says: Kubernetes 1.34 or 1.35, measure: cluster.version, expect: '>= 1.34, < 1.36'}
 - {id: talos, says: Talos 1.13, measure: nodes.os, expect: ~ 1.13}
-- {id: gitops, says: 95 % are in Git, measure: gitops.share, expect: '>= 95 %'}
+- {id: gitops, says: 97 % are in Git, measure: gitops.share, expect: '>= 97 %'}
 - {id: api, says: 99.9 % uptime, measure: api.availability, window: 30d, expect: '>= 99.9 %'}
 - {id: probes, says: 99.5 % uptime, measure: probes.availability, window: 30d, expect: '>= 99.5 %'}
 - {id: restarts, says: few restarts, measure: restarts, window: 24h, expect: <= 250}
@@ -78,7 +78,12 @@ def etcd_pods(count: int) -> Drift:
     def change(facts: FactSet) -> FactSet:
         pod = replace(facts.pods.known[0], namespace=Untrusted("kube-system"), component=Untrusted("etcd"))
         return with_items(
-            facts, "pods", (*facts.pods.known, *(replace(pod, name=Untrusted(f"etcd-{i}")) for i in range(count)))
+            facts,
+            "pods",
+            (
+                *facts.pods.known,
+                *(replace(pod, name=Untrusted(f"etcd-{i}"), node=Untrusted(f"server-{i}")) for i in range(count)),
+            ),
         )
 
     return change

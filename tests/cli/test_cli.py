@@ -245,7 +245,7 @@ def test_diff_says_what_changed_between_two_snapshots(folder: Path) -> None:
 
 def test_diff_of_two_days_reads_the_history(folder: Path) -> None:
     said = run("diff", "2026-08-16", "2026-11-22").output
-    assert "  Better    Managed through Git  93.10% → 95.65%\n" in said
+    assert "  Better    Managed through Git    93.10% → 97.05%\n" in said
     assert "  Added     cloudflared\n  Removed   miniflux\n  Upgraded  Kubernetes 1.34.6, Cilium 1.20.1, " in said
     assert "✗ No snapshot from 2026-01-05. The first is from 2026-06-07." in run("diff", "2026-01-05").output
     assert not list(folder.iterdir())

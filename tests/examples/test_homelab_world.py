@@ -152,7 +152,9 @@ def test_three_workloads_have_neither_owner_nor_application(world: list[dict[str
     loose = {
         identity(item)[1:]
         for item in _of(world, "Deployment", "StatefulSet", "DaemonSet", "CronJob")
-        if _TRACKING not in item["metadata"].get("annotations", {}) and "ownerReferences" not in item["metadata"]
+        if _TRACKING not in item["metadata"].get("annotations", {})
+        and "ownerReferences" not in item["metadata"]
+        and "longhorn.io/managed-by" not in item["metadata"]["labels"]
     }
 
     assert loose == {("default", "netshoot"), ("kube-system", "coredns"), ("sandbox", "load-test")}

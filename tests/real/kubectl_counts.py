@@ -155,7 +155,7 @@ def holds_applications(application: Obj) -> bool:
 def count_gitops(listed: Listed) -> dict[str, float]:
     """Count by the status of Argo CD Applications; in this example, the tracking IDs say the same."""
     resources = ("deployments.apps", "statefulsets.apps", "daemonsets.apps", "jobs.batch", "cronjobs.batch")
-    workloads = [one for one in listed.of(*resources) if not controllers(one)]
+    workloads = [one for one in listed.of(*resources) if not controllers(one) and not is_given(one)]
     held = {
         (each["kind"], each.get("namespace", ""), each["name"])
         for application in listed.of("applications.argoproj.io")
@@ -173,7 +173,7 @@ def count_gitops(listed: Listed) -> dict[str, float]:
         if (one["kind"], one["metadata"]["namespace"], one["metadata"]["name"]) not in held
         and not one["metadata"].get("ownerReferences")
         and one["metadata"]["name"].rstrip("0123456789") not in made
-        and one["metadata"]["name"] != "kubernetes"
+        and one["metadata"]["name"] not in ("kubernetes", "kube-dns")
     ]
     owned = [one for one in workloads if (one["kind"], one["metadata"]["namespace"], one["metadata"]["name"]) in held]
     return {
@@ -182,6 +182,14 @@ def count_gitops(listed: Listed) -> dict[str, float]:
         "gitops.unmanaged": len(workloads) - len(owned),
         "gitops.share": len(owned) / len(workloads),
     }
+
+
+def is_given(item: Obj) -> bool:
+    """Return whether Talos, Longhorn or Velero created a workload."""
+    labels = item["metadata"].get("labels", {})
+    return (
+        item["metadata"]["name"] == "coredns" or "longhorn.io/managed-by" in labels or "velero.io/repo-name" in labels
+    )
 
 
 def names_of(kind: Kind) -> tuple[str, ...]:

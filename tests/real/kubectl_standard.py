@@ -37,7 +37,10 @@ class Board:
 
     def _workloads(self, application: Obj) -> list[Obj]:
         held = keys(application)
-        return [one for one in self.listed.of(*WORKLOADS) if key(one) in held or maker(one) in held]
+        of_operators = {"cnpg.io/cluster", "longhorn.io/managed-by"}
+        pods = [one for one in self.listed.of("pods") if of_operators & {*one["metadata"].get("labels", {})}]
+        candidates = [*self.listed.of(*WORKLOADS), *(one | {"spec": {"template": one}} for one in pods)]
+        return [one for one in candidates if key(one) in held or maker(one) in held]
 
     def near(self, resource: str, namespace: str) -> list[Obj]:
         return [one for one in self.listed.of(resource) if namespace_of(one) == namespace]
@@ -242,6 +245,8 @@ def key(item: Obj) -> Key:
 
 
 def maker(item: Obj) -> Key:
+    if "longhorn.io/managed-by" in item["metadata"].get("labels", {}) and item["kind"] != "Job":
+        return ("DaemonSet", namespace_of(item), "longhorn-manager")
     for each in item["metadata"].get("ownerReferences", []):
         if each.get("controller") and each["kind"] != "CronJob":
             return (each["kind"], namespace_of(item), each["name"])

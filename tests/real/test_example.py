@@ -6,8 +6,9 @@ from examples.homelab.record import SNAPSHOT, Stage
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.measures.queries import BLOCKS
 
-NOT_SCRAPED = {"mesh.encrypted", "network.refused"}
+NOT_SCRAPED = {"mesh.encrypted", "network.refused", *(query.id for query in BLOCKS)}
 """Measures without metrics in the example."""
 
 

@@ -65,9 +65,9 @@ applications:
     wave: -1
     charts: [istiod@1.30.2, cni@1.30.2, ztunnel@1.30.2]
     workloads:
-      - Deployment istiod: {image: "docker.io/istio/pilot:1.30.2", cpu: 100m/, memory: 512Mi/1Gi, probes: r, ports: ["grpc-xds:15010", "https-dns:15012"], service: ["grpc-xds:15010", "https-dns:15012"], scale: 1-3, account: own, safe: nr, monitor: true}
-      - DaemonSet istio-cni-node: {image: "docker.io/istio/install-cni:1.30.2", cpu: 100m/, memory: 100Mi/, probes: r, nodes: all, account: own, safe: r}
-      - DaemonSet ztunnel: {image: "docker.io/istio/ztunnel:1.30.2", cpu: 200m/, memory: 512Mi/, probes: r, nodes: all, account: own, safe: r}
+      - Deployment istiod: {image: "registry.istio.io/release/pilot:1.30.2-distroless", cpu: 100m/, memory: 512Mi/1Gi, probes: r, ports: ["grpc-xds:15010", "https-dns:15012"], service: ["grpc-xds:15010", "https-dns:15012"], scale: 1-3, account: own, safe: nr, monitor: true, appLabel: app}
+      - DaemonSet istio-cni-node: {image: "registry.istio.io/release/install-cni:1.30.2-distroless", cpu: 100m/, memory: 100Mi/, probes: r, nodes: all, account: own, safe: r}
+      - DaemonSet ztunnel: {image: "registry.istio.io/release/ztunnel:1.30.2", appLabel: app, cpu: 200m/, memory: 512Mi/, probes: r, nodes: all, account: own, safe: r}
     objects:
       - apiVersion: gateway.networking.k8s.io/v1
         kind: GatewayClass
@@ -87,10 +87,6 @@ applications:
       - DaemonSet longhorn-manager: {image: "docker.io/longhornio/longhorn-manager:v1.12.1", probes: lr, nodes: workers, ports: [manager:9500], service: [manager:9500], serviceName: longhorn-backend, account: own, monitor: true}
       - Deployment longhorn-driver-deployer: {image: "docker.io/longhornio/longhorn-manager:v1.12.1", account: own}
       - Deployment longhorn-ui: {image: "docker.io/longhornio/longhorn-ui:v1.12.1", probes: r, ports: [http:8000], service: [http:80], serviceName: longhorn-frontend, account: own}
-      - DaemonSet longhorn-csi-plugin: {image: "docker.io/longhornio/longhorn-manager:v1.12.1", sidecars: {node-driver-registrar: "docker.io/longhornio/csi-node-driver-registrar:v2.16.0"}, nodes: workers, madeBy: Deployment/longhorn-driver-deployer, restarts: 3}
-      - Deployment csi-attacher: {image: "docker.io/longhornio/csi-attacher:v4.11.0", replicas: 3, madeBy: Deployment/longhorn-driver-deployer, restarts: 2}
-      - Deployment csi-provisioner: {image: "docker.io/longhornio/csi-provisioner:v5.3.0", replicas: 3, madeBy: Deployment/longhorn-driver-deployer, restarts: 1}
-      - Deployment csi-resizer: {image: "docker.io/longhornio/csi-resizer:v2.1.0", replicas: 3, madeBy: Deployment/longhorn-driver-deployer}
     objects:
       - apiVersion: storage.k8s.io/v1
         kind: StorageClass
@@ -114,7 +110,7 @@ applications:
       - Deployment argocd-notifications-controller: {image: "quay.io/argoproj/argocd:v3.4.3", cpu: 10m/, memory: 64Mi/128Mi, probes: l, account: own, safe: nr}
       - Deployment argocd-repo-server: {image: "quay.io/argoproj/argocd:v3.4.3", replicas: 2, cpu: 50m/, memory: 256Mi/1Gi, probes: lr, ports: [repo:8081], service: [repo:8081], account: own, safe: nr}
       - Deployment argocd-server: {image: "quay.io/argoproj/argocd:v3.4.3", cpu: 20m/, memory: 128Mi/512Mi, probes: lr, ports: [http:8080], service: [http:80], account: own, safe: nr, monitor: true}
-      - Deployment argocd-redis: {image: "docker.io/library/redis:8.2.3-alpine", cpu: 10m/, memory: 64Mi/256Mi, ports: [redis:6379], service: [redis:6379], account: own, safe: nr}
+      - Deployment argocd-redis: {image: "ecr-public.aws.com/docker/library/redis:8.2.3-alpine", cpu: 10m/, memory: 64Mi/256Mi, ports: [redis:6379], service: [redis:6379], account: own, safe: nr}
 
   - name: node-feature-discovery
     set: infrastructure

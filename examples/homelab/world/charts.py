@@ -9,7 +9,6 @@ from examples.homelab.world.names import Obj, owner
 from examples.homelab.world.repository import place
 
 _MAKERS = {
-    "Deployment": "apps/v1",
     "Prometheus": "monitoring.coreos.com/v1",
     "Alertmanager": "monitoring.coreos.com/v1",
 }

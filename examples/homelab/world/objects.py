@@ -16,6 +16,7 @@ from examples.homelab.world.pods import give_addresses
 from examples.homelab.world.repository import read_manifests
 from examples.homelab.world.statuses import Surroundings, add_status
 from examples.homelab.world.storage import bind_claim, build_longhorn_nodes, build_volume_backups
+from examples.homelab.world.storage_operators import run_longhorn, run_recurring_job, run_schedule
 from examples.homelab.world.workloads import Circumstances, is_workload, run_workload
 
 _NO_DEFINITION = frozenset({"kyverno.io"})
@@ -83,7 +84,7 @@ def _kind_in(title: str, namespace: str) -> tuple[str, str, str]:
 
 def _run(delivered: Iterable[Obj], cluster: Cluster, around: Circumstances) -> Iterator[Obj]:
     """Yield the objects and those that controllers create from them, with bound claims."""
-    made = [*build_namespaces(cluster), *build_control_plane(cluster)]
+    made = [*build_namespaces(cluster), *build_control_plane(cluster), *run_longhorn(around)]
     for item in (*delivered, *build_unmanaged(cluster)):
         made += _expand(item, around)
     claims = [item for item in made if item["kind"] == "PersistentVolumeClaim"]
@@ -102,6 +103,10 @@ def _expand(item: Obj, around: Circumstances) -> list[Obj]:
             return run_gateway(item, around)
         case "Cluster", "postgresql.cnpg.io":
             return run_database(item, around)
+        case "RecurringJob", "longhorn.io":
+            return run_recurring_job(item, around)
+        case "Schedule", "velero.io":
+            return run_schedule(item, around)
     return [item]
 
 

@@ -6,7 +6,7 @@ from examples.homelab.world.names import Obj, condition, identity, owner
 from examples.homelab.world.pods import PodPlan, build_pod
 from examples.homelab.world.workloads import Circumstances, run_workload
 
-_PROXY = "docker.io/istio/proxyv2:1.30.2"
+_PROXY = "registry.istio.io/release/proxyv2:1.30.2-distroless"
 _NODE_PORT = 30443
 """NodePort behind the gateway's LoadBalancer address."""
 _GATEWAY_API = "gateway.networking.k8s.io/v1"
@@ -72,6 +72,7 @@ def run_database(item: Obj, around: Circumstances) -> list[Obj]:
 
 def _database_status(item: Obj, instances: list[str], around: Circumstances) -> Obj:
     ready = condition("Ready", around.booted, reason="ClusterIsReady", message="Cluster is Ready")
+    archiving = condition("ContinuousArchiving", around.booted, reason="ContinuousArchivingSuccess")
     return {
         "instances": len(instances),
         "readyInstances": len(instances),
@@ -80,7 +81,7 @@ def _database_status(item: Obj, instances: list[str], around: Circumstances) -> 
         "currentPrimary": instances[0],
         "targetPrimary": instances[0],
         "image": item["spec"]["imageName"],
-        "conditions": [ready],
+        "conditions": [ready, archiving],
     } | (_BACKED_UP if "backup" in item["spec"] else {})
 
 
@@ -101,7 +102,8 @@ def _instance(item: Obj, name: str, labels: dict[str, str], plan: PodPlan) -> Ob
         "securityContext": {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True, "runAsNonRoot": True},
     }
     volumes = [{"name": "pgdata", "persistentVolumeClaim": {"claimName": name}}]
-    template = {"metadata": {"labels": labels}, "spec": {"containers": [container], "volumes": volumes}}
+    spec = {"containers": [container], "volumes": volumes, "serviceAccountName": identity(item)[2]}
+    template = {"metadata": {"labels": labels}, "spec": spec}
     return build_pod(template, identity(item)[1], plan)
 
 

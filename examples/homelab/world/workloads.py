@@ -151,25 +151,31 @@ def _run_cron_job(item: Obj, around: Circumstances) -> list[Obj]:
     runs = last_runs(item["spec"]["schedule"], item["spec"].get("successfulJobsHistoryLimit", 3))
     made: list[Obj] = []
     for run in runs:
-        made += _run_job(item, run, around)
+        made += _run_scheduled(item, run, around)
     status = {"lastScheduleTime": stamp(runs[0]), "lastSuccessfulTime": made[0]["status"]["completionTime"]}
     return [item | {"status": status}, *made]
 
 
-def _run_job(item: Obj, run: datetime, around: Circumstances) -> list[Obj]:
+def _run_scheduled(item: Obj, run: datetime, around: Circumstances) -> list[Obj]:
     _, namespace, name = identity(item)
-    job_name = f"{name}-{int(run.timestamp()) // 60}"
+    metadata = {
+        "name": f"{name}-{int(run.timestamp()) // 60}",
+        "namespace": namespace,
+        "ownerReferences": [owner("CronJob", name, "batch/v1", namespace=namespace)],
+    }
+    return run_job(metadata, item["spec"]["jobTemplate"]["spec"], run, around)
+
+
+def run_job(metadata: Obj, spec: Obj, run: datetime, around: Circumstances) -> list[Obj]:
+    """Return a Job that has completed, and its pod."""
+    namespace = metadata["namespace"]
+    job_name = metadata["name"]
     finished = run + timedelta(seconds=90 + number(job_name, 400))
     job: Obj = {
         "apiVersion": "batch/v1",
         "kind": "Job",
-        "metadata": {
-            "name": job_name,
-            "namespace": namespace,
-            "creationTimestamp": stamp(run),
-            "ownerReferences": [owner("CronJob", name, "batch/v1", namespace=namespace)],
-        },
-        "spec": item["spec"]["jobTemplate"]["spec"],
+        "metadata": metadata | {"creationTimestamp": stamp(run)},
+        "spec": spec,
         "status": {
             "startTime": stamp(run),
             "completionTime": stamp(finished),
@@ -180,7 +186,7 @@ def _run_job(item: Obj, run: datetime, around: Circumstances) -> list[Obj]:
     node = around.cluster.workers[number(job_name, len(around.cluster.workers))]
     parent = owner("Job", job_name, "batch/v1", namespace=namespace)
     plan = PodPlan(f"{job_name}-{suffix(job_name)}", parent, node, around.booted, finished=finished)
-    return [job, build_pod(item["spec"]["jobTemplate"]["spec"]["template"], namespace, plan)]
+    return [job, build_pod(spec["template"], namespace, plan)]
 
 
 def last_runs(schedule: str, count: int) -> list[datetime]:

@@ -120,7 +120,7 @@ def find_managed_workloads(facts: FactSet) -> Ownership:
     undecided = []
     for workload in workloads:
         if owner := register.owner_of(workload.kind, workload):
-            if not workload.owner or key_of(workload) in register.listed:  # operators copy their object's labels
+            if not workload.owner:  # operators copy their object's labels
                 owned.append((workload, f"{owner.kind}/{owner.name}"))
             continue
         maker = judge_maker(facts, workload)

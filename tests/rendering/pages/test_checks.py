@@ -50,12 +50,12 @@ def checks(site: Site, facts: FactSet = EXAMPLE) -> str:
     ("name", "state", "told"),
     [
         ("certificates", "works", "2 of 2"),
-        ("ways-in", "works", "1 more isn't checked"),
+        ("ways-in", "works", "2 more aren't checked"),
         ("replicas", "partly", "23 of 24"),
         ("backups", "partly", "11 of 24"),
         ("attackers", "written", "No count of blocks was read"),
         ("policies", "written", "13 of 33"),
-        ("mesh", "written", "24 of 119"),
+        ("mesh", "written", "29 of 126"),
         ("restores", "written", "No restore is recorded"),
     ],
 )

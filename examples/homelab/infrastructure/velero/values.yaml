@@ -18,4 +18,5 @@ schedules:
     schedule: 15 3 * * *
     template:
       ttl: 720h
+      defaultVolumesToFsBackup: true
       includedNamespaces: [vaultwarden, immich, paperless-ngx, forgejo, authentik]
