@@ -5,6 +5,7 @@ import yaml
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
+from kubefolio.model.declared_backups import list_declared_backups
 from kubefolio.model.software import our_software
 from kubefolio.rendering.pages.parts import describe_total_size
 from kubefolio.sources.gitops.reader import GitopsSettings, read
@@ -127,3 +128,21 @@ def test_a_general_chart_beside_its_own_does_not_give_the_version(declare, tmp_p
     values = "app-template: {controllers: {waf: {containers: {waf: {image: {repository: acme/waf, tag: v4.2}}}}}}"
     write(tmp_path, {"traefik/Chart.yaml": f"name: traefik\ndependencies: {charts}", "traefik/values.yaml": values})
     assert [one.version for one in declare(traefik=in_folder("traefik"))] == [""]
+
+
+def test_an_ingress_uses_the_controller_of_its_class(declare):
+    other = of_chart("ingress-nginx", more=", helm: {valuesObject: {controller: {ingressClassResource: {name: lan}}}}")
+    ingress = with_values("ingress: {className: lan, host: a.example.org}")
+    *_, notes = declare(edge=of_chart("ingress-nginx"), inner=other, notes=ingress)
+    assert [connection.name for connection in notes.declared.application.connections] == ["inner"]
+
+
+def test_a_schedule_selects_a_chart_by_its_usual_label(tmp_path):
+    template = {"labelSelector": {"matchLabels": {"app.kubernetes.io/name": "notes"}}, "defaultVolumesToFsBackup": True}
+    files = {"velero/a.yaml": yaml.safe_dump(thing("velero.io/v1", "Schedule", "velero/daily", {"template": template}))}
+    files["argo/velero.yaml"] = application("velero", in_folder("velero"))
+    for name in ("notes", "wiki"):
+        source = of_chart("app-template", more=", helm: {valuesObject: {persistence: {data: {size: 1Gi}}}}")
+        files[f"argo/{name}.yaml"] = application(name, source)
+    facts = FactSet(declared_applications=found(*read(GitopsSettings(url=str(write(tmp_path, files))), None).declared))
+    assert [one.name for one in applications(facts) if list_declared_backups(facts, one)] == ["notes"]

@@ -41,6 +41,7 @@ class Offer(msgspec.Struct, frozen=True):
     store_name: Private[str] = ""
     is_prefix: Public[bool] = False
     """Whether it's what a chart's Services begin with."""
+    is_ingress_class: Public[bool] = False
 
 
 class Edge(msgspec.Struct, frozen=True):

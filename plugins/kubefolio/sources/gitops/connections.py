@@ -60,6 +60,9 @@ class _Directory:
             return
         target = _as_target(application)
         for offer in application.offers:
+            if offer.is_ingress_class:
+                self._gateways[offer.service].add(target)
+                continue
             index = self._releases if offer.is_prefix else self._services
             index[offer.namespace, offer.service].add(replace(target, store=offer.store))
         if application.charts or not application.is_rendered:
@@ -101,7 +104,8 @@ class _Directory:
         mentions = [mention for mention in application.mentions if not mention.middleware]
         for route in self._routes[_as_target(application)]:
             for parent in route.parents:
-                yield from _choose(self._gateways[parent], "gateway", application)
+                if route.kind == "Ingress" or "/" in parent:  # not an entry point of Traefik
+                    yield from _choose(self._gateways[parent], "gateway", application)
             for rule in route.rules:
                 chain = follow_chains(rule.middlewares, self._chains)
                 mentions += [self._middlewares[name] for name in chain if name in self._middlewares]

@@ -112,7 +112,8 @@ def _as_manifest(claim: VolumeClaim) -> Manifest:
 def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Place) -> Iterator[VolumeTraits]:
     """Yield its settings, and its claims and pods as most charts would render them."""
     yield _describe("cluster", Manifest("", text(chart.name), text(place.namespace), text(place.name), chart.values))
-    labels = {"app.kubernetes.io/instance": chart.release}
+    label = chart.release if chart.name == "app-template" else chart.name
+    labels = {"app.kubernetes.io/instance": chart.release, "app.kubernetes.io/name": label}
     by_name = {str(claim.name): claim for claim in claims}
     for volume in list_chart_volumes(chart):
         name = place.fill(volume.claim)
