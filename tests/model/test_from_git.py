@@ -7,6 +7,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.declared_backups import list_declared_backups
 from kubefolio.model.software import our_software
+from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.parts import describe_total_size
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.manifests import thing
@@ -146,3 +147,8 @@ def test_a_schedule_selects_a_chart_by_its_usual_label(tmp_path):
         files[f"argo/{name}.yaml"] = application(name, source)
     facts = FactSet(declared_applications=found(*read(GitopsSettings(url=str(write(tmp_path, files))), None).declared))
     assert [one.name for one in applications(facts) if list_declared_backups(facts, one)] == ["notes"]
+
+
+def test_only_its_own_chart_stands_in_for_a_version(declare):
+    listed = declare(cache=of_chart("redis"), notes=of_chart("notes"), wiki=of_chart("app-template"))
+    assert [label_version(one) for one in listed] == ["chart 1.0.0", "chart 1.0.0", ""]

@@ -223,7 +223,7 @@ class Names:
             was_hidden = any(
                 is_hidden(text) or any(map(self.is_hidden, _list_runs(text))) for text in (namespace, former)
             )
-            if not (was_hidden or self.is_kept_private(former)):
+            if not (was_hidden or any(map(self.is_kept_private, _list_runs(former)))):
                 continue
             if not self.is_kept_private(name):
                 heirs.add(key_of(name))

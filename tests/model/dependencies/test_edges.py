@@ -138,9 +138,9 @@ def test_aliases_keep_an_edge_and_hidden_applications_have_none(read):
 def test_markdown_pages_have_both_directions_and_never_say_that_there_is_no_user():
     files = {file.path: file.content for file in render(read_objects([*WIKI, *POSTGRES]), SITE)}
     wiki = to_markdown(files["applications/wiki/index.md"])
-    assert "### Uses\n- [postgres](../postgres/) Database, by its Service" in wiki
+    assert "### Uses\n\n- [postgres](../postgres/) Database, by its Service" in wiki
     assert "Used by" not in wiki
-    assert "### Used by\n- [wiki](../wiki/)" in to_markdown(files["applications/postgres/index.md"])
+    assert "### Used by\n\n- [wiki](../wiki/)" in to_markdown(files["applications/postgres/index.md"])
 
 
 def test_the_owner_adds_and_removes_edges(read):

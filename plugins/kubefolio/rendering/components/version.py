@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from kubefolio.core.language import tr
+from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion
 from kubefolio.model.applications import Application
 
 
 def label_version(application: Application) -> str:
-    """Return an application's version, else that of its only chart, as in `chart 88.5.3`."""
-    charts = application.charts
-    if not application.version and len(charts) == 1 and charts[0].version:
-        return tr("chart {version}", version=charts[0].version)
-    return application.version
+    """Return an application's version, else that of its own chart, as in `chart 88.5.3`."""
+    if application.version or len(application.charts) != 1:
+        return application.version
+    (chart,) = application.charts
+    software = application.software.id if application.software else ""
+    is_another_program = chart.name in GENERAL_CHARTS or is_companion(chart.name, application.name, software)
+    return "" if is_another_program or not chart.version else tr("chart {version}", version=chart.version)

@@ -64,13 +64,13 @@ def list_declared_facts(world: World, application: Application) -> Iterator[Deta
     """Yield the key facts of a site without a cluster."""
     if application.charts:
         yield Detail(tr("Chart"), ", ".join(map(format_chart, application.charts)))
-    if application.namespace:
-        yield Detail(tr("Namespace"), application.namespace)
     if application.claims:
         yield Detail(tr("Storage"), describe_total_size(application))
     history = application.declared.history if application.declared else None
     if history and history.last_changed_at:
         yield Detail(tr("Last changed in Git"), format_day(history.last_changed_at, world.observed_at))
+    if application.namespace:
+        yield Detail(tr("Namespace"), application.namespace)
 
 
 def warn_of_sync(application: Application) -> Iterator[Note]:
