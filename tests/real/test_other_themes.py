@@ -113,5 +113,7 @@ def test_labels_and_notices_have_room_in_a_wide_font(tmp_path, theme, serve_site
             for width in (375, 800, 1280):
                 page.set_viewport_size({"width": width, "height": 900})
                 assert page.evaluate(OVERLAPS) == [], (name, width)
+                assert page.evaluate("document.documentElement.scrollWidth") <= width, name
+                assert page.locator(".zone").evaluate_all("all => all.every(z => z.scrollWidth <= z.clientWidth + 1)")
             notice = page.locator(".kf-notice").first.bounding_box()
             assert page.locator("h1").bounding_box()["y"] - notice["y"] - notice["height"] >= 16

@@ -23,8 +23,10 @@ _COMMENT = re.compile(r"/\*.*?\*/\s*", re.DOTALL)
 _INDENTATION = re.compile(r"\n +")
 _REM = re.compile(r"(?<![\w.-])(-?[\d.]+)rem\b(?![^;{}]*\{)")
 """A length in a declaration, not in a query."""
-_UNIT = ":root { --kf-rem: 20px; }\n:root:has(> body > .md-container) { --kf-rem: 1rem; }\n"
-"""Our lengths and charts are made for Material's rem. That of other themes is 16 or 10 pixels."""
+_BREAKPOINT = re.compile(r"@media (?:screen and )?\((?P<bound>min|max)-width: (?P<em>[\d.]+)r?em\)(?= \{)")
+_EM_PX = 16
+_MARGINS_PX = 88
+"""By how much a column may be narrower than the window that a layout was made for."""
 _FILES = package_path("assets")
 _OURS = '[class^="kf-"]:not(.kf-left, .kf-center, .kf-right)'
 
@@ -71,8 +73,16 @@ def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
 }}
 {pages}
 .kf-demo {{ padding-inline: 0.8rem; }}
+:where(.kf-in) {{ line-height: 1.6; }}
 .kf-notice {{ margin-bottom: 1.2rem; }}
 .kf-fact:not(:has(data)) {{ white-space: normal; }}
 }}
 """
-    return _UNIT + _REM.sub(r"calc(\1 * var(--kf-rem))", css)
+    css = _BREAKPOINT.sub(_query_column, css)
+    return _join("css", "guest") + _REM.sub(r"calc(\1 * var(--kf-rem))", css)
+
+
+def _query_column(breakpoint_: re.Match[str]) -> str:
+    """Return a query for the width of the theme's column instead of the window's, which may have sidebars."""
+    width_px = float(breakpoint_["em"]) * _EM_PX - _MARGINS_PX
+    return f"@container kf-column ({breakpoint_['bound']}-width: {width_px:g}px)"
