@@ -18,7 +18,7 @@ from tests.scenarios.objects import U, found
 
 PAGES = (
     *("architecture", "applications", "applications/immich", "dependencies", "delivery"),
-    *("reliability", "checks", "evidence", "measures", "data"),
+    *("reliability", "checks", "evidence", "measures", "data", "diagram"),
 )
 FEATURES = ["navigation.instant", "navigation.instant.progress", "navigation.indexes", "navigation.tracking"]
 MATERIAL = {"name": "material", "font": False, "features": FEATURES}
@@ -31,7 +31,7 @@ def build(folder, engine, port, pages, theme=MATERIAL, **options):
         "site_name": "Handbook",
         "site_url": f"http://127.0.0.1:{port}/",
         "theme": theme,
-        "plugins": [{"kubefolio": {"engine": engine, "look": False, "prefix": "cluster/", **options}}],
+        "plugins": ["macros", {"kubefolio": {"engine": engine, "look": False, "prefix": "cluster/", **options}}],
     }
     site.write("mkdocs.yml", yaml.safe_dump(config))
     site.write("docs/index.md", "# Handbook\n\n" + "".join(f"- [{name}](cluster/{name}/index.md)\n" for name in pages))
@@ -56,7 +56,11 @@ def open_outage(page):
     page.go_back()
 
 
-ACTIONS = {"architecture": use_map, "applications": use_filter, "reliability": open_outage}
+def see_diagram(page):
+    expect(page.locator(".kf-diagram svg")).to_be_visible()
+
+
+ACTIONS = {"diagram": see_diagram, "architecture": use_map, "applications": use_filter, "reliability": open_outage}
 
 
 def click_through(browser, url, pages):
@@ -81,6 +85,7 @@ def click_through(browser, url, pages):
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 def test_every_page_works_after_a_click(tmp_path, engine, serve_site, browser):
     port = free_port()
+    SmallSite(tmp_path).write("docs/cluster/diagram/index.md", '# Diagram\n\n{{ portfolio("diagram") }}')
     site = build(tmp_path, engine, port, PAGES)
     assert {page.parent.name for page in site.glob("cluster/*/index.html")} <= set(PAGES)
     click_through(browser, serve_site(site, port=port).url, (*PAGES, *ACTIONS))

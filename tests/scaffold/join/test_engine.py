@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import click
 import pytest
+from click.testing import CliRunner
 
+from kubefolio.cli.join import join_site
 from kubefolio.config.load import load_settings
 from tests.engines.sites import SmallSite
 
@@ -39,6 +42,15 @@ def test_the_engine_is_that_of_the_pipeline_or_else_of_the_requirements(tmp_path
 @pytest.mark.parametrize("files", [TOML, BOTH_INSTALLED])
 def test_a_doubt_is_named_with_the_line_that_settles_it(tmp_path, files):
     assert "add 'engine: zensical'" in join(tmp_path, files)
+
+
+def test_in_a_terminal_the_owner_chooses(tmp_path):
+    for path, text in (TOML | {"web/mkdocs.yml": OLD}).items():
+        SmallSite(tmp_path).write(path, text)
+    command = click.Command("init", callback=lambda: join_site(tmp_path / "web", "", "", asks=True))
+    down_and_enter = "\x1b[B\n"
+    assert "What builds your site?" in CliRunner().invoke(command, input=down_and_enter).output
+    assert load_settings(tmp_path / "web/mkdocs.yml").engine == "zensical"
 
 
 def test_a_file_that_the_engine_does_not_read_stays(tmp_path):
