@@ -102,6 +102,9 @@ def test_at_least_18_of_20_are_found_with_at_most_2_wrong(name: str) -> None:
         ("a Kafka cluster of 3 nodes", "", "== 3"),
         ("a 3-node Redis on Kubernetes", "", "== 3"),
         ("a cluster of 3 nodes, which runs PostgreSQL", "nodes.total", "== 3"),
+        ("a laptop with Ubuntu 24.04", "", "~ 24.04"),
+        ("a node with Ubuntu 24.04", "nodes.os", "~ 24.04"),
+        ("an 8-core board", "", "== 8"),
         ("zero intrusions", "", "== 0"),
     ],
 )
@@ -146,6 +149,7 @@ def test_claim_is_suggested(text: str, measure: str, expect: str) -> None:
         "## Alerts\n\n### Web\n\nAvailability below 99%",
         "A small one, e.g. 5 nodes",
         "## Example\n\nThe cluster has 5 nodes.",
+        "It grows to 5 nodes later.",
         "You need at least 3 nodes.",
         "- [ ] Grow to 5 nodes",
     ],

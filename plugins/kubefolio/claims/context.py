@@ -66,7 +66,11 @@ class Surroundings:
     def states_a_fact(self) -> bool:
         """Return whether the number says how things are, and isn't a threshold, an example or a plan."""
         lead = f"{self.introduction}\n{self.sentence.before}"
-        if _has(vocabulary.UNREAL, lead) or _OPEN_TASK.match(self.sentence.before):
+        if (
+            _has(vocabulary.UNREAL, lead)
+            or self.sentence.says(vocabulary.LATER)
+            or _OPEN_TASK.match(self.sentence.before)
+        ):
             return False
         if _has(vocabulary.EXAMPLE, f"{self.titles}\n{lead}") or _has(vocabulary.REQUIREMENT, self.titles):
             return False

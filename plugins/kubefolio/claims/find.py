@@ -163,7 +163,11 @@ def _version(match: re.Match[str]) -> Suggestion | None:
     if match["other"] and not match["other"][0].isupper():
         return None
     number = match["number"] or match["tagged"]
-    return words.measure_of(words.PRODUCTS, match["noun"] or ""), f"{'==' if number.count('.') > 1 else '~'} {number}"
+    measure = words.measure_of(words.PRODUCTS, match["noun"] or "")
+    is_of_any_machine = measure in ("nodes.os", "nodes.kernel")
+    if is_of_any_machine and not Sentence.around(match).says(f"{words.CLUSTER}|cl[uú]ster|nod[eo]s?"):
+        measure = NO_MEASURE
+    return measure, f"{'==' if number.count('.') > 1 else '~'} {number}"
 
 
 _KINDS: tuple[tuple[re.Pattern[str], Callable[[re.Match[str]], Suggestion | None]], ...] = (

@@ -130,10 +130,11 @@ UNREAL = (
 OTHER_SYSTEM = (
     r"databases?|bases? de datos|postgres\w*|cnpg|cloudnative-?pg|mysql|mariadb|galera|mongo\w*|redis|valkey|cassandra"
     r"|cockroach\w*|clickhouse|elasticsearch|opensearch|kafka|zookeeper|rabbitmq|nats|minio|ceph|vault|consul|proxmox"
-    r"|swarm|nas|dns|replicas?|réplicas?"
+    r"|swarm|guests?|hypervisors?|staging|nas|dns|replicas?|réplicas?"
 )
 """What has nodes, pods or an uptime of its own."""
 CLUSTER = r"kubernetes|k8s|k3s|rke2|talos"
+LATER = r"later|eventually|some ?day|soon|más adelante|algún día|pronto"
 SHARE_NAME = r"(?:of |de )?(?:uptime|availability|disponibilidad|gitops)"
 
 SURVIVES = r"tolerat\w+|tolerant|surviv\w+|withstands?|resilient|can lose|toleran?|sobreviven?|soportan?|aguantan?"
