@@ -103,6 +103,8 @@ def test_a_later_tag_is_an_upgrade(tags):
         "1.2-g9a1b2c3 1.2-g1a2b3c4",
         "1.2-alpine3.22 1.2",
         "16.4 16",
+        "16 16.4",
+        "1234567 0456789",
         "pr-91 2.0",
     ],
 )

@@ -15,7 +15,7 @@ _TAG = re.compile(
 )
 _STAGES = {"a": "alpha", "b": "beta", "dev": "0", "snapshot": "0", "nightly": "0", "canary": "0"}
 """Stages that the alphabet would put in the wrong place."""
-_HASH = re.compile(r"@?sha256:\w+|\bg?(?=\d*[a-f])[0-9a-f]{7,}\b")
+_HASH = re.compile(r"@?sha256:\w+|\bg?(?=\d*[a-f])[0-9a-f]{7,}\b|(?<![\w.])\d{7}(?![\w.])")
 _DIGITS = re.compile(r"\d+", re.ASCII)
 _MAX_CHARACTERS = 256
 
@@ -77,7 +77,7 @@ def find_direction(before: str, after: str) -> Direction:
     """Return which way a tag moved; `changed` if the two have no order."""
     old = parse_tag(before)
     new = parse_tag(after)
-    if old is None or new is None or old.prefix != new.prefix or _may_stand_for(new.version, old.version):
+    if old is None or new is None or old.prefix != new.prefix or _is_same_line(old.version, new.version):
         return "changed"
     if old.version != new.version:
         return "upgraded" if new.version > old.version else "downgraded"
@@ -89,10 +89,10 @@ def find_direction(before: str, after: str) -> Direction:
     return "upgraded" if new_build > old_build else "downgraded"
 
 
-def _may_stand_for(short: VersionNumber, exact: VersionNumber) -> bool:
-    """Return whether a tag follows the releases of the other's line, as `16` does those of `16.4`."""
-    length = len(short.numbers)
-    return length < len(exact.numbers) and short.numbers == exact.first(length)
+def _is_same_line(old: VersionNumber, new: VersionNumber) -> bool:
+    """Return whether one tag may follow the releases of the other's line, as `16` does those of `16.4`."""
+    shorter, longer = sorted((old.numbers, new.numbers), key=len)
+    return shorter != longer and shorter == longer[: len(shorter)]
 
 
 def _list_numbers(text: str) -> tuple[int, ...]:
