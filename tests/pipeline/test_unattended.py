@@ -55,7 +55,7 @@ def run(*command, succeeds=True):
 
 def test_the_home_of_software_and_the_words_of_our_styles_stop_no_build():
     write("docs/index.md", "[An operator](https://cloudnative-pg.io/docs/)")
-    nodes = (thing("v1", "Node", f"/{name}") for name in ("shadow", "utf-8", "w3.org"))
+    nodes = (thing("v1", "Node", f"/{name}") for name in ("shadow", "utf-8", "your-readme", "w3.org"))
     dump(chart("cloudnative-pg", "cloudnative-pg.io"), *nodes)
     assert "nothing private" in run("build")
 

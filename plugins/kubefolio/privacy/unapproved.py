@@ -53,7 +53,7 @@ def list_coincidences(found: Collection[KnownValue], names: Names, prose: Iterab
     if not found:
         return set()
     nodes = [known for known in found if known.kind == "node"]
-    ours = _find_values(nodes, [_read_our_text()])
+    ours = _find_values(nodes, [re.sub("[ _]", "-", _read_our_text())])  # as in the anchor of a heading
     ours |= _find_values(found, re.findall(r"https?://[\w.-]+", _read_our_text()))
     for node in nodes:  # such a word can end a class or an ID, as in `is-healthy`
         if not is_distinctive(node.value) and (node.value in _our_words() or is_public_anyway(node.value, names)):
