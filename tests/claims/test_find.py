@@ -163,6 +163,10 @@ def test_a_section_about_a_database_is_not_about_the_cluster() -> None:
     assert [(one.measure, one.expect) for one in find(page)] == [("", ">= 99.9 %"), ("nodes.total", "== 3")]
 
 
+def test_the_innermost_title_says_what_a_number_is_about() -> None:
+    assert suggestion("# Proxmox lab\n\n## Kubernetes\n\n3 nodes\n") == ("nodes.total", "== 3")
+
+
 def test_blanking_code_keeps_text_positions() -> None:
     text = (PROSE / "english.md").read_text("utf-8")
     assert len(mask(text)) == len(text)

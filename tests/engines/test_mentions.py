@@ -36,6 +36,7 @@ PAGE = """# On [9](measure:nodes.total) nodes
 """
 LEFT = """---
 description: "[It survives](claim:loss)"
+title: "[Safe](claim:loss)"
 ---
 It [survives](claim:loss).
 
@@ -82,7 +83,7 @@ def test_source_text_stops_the_build_with_its_line(tmp_path, engine):
     banner = '{% block announce %}<a href="claim:loss">survives</a>{% endblock %}'
     site.write("overrides/main.html", f"{site.read('overrides/main.html')}\n{banner}")
     places = re.findall(r"✗ (\S+): .* isn't checked", site.refuse("build"))
-    assert set(places) == {"overrides/main.html:2", *(f"docs/a.md:{line}" for line in (2, 6, 8, 10))}
+    assert set(places) == {"overrides/main.html:2", *(f"docs/a.md:{line}" for line in (2, 3, 7, 9, 11))}
 
 
 def test_a_notice_stays_out_of_the_owners_layout(tmp_path):

@@ -79,10 +79,10 @@ class Surroundings:
 
     @property
     def is_about_other_system(self) -> bool:
-        """Return whether the nearest subject is a database or the like, and not Kubernetes."""
+        """Return whether the nearest text with a subject names a database or the like, even beside Kubernetes."""
         next_words = re.split(r"[,:(]", self.sentence.after)[0].split()[:2]
         noun = " ".join((self.sentence.phrase, *next_words))
-        for text in (noun, self.sentence.before, self.introduction, self.titles):
+        for text in (noun, self.sentence.before, self.introduction, *reversed(self.titles.splitlines())):
             if _has(vocabulary.OTHER_SYSTEM, text):
                 return True
             if _has(vocabulary.CLUSTER, text):

@@ -42,7 +42,7 @@ def list_proposals() -> list[Finding]:
     findings = [_propose(number) for number in numbers if number.measure]
     unmeasured = len(numbers) - len(findings)
     if not findings:
-        findings.append(Finding("ok", "Every number in your pages that could have a claim has one"))
+        findings.append(Finding("ok", "Found no number that needs a claim"))
     if unmeasured:
         text = f"There's no measure for {count(unmeasured, 'other number')}. You can add your own to measures.yml"
         findings.append(Finding("skipped", text))

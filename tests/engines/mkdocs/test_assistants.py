@@ -62,6 +62,7 @@ def test_exemptions_of_a_page_apply_to_its_markdown(tmp_path: Path) -> None:
     "source",
     [
         "3. Run `kubectl drain <node> && reboot`\n4. Wait\n   - for `a_b`\n   - for *c*",
+        "2024\\. A year\n\n\\- and no list",
         "The network is ~~Flannel~~ Cilium.",
         "1. Type:\n\n   ```sh\n   a  <b\n     c\n   ```\n\n2. Done",
         "````md\n```\ncode\n```\n````",

@@ -12,12 +12,17 @@ _DECORATION = "svg, .headerlink, .kf-icon, .linenos, .footnote-backref"
 _CODE_LAYOUT = ".highlighttable, .highlighttable :is(tbody, tr, td)"
 _MARKUP = re.compile(r"[<\[\]`*|\\]|~(?=~)|&(?=#?\w+;)|(?<![^\W_])_|_(?![^\W_])|^[#>]")
 """Characters of a text that Markdown would act on."""
+_LIST_MARK = re.compile(r"(?m)^(\d+(?=[.)] )|(?=[-+] ))")
 
 
 class _Converter(MarkdownConverter):
     def escape(self, text: str, parent_tags: Collection[str]) -> str:  # noqa: ARG002  # markdownify's signature
         """Use entities, which every dialect of Markdown leaves alone: the text may be from the cluster."""
         return _MARKUP.sub(lambda character: f"&#{ord(character[0])};", text)
+
+    def convert_p(self, element: Tag, text: str, parent_tags: Collection[str]) -> str:
+        """Keep a paragraph that begins like a list from becoming one."""
+        return str(super().convert_p(element, _LIST_MARK.sub(r"\1\\", text), parent_tags))  # type: ignore[misc]
 
     def convert_input(self, element: Tag, text: str, parent_tags: Collection[str]) -> str:  # noqa: ARG002  # as above
         """Keep the boxes of a task list."""

@@ -42,7 +42,7 @@ def prepare_extensions(project: Project, folder: Path) -> list[Entry]:
     defaults = importlib.import_module("zensical.config").DEFAULT_MARKDOWN_EXTENSIONS
     extensions = []
     listed = project.config.get("markdown_extensions", defaults)
-    for name, options in _walk(defaults if listed == [GUARD] else listed):
+    for name, options in _walk(defaults if list(listed or ()) == [GUARD] else listed):
         if name == _MACROS:
             options.update(_prepare_macros(options, project, folder))
         extensions.append({name: {key: _name_function(value) for key, value in options.items()}})
