@@ -63,12 +63,12 @@ def test_the_home_of_software_and_the_words_of_our_styles_stop_no_build():
 def test_a_host_that_is_online_already_only_warns_and_a_new_one_stops_the_build():
     write("docs/index.md", "[A manual](https://vendor.example.com/)")
     run(*UNATTENDED)
-    dump(chart("gitea", "vendor.example.com"), chart("mealie", "charts.secret.example"))
+    dump(chart("gitea", "vendor.example.com"), chart("mealie", "git.mealie.dev"))
     assert re.search("docs/index.md:1: .* online already", run(*UNATTENDED))
     assert Path("www/current/site/applications/gitea").exists()
     assert read_record(Path("www/current")).problems
-    write("docs/new.md", "charts.secret.example")
-    assert "docs/new.md:1" in run(*UNATTENDED, succeeds=False)
+    write("docs/new.md", "git.mealie.dev and vendor.example.com")
+    assert "found 2 private values" in run(*UNATTENDED, succeeds=False)
 
 
 def test_only_what_a_style_sheet_came_with_is_excused():

@@ -123,6 +123,7 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "privacy.unapproved": {"privacy.shipped": "THEMES"},
     "cli.options": {
         "compat.environment": "environment put",
     },

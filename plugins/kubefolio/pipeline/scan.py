@@ -1,9 +1,9 @@
 """The last step: search a built site for private data."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.own_texts import open_own_files, read_own_texts, read_prose
 from kubefolio.pipeline.rules import Problem, Severity, judge_scan
 from kubefolio.pipeline.steps import MeasuredSite
@@ -43,16 +43,19 @@ def judge_site(measured: MeasuredSite, built: Path, expected: Sequence[str], ser
     accepted = measured.settings.public.text if measured.settings.public else ()
     report, leaks = find_leaks(measured, built, expected)
     from_cluster = [leak for leak in leaks if leak.kinds.issubset(ORDER) and not is_accepted(leak, accepted)]
-    online = _list_values(measured.edition, served) if served and from_cluster else set()
-    tolerated = [leak for leak in from_cluster if leak.value in online]
+    tolerated = _select_online(from_cluster, measured, served) if served else []
     for leak in tolerated:
         yield Problem(Severity.FAULT, f"{leak.finding}. It's online already. Remove it, or accept it: kubefolio review")
     yield from judge_scan(report_leaks(report, [leak for leak in leaks if leak not in tolerated], accepted))
 
 
-def _list_values(edition: Edition, site: Path) -> set[str]:
-    """Return the private values in a site."""
-    if not list_files(site):
-        return set()
-    _, hits = search_site(site, edition.known_values, (), (), edition.decisions)
-    return {hit.value for hit in hits}
+def _select_online(leaks: Sequence[Leak], measured: MeasuredSite, served: Path) -> list[Leak]:
+    """Return the values that the served site has in the same files, or in the frame of all its pages."""
+    if not leaks or not list_files(served):
+        return []
+    edition = measured.edition
+    _, hits = search_site(served, edition.known_values, measured.site.exceptions or (), (), edition.decisions)
+    files = defaultdict[str, set[str]](set)
+    for hit in hits:
+        files[hit.value].add(hit.finding.file)
+    return [leak for leak in leaks if leak.files <= files[leak.value] or "404.html" in files[leak.value]]

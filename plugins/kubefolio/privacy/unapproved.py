@@ -19,6 +19,7 @@ from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_grou
 from kubefolio.privacy.nodes import is_public_anyway
 from kubefolio.privacy.shipped import list_theme_folders
 
+_HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:io|com|org|dev|sh|net|app))")
 _COMMENT = re.compile(r'^ *""".*?"""$|(?:^| )# [^\n]*', re.DOTALL | re.MULTILINE)
 
 
@@ -69,11 +70,14 @@ def _find_values(known: Collection[KnownValue], texts: Iterable[str]) -> set[Kno
 
 def is_home_of_software(known: KnownValue, names: Names) -> bool:
     """Return whether a chart or an image comes from the domain of its makers, as in `cloudnative-pg.io/charts`."""
-    if known.kind not in ("git", "registry") or names.decisions.software == "alias":
+    home = _HOME.fullmatch(known.value)
+    if not home or known.kind not in ("git", "registry") or names.decisions.software == "alias":
         return False
-    domain = known.value.rpartition(".")[0].rpartition(".")[2]
-    is_installed = domain in names.found["names"] or domain in names.found["references"]
-    return is_installed and plain(domain) in our_software().by_name and not names.is_kept_private(domain)
+    if any(host.endswith(home["domain"]) for host in names.found["hosts"]):  # the cluster serves it
+        return False
+    name = home["name"]
+    is_installed = name in names.found["names"] or name in names.found["references"]
+    return is_installed and plain(name) in our_software().by_name and not names.is_kept_private(name)
 
 
 def _stands_out(key: str, explained: frozenset[str]) -> bool:
