@@ -49,6 +49,14 @@ def wait_until_deployed(argocd, name):
     return argocd.plane.wait_for_pod(name, name)
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _short_interval():
+    """Spare two minutes: Argo CD may only notice in its next round that a deleted project has no Application left."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("ARGOCD_RECONCILIATION_TIMEOUT", "15s")
+        yield
+
+
 @pytest.fixture
 def traefik(cluster, git, argocd, tmp_path):
     """Return the Traefik of a homelab in which an ApplicationSet deploys each folder, Traefik's too."""
