@@ -201,12 +201,13 @@ def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
     applications = seen(facts.argocd_applications)
     tracked_here = set(_find_tracked_here(facts))
     own_names = {application.destination_cluster for application in tracked_here} - {REMOTE}
-    is_stopped = _is_controller_stopped(facts)
+    stopped = _list_stopped_namespaces(facts)
     failing_sets = {(item.namespace, item.name) for item in seen(facts.application_sets) if item.has_error is True}
     for application in applications:
         located = application
         if application.destination_cluster in own_names or (tracked_here and application in tracked_here):
             located = msgspec.structs.replace(application, destination_cluster=IN_CLUSTER)
+        is_stopped = application.namespace in stopped
         outdated = _STOPPED if is_stopped else _find_outdated(application, facts.argocd_applications.origin.observed_at)
         if outdated:
             yield _distrust(msgspec.structs.replace(located, health=Text("Unknown")), outdated)
@@ -245,11 +246,12 @@ def _find_outdated(application: GitopsApplication, now: datetime | None) -> Miss
     return None
 
 
-def _is_controller_stopped(facts: FactSet) -> bool:
-    """Return whether it has workloads, and none has a ready pod. It may also run outside the cluster."""
+def _list_stopped_namespaces(facts: FactSet) -> set[str]:
+    """Return the namespaces that have an application controller, but none with a ready pod."""
     workloads = seen(facts.stateful_sets, facts.deployments)
     controllers = [workload for workload in workloads if workload.tracking.name == "argocd-application-controller"]
-    return bool(controllers) and all(controller.ready == 0 for controller in controllers)
+    running = {controller.namespace for controller in controllers if controller.ready}
+    return {controller.namespace for controller in controllers if controller.namespace not in running}
 
 
 def _find_tracked_here(facts: FactSet) -> Iterator[GitopsApplication]:

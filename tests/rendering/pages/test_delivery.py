@@ -120,14 +120,17 @@ def test_equal_versions_do_not_replace_a_stale_comparison():
     assert "1 more wasn't compared" in show(stale)
 
 
-@pytest.mark.parametrize("ready", [0, 1])
-def test_a_controller_without_a_ready_pod_compares_nothing(ready):
+@pytest.mark.parametrize(
+    ("namespace", "ready", "is_down"), [("argocd", 0, True), ("argocd", 1, False), ("old", 0, False)]
+)
+def test_a_controller_without_a_ready_pod_compares_nothing(namespace, ready, is_down):
     labels = {"app.kubernetes.io/name": "argocd-application-controller"}
     controller = workload("StatefulSet", "controller", ready=ready, labels=labels)
+    controller["metadata"]["namespace"] = namespace
     private = read_objects([argo_application(), workload(), controller])
     for facts in (private, public(private)):
-        assert ("application controller isn't running" in show(facts)) == (ready == 0)
-        assert ("Nothing was compared with Git" in show(facts)) == (ready == 0)
+        assert ("application controller isn't running" in show(facts)) == is_down
+        assert ("Nothing was compared with Git" in show(facts)) == is_down
 
 
 def test_a_hidden_application_is_not_listed_as_stale():
