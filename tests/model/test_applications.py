@@ -308,3 +308,8 @@ def test_a_stranger_with_a_service_is_no_part_of_the_release_beside_it(namespace
     release = deployment(f"{namespace}/web", annotations=HELM | {"meta.helm.sh/release-namespace": namespace})
     seen = find(release, deployment(f"{namespace}/broker", ownerReferences=owners), service(f"{namespace}/broker"))
     assert {name: parts(one) for name, one in seen.items()} == {"broker": ["broker"], "shop": ["web"]}
+
+
+def test_one_tool_is_no_part_of_another_whose_namespace_it_uses() -> None:
+    seen = find(*(make(f"kafka/{name}") for name in ("kafka", "prometheus") for make in (deployment, service)))
+    assert list(seen) == ["kafka", "prometheus"]

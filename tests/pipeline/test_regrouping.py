@@ -203,3 +203,15 @@ def test_a_hidden_workload_hides_the_application_that_takes_it_in():
     facts = read_objects([*program("default/quokka-web", "acme/a:1"), *program("default/quokka-sync", "acme/b:1")])
     assert list_shown(facts) == ["quokka"]
     assert list_shown(public(facts, names=Choice(hide=("quokka-sync",), others="publish"))) == []
+
+
+def test_a_new_name_publishes_nothing_else(corrected):
+    facts = public(corrected(rename={"shop": "quokka", "sessions": "wombat"}))
+    assert b"quokka" not in encode_snapshot(facts)
+    assert "wombat" in list_shown(facts)
+
+
+def test_a_hidden_namespace_does_not_hide_namesakes_elsewhere():
+    places = ("zebra/immich", "zebra/jellyfin", "jellyfin/jellyfin")
+    facts = read_objects([item for place in places for item in program(place, "nginx:1")])
+    assert list_shown(public(facts, names=Choice(hide=("zebra",)))) == ["jellyfin"]

@@ -200,7 +200,11 @@ def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application
 def _judge_whole_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     """Return its health. What the owner has merged into it has a controller of its own, which may know worse."""
     verdicts = [judge_health(part, facts) for part in (draft, *draft.merged)]
-    return min(verdicts, key=lambda verdict: name_status(verdict) not in ("Degraded", "Missing"))
+    for status in ("Degraded", "Missing", "Unknown", "Progressing"):
+        for verdict in verdicts:
+            if name_status(verdict) == status:
+                return verdict
+    return verdicts[0]
 
 
 def _compare_whole(draft: Draft, facts: FactSet, main_image: str) -> Shown[Comparison] | NotKnown:

@@ -9,8 +9,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.model.gathering import outline
 
-Descent = tuple[str, tuple[str, str]]
-"""The name of an application, with namespace and name of another that it has objects of."""
+Descent = tuple[tuple[str, str], tuple[str, str]]
+"""Namespace and name of an application, and of another that it has objects of."""
 
 
 def record_groups(facts: FactSet) -> FactSet:
@@ -25,15 +25,17 @@ def list_lineage(facts: FactSet) -> Iterator[Descent]:
     units = {f"{unit.kind}/{unit.name}": unit for unit in declarations}
     for declared in declarations:
         unit = units.get(declared.parent)
+        own = (declared.runs_in or declared.namespace, declared.name)
         for name in declared.former_names:
             home = unit if unit and unit.name == name else declared
-            yield declared.name, (home.namespace, name)
-            yield declared.name, (home.runs_in, name)
+            yield own, (home.namespace, name)
+            if home.runs_in:
+                yield own, (home.runs_in, name)
     cluster = attempt(lambda: outline(facts))
     for draft in () if isinstance(cluster, Missing) else cluster.drafts:
-        yield from ((draft.name, place) for place in draft.former)
+        yield from (((draft.namespace, draft.name), place) for place in draft.former)
     for correction in facts.corrections:
-        _, whole = correction.application
-        yield from ((whole, place) for place in correction.merged)
+        namespace, _ = correction.application
+        yield from ((correction.application, place) for place in correction.merged)
         if correction.name:
-            yield correction.name, correction.application
+            yield (namespace, correction.name), correction.application

@@ -219,7 +219,10 @@ class Names:
     def _inherit(self, lineage: Iterable[Descent]) -> frozenset[str]:
         """Keep private what has objects of a private application, and return the keys of those names."""
         heirs = set()
-        for name, (namespace, former) in lineage:
+        for (home, name), (namespace, former) in lineage:
+            is_only_by_namespace = former == namespace or not any(map(self.is_kept_private, _list_runs(former)))
+            if home == namespace and self.is_hidden(home) and is_only_by_namespace:
+                continue  # that still hides it, and spares its namesakes elsewhere
             was_hidden = any(
                 is_hidden(text) or any(map(self.is_hidden, _list_runs(text))) for text in (namespace, former)
             )

@@ -13,6 +13,7 @@ from kubefolio.facts.grouping.family import Family, list_mains, unite
 from kubefolio.facts.grouping.members import Bond, Group, Member, MemberKey, is_telling
 from kubefolio.facts.kinship import (
     is_collection,
+    is_companion,
     is_component,
     is_product,
     is_same_name,
@@ -51,14 +52,24 @@ def group_synced(members: Sequence[Member], unit: str, *, is_step: bool) -> list
 
 def group_unmarked(members: Sequence[Member], namespace: str) -> list[Group]:
     """Return the applications of a namespace, among members that no controller, release or label accounts for."""
-    families = _find_families(members, namespace)
+    strangers = [Family(member.title, (member,)) for member in members if _is_stranger(member, namespace)]
+    families = _find_families([member for member in members if not _is_stranger(member, namespace)], namespace)
     applications = [family for family in families if family.head.is_application]
     if not applications and _is_one_namespace(families, namespace):
         families = [replace(family, name=namespace) for family in unite(families, namespace, "namespace")]
     elif len(applications) == 1 and (is_telling(namespace) or namespace == applications[0].name):
         helpers = [family for family in families if family in applications or not family.head.has_service]
         families = _unite_some(families, helpers, applications[0].name, "namespace")
-    return [family.as_group() for family in families]
+    return [family.as_group() for family in (*families, *strangers)]
+
+
+def _is_stranger(member: Member, namespace: str) -> bool:
+    """Return whether one tool serves from the namespace of another, like Prometheus in `kafka`."""
+    host = find_known(namespace)
+    if host is None or host.group == "people" or not member.has_service or is_collection(namespace):
+        return False
+    is_helper = not is_telling(member.title) or is_companion(member.title) or is_similar_name(member.title, namespace)
+    return not is_helper and find_known(member.title) not in (None, host)
 
 
 def split_off(members: Iterable[MemberKey], names: Sequence[str]) -> list[Group]:
