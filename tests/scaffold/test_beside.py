@@ -11,6 +11,8 @@ from benchmarks.facts import read_objects
 from kubefolio.cli import main
 from kubefolio.cli.deploy.add import TargetCluster, add_deploy
 from kubefolio.cli.deploy.argocd import check_application, read_application
+from kubefolio.scaffold.own_build import list_line_changes
+from kubefolio.scaffold.release import choose_image
 from kubefolio.scaffold.repository import find_repository, name_image
 from tests.model.manifests import deployment, thing
 from tests.real.servers import helm
@@ -224,6 +226,27 @@ def test_the_release_takes_no_name_of_something_else(present, name):
     assert read_application().name == read_application().namespace == name
 
 
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("uvx zensical build --clean", "install && build"),
+        ("uv sync && uv run --frozen mkdocs build", "uv sync && install && build"),
+        (".venv/bin/mkdocs build -f notes/mkdocs.yml", "(cd notes && install && build)"),
+        ("docker run -v .:/docs zensical/zensical build", "install && build"),
+        ("mkdocs gh-deploy --force", "install && KUBEFOLIO_FROM=snapshot.json mkdocs gh-deploy --force"),
+    ],
+)
+def test_a_workflows_build_is_replaced_with_what_starts_it(old, new):
+    Path(".github/workflows/image.yml").write_text(f"- run: {old}")
+    *_, change = list_line_changes(find_repository(), "install && build", "site")
+    assert change.new == f"- run: {new}"
+
+
+def test_an_image_from_a_containerfile_keeps_its_name_to_itself():
+    Path("Dockerfile").rename("Containerfile")
+    assert choose_image(find_repository()) == "ghcr.io/me/notes/kubefolio"
+
+
 def test_the_route_of_the_old_site_is_named():
     ingress = thing("networking.k8s.io/v1", "Ingress", "web/old", {"rules": [{"host": HOST}]})
     findings = add_deploy("argocd", HOST, TargetCluster(read_objects([ingress])), asks=False)
@@ -249,4 +272,5 @@ def test_doctor_ticks_only_our_application_at_the_last_commit():
     ]
     assert "deploys something else" in check(application(REMOTE, "k8s")).text
     assert "at an older commit" in check(synced_to("HEAD~")).text
+    assert "doesn't have" in check(synced_to("a" * 40)).text
     assert check(synced_to("HEAD")).level == "ok"

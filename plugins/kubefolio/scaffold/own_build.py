@@ -7,12 +7,17 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
 
+from kubefolio.config.overrides import FROM
+from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.scaffold.layout import is_ours, list_own_pipelines, read_if_there
 from kubefolio.scaffold.repository import Repository
 
 _BUILD = re.compile(
-    r"(?:python3? -m |(?:uv|poetry|pipenv) run )?(?:mkdocs|properdocs|zensical) build(?P<options>(?: +[^\s&;|\\#]+)*)"
+    r"(?:(?:uvx|(?:uv|poetry|pipenv|pipx|docker) run) [^&;|]*?|\S*python3? -m )?"
+    r"(?:[\w./-]*/)?(?:mkdocs(?:-material)?|properdocs|zensical) build(?P<options>(?: +[^\s&;|\\#]+)*)"
 )
+"""A build with what starts it."""
+_DEPLOY = re.compile(r"(?:python3? -m )?(?:mkdocs gh-deploy|mike deploy)\b")
 _NO_COMMAND = re.compile(r"\s*(#|(- )?name:)")
 _OLD_PYTHON = re.compile(r"(python:|python-version: *[\"']?)3\.(?:[6-9]|10)\b(?:\.\d+)?")
 _COPIES_ALL = re.compile(r"^(COPY|ADD) +(--\S+ +)*\./? ", re.MULTILINE)
@@ -33,7 +38,8 @@ def list_line_changes(repository: Repository, command: str, site_dir: str) -> It
     dockerfiles = sorted({*Path().glob("*Dockerfile*"), *Path().glob("Containerfile")})
     for file in (*dockerfiles, *list_own_pipelines(repository)):
         text = read_if_there(file)
-        if is_ours(file) or not _BUILD.search(text):
+        is_of_other_site = repository.slug and file not in dockerfiles and repository.folder not in text
+        if is_ours(file) or is_of_other_site or not (_BUILD.search(text) or _DEPLOY.search(text)):
             continue
         lines = dict(enumerate(text.splitlines(), 1))
         changed = {number: _change_line(line, command, site_dir) for number, line in lines.items()}
@@ -58,6 +64,9 @@ def _find_run(lines: dict[int, str]) -> int:
 def _change_line(line: str, command: str, site_dir: str) -> str:
     if _NO_COMMAND.match(line):
         return line
+    if (deploy := _DEPLOY.search(line)) and FROM not in line:
+        install = command.partition(" && ")[0]
+        return line.replace(deploy[0], f"{install} && {FROM}={PUBLIC_FILE} {deploy[0]}")
     build = _BUILD.search(line)
     if not build:
         return _OLD_PYTHON.sub(r"\g<1>3.13", line)

@@ -78,7 +78,7 @@ def copy_own_requirements() -> list[Line]:
 
 def _refuse_unfit(line: Line, file: Path) -> None:
     if _PASSWORD.search(line.requirement):
-        raise SettingsError(f"{file}: a URL has a password, which would be in the image. Write it as ${{VARIABLE}}")
+        raise SettingsError(f"{file}: a URL has a password, which would be in the image. Put a wheel into vendor/")
     if _LOCAL.match(line.requirement) and not re.fullmatch(r"(\./)?vendor/[^/]+\.whl", line.requirement):
         raise SettingsError(f"{file}: {line.requirement} isn't in the image. Name its Git URL, or a wheel in vendor/")
     if ";" in line.requirement:  # it may be for another Python or system
@@ -110,6 +110,10 @@ def _list_used() -> Iterator[str]:
     for package in metadata.distributions():
         if any(entry.name in names.get(entry.group, ()) for entry in package.entry_points):
             yield f"{package.name}=={package.version}"
+    modules = {str(name).partition(".")[0] for name in names["markdown.extensions"] if "." in str(name)}
+    for module in modules - {"kubefolio", "markdown", "pymdownx"}:  # the search is slow, and these are locked
+        for name in metadata.packages_distributions().get(module, ()):
+            yield f"{name}=={metadata.version(name)}"
 
 
 def _read_lines(file: Path) -> list[Line]:

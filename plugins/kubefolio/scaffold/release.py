@@ -8,7 +8,7 @@ from pathlib import Path
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
-from kubefolio.scaffold.layout import find_builder_dockerfile
+from kubefolio.scaffold.layout import is_ours
 from kubefolio.scaffold.repository import Repository, find_repository, name_image, to_https, to_slug
 from kubefolio.scaffold.vendor import CHART
 
@@ -57,6 +57,7 @@ def choose_image(repository: Repository) -> str:
     image = name_image(repository.url)
     if repository.slug:
         image += f"/{repository.slug}"
-    if find_builder_dockerfile() != "Dockerfile":
+    recipes = [*Path().glob("*Dockerfile"), *Path().glob("*/Dockerfile"), *Path().glob("Containerfile")]
+    if not all(map(is_ours, recipes)):
         image += "/kubefolio"
     return image

@@ -125,6 +125,9 @@ def _check_health(live: GitopsApplication, facts: FactSet, kubectl: str) -> Find
         return Finding("warning", f"Application {live.name} was synced, but {delivery.not_compared.missing}", "Argo CD")
     if live.sync == "Synced" and live.health == "Healthy":
         is_commit = re.fullmatch(r"[0-9a-f]{40,64}", live.revision)
+        if is_commit and not run("git", "cat-file", "-t", live.revision):
+            text = f"Application {live.name} is healthy, at a commit that this clone doesn't have"
+            return Finding("warning", text, "Argo CD", next="git pull")
         if is_commit and run("git", "rev-list", f"{live.revision}..HEAD", "--", "."):
             return Finding("warning", f"Application {live.name} is healthy, but at an older commit", "Argo CD")
         return Finding("ok", f"Application {live.name} is synced and healthy", "Argo CD")
