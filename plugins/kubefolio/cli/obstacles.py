@@ -104,7 +104,9 @@ class Obstacles:
         if site.settings.edition == "private":
             return site.edition.clusters
         try:
-            return read_site(replace(site.settings, edition="private"), datetime.now(UTC)).clusters
+            return read_site(
+                replace(site.settings, edition="private"), datetime.now(UTC), catalogue=site.catalogue
+            ).clusters
         except KubefolioError:
             return site.edition.clusters
 

@@ -12,7 +12,7 @@ def _forwarder(name: str, repository: str, *charts: str) -> Forwarder:
     )
 
 
-FORWARDERS = (
+TUNNELS = (
     _forwarder("frp", "frpc", "frpc"),
     _forwarder("inlets", "inlets|inlets-pro", "inlets-operator"),
     _forwarder("ngrok", "ngrok/ngrok|ngrok-operator", "ngrok-operator"),
@@ -21,6 +21,9 @@ FORWARDERS = (
     _forwarder("rathole", "rathole"),
     _forwarder("towonel", "towonel-agent", "towonel-agent", "towonel-operator"),
     _forwarder("zrok", "openziti/zrok"),
+)
+FORWARDERS = (
+    *TUNNELS,
     _forwarder("APISIX", "apache/apisix", "apisix"),
     _forwarder("Contour", "contour", "contour"),
     _forwarder("Emissary", "emissary", "emissary-ingress"),

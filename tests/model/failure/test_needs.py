@@ -84,3 +84,10 @@ def test_public_totals_include_the_users_of_a_hidden_application():
     shown = public(facts, names=Choice(hide=(redactor(facts).names.alias_of("ledger"),), others="publish"))
     assert forecast_failures(shown).survivors == 0
     assert measure(shown)["applications_down"].value == 2
+
+
+def test_a_stated_port_may_not_need_the_tunnel():
+    game = served("game", "cellar")
+    game[-1]["spec"]["type"] = "NodePort"
+    facts = cluster(NODES, game, app("tunnel", "attic", image=TUNNEL, **PINNED))
+    assert judge(state_exposure(facts, StatedExposure(internet=("service/game/game",))))["game"] == "unknown"

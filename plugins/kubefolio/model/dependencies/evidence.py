@@ -107,8 +107,12 @@ class Evidence:
         if way.zone == "inside":
             return
         for hop in way.hops:
-            if is_tunnel_hop(hop) and (tunnel := self._find(_IN_GIT, hop.namespace, hop.name)):
+            if not is_tunnel_hop(hop):
+                continue
+            if tunnel := self._find(_IN_GIT, hop.namespace, hop.name):
                 yield Dependency(user, tunnel, "gateway", "tunnel", ("git",))
+            elif tunnel := self._find("workload", hop.namespace, hop.name):  # it told its rules itself
+                yield Dependency(user, tunnel, "gateway", "tunnel", ("cluster",))
         if way.through in ("gateway", "class", "entrypoint", "router") and (entrance := self._find_entrance(way)):
             yield Dependency(user, entrance, "gateway", "gateway", (self._source,))
 
@@ -135,6 +139,7 @@ def _list_keys(application: Application) -> Iterator[tuple[str, ...]]:
     if application.images or application.charts or application.may_have_more:  # not only its settings
         yield "software", software_id(application)
     yield from (("Service", service.namespace, service.name) for service in application.services)
+    yield from (("workload", workload.namespace, workload.name) for workload in application.workloads)
     for route in application.routes:
         yield from (("host", host) for host in route.hosts)
     for child in application.gitops.objects if application.gitops else ():

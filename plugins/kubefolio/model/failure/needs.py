@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Literal
 
 from kubefolio.facts.exposure import Hop, Way
@@ -93,7 +94,10 @@ class _Providers:
         resolvers = [key for key in self._behind["Service", "kube-system", "kube-dns"] if key in replicas]
         resolvers = resolvers or [key for key, group in replicas.items() if is_cluster_dns(group.pods[0])]
         self._dns = Provider("dns", tuple(resolvers))
-        self._tunnels = tuple(key for key, group in replicas.items() if is_tunnel(group.pods[0]))
+
+    @cached_property
+    def _tunnels(self) -> tuple[Key, ...]:
+        return tuple(key for key, group in self._replicas.items() if is_tunnel(group.pods[0]))
 
     def list_needed(self, application: Application, edges: Iterable[Dependency]) -> Iterator[Needed]:
         """Yield what an application needs. Storage is left out, as it's judged volume by volume."""
@@ -115,13 +119,16 @@ class _Providers:
 
     def _find_tunnel(self, way: Way) -> Provider | None:
         """Return the tunnel that a way begins with. The owner's word doesn't say which, so all count."""
-        if not self._tunnels or way.zone == "network":
+        if way.zone == "network" or not (way.through or way.is_stated) or not self._tunnels:
             return None
         if way.hops and is_tunnel_hop(way.hops[0]):
             return Provider("tunnel", self._find_connectors(way.hops[0]))
-        if way.is_stated:
-            return Provider("tunnel", self._tunnels)
-        return Provider("tunnel", self._tunnels, is_certain=False) if way.zone == "unknown" and way.through else None
+        if way.is_stated:  # a port may as well be forwarded by a router
+            return Provider("tunnel", self._tunnels, is_certain=way.through not in ("service", "nodes"))
+        has_own_address = way.through in ("nodes", "tailnet") or any(hop.kind == "Service" for hop in way.hops)
+        if way.zone == "internet" and has_own_address:
+            return None
+        return Provider("tunnel", self._tunnels, is_certain=False)
 
     def _find_connectors(self, hop: Hop) -> tuple[Key, ...]:
         beside = [key for key in self._tunnels if key[1] == hop.namespace]

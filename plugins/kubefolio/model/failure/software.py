@@ -1,15 +1,18 @@
 """What's known about software that matters when a node fails."""
 
 from collections.abc import Iterable
+from itertools import chain
 from typing import Literal
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod
+from kubefolio.integrations import cloudflare_tunnel, other_forwarders
 
 _DNS = ("coredns/coredns", "k8s-dns-kube-dns")
-_TUNNELS = ("cloudflare/cloudflared", "fosrl/newt", "frpc", "inlets-pro", "ngrok/ngrok", "rathole", "openziti/zrok")
+_FORWARDERS = (*cloudflare_tunnel.INTEGRATION.forwarders, *other_forwarders.TUNNELS)
+_TUNNELS = tuple(chain.from_iterable(tunnel.repositories for tunnel in _FORWARDERS))
 _AUTOSCALERS = ("autoscaling/cluster-autoscaler", "karpenter/controller")
 _WITH_QUORUM = ("cockroach", "consul", "etcd", "mariadb-galera", "percona-xtradb-cluster", "zookeeper", "cp-zookeeper")
 _MAYBE_WITH_QUORUM = (

@@ -106,6 +106,8 @@ def _describe_way(way: Way, application: Application) -> _Path:
     tunnel = next((if_public(hop.name) or hop.kind for hop in way.hops if is_tunnel_hop(hop)), "")
     if tunnel and way.through == "tunnel":
         return _Path(way.zone, tunnel, "")
+    if way.through == "entrypoint":  # most routes are on several
+        return _Path(way.zone, tunnel, "Traefik")
     return _Path(way.zone, tunnel, if_public(name_door(way, application).strip()) or tr("Gateway"))
 
 

@@ -45,7 +45,10 @@ _COSTS: dict[RemedyKind, str] = {
         "It takes the disk space again. Change the volumes themselves, not only their StorageClass."
     ),
     "spread": mark("The pods restart. With required anti-affinity, a rollout needs a spare node."),
-    "replica": mark("It doubles the requests, and needs anti-affinity to stay on another node."),
+    "replica": mark(
+        "It doubles the requests, and needs anti-affinity to stay on another node. "
+        "A proxy can't get its own ACME certificates then."
+    ),
     "instance": mark("It doubles the requests and the disk space. A failover may lose the last writes."),
     "control-plane": mark(
         "Each needs memory and a fast disk for etcd, and must go on taking pods. The API needs a shared address."
