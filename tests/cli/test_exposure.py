@@ -68,6 +68,14 @@ def test_the_rest_never_includes_what_a_tunnel_reaches():
     assert zones(answer(facts, "none")) == ["network", "internet"]
 
 
+def test_a_host_that_the_tunnel_leaves_out_is_suggested_without_its_entrance():
+    rules = [{"hostname": "blog.example.org", "service": "https://traefik.traefik"}]
+    assert (
+        shop(cluster(ingress("traefik", ""), *BLOG, rules=rules)).exposure.setting
+        == f'exposure: {{network: ["{HOST}"]}}'
+    )
+
+
 def test_no_line_on_a_page_makes_another_route_private():
     for application in applications(cluster(*HIDDEN)):
         stated = yaml.safe_load(application.exposure.setting)["exposure"]

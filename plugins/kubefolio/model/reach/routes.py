@@ -186,8 +186,9 @@ class RouteJudge:
         tunnels = self._wiring.tunnels
         if has_record and (tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)):
             yield Way("internet")
+        services = attachment.entrance.services if attachment.entrance.is_exact else ()
         for tunnel, rules in self._wiring.forwarded:
-            way = Way("internet", hops=(tunnel.hop,))
+            way = Way("internet", hops=(tunnel.hop, *(hop("Service", service) for service in services)))
             for rule in tunnel.forward(host):
                 if self._wiring.leads_to(rule, attachment.entrance):
                     if _fits_port(rule, attachment):

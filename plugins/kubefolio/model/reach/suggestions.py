@@ -22,18 +22,22 @@ _INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
 def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
     """Return the owner's option with entries for some unknown ways, and for all that `internet` would close."""
     stated = located.exposure or StatedExposure()
-    entries = list(_list_closed_by_omission(located))
+    internet = [*(stated.internet or ()), *_list_closed_by_omission(located)]
+    network = list(stated.network)
     for way in [way for way in ways if not way.is_entrance] or ways:  # its routes stand for a gateway
-        if way.reason in _ABOUT_ENTRANCE:
-            entries.append(name_entry(way))
+        entrance = name_entry(way)
+        exact = replace(way, hosts=tuple(host for host in way.hosts if "*" not in host))
+        if entrance in _list_inward_entrances(located):
+            network.append(entrance)
+        elif way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):
+            network += filter(is_entry, exact.hosts)
+        elif way.reason in _ABOUT_ENTRANCE:
+            internet.append(entrance)
         elif not (_is_behind_tunnel(way) and _is_route(way)):
-            entries += name_exactly(replace(way, hosts=tuple(host for host in way.hosts if "*" not in host)))
-    inward = _list_inward_entrances(located)
-    internet = dict.fromkeys([*(stated.internet or ()), *(entry for entry in entries if entry not in inward)])
-    network = dict.fromkeys([*stated.network, *(entry for entry in entries if entry in inward)])
-    if not internet and not network:
+            internet += name_exactly(exact)
+    if not internet and len(network) == len(stated.network):
         return format_option(["service/NAMESPACE/NAME"])
-    return format_option(internet, network)
+    return format_option(dict.fromkeys(internet) or stated.internet, dict.fromkeys(network))
 
 
 def name_exactly(way: Way) -> list[str]:
@@ -80,3 +84,13 @@ def _list_inward_entrances(located: FactSet) -> set[str]:
     ways = [way for way in _list_route_ways(located) if _INWARD_NAME.search(way.entrance)]
     others = (way for way in ways if way.zone != "network" and way.reason != NO_ADDRESS)
     return set(map(name_entry, ways)) - set(map(name_entry, others))
+
+
+@once
+def _list_tunnelled_entrances(located: FactSet) -> set[str]:
+    """Return the entrances whose public hosts are known from the rules of tunnels."""
+    tunnels = list_tunnels(located)
+    if tunnels.hidden:
+        return set()
+    hops = {tunnel.hop for tunnel in tunnels.readable}
+    return {name_entry(way) for way in _list_route_ways(located) if not hops.isdisjoint(way.hops)}
