@@ -31,6 +31,10 @@ class Program(Protocol):
     def ports(self) -> Sequence[_Port] | None:
         """Return the ports that it declares."""
 
+    @property
+    def probed_port(self) -> int | None:
+        """Return the port that its HTTP probe asks."""
+
 
 def list_flags(container: Program) -> Iterator[tuple[str, str]]:
     """Yield name and value of each `--name=value` or `--name value`; a flag without a value is `true`."""

@@ -25,8 +25,8 @@ INGRESS_CLASS = "cloudflare-tunnel"
 _ORIGIN = re.compile(r"(?P<scheme>[a-z]+)://(?P<host>[^/]+?)(:(?P<port>[0-9]{1,5}))?(/.*)?")
 _OWN_ANSWERS = ("http_status:", "hello_world", "hello-world")
 _PORTS = {"http": 80, "https": 443}
-_DEFAULT_METRICS = "0.0.0.0:20241"
-"""The first address that upstream's image tries."""
+_DEFAULT_METRICS_PORT = 20241
+"""The first that upstream's image tries."""
 _OPEN_ADDRESS = re.compile(r"(?!localhost|127\.|\[::1\]).*:(?P<port>[1-9][0-9]{0,4})")
 
 
@@ -36,7 +36,8 @@ def read_cloudflared(container: Program) -> Cloudflared | None:
         return None
     flags = dict(list_flags(container))
     variables = read_variables(container)
-    address = _OPEN_ADDRESS.fullmatch(flags.get("metrics") or variables.get("TUNNEL_METRICS") or _DEFAULT_METRICS)
+    unnamed = f":{container.probed_port or _DEFAULT_METRICS_PORT}"  # its file may set it, and probes use the same port
+    address = _OPEN_ADDRESS.fullmatch(flags.get("metrics") or variables.get("TUNNEL_METRICS") or unnamed)
     number = int(address["port"]) if address else None
     names = (port.name for port in container.ports or () if port.container_port == number)
     return Cloudflared(

@@ -94,6 +94,13 @@ PATHS = {
         traefik("Middleware", "a.b", {}),
         ingress("traefik", annotations={"traefik.ingress.kubernetes.io/router.middlewares": "shop-a.b@kubernetescrd"}),
     ),
+    "providers in a file": ("unknown", *running(args=["--log.level=INFO"]), ingress_route()),
+    "allow list by a header": (
+        "unknown",
+        *running(),
+        traefik("Middleware", "lan", {"ipAllowList": {"sourceRange": [HOME], "ipStrategy": {"depth": 1}}}),
+        ingress_route("lan"),
+    ),
     "bouncer": ("internet", *running("--experimental.plugins.bouncer.version=v1"), *plugin("bouncer")),
     "other plugin": ("unknown", *running("--experimental.plugins.ddns.version=v1"), *plugin("ddns")),
     "plugin that isn't loaded": ("inside", *running(), *plugin("bouncer")),

@@ -99,6 +99,7 @@ class SecurityWire(ContextWire):
 
 class HostWire(Wire):
     host: str = ""
+    port: int | str | None = None
 
 
 class HandlerWire(Wire):

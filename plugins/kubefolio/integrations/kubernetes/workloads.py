@@ -185,6 +185,15 @@ class ContainerWire(ConfinementWire):
     restart_policy: str = ""
     volume_mounts: msgspec.Raw = msgspec.Raw(b"")
 
+    @property
+    def probed_port(self) -> int | None:
+        """Return the port that its HTTP probe asks."""
+        probe = self.liveness_probe or self.readiness_probe
+        asked = probe.http_get.port if probe and probe.http_get else None
+        if isinstance(asked, str):
+            return next((port.container_port for port in self.ports or () if port.name == asked), None)
+        return asked
+
 
 def containers(found: list[ContainerWire] | None, pod: UserWire | None) -> tuple[Container, ...]:
     return tuple(_container(wire, wire.security_context or SecurityWire(), pod or UserWire()) for wire in found or ())

@@ -153,8 +153,10 @@ def _read_sign_in(address: str | None, basic: Wire | None, digest: Wire | None) 
     return BASIC_AUTH if basic or digest else name_external_auth(address)
 
 
-def _read_clients(ranges: list[str] | None, older_name: list[str] | None) -> Clients:
-    return classify_clients(ranges or older_name or ())
+def _read_clients(ranges: list[str] | None, older_name: list[str] | None, depth: int | None = None) -> Clients:
+    """Return whom an allow list admits. With a depth, a header decides in place of the client's address."""
+    clients = classify_clients(ranges or older_name or ())
+    return "listed" if depth and clients == "private" else clients
 
 
 class _MirroringWire(NamedWire):
@@ -216,7 +218,7 @@ def _describe_route(rules: object, *parents: str) -> dict[str, str | Conversion]
 
 
 TRAEFIK_ROUTE = _describe_route(list[_RuleWire], "spec.parentRefs")
-_CLIENTS = convert(_read_clients, "spec.ipAllowList.sourceRange", "spec.ipWhiteList.sourceRange")
+_RANGES = ("spec.ipAllowList.sourceRange", "spec.ipWhiteList.sourceRange")
 
 INTEGRATION = Integration(
     name="Traefik",
@@ -244,7 +246,7 @@ INTEGRATION = Integration(
             "middlewares",
             f"{TRAEFIK} Middleware",
             sign_in=convert(_read_sign_in, "spec.forwardAuth.address", "spec.basicAuth", "spec.digestAuth"),
-            clients=_CLIENTS,
+            clients=convert(_read_clients, *_RANGES, "spec.ipAllowList.ipStrategy.depth"),
             chain=convert(_name_middlewares, NAMESPACE, "spec.chain.middlewares"),
             labels=LABELS,
             plugins=convert(_name_plugins, "spec.plugin"),
@@ -255,7 +257,7 @@ INTEGRATION = Integration(
             "tcp_middlewares",
             f"{TRAEFIK} MiddlewareTCP",
             sign_in=constant(""),
-            clients=_CLIENTS,
+            clients=convert(_read_clients, *_RANGES),
             chain=constant(()),
             labels=LABELS,
             plugins=constant(()),

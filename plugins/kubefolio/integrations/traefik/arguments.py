@@ -32,6 +32,8 @@ def read_traefik(container: Program) -> Traefik | None:
         return _UNREAD
     sections = _group(flags, "providers")
     providers = [_read_provider(name, own) for name, own in sections.items() if own.get("") != "false"]
+    if options and not providers:  # they must be in a file
+        return _UNREAD
     if not any(provider.name.startswith("kubernetes") for provider in providers):
         return None
     entry_points = [_read_entry_point(name, own, container) for name, own in _group(flags, "entrypoints").items()]

@@ -140,7 +140,7 @@ def list_instances(facts: FactSet) -> list[Instance] | None:
     """Return the Traefiks that run; None if there's no complete picture of them."""
     readable = [instance for instance in _list_all(facts) if instance.settings.entry_points]
     running = [instance for instance in readable if instance.workload.desired]
-    is_complete = not facts.deployments.gap() and not list_unread_services(facts)
+    is_complete = not (facts.deployments.gap() or facts.daemon_sets.is_forbidden or list_unread_services(facts))
     # Without an entrance, something that we don't follow leads to it, such as a sidecar.
     are_reached = all(any(instance.entrances.values()) for instance in running)
     has_services = not any(facts.services.gap(instance.workload.namespace) for instance in running)

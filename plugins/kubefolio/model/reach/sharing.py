@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
+from functools import cache
 from typing import NamedTuple
 
 from kubefolio.integrations.entrances import Attachment, Entrance
@@ -52,6 +53,7 @@ class SharedPorts:
     def __init__(self, attachments: Iterable[Attachment]) -> None:
         self._names = defaultdict[Port, set[str]](set)
         self._by_host = defaultdict[str, set[Port]](set)
+        self.find_serving = cache(self._find_serving)
         for attachment in attachments:
             entrance = attachment.entrance
             ports = list_ports(attachment)
@@ -67,7 +69,7 @@ class SharedPorts:
         """Return what other routes call the ports of a rule."""
         return set().union(*(self._names.get(port, ()) for port in list_ports(attachment)))
 
-    def find_serving(self, pattern: str) -> set[Port]:
+    def _find_serving(self, pattern: str) -> set[Port]:
         """Return the ports with a rule that names a host, or one that matches a pattern."""
         if "*" not in pattern:
             return self._by_host.get(pattern.lower(), set())

@@ -1,5 +1,6 @@
 """Ask cloudflared for its current rules, at `/config` on its metrics port."""
 
+import time
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from http import HTTPStatus
@@ -24,6 +25,7 @@ _LIMITS = Limits(read_s=5, total_s=10, max_bytes=4 * 1024**2)
 _SAMPLES_PER_REPLICA = 8
 """A Service picks a pod for each connection. This many miss one of two replicas once in 30,000 times."""
 _MAX_SAMPLES = 64
+_SAMPLING_S = 30
 _Rules = tuple[TunnelRule, ...]
 
 
@@ -83,7 +85,8 @@ def ask_named(facts: FactSet, urls: Sequence[str], api: Connection | None) -> tu
         named = [connector for connector in connectors if short in connector.urls]
         for connector in named:
             settings = structs.replace(connector.settings, is_relied_on=True)
-            answers.append(ask(facts, replace(connector, settings=settings), api))
+            services = connector.services[connector.urls.index(short) :] or connector.services  # the named one first
+            answers.append(ask(facts, replace(connector, settings=settings, services=services), api))
         if not named:
             problems.append(f"no cloudflared runs with its metrics at {url}. Correct sources.kubernetes.tunnels")
     problems += [
@@ -151,7 +154,8 @@ def advise_service(connector: Connector) -> str:
 def _sample(connection: Connection, path: str, connector: Connector) -> list[bytes]:
     replicas = connector.workload.desired
     samples = min(replicas * _SAMPLES_PER_REPLICA, _MAX_SAMPLES) if replicas > 1 else 1
-    return [connection.get(path) for _ in range(samples)]
+    deadline = time.monotonic() + _SAMPLING_S
+    return [connection.get(path, deadline) for _ in range(samples)]
 
 
 def _parse(body: bytes, connector: Connector) -> _Rules | None:
