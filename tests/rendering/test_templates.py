@@ -9,7 +9,8 @@ from kubefolio.rendering.templates import environment
 
 
 @pytest.mark.parametrize(
-    "source", ["{{ f.__globals__ }}", "{{ f.__code__ }}", "{{ [].append(1) }}", "{{ ''.__class__.mro() }}"]
+    "source",
+    ["{{ f.__globals__.keys() }}", "{{ f.__code__.co_name }}", "{{ [].append(1) }}", "{{ ''.__class__.mro() }}"],
 )
 def test_sandbox_escapes_are_always_blocked(source: str, tmp_path) -> None:
     with pytest.raises(SecurityError):

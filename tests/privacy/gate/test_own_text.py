@@ -100,3 +100,8 @@ def test_no_entry_gives_away_a_password_or_a_hidden_name(tmp_path):
     leaks = find_leaks(tmp_path, text, {"index.html": text}, [KnownValue("name", "zebra", "public.yml")])
     entries = [leak.entry for leak in leaks if leak.finding.can_be_accepted]
     assert [entry.partition("-")[0] for entry in entries] == ["credential", "credential"]
+
+
+def test_a_host_that_tags_split_is_a_leak(tmp_path):
+    leaks = find_leaks(tmp_path, "", {"index.html": "<p>See http://nas<b>.</b>lan/ today</p>"})
+    assert [leak.value for leak in leaks] == ["nas.lan"]

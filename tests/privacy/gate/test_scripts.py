@@ -34,8 +34,8 @@ def test_data_blocks_need_no_csp_hash(tmp_path: Path) -> None:
 
 def test_a_page_gets_its_policy_and_keeps_everything_else(tmp_path):
     page = tmp_path / "index.html"
-    page.write_text("<!doctype html><head><title>A</title>")
+    page.write_text("<!doctype html><head><title>A <head></title>")
     add_policies(tmp_path)
     rules = policy().replace("frame-ancestors 'none'; ", "")
     tag = f'<meta http-equiv="Content-Security-Policy" content="{rules}">'
-    assert page.read_text() == f"<!doctype html><head>\n{tag}<title>A</title>"
+    assert page.read_text() == f"<!doctype html><head>\n{tag}<title>A <head></title>"
