@@ -110,7 +110,7 @@ def test_the_image_that_the_job_committed_serves_the_site(pipeline, shop, tmp_pa
     image = pipeline.pull(shop, "nginx")
     with serving(image, tmp_path) as url:
         assert b"Three small computers" in urllib3.request("GET", f"{url}/rack/").data
-        assert b"10.11.3" in urllib3.request("GET", f"{url}/cluster/applications/jellyfin/").data
+        assert b"jellyfin" in urllib3.request("GET", f"{url}/cluster/applications/media/").data
     assert not (image.root / "src").exists()
     assert list((image.root / "srv").rglob("snapshot.json")) == []
 
@@ -130,4 +130,4 @@ def test_the_owners_own_dockerfile_builds_with_the_line_that_init_printed(pipeli
     text = (tmp_path / "Dockerfile").read_text().replace(old, new)
     (tmp_path / "Dockerfile").write_text(re.sub(r"FROM \S+", "FROM localhost/base", text))
     shop.run("bud", *shop.build_options, "--tag=localhost/own", ".", folder=tmp_path)
-    assert (shop.open("localhost/own").root / "var/www/notes/cluster/applications/jellyfin/index.html").exists()
+    assert (shop.open("localhost/own").root / "var/www/notes/cluster/applications/media/index.html").exists()
