@@ -26,7 +26,12 @@ CORRECTED = {
         "scorecard.applications": "it counted applications that no check applies to",
     },
     "1.0.0": {},
-    "1.1.0": {},
+    "1.1.0": {
+        "failure.applications_down": "it left out applications that lose something which they use",
+        **dict.fromkeys(
+            ("gitops.share", "gitops.strays", "gitops.unmanaged"), "it took what the distribution creates for manual"
+        ),
+    },
 }
 """Measures that a release got wrong, and why."""
 NOT_READ = {"projects.description", "history.applications.last.author"}

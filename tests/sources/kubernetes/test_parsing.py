@@ -190,7 +190,8 @@ def test_hosts_of_a_traefik_route_come_from_its_rules() -> None:
     [
         ({"podSelector": {}, "ingress": [{}]}, True, True),
         ({"podSelector": {}}, True, False),
-        ({"podSelector": {"matchLabels": {"a": "b"}}, "ingress": [{"ports": [{}]}]}, False, False),
+        ({"podSelector": {"matchLabels": {"a": "b"}}, "ingress": [{"ports": [{"port": 80}]}]}, False, False),
+        ({"podSelector": {}, "ingress": [{"ports": [{}]}]}, True, True),  # every TCP port
         ({"podSelector": {"matchExpressions": [{}]}, "ingress": [{"from": []}]}, False, True),
     ],
 )
