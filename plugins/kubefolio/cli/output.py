@@ -75,7 +75,7 @@ def show(findings: Sequence[Finding], *, code: int | None = None, err: bool = Fa
     for reported in shown:
         mark, colour = MARKS[reported.level]
         place = f"{reported.file}:{reported.line}: " if reported.line else f"{reported.file}: " if reported.file else ""
-        head, *rest = plain_lines(f"{place}{reported.text}").splitlines()
+        head, *rest = plain_lines(f"{place}{reported.text}").splitlines() or [""]
         area = f"{reported.area:{width}}  " if reported.area and not reported.file else ""
         sign = f"{click.style(mark, fg=colour)} " if mark else ""
         click.echo(f"  {sign}{area}{mark_commands(head)}", err=err)

@@ -57,9 +57,9 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
         server = Thread(target=command.run, args=(content, project, "serve", "--dev-addr", address), daemon=True)
         if listener:
             listener.close()  # Zensical can't take over a socket
-        server.start()
-        on_log(logging.INFO, f"Serving on http://{address}/")
         with suppress(KeyboardInterrupt):
+            server.start()
+            on_log(logging.INFO, f"Serving on http://{address}/")
             while server.is_alive():
                 time.sleep(_POLL_S)
                 before = times
