@@ -5,14 +5,15 @@ They are statically linked, so unpacking them is enough. That takes neither root
 
 from __future__ import annotations
 
-import asyncio
 import hashlib
 import os
 import platform
 import sys
 import tempfile
 from dataclasses import dataclass
+from http.client import HTTPException
 from pathlib import Path
+from urllib.request import urlopen
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "kubefolio-tests"
 """Shared by all checkouts. It's settled on import, before the tests move `XDG_CACHE_HOME` to a temporary folder."""
@@ -92,15 +93,17 @@ def install(package: Package, *, cache: Path = CACHE, channel: str = "conda-forg
     Raises:
         DownloadError: The channel doesn't deliver that package.
     """
-    from rattler import Channel, Client, package_streaming  # noqa: PLC0415  # only installed on Linux
+    from rattler import Channel, package_streaming  # noqa: PLC0415  # only installed on Linux
 
     cache.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=cache) as scratch:
         archive = Path(scratch, package.file)
         url = f"{Channel(channel).base_url}linux-64/{package.file}"
         try:
-            asyncio.run(package_streaming.download_to_path(Client(), url, archive))
-        except (OSError, RuntimeError) as error:
+            # Not with rattler's client: its threads can outlive the interpreter.
+            with urlopen(url, timeout=300) as answer:
+                archive.write_bytes(answer.read())
+        except (OSError, HTTPException) as error:
             raise DownloadError(f"Can't download {package.file}: {error}") from error
         if hashlib.sha256(archive.read_bytes()).hexdigest() != package.sha256:
             raise DownloadError(f"{package.file} from {channel} doesn't have the pinned hash")
