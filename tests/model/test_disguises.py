@@ -96,6 +96,7 @@ def list_verdicts(objects):
         verdicts[claim.name, "backup"] = getattr(world.storage.of(claim).backed_up, "value", None)
     for application in world.applications:
         verdicts[application.name, "health"] = application.health.lower()
+        verdicts[application.name, "version"] = application.version or None
         verdicts[application.name, "zone"] = application.zone
         for rule, finding in world.score(application).findings.items():
             verdicts[application.name, rule] = finding.outcome

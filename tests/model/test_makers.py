@@ -61,6 +61,11 @@ def test_workload_outside_git_is_judged_by_what_made_it(place, metadata, verdict
     assert judge(node(), deployment(place, **metadata)) == verdict
 
 
+def test_a_sealed_secret_in_git_does_not_vouch_for_its_namespace():
+    secrets = synced("secrets", [thing("bitnami.com/v1alpha1", "SealedSecret", "sandbox/token")])
+    assert judge(node(), *secrets, deployment("sandbox/web", ownerReferences=owned_by("Kafka/web"))) == "not known"
+
+
 def test_add_on_only_comes_with_its_own_distribution():
     traefik = deployment("kube-system/traefik", annotations=OF_HELM)
     assert (judge(K3S, traefik), judge(node(), traefik)) == ("not counted", "manual")

@@ -23,6 +23,8 @@ OBJECTS = {kind.field: kind.name for kind in KINDS if issubclass(kind.fact, Trac
 """Kinds besides workloads that people create by hand, by their field of FactSet."""
 
 _API_SERVERS_OWN = ("Service", "default", "kubernetes")
+_KNOWN_KINDS = frozenset((group, kind.name) for kind in KINDS for group in kind.groups)
+"""A route or a sealed secret in Git doesn't vouch for what an operator creates beside it."""
 
 
 @dataclass(frozen=True)
@@ -52,7 +54,7 @@ class Register:
         self.listed: dict[Key, GitopsApplication] = {}
         self._by_mark: dict[tuple[str, str], GitopsApplication] = {}
         self._destinations: set[str] = set()
-        """Namespaces that get custom resources, or a release whose objects aren't listed."""
+        """Namespaces that get unknown custom resources, or a release whose objects aren't listed."""
         for application in delivered:
             if application.is_local:
                 self._add(application)
@@ -60,7 +62,8 @@ class Register:
     def _add(self, application: GitopsApplication) -> None:
         for child in application.objects:
             self.listed[child.kind, child.namespace, child.name] = application
-            if "." in child.group and not child.group.endswith(".k8s.io"):
+            is_custom = "." in child.group and not child.group.endswith(".k8s.io")
+            if is_custom and (child.group, child.kind) not in _KNOWN_KINDS:
                 self._destinations.add(child.namespace)
         if application.kind == "HelmRelease":
             self._destinations.add(application.destination_namespace)

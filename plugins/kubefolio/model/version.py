@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, Untrusted, need
 from kubefolio.facts.delivery import GitopsApplication
-from kubefolio.facts.image import parse_image
+from kubefolio.facts.image import list_origins, parse_image
 from kubefolio.facts.kinship import RUNTIMES, is_same_name
 from kubefolio.facts.repository import Chart, DeclaredApplication
 from kubefolio.facts.software import Software
@@ -155,6 +155,9 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     """Return the images that the catalogue lists for its software, else those of a similar name, else the only one."""
     images = [image for image in list_images(draft) if "-plugin" not in image or "plugin" in draft.name]
     listed = [image for image in images if catalogue.is_image_of(image, software)]
+    # The software is known here, so a name such as `pilot` needs no maker.
+    upstream_names = {parse_image(image).name for image in software.images} if software else set()
+    listed = listed or [image for image in images if upstream_names.intersection(list_origins(image))]
     if listed:
         return listed
     name = plain(draft.name)
