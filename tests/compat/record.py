@@ -69,6 +69,8 @@ def _write(file, comment, content):
 
 
 def _record(release):
+    if (FOLDER / release / "interface.yml").exists():
+        raise SystemExit(f"{release} is recorded already. Set the new version first")
     interface = {
         "commands": {command: _list_flags(command) for command in COMMANDS},
         "options": sorted({*list_fields(Settings), *list_fields(Profile, "portfolio.")}),

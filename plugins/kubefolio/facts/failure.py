@@ -63,6 +63,8 @@ class Advice(msgspec.Struct, frozen=True, omit_defaults=True):
     """Of the worst failure after all steps."""
     loses_control_plane: Public[bool] = False
     """Whether a failure still stops it."""
+    is_cut: Public[bool] = False
+    """Whether the search ended at its limit, so that further changes may help."""
 
 
 class RecordedToll(msgspec.Struct, frozen=True, omit_defaults=True):

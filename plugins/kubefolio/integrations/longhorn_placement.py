@@ -72,9 +72,10 @@ def add_replicas(facts: FactSet, volumes: Collection[str]) -> FactSet:
     sizes = {volume.name: volume.capacity_bytes for volume in seen(facts.volumes)}
     replicas = list(seen(facts.longhorn_replicas))
     originals = {replica.volume: replica for replica in replicas if replica.healthy and replica.volume in volumes}
+    holders = {place.volume: place.replica_nodes for place in list_volume_places(facts)}
     for volume, original in originals.items():
         size = sizes.get(volume)
-        others = [node for node in free if node != original.node]
+        others = [node for node in free if node not in holders[volume]]
         node = max(others, key=free.__getitem__, default=Text(""))
         if node and isinstance(size, int) and size <= free[node]:
             free[node] -= size

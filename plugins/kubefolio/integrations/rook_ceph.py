@@ -118,6 +118,7 @@ def _can_lose_osd(facts: FactSet) -> bool:
     used = {volume.pool for volume in seen(facts.volumes) if volume.driver.endswith(DRIVER)}
     pools = seen(facts.ceph_block_pools, facts.ceph_filesystems)
     safe = {pool.pool for pool in pools if pool.spares >= _SAFE_SPARES}
+    safe -= {pool.pool for pool in pools if pool.spares < _SAFE_SPARES}  # a file system may have the same name
     return used.issubset(safe) and all(volume.is_whole is True for volume in list_redundancy(facts))
 
 

@@ -112,4 +112,6 @@ def _refuse_private(table: str, file_name: str, content: Content, place: str) ->
         report = content.scan(Path(folder), [file_name])
     if report.total:
         lines = [f"{place}: the table would have {finding.what} ({finding.kind})" for finding in report.findings]
-        raise PublishError("\n".join((*lines, "Nothing was written. Remove it, or leave its row out with exclude=")))
+        raise PublishError(
+            "\n".join((*lines, "Nothing was written. Remove it, or leave a table's row out with exclude="))
+        )

@@ -40,7 +40,7 @@ def test_the_most_useful_change_comes_first_with_its_effect_and_risk():
     assert "beside the new one. If cellar fails 1 stays down, not 3" in text
     assert "Add cellar, shed to the control plane" in text
     assert "If shed fails names still resolve" in text
-    assert "No fix found for films No other node can provide its volume. 1 stays down" in text
+    assert "No fix found for films No other node can provide its volume. Stays down without its node" in text
 
 
 def test_a_cluster_that_survives_gets_no_advice():
@@ -108,3 +108,14 @@ def test_two_nodes_cannot_keep_a_control_plane():
 
 def test_the_public_example_has_advice():
     assert "release" in [step.remedy.kind for step in advise(public(read_snapshot(SNAPSHOT))).steps]
+
+
+def test_a_control_plane_that_still_stops_gets_no_all_clear():
+    assert "worst node fails: 0 down, control plane stops." in read(cluster(ONE_SERVER, app("web", "attic", "attic")))
+
+
+def test_a_list_that_is_cut_says_so():
+    crowded = [app(f"db{number}", "attic", "attic", kind="StatefulSet", memory="1Mi") for number in range(9)]
+    text = read(cluster(NODES, *crowded))
+    assert "More changes may help" in text
+    assert "No fix found" not in text

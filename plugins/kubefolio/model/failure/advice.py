@@ -74,6 +74,7 @@ def advise(facts: FactSet) -> Advice | None:
         holdouts=tuple(_list_holdouts(last)),
         worst=max(last.tolls.values(), key=lambda toll: toll.severity),
         loses_control_plane=any(loss.stops_control_plane for loss in last.losses.values()),
+        is_cut=len(steps) == _limit_steps(facts),
     )
 
 
@@ -85,7 +86,7 @@ def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
     pods = len(facts.pods.known)
     steps: list[Step] = []
     useful = 0
-    for _ in range(min(max(_PODS_IN_ALL // pods, _MIN_STEPS), _MAX_STEPS)):
+    for _ in range(_limit_steps(facts)):
         trials = list(_try_changes(current, max(_PODS_PER_STEP // pods, 1)))
         if not trials:
             break
@@ -96,6 +97,10 @@ def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
             best = current
             useful = len(steps)
     return steps[:useful], best
+
+
+def _limit_steps(facts: FactSet) -> int:
+    return min(max(_PODS_IN_ALL // len(facts.pods.known), _MIN_STEPS), _MAX_STEPS)
 
 
 def _try_changes(before: Prospect, limit: int) -> Iterator[tuple[Remedy, Prospect]]:

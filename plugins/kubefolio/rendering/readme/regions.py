@@ -112,7 +112,8 @@ def _parse_request(words: str) -> Request:
     for assignment in assignments:
         name, _, values = assignment.partition("=")
         if not values or values.startswith("["):
-            raise ValueError(f"'{assignment}' isn't an option. Write it as in {known[0]}=sonarr,radarr")
+            example = "view=nodes" if name == "view" else f"{known[0]}=sonarr,radarr"
+            raise ValueError(f"'{assignment}' isn't an option. Write it as in {example}")
         _check_known("option", name, known)
         options[name] += tuple(filter(None, values.split(",")))
     cluster = ",".join(options["cluster"])

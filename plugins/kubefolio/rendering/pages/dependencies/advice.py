@@ -109,12 +109,16 @@ class _Subjects:
 
     def name(self, pods: Iterable[Namespaced], *, by_application: bool) -> str:
         """Return the first names. Those of hidden applications are only counted."""
-        names: dict[str, bool] = {}
+        names: dict[object, tuple[str, bool]] = {}
         for key in self._find(pods):
             _, namespace, workload = key
-            application = self._owners[key].name if key in self._owners else workload
-            names[application if by_application else workload] = is_hidden(namespace, workload, application)
-        shown = sorted(name for name, hidden in names.items() if not hidden)[:_MAX_NAMES]
+            owner = self._owners.get(key)
+            hidden = is_hidden(namespace, workload, owner.name if owner else "")
+            if by_application and owner:
+                names[owner] = (owner.name, hidden)
+            else:
+                names[key] = (workload, hidden)
+        shown = sorted(name for name, hidden in names.values() if not hidden)[:_MAX_NAMES]
         if not shown:
             return trn("{count} application", "{count} applications", len(names))
         return join_known(*shown, format_more(len(names) - len(shown)) if len(names) > len(shown) else "")
@@ -177,23 +181,31 @@ def _compare(before: Toll, after: Toll) -> Iterator[str]:
 
 
 def _list_holdouts(advice: Advice, subjects: _Subjects) -> Iterator[AdviceRow]:
+    if advice.is_cut and (advice.holdouts or advice.loses_control_plane):
+        yield AdviceRow(tr("More changes may help"), tr("Make these first; then the next ones are worked out."))
+        return
     by_reason = defaultdict[Reason, list[Namespaced]](list)
     for holdout in advice.holdouts:
         by_reason[holdout.reason].append(holdout)
     for reason, pods in by_reason.items():
         change = tr("No fix found for {names}", names=subjects.name(pods, by_application=True))
-        yield AdviceRow(change, tr(EXPLANATIONS[reason]), trn("{count} stays down", "{count} stay down", len(pods)))
+        yield AdviceRow(
+            change,
+            tr(EXPLANATIONS[reason]),
+            trn("Stays down without its node", "Each stays down without its node", len(pods)),
+        )
     if advice.loses_control_plane:
         yield AdviceRow(tr("No fix found for the control plane"), tr("It needs three healthy nodes."))
 
 
 def _describe_outcome(advice: Advice) -> str:
     stopped, uncertain = advice.worst.severity
-    if not stopped and not uncertain:
+    if not stopped and not uncertain and not advice.loses_control_plane:
         return tr("With all of these, every application works again, whichever node fails.")
     counts = join_known(
         trn("{count} down", "{count} down", advice.worst.down),
         trn("{count} affected", "{count} affected", advice.worst.affected) if advice.worst.affected else "",
         trn("{count} uncertain", "{count} uncertain", uncertain) if uncertain else "",
+        tr("control plane stops") if advice.loses_control_plane and not stopped else "",
     )
     return tr("With all of these, if the worst node fails: {counts}.", counts=counts)
