@@ -6,7 +6,7 @@
   const COMPACT = { wrappingWidth: 110, nodeSpacing: 12, rankSpacing: 28, padding: 6 };
   const LIBRARY = new URL("mermaid/mermaid.min.js", document.currentScript.src);
   const SCHEMES = ["data-scheme", "data-md-color-scheme", "data-bs-theme"];
-  const hasOurLook = document.currentScript.src.includes("/diagrams.js"); // other themes draw their owner's fences
+  const hasOurLook = /\/diagrams[^/]*$/.test(document.currentScript.src); // other themes draw fences themselves
   const prefersDark = matchMedia("(prefers-color-scheme: dark)");
   let diagrams = [];
   let queue = null;
