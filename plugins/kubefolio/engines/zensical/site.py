@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import atexit
 import copy
 import logging
+import os
 import re
 import shutil
 import socket
@@ -68,6 +70,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                     content = _write_again(file, project, content, on_log)
             raise PublishError("Zensical has stopped")
         command.silence()
+        atexit.register(os._exit, 0)  # Zensical's threads abort if they call into a Python that's shutting down
 
 
 def _write_again(file: Path, project: Path, shown: Content, on_log: OnLog) -> Content:
