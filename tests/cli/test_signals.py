@@ -8,8 +8,22 @@ import time
 from itertools import cycle
 
 import pytest
+import urllib3
 
 from tests.real.servers.ports import free_port
+from tests.real.servers.process import wait_until
+
+
+def is_served(port):
+    try:
+        return (
+            urllib3.request(
+                "GET", f"http://127.0.0.1:{port}/sitemap.xml", headers={"Connection": "close"}, retries=False
+            ).status
+            == 200
+        )
+    except urllib3.exceptions.HTTPError:
+        return False
 
 
 @pytest.mark.parametrize("arguments", ["try", "serve", "serve --engine zensical"])
@@ -20,11 +34,13 @@ def test_further_signals_do_not_interrupt_the_clean_up(arguments, tmp_path):
     temporary = tmp_path / "tmp"
     temporary.mkdir()
     environment = os.environ | {"TMPDIR": str(temporary), "XDG_CACHE_HOME": str(tmp_path / "cache")}
-    command = [sys.executable, "-m", "kubefolio", *arguments.split(), f"--port={free_port()}"]
+    port = free_port()
+    command = [sys.executable, "-m", "kubefolio", *arguments.split(), f"--port={port}"]
     streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     with subprocess.Popen(command, cwd=tmp_path, env=environment, text=True, **streams) as child:
         try:
             assert any("Open http" in line for line in child.stdout)
+            wait_until(lambda: is_served(port), "the site is built")
             signals = cycle((signal.SIGTERM, signal.SIGHUP, signal.SIGINT))
             while child.poll() is None:
                 child.send_signal(next(signals))

@@ -53,10 +53,10 @@ def pods(cluster):
 
 
 def has_loaded(traefik, arguments):
-    """Return whether every provider has delivered its routes."""
+    """Return whether every provider has delivered its routes, and Traefik has applied them."""
     wanted = {name.replace("ingress", "") for name in re.findall(r"--providers\.(\w+)", " ".join(arguments))}
     received = re.findall(r'"providerName":"(\w+)".*"Configuration received"', traefik.log.read_text())
-    return wanted <= set(received)
+    return wanted <= set(received) and traefik.is_idle()
 
 
 def send(requests, setup, traefiks, pods):

@@ -89,7 +89,14 @@ def test_list_is_complete_and_filterable_without_javascript(url: str, browser: B
         page.get_by_text("Filter", exact=True).first.click()
         page.get_by_label("Reached from").select_option("internet")
         page.get_by_label("Health").select_option("good")
-        assert page.locator(NAMES).all_text_contents() == ["ai-chat", "authentik", "forgejo", "podinfo", "portfolio"]
+        assert page.locator(NAMES).all_text_contents() == [
+            "ai-chat",
+            "authentik",
+            "forgejo",
+            "gateway",
+            "podinfo",
+            "portfolio",
+        ]
 
 
 def test_a_long_list_is_sorted_as_a_whole_and_keeps_its_filter(published_site, tmp_path, serve_site, browser):
@@ -102,7 +109,8 @@ def test_a_long_list_is_sorted_as_a_whole_and_keeps_its_filter(published_site, t
         for _ in ("ascending", "descending"):
             page.get_by_role("columnheader").get_by_role("button").first.press("Enter")
         needs_attention = "app-0280"
-        healthy = [f"app-028{digit}" for digit in range(9, 0, -1)]
-        expect(page.locator(NAMES)).to_have_text([needs_attention, *healthy])
+        redis = [f"app-028{digit}" for digit in "852"]  # they're in the group Data
+        others = [f"app-028{digit}" for digit in "976431"]
+        expect(page.locator(NAMES)).to_have_text([needs_attention, *redis, *others])
         page.get_by_label("Find an application").fill("app-0001")
         expect(page.locator(NAMES)).to_have_text(["app-0001"])

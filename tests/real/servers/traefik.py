@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import signal
 import ssl
+import time
 import warnings
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -24,6 +25,8 @@ PORTS = {"web": (80, 8000), "websecure": (443, 8443)}
 
 _ENTRY_POINT = re.compile(r"(--entrypoints\.[^.]+\.address=):(\d+)", re.IGNORECASE)
 _STAY_OFFLINE = ("--global.checkNewVersion=false", "--global.sendAnonymousUsage=false")
+_IDLE_SAMPLES = 5
+"""Together longer than its pause between two configurations."""
 _UNCHECKED = urllib3.util.create_urllib3_context(cert_reqs=ssl.CERT_NONE)
 """Without a context, each request would load the system's certificates."""
 
@@ -34,6 +37,16 @@ class Traefik:
 
     address: str
     log: Path
+    pid: int
+
+    def is_idle(self) -> bool:
+        """Return whether all its threads sleep. It logs a configuration well before it serves it."""
+        for _ in range(_IDLE_SAMPLES):
+            for stat in Path(f"/proc/{self.pid}/task").glob("*/stat"):
+                if stat.read_text().rpartition(")")[2].split()[0] != "S":
+                    return False
+            time.sleep(0.05)
+        return True
 
     def get(
         self, port: int, host: str, path: str = "/", *, source: str = INTERNET, tls: bool = False
@@ -133,4 +146,4 @@ def running_traefik(plane: ControlPlane, namespace: str, directory: Path, name: 
         env={"KUBECONFIG": str(plane.server.kubeconfig), "HOME": str(directory)},
         stop_signal=signal.SIGKILL,
     ) as child:
-        yield Traefik(address, child.log)
+        yield Traefik(address, child.log, child.pid)
