@@ -4,6 +4,7 @@ import pytest
 
 from benchmarks.facts import build_facts
 from examples.homelab.record import SNAPSHOT
+from kubefolio.facts.base import NotReadError
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.diagram.text import list_lines, write_mermaid
@@ -80,3 +81,8 @@ def test_an_unknown_name_in_a_page_has_its_file_line_and_a_suggestion(tmp_path):
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("- kubefolio/gate", "- macros\n- kubefolio/gate"))
     site.write("docs/index.md", '# Home\n\n{{ portfolio("diagram", applications=["imich"]) }}\n')
     assert "docs/index.md:3: unknown application 'imich'. Did you mean 'immich'?" in site.refuse("build")
+
+
+def test_the_whole_cluster_never_stands_in_for_applications_that_are_gone(example):
+    with pytest.raises(NotReadError, match="none of these"):
+        draw_diagram(example, names=["gone"])

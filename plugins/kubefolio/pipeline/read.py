@@ -130,7 +130,8 @@ def _prepare(read: _Unredacted, redactor: Redactor | None, software: tuple[Softw
         fallback = redactor.redact(read.fallback) if redactor else read.fallback
         facts = fall_back(facts, fallback, _prefix_warnings(read.cluster.name, warn))
         facts = msgspec.structs.replace(facts, stated_edges=facts.stated_edges or fallback.stated_edges)
-        facts = msgspec.structs.replace(facts, forecast=facts.forecast or fallback.forecast)
+        if facts.pods.origin.from_snapshot:
+            facts = msgspec.structs.replace(facts, forecast=fallback.forecast)
     facts = msgspec.structs.replace(facts, software=(*software, *facts.software))
     return replace(read.cluster, facts=facts)
 

@@ -91,3 +91,9 @@ def test_a_stated_port_may_not_need_the_tunnel():
     game[-1]["spec"]["type"] = "NodePort"
     facts = cluster(NODES, game, app("tunnel", "attic", image=TUNNEL, **PINNED))
     assert judge(state_exposure(facts, StatedExposure(internet=("service/game/game",))))["game"] == "unknown"
+
+
+def test_the_way_in_is_only_said_to_close_if_every_tunnel_is_lost():
+    first = app("tunnel", "attic", image=TUNNEL)
+    assert "until the tunnel has moved" in read(behind_traefik("shed", first))
+    assert "until the tunnel" not in read(behind_traefik("shed", first, app("other", "shed", image=TUNNEL)))

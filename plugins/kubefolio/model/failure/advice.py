@@ -180,7 +180,8 @@ def _propose_for_volumes(prospect: Prospect, stakes: Mapping[Key, int]) -> Itera
 def _describe_step(remedy: Remedy, before: Prospect, after: Prospect) -> Step:
     def list_kept(name: str) -> tuple[str, ...]:
         old, new = before.losses[name], after.losses[name]
-        kept: set[str] = {provider.kind for provider in old.providers if provider not in new.providers}
+        kept: set[str] = {provider.kind for provider in old.providers}
+        kept -= {provider.kind for provider in new.providers}
         if old.stops_control_plane is not False and new.stops_control_plane is False:
             kept.add("control-plane")
         return tuple(sorted(kept))

@@ -32,6 +32,7 @@ _MAX_NAMES = 5
 _MAX_NODES = 8
 _GIB = 2**30
 _ON_EVERY_NODE = ("calico", "cilium", "flannel", "istio", "linkerd", "longhorn", "openebs", "rook-ceph")
+_NONE_FOUND = Missing("none of these applications was found", "absent")
 _NO_NODES = Missing("Git doesn't list nodes, and no cluster is connected", "not-configured")
 
 
@@ -43,7 +44,7 @@ class _Path(NamedTuple):
     door: str
 
 
-def draw_diagram(world: World, view: str = "ways", names: Iterable[str] = ()) -> Diagram:
+def draw_diagram(world: World, view: str = "ways", names: Collection[str] = ()) -> Diagram:
     """Return one of `VIEWS`, or the diagram of the named applications; raise NotReadError if the facts lack it."""
     if view == "nodes":
         return _draw_nodes(world)
@@ -51,6 +52,8 @@ def draw_diagram(world: World, view: str = "ways", names: Iterable[str] = ()) ->
     chosen = list(dict.fromkeys(application for name in names for application in world.by_name.get(name, ())))
     if chosen:
         return _fit(partial(_draw_chosen, world, chosen, _group_by_path(chosen)))
+    if names:
+        raise NotReadError(_NONE_FOUND)
     return _fit(partial(_draw_ways, world, _group_by_path(visible)))
 
 

@@ -274,7 +274,11 @@ def _list_warnings(loss: Loss) -> Iterator[str]:
         yield tr("The control plane stops: nothing can be deployed, and Services keep sending requests to lost pods.")
     elif loss.stops_control_plane is None:
         yield tr("The control plane stops, unless etcd runs elsewhere.")
-    interrupted = {(provider.kind, outcome) for provider, outcome in loss.providers.items()}
+    interrupted = set()
+    for provider, outcome in loss.providers.items():
+        is_lost = provider.is_certain and all(key in loss.workloads for key in provider.workloads)
+        if is_lost or outcome == "unknown":
+            interrupted.add((provider.kind, outcome))
     yield from (tr(words) for interruption, words in _INTERRUPTIONS.items() if interruption in interrupted)
     if loss.doubt:
         yield tr("Applications on other nodes may stop too.")
