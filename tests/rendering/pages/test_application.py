@@ -129,7 +129,7 @@ def test_unread_resources_are_never_shown_as_none() -> None:
 def test_restarts_missing_in_prometheus_are_not_zero() -> None:
     assert dict(views()["immich"].short)["Restarts, last 7 days"] == "None"
     longhorn = views()["longhorn"]
-    assert "19 Nov" in dict(longhorn.notes)["It ran out of memory"]
+    assert "20 Nov" in dict(longhorn.notes)["It ran out of memory"]
     assert "Restarts, last 7 days" not in dict(longhorn.short)
 
 

@@ -219,8 +219,9 @@ def warn_of_memory(world: World, application: Application) -> Iterator[Note]:
     text = trn(
         "{name} was restarted {count} time.", "{name} was restarted {count} times.", worst.restarts, name=stop.container
     )
-    if stop.at:
-        text += " " + tr("The last time was on {day}.", day=format_day(stop.at, world.observed_at))
+    stops = [pod.last_stop for pod in killed if pod.last_stop and pod.last_stop.container == stop.container]
+    if times := [other.at for other in stops if other.at]:
+        text += " " + tr("The last time was on {day}.", day=format_day(max(times), world.observed_at))
     yield Note(tr("It ran out of memory"), text.strip())
 
 
