@@ -14,14 +14,18 @@ from kubefolio.integrations.entrances import Attachment, Guard
 from kubefolio.integrations.routes import BASIC_AUTH, name_external_auth
 
 _ANNOTATION = "metadata.annotations[nginx.ingress.kubernetes.io/{}]"
-_OTHER_CONTROLLERS = ("traefik", "cilium", "haproxy", "kong", "istio", "tailscale", "cloudflare", "gce")
+_OTHER_CONTROLLERS = ("traefik", "cilium", "haproxy", "kong", "istio", "tailscale", "cloudflare", "gce", "contour")
 """They ignore these annotations, which often stay behind after a migration."""
 _DENIES_ALL = re.compile(r"\bdeny\s+all\b|\$remote_addr\s+!|0\.0\.0\.0/[01]\b")
 _DENIALS = ("denylist-source-range", "configuration-snippet", "server-snippet")
+_BYPASSES = tuple(map(_ANNOTATION.format, ("ssl-passthrough", "canary")))
+"""With one of these, the Ingress's own allow list and sign-in may not apply."""
 _IMITATED = Missing("Traefik serves it in place of ingress-nginx, and may ignore its allow list", "undecidable")
 
 
-def _read_sign_in(url: str | None, auth_type: str | None) -> str:
+def _read_sign_in(url: str | None, auth_type: str | None, passthrough: str | None, canary: str | None) -> str:
+    if "true" in (passthrough, canary):
+        return ""
     return BASIC_AUTH if auth_type in ("basic", "digest") else name_external_auth(url)
 
 
@@ -41,8 +45,14 @@ def read_clients(
     return "listed" if clients == "any" and may_deny_all else clients
 
 
-SIGN_IN = convert(_read_sign_in, _ANNOTATION.format("auth-url"), _ANNOTATION.format("auth-type"))
-CLIENT_PATHS = tuple(
+def read_effective_clients(passthrough: str | None, canary: str | None, *annotations: str | None) -> Clients:
+    """Return whom an Ingress admits, from the values at `CLIENT_PATHS`."""
+    clients = read_clients(*annotations)
+    return "listed" if clients == "private" and "true" in (passthrough, canary) else clients
+
+
+SIGN_IN = convert(_read_sign_in, _ANNOTATION.format("auth-url"), _ANNOTATION.format("auth-type"), *_BYPASSES)
+CLIENT_PATHS = _BYPASSES + tuple(
     map(
         _ANNOTATION.format,
         ("allowlist-source-range", "whitelist-source-range", "satisfy", "auth-url", "auth-type", *_DENIALS),

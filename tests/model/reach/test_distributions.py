@@ -99,6 +99,8 @@ PATHS = {
     "NLB with security groups": ("unknown", nlb(scheme="internet-facing", security_groups="sg-1")),
     "leftover loadBalancerIP": ("inside", service("shop/old", to="shop", loadBalancerIP=PUBLIC)),
     "ranges or a password": ("internet", nginx(whitelist_source_range=LAN, auth_type="basic", satisfy="any")),
+    "ranges with TLS passed through": ("unknown", nginx(whitelist_source_range=LAN, ssl_passthrough="true")),
+    "ranges of a canary": ("unknown", nginx(whitelist_source_range=LAN, canary="true")),
     "ranges or nothing else": ("network", nginx(whitelist_source_range=LAN, satisfy="any")),
     "allow list behind ServiceLB": ("unknown", SERVICE_LB, PUBLIC_TRAEFIK, LAN_ONLY, ingress_route("lan")),
     "ServiceLB at home": ("network", SERVICE_LB, TRAEFIK, LAN_ONLY, ingress_route("lan")),

@@ -78,7 +78,7 @@ def _read_ingress_clients(class_name: str | None, older_class: str | None, *anno
     of_aws = len(aws_load_balancer.CLIENT_PATHS)
     if aws_load_balancer.is_own_class(class_name or older_class or ""):
         return aws_load_balancer.read_clients(*annotations[:of_aws])
-    return ingress_nginx.read_clients(*annotations[of_aws:])
+    return ingress_nginx.read_effective_clients(*annotations[of_aws:])
 
 
 class _ServicePortWire(Wire):

@@ -153,10 +153,12 @@ def _read_sign_in(address: str | None, basic: Wire | None, digest: Wire | None) 
     return BASIC_AUTH if basic or digest else name_external_auth(address)
 
 
-def _read_clients(ranges: list[str] | None, older_name: list[str] | None, depth: int | None = None) -> Clients:
+def _read_clients(
+    ranges: list[str] | None, older_name: list[str] | None, depth: int | None = None, older_depth: int | None = None
+) -> Clients:
     """Return whom an allow list admits. With a depth, a header decides in place of the client's address."""
     clients = classify_clients(ranges or older_name or ())
-    return "listed" if depth and clients == "private" else clients
+    return "listed" if (depth or older_depth) and clients == "private" else clients
 
 
 class _MirroringWire(NamedWire):
@@ -218,6 +220,7 @@ def _describe_route(rules: object, *parents: str) -> dict[str, str | Conversion]
 
 
 TRAEFIK_ROUTE = _describe_route(list[_RuleWire], "spec.parentRefs")
+_DEPTHS = ("spec.ipAllowList.ipStrategy.depth", "spec.ipWhiteList.ipStrategy.depth")
 _RANGES = ("spec.ipAllowList.sourceRange", "spec.ipWhiteList.sourceRange")
 
 INTEGRATION = Integration(
@@ -246,7 +249,7 @@ INTEGRATION = Integration(
             "middlewares",
             f"{TRAEFIK} Middleware",
             sign_in=convert(_read_sign_in, "spec.forwardAuth.address", "spec.basicAuth", "spec.digestAuth"),
-            clients=convert(_read_clients, *_RANGES, "spec.ipAllowList.ipStrategy.depth"),
+            clients=convert(_read_clients, *_RANGES, *_DEPTHS),
             chain=convert(_name_middlewares, NAMESPACE, "spec.chain.middlewares"),
             labels=LABELS,
             plugins=convert(_name_plugins, "spec.plugin"),
