@@ -9,6 +9,7 @@ import os
 import re
 import shutil
 import socket
+import sys
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -70,7 +71,13 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                     content = _write_again(file, project, content, on_log)
             raise PublishError("Zensical has stopped")
         command.silence()
-        atexit.register(os._exit, 0)  # Zensical's threads abort if they call into a Python that's shutting down
+        atexit.register(_end_threads_and_remove, project)
+
+
+def _end_threads_and_remove(project: Path) -> None:
+    """Replace this process: only that ends Zensical's threads, which write on, and abort while Python shuts down."""
+    remove = "import shutil, sys; shutil.rmtree(sys.argv[1], ignore_errors=True)"
+    os.execv(sys.executable, [sys.executable, "-I", "-c", remove, str(project)])  # noqa: S606  # our own Python
 
 
 def _write_again(file: Path, project: Path, shown: Content, on_log: OnLog) -> Content:
