@@ -78,3 +78,11 @@ def test_undecidable_metrics_are_never_zero() -> None:
 
 def test_the_same_version_again_is_not_a_deployment() -> None:
     assert metrics(deployed(at(1, "12:00"), at(2, "12:00"), at(3, "12:00"), versions="aab"))["deployments"] == "2"
+
+
+def test_an_ongoing_outage_has_no_recovery_time() -> None:
+    facts = deployed(at(8, "03:05"))
+    origin = msgspec.structs.replace(facts.queries.origin, observed_at=at(8, "03:40"))
+    during = metrics(msgspec.structs.replace(facts, queries=msgspec.structs.replace(facts.queries, origin=origin)))
+    assert during["failure_rate"] == "100%"
+    assert during["recovery_time"] == "the outage after the last deployment isn't over yet"

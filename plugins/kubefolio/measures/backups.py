@@ -41,7 +41,7 @@ MEASURES = (
     Measure(
         "storage.backed_up",
         "Volumes backed up",
-        "Volumes with a completed backup. A snapshot on the volume's own disks doesn't count.",
+        "Volumes with a completed backup, however old. A snapshot on the volume's own disks doesn't count.",
         partial(_count, Backups.judge),
         adds_up=True,
     ),

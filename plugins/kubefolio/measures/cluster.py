@@ -134,14 +134,14 @@ NODES = (
     Measure(
         "etcd.members",
         "etcd members",
-        "Pods labelled component=etcd in kube-system, else nodes with the role etcd (k3s, RKE2), else Talos's "
-        "control-plane nodes, which run one each. An external etcd isn't visible.",
+        "Pods labelled component=etcd in kube-system. Without them, nodes with the role etcd (k3s, RKE2) or Talos's "
+        "control-plane nodes. An external etcd isn't visible.",
         lambda facts: len(_etcd_members(facts)),
     ),
     Measure(
         "etcd.failures_tolerated",
         "Control-plane failures tolerated",
-        "How many of the healthy etcd members can be lost with a majority of all members left.",
+        "How many more etcd members can fail before etcd loses its quorum.",
         lambda facts: max(sum(members := _etcd_members(facts)) - len(members) // 2 - 1, 0),
     ),
 )
@@ -260,7 +260,7 @@ WORKLOADS = (
     Measure(
         "pods.restarts",
         "Container restarts",
-        "Sum of restartCount over all containers of the pods that exist now; those of deleted pods are not in it.",
+        "Sum of restartCount over all containers of the pods that exist now; deleted pods don't count.",
         lambda facts: sum(pod.restarts for pod in facts.pods.known),
         adds_up=True,
     ),

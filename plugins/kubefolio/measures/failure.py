@@ -53,22 +53,22 @@ MEASURES = (
     Measure(
         "failure.critical_nodes",
         "Critical nodes",
-        "Nodes whose failure would leave down an application, something that one needs, or the control plane. "
-        "Worked out, not tried.",
+        "Nodes whose failure would take down an application, one of its dependencies or the control plane until "
+        "someone steps in. This is a prediction, not a test.",
         _count_critical_nodes,
     ),
     Measure(
         "failure.critical_zones",
         "Critical zones",
-        "Zones whose failure would leave down an application, something that one needs, or the control plane. "
-        "Worked out, not tried.",
+        "Zones whose failure would take down an application, one of its dependencies or the control plane until "
+        "someone steps in. This is a prediction, not a test.",
         _count_critical_zones,
     ),
     Measure(
         "failure.applications_down",
         "Applications down after a node failure",
-        "The most applications that would stay down if one node failed, or lose something that they use. "
-        "Worked out, not tried.",
+        "Applications that would stay down or lose a dependency in the worst failure of a single node. This is a "
+        "prediction, not a test.",
         _count_most_down,
     ),
 )

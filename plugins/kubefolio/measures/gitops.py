@@ -96,8 +96,9 @@ MEASURES = (
     _applications(
         "total",
         "Applications",
-        "What Argo CD or Flux deploys, else Helm releases, else workloads with the same recommended labels or "
-        "namespace. App-of-apps parents aren't counted.",
+        "Workloads, grouped by what deploys them (Argo CD, Flux or Helm), or else by their labels, names and "
+        "namespace. Unrelated programs that are synced together count separately. App-of-apps parents aren't counted, "
+        "and the owner can split or merge applications.",
         lambda _: True,
     ),
     _applications(
@@ -115,8 +116,8 @@ MEASURES = (
     Measure(
         "applications.internet",
         "Applications open to the internet",
-        "Applications that the internet reaches, as objects show or the owner states. "
-        "Gateways don't count. It needs the exposure of all to be known.",
+        "Applications that are reachable from the internet, according to the cluster's objects or the owner. Gateways "
+        "don't count. It isn't measured while any application's exposure is unknown.",
         _count_on_internet,
         adds_up=True,
     ),
@@ -155,7 +156,7 @@ MEASURES = (
     Measure(
         "git.applications",
         "Applications declared in Git",
-        "Argo CD Applications, Flux HelmReleases and folders of manifests in Git, without app-of-apps parents.",
+        "Applications that Git declares with Argo CD, Flux or plain manifests, without app-of-apps parents.",
         _count_declared,
     ),
     Measure(

@@ -36,8 +36,8 @@ def build_measures(promql: str, price: float, currency: str) -> tuple[tuple[Meas
     energy = partial(add_up, each=1)
     cost = partial(add_up, each=price)
     said = Message("Energy of the last 30 days, at {price} for a kilowatt-hour.", price=f"{price:g} {currency}")
-    draw = mark("What the machines draw, by a sensor of the owner's.")
-    sum_ = mark("Sum of the power of each minute.")
+    draw = mark("The power that the machines draw, from the owner's sensor.")
+    sum_ = mark("Energy used in the last 30 days, from a power reading every two minutes.")
     measures = (
         measure_query("power.usage", mark("Power"), draw, now, "watts"),
         Measure("power.energy.30d", mark("Energy, 30 days"), sum_, energy, "kwh", window="30d"),

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from functools import partial
 
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import NO_HISTORY, Change, History
 from kubefolio.measures.base import Measure
 from kubefolio.model.applications import applications
 
-WHAT = "How often Kubernetes, the operating system or an application was seen in a higher version, in up to a year."
-HIT = Message("{what} Only those count on whose day, or the day before, something was down.", what=Message(WHAT))
+WHAT = "Upgrades of Kubernetes, the operating system or an application that the history recorded in the last year."
+HIT = (
+    "Upgrades in the last year with an outage on any day from the last snapshot of the old version to the first of "
+    "the new one."
+)
 
 
 def list_upgrades(past: History) -> tuple[Change, ...]:

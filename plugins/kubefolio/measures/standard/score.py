@@ -140,8 +140,8 @@ def build_measures(scorer: Scorer) -> tuple[Measure, ...]:
         Measure(
             "scorecard.applications",
             "Applications passing all checks",
-            "Applications that pass at least one check and fail none. An exemption isn't a failure, and an application "
-            "that no check applies to isn't counted.",
+            "Applications that pass at least one check, and have none that fails or is undecided. An exemption isn't "
+            "a failure.",
             lambda facts: sum(map(_passes, scorer(facts).scores)),
         ),
         *(_measure_rule(scorer, rule) for rule in list_rules(scorer.standard)),
@@ -152,7 +152,9 @@ def _measure_rule(scorer: Scorer, rule: Rule) -> Measure:
     return Measure(
         f"scorecard.{rule.id.replace('-', '_')}",
         Message("Check passed: {name}", name=Message(rule.title)),
-        Message("Share of applications that pass. {checked} {how}", checked=Message(rule.checked), how=WHAT_COUNTS),
+        Message(
+            "Share of the checked applications that pass, without exempt ones. {checked}", checked=Message(rule.checked)
+        ),
         lambda facts: _share(score.findings[rule.id] for score in scorer(facts).scores),
         "ratio",
     )
