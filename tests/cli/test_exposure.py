@@ -101,7 +101,7 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
             while b"Internet: " not in said:
                 said += os.read(terminal, 4096)
             assert said.index(b"Open ") < said.index(b"Which of these does the internet reach?")
-            assert "2 have an address." in read_home()
+            assert "2 have a route or an open port." in read_home()
             os.write(terminal, b"2\n")
             wait_until(lambda: "The internet reaches 1." in read_home(), "the page shows the answer")
         finally:

@@ -38,13 +38,13 @@ def find_loss(world):
 @pytest.mark.parametrize(
     ("state", "loss"),
     [
-        ({}, "Changes of 5 minutes, with the WAL archive"),
-        ({"parameters": {"archive_timeout": "2h"}}, "Changes of 2 hours, with the WAL archive"),
-        ({"parameters": {"archive_timeout": "0"}}, "Changes of 6 days"),
-        ({"status": "False"}, "Changes of 3 days, with the WAL archive"),
-        ({"status": "False", "since": 9}, "Changes of 6 days"),
-        ({"ready": 0}, "Changes of 6 days"),
-        ({"annotations": {"cnpg.io/skipWalArchiving": "enabled"}}, "Changes of 6 days"),
+        ({}, "Up to 5 minutes of changes, with the WAL archive"),
+        ({"parameters": {"archive_timeout": "2h"}}, "Up to 2 hours of changes, with the WAL archive"),
+        ({"parameters": {"archive_timeout": "0"}}, "Up to 6 days of changes"),
+        ({"status": "False"}, "Up to 3 days of changes, with the WAL archive"),
+        ({"status": "False", "since": 9}, "Up to 6 days of changes"),
+        ({"ready": 0}, "Up to 6 days of changes"),
+        ({"annotations": {"cnpg.io/skipWalArchiving": "enabled"}}, "Up to 6 days of changes"),
         ({"objects": barman("", lastSuccessfulBackupTime=None)}, "1 volume (5 GiB)"),
     ],
 )
@@ -55,7 +55,7 @@ def test_the_archive_shortens_the_loss_after_a_base_backup(state, loss):
 def test_success_means_nothing_without_a_place_to_archive_to():
     database, snapshot = database_backup("volumeSnapshot")
     snapshot["status"]["stoppedAt"] = ago(6)
-    assert find_loss(build_world(objects=[database, snapshot])) == "Changes of 6 days"
+    assert find_loss(build_world(objects=[database, snapshot])) == "Up to 6 days of changes"
 
 
 @pytest.mark.parametrize(

@@ -87,7 +87,7 @@ def test_list_is_complete_and_filterable_without_javascript(url: str, browser: B
         page.goto(url)
         assert page.locator(NAMES).count() == 35
         page.get_by_text("Filter", exact=True).first.click()
-        page.get_by_label("Reached from").select_option("internet")
+        page.get_by_label("Reachable from").select_option("internet")
         page.get_by_label("Health").select_option("good")
         assert page.locator(NAMES).all_text_contents() == [
             "ai-chat",

@@ -49,8 +49,8 @@ def test_each_language_has_its_pages_and_lang_attribute(site: Path) -> None:
     assert '<html lang="es"' in spanish
     assert "Portada" in spanish
     assert not (site / "index.es").exists()
-    assert "De qué está hecha la plataforma" in read(site, "es/architecture")
-    assert "What the platform is made of" in read(site, "architecture")
+    assert "Componentes de la plataforma" in read(site, "es/architecture")
+    assert "Platform components" in read(site, "architecture")
 
 
 def test_untranslated_page_is_shown_in_the_original_language(site: Path) -> None:
@@ -107,7 +107,7 @@ def test_spanish_site_only_needs_the_theme_language(tmp_path: Path) -> None:
     text = config.read_text("utf-8").replace("name: material", "name: material\n  language: es")
     config.write_text(text, encoding="utf-8")
     site = build_site(config)
-    assert "De qué está hecha la plataforma" in read(site, "architecture")
+    assert "Componentes de la plataforma" in read(site, "architecture")
     assert "clúster es inventado" in read(site, "")
 
 
@@ -165,8 +165,8 @@ def test_site_of_several_clusters_builds_strictly_in_both_languages(
     english, spanish = ({path.relative_to(one) for path in one.rglob("*.html")} for one in (site, site / "es"))
     assert {path for path in english if path.parts[0] != "es"} - {Path("404.html")} == spanish - {Path("404.html")}
     for name in ("home", "edge"):
-        assert "De qué está hecha la plataforma" in read(site, f"es/clusters/{name}/architecture")
-        assert "What the platform is made of" in read(site, f"clusters/{name}/architecture")
+        assert "Componentes de la plataforma" in read(site, f"es/clusters/{name}/architecture")
+        assert "Platform components" in read(site, f"clusters/{name}/architecture")
         assert f'<a href="/es/clusters/{name}/architecture/" hreflang="es"' in read(
             site, f"clusters/{name}/architecture"
         )

@@ -34,7 +34,7 @@ def test_an_old_snapshot_is_a_warning_and_a_notice_on_every_page(tmp_path: Path)
     assert len(pages) > 5
     with_facts = [page for page in pages if "As of" in page.read_text()]
     assert with_facts
-    assert all("These facts are 3 days old." in page.read_text() for page in with_facts)
+    assert all("This data is 3 days old." in page.read_text() for page in with_facts)
 
 
 def test_old_facts_fail_the_build_if_configured(tmp_path: Path) -> None:

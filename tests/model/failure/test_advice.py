@@ -37,7 +37,7 @@ def homelab():
 def test_the_most_useful_change_comes_first_with_its_effect_and_risk():
     assert [step.remedy.kind for step in advise(homelab()).steps] == ["release", "control-plane", "replica"]
     text = read(homelab())
-    assert "beside the new one. If cellar fails 1 stays down, not 3" in text
+    assert "beside the new one. If cellar fails 1 stays down instead of 3" in text
     assert "Add cellar, shed to the control plane" in text
     assert "If shed fails names still resolve" in text
     assert "No fix found for films No other node can provide its volume. Stays down without its node" in text

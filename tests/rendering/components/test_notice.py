@@ -82,7 +82,7 @@ def test_each_failed_source_has_one_notice() -> None:
     ],
 )
 def test_notice_about_old_facts_has_their_age(age: timedelta, max_age: timedelta, words: str) -> None:
-    assert texts(scenario("healthy"), Site(now=NOW + age, max_age=max_age)) == [f"These facts are {words} old."]
+    assert texts(scenario("healthy"), Site(now=NOW + age, max_age=max_age)) == [f"This data is {words} old."]
 
 
 @pytest.mark.parametrize("age", [timedelta(0), timedelta(hours=24), timedelta(hours=-3)])

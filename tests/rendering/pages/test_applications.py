@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import msgspec
@@ -12,8 +13,9 @@ from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.pages.applications.view import build_pages
 from kubefolio.rendering.pages.base import World
 from tests.rendering.pages.rendered import pages, seen
-from tests.scenarios import SITE
-from tests.scenarios.objects import missing
+from tests.rendering.single_cluster import render
+from tests.scenarios import LEDGER, SITE
+from tests.scenarios.objects import found, missing
 
 PAGE = "applications/index.md"
 
@@ -70,3 +72,14 @@ def test_unread_routes_are_not_shown_as_none() -> None:
 def test_unread_applications_have_a_reason() -> None:
     assert isinstance(view(FactSet()).total, Missing)
     assert "not measured" in seen(pages("missing")[PAGE]).text
+
+
+def test_unknown_health_is_not_reported_as_none_healthy() -> None:
+    facts = read_example()
+    unread = {name: missing("", "forbidden") for name in ("pods", "stateful_sets", "daemon_sets")}
+    unjudged = [
+        msgspec.structs.replace(application, health="Unknown") for application in facts.argocd_applications.known
+    ]
+    facts = msgspec.structs.replace(facts, argocd_applications=found(*unjudged), deployments=found(), **unread)
+    text = seen(next(file.content for file in render(facts, SITE, LEDGER) if file.path == PAGE)).text
+    assert re.search(r"\d+ applications\. The health of \d+ isn't known", text)

@@ -136,7 +136,7 @@ def test_public_page_names_no_application_that_fails_a_check() -> None:
 
 
 def test_page_says_if_there_is_no_protection() -> None:
-    assert "No protection was seen" in checks(Site(edition="private"), read_world("gke"))
+    assert "No protection was found" in checks(Site(edition="private"), read_world("gke"))
 
 
 def test_page_lists_unread_resources() -> None:

@@ -95,7 +95,7 @@ def test_without_a_cluster_nothing_is_compared() -> None:
     text = show(msgspec.structs.replace(FactSet(), **{name: getattr(EXAMPLE, name) for name in GITOPS}))
     assert "Git declares 35 applications" in text
     assert "No cluster is connected to compare it with." in text
-    assert "Changed last" in text
+    assert "Recent changes" in text
 
 
 def test_without_the_repository_the_controllers_status_is_used() -> None:

@@ -234,7 +234,7 @@ def test_old_facts_are_marked_on_every_page() -> None:
     late = Site(now=NOW.replace(year=2027))
     for file in render(scenario("healthy"), late):
         if file.path.endswith(".md"):
-            assert "These facts are 365 days old" in seen(file.content).text, file.path
+            assert "This data is 365 days old" in seen(file.content).text, file.path
 
 
 def test_example_is_marked_on_every_page() -> None:

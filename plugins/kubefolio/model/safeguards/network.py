@@ -24,7 +24,7 @@ _OTHER_POLICIES = (".projectcalico.org", ".crd.antrea.io", ".kubeovn.io", ".poli
 
 @dataclass(frozen=True)
 class MeshCoverage:
-    """How many running pods refuse plain text."""
+    """How many running pods require mutual TLS."""
 
     coverage: Coverage
     has_proxies: bool
@@ -91,7 +91,7 @@ def _has_other_policies(facts: FactSet) -> bool:
 
 
 def judge_encryption(facts: FactSet, encrypted_connections: int) -> MeshCoverage | None:
-    """Return how many running pods refuse plain text."""
+    """Return how many running pods require mutual TLS."""
     protection = Protection(facts)
     running = [pod for pod in seen(facts.pods) if pod.phase == "Running"]
     undecided = {(pod.namespace, pod.name) for pod in running if pod.proxy}

@@ -77,7 +77,9 @@ class Site:
     @property
     def gaps_label(self) -> str:
         """Return the label of a box that names missing protections or backups."""
-        return tr("Private edition only") if self.is_private else tr("Hidden by default")
+        if self.publishes_gaps:
+            return tr("Details that the owner chose to publish")
+        return tr("Details that the public site hides")
 
     @property
     def is_private(self) -> bool:
@@ -103,7 +105,7 @@ def build_notices(facts: FactSet, site: Site, needs: tuple[str, ...] | None = No
         notices.append(sentence("Some queries failed; their results are from the last snapshot."))
     notices += _describe_gaps(facts, needs)
     if not facts.example and (age := _age(facts, site, needs)) is not None:
-        notices.append(sentence("These facts are {age} old.", age=age))
+        notices.append(sentence("This data is {age} old.", age=age))
     return tuple(notices)
 
 
@@ -154,7 +156,7 @@ def render_times(times: Sequence[datetime], link: str) -> Markup:
     oldest = format_time(times[0])
     latest = format_time(times[-1])
     when = oldest if oldest == latest else sentence("{first} to {last}", first=oldest, last=latest)
-    source = sentence("Where these facts come from")
+    source = sentence("Where this data comes from")
     where = Markup(' <a href="{}">{}</a>').format(link, source) if link != "./" else ""  # on that page itself
     told = sentence("As of {time}.", time=when)
     return Markup('<p class="kf-as-of" data-search-exclude>{}{}</p>').format(told, where)

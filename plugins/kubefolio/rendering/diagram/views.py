@@ -82,7 +82,7 @@ def _draw_ways(world: World, paths: dict[_Path, list[Application]], detail: int)
     for path, reached in _merge_paths(paths, detail).items():
         diagram.add(*_draw_path(world, path), Box((_name_some(reached),), path.zone, identity=path))
     if not paths:
-        diagram.add(Box((tr("No way in was found"), _name_some(need(world.applications))), "unknown"))
+        diagram.add(Box((tr("No route or port was found"), _name_some(need(world.applications))), "unknown"))
     return diagram
 
 
@@ -128,7 +128,7 @@ def _merge_paths(paths: dict[_Path, list[Application]], detail: int) -> dict[_Pa
 
 def _draw_path(world: World, path: _Path) -> Iterator[Box]:
     """Yield the boxes of a path. Zones share no door: arrows through it would join what's apart."""
-    source = tr("Not known from where") if path.zone == "unknown" else name_zone(world.site, path.zone)
+    source = tr("Exposure unknown") if path.zone == "unknown" else name_zone(world.site, path.zone)
     yield Box((source,), path.zone, "outside")
     if path.tunnel:
         yield Box((path.tunnel,), path.zone)

@@ -17,7 +17,7 @@ _BONDS: Mapping[Bond, str] = {
     "label": mark("Shared labels"),
     "name": mark("Related names"),
     "folder": mark("Kept together in Git"),
-    "use": mark("A helper that only it names"),
+    "use": mark("A helper that only this application uses"),
     "namespace": mark("Parts in a namespace of their own"),
 }
 
@@ -36,7 +36,7 @@ def explain_grouping(_world: World, application: Application) -> Iterator[Ground
     objects = [name for name in objects if not is_hidden(name)]
     if len(objects) > MAX_OBJECTS:
         objects[MAX_OBJECTS:] = [format_more(len(objects) - MAX_OBJECTS)]
-    yield Grounds(tr("One application"), answer, " ".join(notes), tuple(objects))
+    yield Grounds(tr("Grouping"), answer, " ".join(notes), tuple(objects))
 
 
 def _name_unit(application: Application) -> str:

@@ -85,7 +85,7 @@ def _list_workload_clues(application: Application, condition: Condition) -> Iter
         subject = application.health_verdict.value.parts[0].subject
         yield Clue(subject.kind, f"{subject.name}: {condition.word}")
     command = format_command("kubectl get events -n {}", application.namespace or "default")
-    yield Clue(tr("Look next"), command, is_command=True)
+    yield Clue(tr("What to check next"), command, is_command=True)
 
 
 def _list_pod_clues(world: World, application: Application, pod: Pod) -> Iterator[Clue]:
@@ -104,7 +104,7 @@ def _list_pod_clues(world: World, application: Application, pod: Pod) -> Iterato
         yield Clue(tr("Node"), _describe_node(world, pod.node))
     if pod.started_at and (commits := list_commits(application)):
         yield Clue(tr("Git"), _relate_commit(commits[0].committed_at, pod.started_at))
-    yield Clue(tr("Look next"), _suggest_command(pod, workload), is_command=True)
+    yield Clue(tr("What to check next"), _suggest_command(pod, workload), is_command=True)
 
 
 def _find_workload(world: World, application: Application, pod: Pod) -> Workload | None:

@@ -114,7 +114,7 @@ def list_filters(site: Site, rows: Collection[Row]) -> Iterator[Filter]:
     titles = {
         "state": tr("Health"),
         "git": tr("In Git"),
-        "zone": tr("Reached from"),
+        "zone": tr("Reachable from"),
         "namespace": tr("Namespace"),
         "team": tr("Team"),
     }

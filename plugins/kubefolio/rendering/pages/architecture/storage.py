@@ -120,7 +120,7 @@ def _list_policies(storage_class: StorageClass) -> Iterator[str]:
     if storage_class.expandable:
         yield tr("volumes can grow")
     if storage_class.reclaim_policy == "Retain":
-        yield tr("data is kept when a claim is deleted")
+        yield tr("data is kept when a PVC is deleted")
 
 
 def _list_disks(world: World) -> Iterator[Disk]:

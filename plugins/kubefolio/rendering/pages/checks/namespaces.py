@@ -80,10 +80,10 @@ def describe_isolation(found: Isolation, direction: Direction) -> Verdict:
     if found.is_open_to_mesh:
         return Verdict(tr("Open to the mesh"), "warn", _names(found.opened_by))
     if found.opened_by:
-        return Verdict(tr("Opened"), "bad", tr("{policy} allows all traffic", policy=_names(found.opened_by)))
+        return Verdict(tr("Allows all"), "bad", tr("{policy} allows all traffic", policy=_names(found.opened_by)))
     if found.closed_by and not found.enforced:
-        reason = tr("nothing here enforces it") if found.enforced is False else tr("enforcement not seen")
-        return Verdict(tr("Written, not seen to work"), "warn", f"{_names(found.closed_by)}, {reason}")
+        reason = tr("nothing here enforces it") if found.enforced is False else tr("enforcement not verified")
+        return Verdict(tr("Configured, not verified"), "warn", f"{_names(found.closed_by)}, {reason}")
     if found.closed_by:
         return Verdict(tr("Default deny"), "good", _names(found.closed_by))
     return Verdict(tr("Open"), "bad" if direction == "Ingress" else "quiet", tr("no policy selects it"))
@@ -96,7 +96,7 @@ def _names(policies: tuple[Policy, ...]) -> str:
 def describe_encryption(found: Encryption) -> Verdict:
     """Return whether a workload's pods are in a mesh, and whether it requires mutual TLS."""
     if not found.mesh:
-        return Verdict(tr("No mesh seen"), "quiet")
+        return Verdict(tr("No mesh found"), "quiet")
     if not found.pods:
         return Verdict(tr("No running pods"), "quiet", found.mesh)
     if found.meshed < found.pods:
@@ -108,7 +108,7 @@ def describe_encryption(found: Encryption) -> Verdict:
         return Verdict(tr("In the mesh"), "quiet", tr("{mesh}; the mode was not read", mesh=found.mesh))
     words: dict[str, tuple[str, Tone]] = {
         "STRICT": (tr("Required"), "good"),
-        "PERMISSIVE": (tr("Offered"), "warn"),
+        "PERMISSIVE": (tr("Permissive"), "warn"),
         "DISABLE": (tr("Off"), "bad"),
         "": (tr("Automatic"), "good"),
     }

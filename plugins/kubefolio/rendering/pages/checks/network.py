@@ -63,7 +63,7 @@ def find_blocked_attackers(world: World) -> Proof | None:
         parts = [fill("{}: {}", tr_known(title), link_fact(format_number(count))) for title, count in counts.items()]
         how = Markup(". ").join(parts)
     elif listed is None:
-        how = sentence("It runs. Its list wasn't read")
+        how = sentence("It's running, but its ban list wasn't read")
     else:
         how = sentence("{count} addresses listed. No count of blocks was read", count=link_fact(format_number(listed)))
     return Proof.of(coverage, how)
@@ -107,7 +107,7 @@ def _suggest_isolation(world: World, still_open: int) -> Note | None:
 
 
 def find_encryption(world: World) -> Proof | None:
-    """Return how many pods refuse plain text, and whether encrypted connections were counted."""
+    """Return how many pods require mutual TLS, and whether encrypted connections were counted."""
     encrypted = read_count(world, "mesh.encrypted") or 0
     mesh = judge_encryption(world.facts, encrypted)
     if not mesh:
@@ -116,7 +116,7 @@ def find_encryption(world: World) -> Proof | None:
     if not mesh.has_proxies:
         how = sentence("Labels ask for it. No pod has the mesh's proxy")
     elif encrypted:
-        how = sentence("{share} pods refuse plain text. Encrypted connections were counted", share=share)
+        how = sentence("{share} pods require mutual TLS. Encrypted connections were counted", share=share)
     else:
-        how = sentence("{share} pods refuse plain text. No encrypted connection was measured", share=share)
+        how = sentence("{share} pods require mutual TLS. No encrypted connection was measured", share=share)
     return Proof.of(mesh.coverage, add_doubt(how, mesh.coverage))

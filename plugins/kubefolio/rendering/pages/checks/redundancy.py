@@ -32,5 +32,5 @@ def find_quorum(world: World) -> Proof | None:
         return None
     count = link_fact(str(quorum.total))
     if quorum.state == "works":
-        return Proof.of(quorum, sentence("{count} etcd members, a majority to spare", count=count))
+        return Proof.of(quorum, sentence("{count} etcd members; it keeps its quorum if one fails", count=count))
     return Proof.of(quorum, sentence("{count} etcd members, not all healthy", count=count))

@@ -32,7 +32,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Certificates are valid"),
         mark("cert-manager reports the certificate as ready, and it hasn't expired."),
-        "Written down: a certificate was asked for, and none was issued.",
+        "Not verified: a certificate was asked for, and none was issued.",
         find_certificates,
     ),
     Statement(
@@ -40,7 +40,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Secrets are encrypted in Git"),
         mark("Secrets in Git are encrypted with SOPS, Flux decrypts with it, or each SealedSecret was decrypted."),
-        "Written down: SealedSecrets exist, but none was decrypted.",
+        "Not verified: SealedSecrets exist, but none was decrypted.",
         find_encrypted_secrets,
     ),
     Statement(
@@ -48,7 +48,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Secrets come from a vault"),
         mark("The operator fetched each ExternalSecret from its store."),
-        "Written down: ExternalSecrets exist, but none was fetched.",
+        "Not verified: ExternalSecrets exist, but none was fetched.",
         find_external_secrets,
     ),
     Statement(
@@ -64,7 +64,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Known attackers are blocked"),
         mark("In the last 24 hours, a bouncer counted a block, or CrowdSec answered a bouncer with a decision."),
-        "Written down: the counters that stayed at 0, else the number of addresses that CrowdSec lists.",
+        "Not verified: the counters that stayed at 0, else the number of addresses that CrowdSec lists.",
         find_blocked_attackers,
     ),
     Statement(
@@ -73,7 +73,7 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("Pods can't reach each other freely"),
         mark("A refused packet, as Cilium's metrics in Prometheus count them."),
         (
-            "Written down: the number of applications with a default-deny policy, and whether the cluster's network "
+            "Not verified: the number of applications with a default-deny policy, and whether the cluster's network "
             "enforces policies."
         ),
         find_isolation,
@@ -84,7 +84,7 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("Traffic between pods is encrypted"),
         mark("An encrypted connection, as Istio's metrics in Prometheus count them."),
         (
-            "Written down: the number of pods that have the mesh's proxy and refuse plain text. In Istio's ambient "
+            "Not verified: the number of pods that have the mesh's proxy and refuse plain text. In Istio's ambient "
             "mode, a ztunnel must run on their node. A label alone doesn't count."
         ),
         find_encryption,
@@ -102,7 +102,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Storage",
         mark("Volumes are backed up"),
         mark("A completed backup that includes the volume. A snapshot on the same disks doesn't count."),
-        "Written down: a schedule exists, but no completed backup.",
+        "Not verified: a schedule exists, but no completed backup.",
         find_backups,
     ),
     Statement(
@@ -110,7 +110,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Storage",
         mark("Backups can be restored"),
         mark("A completed restore."),
-        "Written down: backups exist, but no restore is recorded.",
+        "Not verified: backups exist, but no restore is recorded.",
         find_restores,
     ),
     Statement(
@@ -118,7 +118,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Availability",
         mark("The control plane survives the loss of a node"),
         mark("Without one of them, the healthy etcd members are still a majority."),
-        "Written down: there are three members or more, but not enough of them are healthy.",
+        "Not verified: there are three members or more, but not enough of them are healthy.",
         find_quorum,
     ),
 )

@@ -30,11 +30,11 @@ from kubefolio.rendering.pages.parts import Note
 NEEDS = fields_of("kubernetes", "gitops", "prometheus")
 MAX_STEPS = 3
 WORDS: dict[Found, tuple[str, Tone]] = {
-    "works": (mark("Seen to work"), "good"),
+    "works": (mark("Verified"), "good"),
     "partly": (mark("Works partly"), "warn"),
-    "written": (mark("Written down"), "quiet"),
+    "written": (mark("Not verified"), "quiet"),
     "unknown": (mark("Can't tell"), "quiet"),
-    "absent": (mark("Not there"), "bad"),
+    "absent": (mark("Not set up"), "bad"),
 }
 _Proofs = Mapping[Statement, Proof | Missing]
 
@@ -145,10 +145,10 @@ def _summarise(proofs: Collection[Proof | Missing]) -> str:
             phrases.append(trn("{count} protection works partly", "{count} protections work partly", partly))
     if written := states["written"]:
         if phrases:
-            phrases.append(trn("{count} is untested", "{count} are untested", written))
+            phrases.append(trn("{count} isn't verified", "{count} aren't verified", written))
         else:
-            phrases.append(trn("{count} protection is untested", "{count} protections are untested", written))
-    return ", ".join(phrases) or tr("No protection was seen")
+            phrases.append(trn("{count} protection isn't verified", "{count} protections aren't verified", written))
+    return ", ".join(phrases) or tr("No protection was found")
 
 
 def _describe_protection(world: World, statement: Statement, proof: Proof | Missing) -> ProtectionRow:

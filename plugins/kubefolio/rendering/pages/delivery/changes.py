@@ -71,9 +71,9 @@ class _Event(NamedTuple):
 def describe_latest(world: World) -> Latest:
     """Return the latest deployments; else the latest changes to workloads, or without a cluster in Git."""
     if events := list(_list_deployments(world)):
-        title = tr("Deployed last")
+        title = tr("Recent deployments")
     else:
-        title = tr("Changed last")
+        title = tr("Recent changes")
         events = list(_list_workload_changes(world) if world.has_cluster else _list_commits(world))
     latest = sorted(events, reverse=True)[:MAX_LAST]
     return Latest(title, [Line(_format_when(event.at, world), event.name, event.note) for event in latest])

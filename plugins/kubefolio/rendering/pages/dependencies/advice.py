@@ -51,12 +51,12 @@ _COSTS: dict[RemedyKind, str] = {
     ),
     "instance": mark("It doubles the requests and the disk space. A failover may lose the last writes."),
     "control-plane": mark(
-        "Each needs memory and a fast disk for etcd, and must go on taking pods. The API needs a shared address."
+        "Each needs memory and a fast disk for etcd, and must still accept pods. The API needs a shared address."
     ),
     "room": mark("It takes hardware, or lower requests. The room has to stay free."),
 }
 _KEPT = {
-    "control-plane": mark("the control plane goes on"),
+    "control-plane": mark("the control plane stays up"),
     "dns": mark("names still resolve"),
     "tunnel": mark("the tunnel stays open"),
     "gateway": mark("the gateway stays up"),
@@ -163,18 +163,23 @@ def _describe_step(step: Step, subjects: _Subjects) -> AdviceRow:
 
 def _compare(before: Toll, after: Toll) -> Iterator[str]:
     if after.down != before.down:
-        yield trn("{count} stays down, not {before}", "{count} stay down, not {before}", after.down, before=before.down)
+        yield trn(
+            "{count} stays down instead of {before}",
+            "{count} stay down instead of {before}",
+            after.down,
+            before=before.down,
+        )
     if after.affected != before.affected:
         yield trn(
-            "{count} is affected, not {before}",
-            "{count} are affected, not {before}",
+            "{count} is affected instead of {before}",
+            "{count} are affected instead of {before}",
             after.affected,
             before=before.affected,
         )
     if after.unknown != before.unknown:
         yield trn(
-            "{count} is uncertain, not {before}",
-            "{count} are uncertain, not {before}",
+            "{count} is uncertain instead of {before}",
+            "{count} are uncertain instead of {before}",
             after.unknown,
             before=before.unknown,
         )

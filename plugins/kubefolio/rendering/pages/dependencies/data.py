@@ -99,10 +99,10 @@ def _describe_changes(world: World, volumes: Sequence[Stored]) -> str:
         return tr("Changes since the last backup, as the owner states")
     span = format_span(world.observed_at - min(times))
     if any(isinstance(volume.off_cluster, Stated) for volume in volumes):
-        return tr("Changes of {span}, as the owner states", span=span)
+        return tr("Up to {span} of changes, as the owner states", span=span)
     if any(copy.replays_until == min(times) for volume in volumes for copy in volume.backups):
-        return tr("Changes of {span}, with the WAL archive", span=span)
-    return tr("Changes of {span}", span=span)
+        return tr("Up to {span} of changes, with the WAL archive", span=span)
+    return tr("Up to {span} of changes", span=span)
 
 
 def _describe_backup(world: World, volumes: Sequence[Stored]) -> str:

@@ -1,4 +1,4 @@
-"""What many applications share."""
+"""Shared dependencies."""
 
 from __future__ import annotations
 

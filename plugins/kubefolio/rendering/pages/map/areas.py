@@ -88,10 +88,10 @@ def _has_address(entry: Entry) -> bool:
 
 def _name_area(world: World, zone: Zone, entries: Sequence[Entry], doors: Doors) -> str:
     if zone == "inside" and entries[0].zone == "unknown":
-        return tr("No way in found") if world.has_cluster else tr("No address in Git")
+        return tr("No route or port found") if world.has_cluster else tr("No route in Git")
     if zone == "unknown" and all(map(_has_address, entries)):
         if not (doors["internet"] or doors["network"]):
-            return tr("Have an address")
+            return tr("With a route or port")
         if not world.has_cluster:
             return tr("Other addresses")
     if zone == "unknown" and not doors[zone] and missing_routes(world.facts):
@@ -104,7 +104,7 @@ def _group_by_entrance(entries: Sequence[Entry], *, has_cards: bool) -> Iterator
     for entry in entries:
         by_entrance[_name_entrances(entry)].append(entry)
     for name in sorted(by_entrance, key=lambda name: (not name, -len(by_entrance[name]), name)):
-        yield Group(name or tr("No way in found"), by_entrance[name], has_cards=has_cards and bool(name))
+        yield Group(name or tr("No route or port found"), by_entrance[name], has_cards=has_cards and bool(name))
 
 
 def _name_entrances(entry: Entry) -> str:

@@ -74,7 +74,7 @@ def _find_overcommitted_disks(world: World) -> Iterator[Note]:
         yield Note(
             tr("The disks are fuller than they look"),
             sentence(
-                "{promised} is promised to volumes, much of it not written yet: {part} of {whole} on {node}.",
+                "{promised} is allocated to volumes, much of it not written yet: {part} of {whole} on {node}.",
                 promised=format_percent(promised, 0),
                 part=format_value(worst.scheduled_bytes, "bytes"),
                 whole=format_value(worst.capacity_bytes, "bytes"),
