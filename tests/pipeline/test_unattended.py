@@ -1,21 +1,28 @@
 """A change in the cluster doesn't freeze the site, and nothing stops without a word."""
 
+import gzip
 import json
 import re
 import shutil
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 
+from benchmarks.facts import read_objects
 from kubefolio.cli import main
+from kubefolio.cli.site import OwnSite
+from kubefolio.facts.fleet import Cluster
 from kubefolio.pipeline.publish.record import read_record
+from kubefolio.pipeline.scan import find_leaks
 from kubefolio.privacy.gate import scan_site
 from kubefolio.privacy.known import UNAPPROVED, KnownValue
-from kubefolio.rendering.look import STYLESHEET, read_assets
-from tests.model.manifests import deployment, thing
+from tests.model.manifests import deployment, service, thing
 
 UNATTENDED = ("build", "--no-strict", "--into", "www")
+COINCIDENCES = ("fill-rule", "app-node")
+"""In the logo, and in the ID of an application that begins with `node`."""
 
 
 @pytest.fixture(autouse=True)
@@ -55,9 +62,46 @@ def run(*command, succeeds=True):
 
 def test_the_home_of_software_and_the_words_of_our_styles_stop_no_build():
     write("docs/index.md", "[An operator](https://cloudnative-pg.io/docs/)")
-    nodes = (thing("v1", "Node", f"/{name}") for name in ("shadow", "utf-8", "your-readme", "w3.org"))
-    dump(chart("cloudnative-pg", "cloudnative-pg.io"), *nodes)
+    nodes = (thing("v1", "Node", f"/{name}") for name in ("shadow", "utf-8", "your-readme", "w3.org", *COINCIDENCES))
+    write("docs/extra.css", "a { box-shadow: none }")
+    write("cluster.yaml", "apiVersion: v1\nkind: Node\nmetadata: {name: fill-rule}")
+    rule = {"host": "a.example.org", "http": {"paths": [{"backend": {"service": {"name": "node-red"}}}]}}
+    route = thing("networking.k8s.io/v1", "Ingress", "node-red/node-red", {"rules": [rule]})
+    applications = (deployment("node-red/node-red"), service("node-red/node-red"), route, deployment("evenodd/web"))
+    dump(chart("cloudnative-pg", "cloudnative-pg.io"), *applications, *nodes)
     assert "nothing private" in run("build")
+    pages = "".join(page.read_text() for page in Path("site").rglob("*.html"))
+    assert all(node in pages for node in COINCIDENCES)
+    assert "nothing private" in run("check", "site")
+
+
+@pytest.mark.parametrize(
+    ("file", "text"),
+    [
+        ("docs/index.md", b"ssh fill-rule"),
+        ("docs/rack.html", b"<p>ssh fill&#45;rule</p>"),
+        ("docs/rack.txt.gz", gzip.compress(b"ssh fill-rule")),
+        ("docs/assets/rack.js", b"// crashcollector-shadow"),
+        ("claims.yml", b"claims: [{id: a, says: One node is fill-rule, measure: nodes.total, expect: '> 0'}]"),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_a_name_that_our_text_has_too_is_found_wherever_the_owner_wrote_it(file, text):
+    Path("docs/assets").mkdir()
+    Path(file).write_bytes(text)
+    dump(thing("v1", "Node", "/fill-rule"), thing("v1", "Node", "/shadow"))
+    assert "found 1 private value" in run("build", succeeds=False)
+
+
+def test_a_name_from_the_cluster_is_no_coincidence_and_nor_are_two_words_of_our_texts():
+    dump(*(thing("v1", "Node", f"/{name}") for name in ("fill-rule", "shadow", "each-node")))
+    run("build")
+    write("site/from-a-plugin.html", "ssh each-node")
+    site = OwnSite()
+    assert [leak.value for leak in site.find_leaks(Path("site"), ())[1]] == ["each-node"]
+    unredacted = Cluster("", read_objects([thing("v1", "Node", "/fill-rule")]))
+    measured = replace(site.measured, edition=replace(site.edition, clusters=(unredacted,)))
+    assert {leak.value for leak in find_leaks(measured, Path("site"), (), ())[1]} == {"each-node", "fill-rule"}
 
 
 def test_a_host_that_is_online_already_only_warns_and_a_new_one_stops_the_build():
@@ -71,10 +115,13 @@ def test_a_host_that_is_online_already_only_warns_and_a_new_one_stops_the_build(
     assert "found 2 private values" in run(*UNATTENDED, succeeds=False)
 
 
-def test_only_what_a_style_sheet_came_with_is_excused():
-    write(f"site/{STYLESHEET}", dict(read_assets(look=True))[STYLESHEET] + ".on-thorin {}")
-    known = [KnownValue("node", name, name) for name in ("shadow", "thorin")]
-    assert [finding.what for finding in scan_site(Path("site"), known).findings] == ["a private value from thorin"]
+def test_a_host_in_the_frame_may_reach_a_new_application_but_no_new_sentence():
+    Path("mkdocs.yml").write_text(Path("mkdocs.yml").read_text().replace('"Lab"', '"Lab at vendor.example.com"'))
+    run(*UNATTENDED)
+    dump(chart("gitea", "vendor.example.com"))
+    assert "online already" in run(*UNATTENDED)
+    write("docs/index.md", "# Home\n\nssh vendor.example.com")
+    assert "found 1 private value" in run(*UNATTENDED, succeeds=False)
 
 
 @pytest.mark.parametrize("file", ["es/checks/index.html", "checks/index.md"])

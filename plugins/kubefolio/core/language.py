@@ -82,6 +82,11 @@ def find_language(code: str) -> Language:
     return Language(ENGLISH, NullTranslations())
 
 
+def list_languages() -> list[str]:
+    """Return English, and the languages that we have a catalogue for."""
+    return [ENGLISH, *sorted(folder.name for folder in LOCALE.glob("*/"))]
+
+
 def read_catalogue(path: Path) -> Catalog:
     from babel.messages.pofile import read_po  # noqa: PLC0415  # English needs none
 

@@ -29,7 +29,7 @@ from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.rules import Problem, Severity
-from kubefolio.pipeline.scan import find_leaks, judge_site
+from kubefolio.pipeline.scan import find_leaks, judge_leaks, render_in_each_language
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
@@ -315,7 +315,8 @@ class Content:
         if self.site.is_private:
             self._note("the private site isn't scanned")
         else:
-            self.report(judge_site(self.measured, site, expected, self.policy.served))
+            report, leaks = self.find_leaks(site, expected)
+            self.report(judge_leaks(self.measured, report, leaks, expected, self.policy.served))
         self.report(rules.judge_pages(find_unchecked(site, self.config_file)))
 
     def scan(self, site: Path, expected: Sequence[str]) -> Report:
@@ -325,7 +326,11 @@ class Content:
 
     def find_leaks(self, site: Path, expected: Sequence[str]) -> tuple[Report, list[Leak]]:
         """Scan the built site, and trace each value to the owner's files, also those that `public.yml` accepts."""
-        return find_leaks(self.measured, site, expected)
+        pages = render_in_each_language(self.measured, self.site, self._list_claims())
+        return find_leaks(self.measured, site, expected, pages)
+
+    def _list_claims(self) -> Ledger:
+        return next((result.claims for result in self.results if isinstance(result, WrittenSite)), Ledger())
 
     # --- for templates
 

@@ -6,11 +6,13 @@ import codecs
 import os
 import re
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.privacy.decisions import FILE, Decisions
+from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
 from kubefolio.privacy.gate import Search
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue
@@ -25,6 +27,7 @@ _INSTRUCTIONS = re.compile(
 )
 """Parts of a page that address us, and not its readers."""
 _SNIPPET = re.compile(r"""--8<--\s+["']?([^\s"':]+)""")
+_MANIFEST = re.compile(r"^(?:- )?apiVersion:", re.MULTILINE)
 _MAX_BYTES = 4 << 20
 
 
@@ -69,6 +72,23 @@ def read_prose(config_file: Path) -> Iterator[str]:
         yield re.sub(r"[\w/-]+\.md\b", "", str(config.get(option) or ""))
 
 
+def read_inputs(config_file: Path) -> Iterator[bytes]:
+    """Yield all of the owner's that can reach the site: files and their paths, settings with their variables, code."""
+    base = config_file.parent
+    config = read_config(config_file)
+    yield str(config).encode()
+    for path in (*_list_settings(base), *base.glob("*.py"), *(base / str(hook) for hook in config.get("hooks") or ())):
+        yield _read_text(path).encode()
+    for folder in find_published_folders(config_file):
+        for _, text in _read_published(folder, base):
+            yield _INSTRUCTIONS.sub("", text).encode()
+        for file in list_files(folder):
+            yield os.fsencode(file)
+            if not _read_text(folder / file):  # large or packed
+                with suppress(Unreadable):  # the gate reports it
+                    yield from (block.data for block in read_blocks(folder / file))
+
+
 def open_own_files(config_file: Path, known: Iterable[KnownValue], decisions: Decisions) -> OwnFiles:
     """Return the files in which the owner can have written what the gate finds."""
     docs = find_published_folders(config_file)[0]
@@ -87,7 +107,9 @@ def read_own_files(config_file: Path) -> Iterator[tuple[str, str]]:
 
 
 def _list_settings(base: Path) -> list[Path]:
-    return [path for path in sorted(base.glob("*.*")) if path.suffix in _SETTINGS and path.name != FILE]
+    """Return the files beside `mkdocs.yml` that may have settings. A dump has the cluster's names, not the owner's."""
+    files = [path for path in sorted(base.glob("*.*")) if path.suffix in _SETTINGS and path.name != FILE]
+    return [path for path in files if (text := _read_text(path)) and not _MANIFEST.search(text)]
 
 
 def _read_published(folder: Path, base: Path) -> Iterator[tuple[Path, str]]:

@@ -1,22 +1,37 @@
 """The last step: search a built site for private data."""
 
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import chain
 from pathlib import Path
 
-from kubefolio.pipeline.own_texts import open_own_files, read_own_texts, read_prose
+from kubefolio.claims import Ledger
+from kubefolio.core.language import list_languages
+from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.generate import render
+from kubefolio.pipeline.own_texts import open_own_files, read_inputs, read_own_texts, read_prose
 from kubefolio.pipeline.rules import Problem, Severity, judge_scan
 from kubefolio.pipeline.steps import MeasuredSite
+from kubefolio.privacy.coincidences import find_in_inputs, list_coincidences
+from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decoding import list_files
-from kubefolio.privacy.findings import Leak
-from kubefolio.privacy.gate import OWN, Exempt, Report, search_site
+from kubefolio.privacy.findings import Finding, Leak
+from kubefolio.privacy.gate import OWN, Exempt, Report, is_generated, search_site
 from kubefolio.privacy.known import ORDER
 from kubefolio.privacy.tracing import is_accepted, report_leaks, trace
-from kubefolio.privacy.unapproved import list_coincidences
+from kubefolio.rendering.components.notice import Site
+
+_FROM_CLUSTER = (*ORDER, "name")
 
 
-def find_leaks(measured: MeasuredSite, built: Path, expected: Sequence[str]) -> tuple[Report, list[Leak]]:
-    """Scan a built site, and trace each value to the owner's files, also those that `public.yml` accepts."""
+def find_leaks(
+    measured: MeasuredSite, built: Path, expected: Sequence[str], pages: Iterable[str]
+) -> tuple[Report, list[Leak]]:
+    """Scan a built site, and trace each value to the owner's files, also those that `public.yml` accepts.
+
+    `pages` are the texts that we generated for it.
+    """
     edition = measured.edition
     email = measured.profile.email
     own = (Exempt("**", "email", email, OWN),) if email else ()
@@ -24,38 +39,71 @@ def find_leaks(measured: MeasuredSite, built: Path, expected: Sequence[str]) -> 
     written = read_own_texts(measured.config_file, measured.settings, built)
     searched = edition.list_searched(written, read_prose(measured.config_file))
     report, hits = search_site(built, searched, exempt, expected, edition.decisions)
-    if edition.names:
-        values = {hit.value for hit in hits}
-        found = [known for known in searched if known.kind in ORDER and known.value in values]
-        ours = list_coincidences(found, edition.names, read_prose(measured.config_file))
-        hits = [hit for hit in hits if hit.value not in ours or hit.finding.kind not in ORDER]
+    values = {hit.value for hit in hits}
+    found = [known for known in searched if known.kind in _FROM_CLUSTER and known.value in values]
+    if found and edition.names:
+        inputs = chain(read_inputs(measured.config_file), _read_public_data(edition))
+        ours = list_coincidences(found, edition.names, inputs, pages)
+        hits = [hit for hit in hits if hit.value not in ours or hit.finding.kind not in _FROM_CLUSTER]
     if not hits:
         return report, []
     own_files = open_own_files(measured.config_file, searched, edition.decisions)
     return report, trace(hits, own_files, frozenset(expected))
 
 
-def judge_site(measured: MeasuredSite, built: Path, expected: Sequence[str], served: Path | None) -> Iterator[Problem]:
+def _read_public_data(edition: Edition) -> Iterator[bytes]:
+    """Yield all that our pages know of the clusters."""
+    for cluster in edition.clusters:
+        yield repr(cluster.past).encode()
+        for column in list_columns(cluster.facts):
+            yield "\n".join(column.texts).encode("utf-8", "replace")
+
+
+def render_in_each_language(measured: MeasuredSite, site: Site, claims: Ledger) -> Iterator[str]:
+    """Yield path and text of each generated file, and of the translations that the site may have."""
+    for language in list_languages():
+        translated = replace(site, language=language)
+        for file in render(measured.edition.clusters, translated, claims, measured.measurements_by_cluster):
+            yield f"{file.path}\n{file.content}"
+
+
+def judge_leaks(
+    measured: MeasuredSite, report: Report, leaks: Sequence[Leak], expected: Sequence[str], served: Path | None
+) -> Iterator[Problem]:
     """Yield the problems that a scan finds. `served` is the public site that stays online if they stop the build.
 
     A new node or host can make a word private that has long been on that site. Keeping it would hide nothing.
     """
     accepted = measured.settings.public.text if measured.settings.public else ()
-    report, leaks = find_leaks(measured, built, expected)
     from_cluster = [leak for leak in leaks if leak.kinds.issubset(ORDER) and not is_accepted(leak, accepted)]
-    tolerated = _select_online(from_cluster, measured, served) if served else []
+    tolerated = _select_online(from_cluster, measured, served, frozenset(expected)) if served else []
     for leak in tolerated:
         yield Problem(Severity.FAULT, f"{leak.finding}. It's online already. Remove it, or accept it: kubefolio review")
     yield from judge_scan(report_leaks(report, [leak for leak in leaks if leak not in tolerated], accepted))
 
 
-def _select_online(leaks: Sequence[Leak], measured: MeasuredSite, served: Path) -> list[Leak]:
-    """Return the values that the served site has in the same files, or in the frame of all its pages."""
-    if not leaks or not list_files(served):
-        return []
+def _select_online(
+    leaks: Sequence[Leak], measured: MeasuredSite, served: Path, expected: Collection[str]
+) -> list[Leak]:
+    """Return the values that the cluster's data doesn't have, and that the owner hasn't added anywhere since."""
     edition = measured.edition
+    if not (leaks and edition.names and list_files(served)):
+        return []
     _, hits = search_site(served, edition.known_values, measured.site.exceptions or (), (), edition.decisions)
-    files = defaultdict[str, set[str]](set)
-    for hit in hits:
-        files[hit.value].add(hit.finding.file)
-    return [leak for leak in leaks if leak.files <= files[leak.value] or "404.html" in files[leak.value]]
+    online = defaultdict[str, Counter[str]](Counter)
+    for finding, value in hits:
+        online[value][finding.file] = max(online[value][finding.file], finding.lines)
+    known = [known for known in edition.known_values if known.value in online]
+    for from_data in find_in_inputs(known, edition.names, _read_public_data(edition)):
+        del online[from_data.value]
+    return [leak for leak in leaks if all(_is_online(found, online[leak.value], expected) for found in leak.in_files)]
+
+
+def _is_online(finding: Finding, lines: Counter[str], expected: Collection[str]) -> bool:
+    """Return whether a finding shows nothing new, given the lines with its value in each served file."""
+    file = finding.file
+    if is_generated(file, expected):  # a new one has the frame of all pages, which is all that the 404 page has
+        return file in lines or "404.html" in lines
+    if file.endswith(".html"):
+        return finding.lines <= lines[file]
+    return file in lines

@@ -88,8 +88,8 @@ class Leak:
     value: str
     kinds: frozenset[str]
     """All kinds that it was found as."""
-    files: frozenset[str] = frozenset()
-    """The files of the site that have it."""
+    in_files: tuple[Finding, ...] = ()
+    """Its findings in each file of the site."""
 
     @property
     def is_credential(self) -> bool:

@@ -1,36 +1,57 @@
-"""The styles, scripts and icons that come with kubefolio and the themes. They're the same on every site."""
+"""The texts, styles, scripts and icons that come with kubefolio and the themes. They're the same on every site."""
 
 import re
 from collections.abc import Iterator
+from functools import cache
 from importlib.util import find_spec
 from pathlib import Path
 
+from babel.dates import get_day_names, get_month_names
+
 from kubefolio.core.files import package_path
+from kubefolio.core.language import list_languages
+from kubefolio.model.software import read_rows
 
-THEMES = ("material", "zensical")
+_THEMES = ("material", "zensical")
 """Packages whose templates frame our pages."""
-_ASSET = re.compile(r"(?:.*/)?assets/(?:icons/.*|.*\.(?:css|js|map)|.*/LICENSE.*)")
+_COMMENT = re.compile(r'^ *""".*?"""$|(?:^| )# [^\n]*', re.DOTALL | re.MULTILINE)
 
 
-def is_asset(file: str) -> bool:
-    """Return whether a file of a site is where such files go. The owner's may be there too."""
-    return bool(_ASSET.fullmatch(file))
+@cache
+def read_our_text() -> str:
+    """Return all that we or the theme can write on a page without a cluster."""
+    texts = [f"{row.what} {row.que}" for row in read_rows()]
+    for path in _list_our_files():
+        text = path.read_text("utf-8", "replace")
+        texts.append(_COMMENT.sub("", text) if path.suffix == ".py" else text)
+    for language in list_languages():
+        texts.extend(get_month_names(locale=language).values())
+        texts.extend(get_day_names(locale=language).values())
+    return "\n".join(texts)
 
 
-def list_theme_folders() -> Iterator[Path]:
+def read_assets() -> Iterator[bytes]:
+    """Yield name and content of each style sheet, script and icon as it's installed."""
+    folders = [package_path(name) for name in ("assets/css", "assets/js", "assets/icons", "theme")]
+    folders += [theme / "assets" for theme in _list_theme_folders()]
+    for folder in folders:
+        for path in folder.rglob("*"):
+            if path.is_file() and path.suffix != ".pyc":
+                yield b"%b\n%b" % (path.name.encode(), path.read_bytes())
+
+
+def _list_our_files() -> Iterator[Path]:
+    for path in package_path().rglob("*"):
+        if path.suffix in (".py", ".j2", ".html", ".xml", ".css", ".js", ".po"):
+            yield path
+    for templates in _list_theme_folders():
+        yield from templates.glob("*.html")
+        yield from templates.glob("partials/**/*.html")
+
+
+def _list_theme_folders() -> Iterator[Path]:
     """Yield the folder with the templates and assets of each theme that's installed."""
-    for theme in THEMES:
+    for theme in _THEMES:
         spec = find_spec(theme)
         if spec and spec.origin:
             yield Path(spec.origin).parent / "templates"
-
-
-def read_shipped() -> Iterator[bytes]:
-    """Yield name and content of each file as it's installed."""
-    folders = [package_path(f"assets/{name}") for name in ("css", "js", "icons")]
-    folders += [theme / "assets" for theme in list_theme_folders()]
-    for folder in folders:
-        for path in folder.rglob("*"):
-            if path.is_file():
-                yield path.name.encode()
-                yield path.read_bytes()

@@ -151,7 +151,7 @@ def _merge(
         files=len(files),
         can_be_accepted=is_own and all(map(is_acceptable, kinds)),
     )
-    return Leak(finding, value, kinds, frozenset(files))
+    return Leak(finding, value, kinds, tuple(findings))
 
 
 def _rank(finding: Finding) -> tuple[bool, bool, bool, bool, Finding]:

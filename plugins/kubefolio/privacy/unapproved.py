@@ -7,20 +7,15 @@ is searched for if it has a word that can only have come from this name.
 import re
 from collections.abc import Collection, Iterable, Iterator
 from functools import cache
-from pathlib import Path
-
-from babel.dates import get_day_names, get_month_names
 
 from kubefolio.core.files import package_path
-from kubefolio.model.software import our_software, plain, read_rows
+from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS
-from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue, is_distinctive
+from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_group
-from kubefolio.privacy.nodes import is_public_anyway
-from kubefolio.privacy.shipped import list_theme_folders
+from kubefolio.privacy.shipped import read_our_text
 
 _HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:io|com|org|dev|sh|net|app))")
-_COMMENT = re.compile(r'^ *""".*?"""$|(?:^| )# [^\n]*', re.DOTALL | re.MULTILINE)
 
 
 def list_unapproved(names: Names, written: Iterable[str] = ()) -> tuple[KnownValue, ...]:
@@ -34,7 +29,7 @@ def list_unapproved(names: Names, written: Iterable[str] = ()) -> tuple[KnownVal
             keys.update(part for part in parts if len(part) >= MIN_LENGTH and not ALIAS.search(part))
     if not keys:
         return ()
-    explained = _our_words() | _split_words((*approved, *written, *_list_public_texts(names)))
+    explained = list_our_words() | _split_words((*approved, *written, *_list_public_texts(names)))
     return tuple(KnownValue("name", key, UNAPPROVED) for key in sorted(keys) if _stands_out(key, explained))
 
 
@@ -44,22 +39,9 @@ def drop_our_words(known: Iterable[KnownValue], prose: Iterable[str] = ()) -> tu
     names = [value for value in values if value.kind == "name"]
     if not names:
         return values
-    ours = _find_values(names, [_read_our_text()])
+    ours = _find_values(names, [read_our_text()])
     ours -= _find_values(ours, prose)
     return tuple(value for value in values if value not in ours)
-
-
-def list_coincidences(found: Collection[KnownValue], names: Names, prose: Iterable[str]) -> set[str]:
-    """Return the nodes and hosts from a scan that our templates have anyway, unless the owner wrote them in `prose`."""
-    if not found:
-        return set()
-    nodes = [known for known in found if known.kind == "node"]
-    ours = _find_values(nodes, [re.sub("[ _]", "-", _read_our_text())])  # as in the anchor of a heading
-    ours |= _find_values(found, re.findall(r"https?://[\w.-]+", _read_our_text()))
-    for node in nodes:  # such a word can end a class or an ID, as in `is-healthy`
-        if not is_distinctive(node.value) and (node.value in _our_words() or is_public_anyway(node.value, names)):
-            ours.add(node)
-    return {known.value for known in ours - _find_values(ours, prose)}
 
 
 def _find_values(known: Collection[KnownValue], texts: Iterable[str]) -> set[KnownValue]:
@@ -112,28 +94,7 @@ def _split_words(texts: Iterable[str]) -> frozenset[str]:
 
 
 @cache
-def _our_words() -> frozenset[str]:
+def list_our_words() -> frozenset[str]:
+    """Return each word that we or the theme can write on a page."""
     lists = [package_path(f"assets/{name}").read_text("utf-8") for name in ("names.txt", "software.tsv")]
-    return _split_words((_read_our_text(), *lists))
-
-
-@cache
-def _read_our_text() -> str:
-    """Return all that we or the theme can write on a page without a cluster."""
-    texts = [f"{row.what} {row.que}" for row in read_rows()]
-    for path in _list_our_files():
-        text = path.read_text("utf-8", "replace")
-        texts.append(_COMMENT.sub("", text) if path.suffix == ".py" else text)
-    for language in ("en", *(folder.name for folder in package_path("locale").glob("*/"))):
-        texts.extend(get_month_names(locale=language).values())
-        texts.extend(get_day_names(locale=language).values())
-    return "\n".join(texts)
-
-
-def _list_our_files() -> Iterator[Path]:
-    for path in package_path().rglob("*"):
-        if path.suffix in (".py", ".j2", ".html", ".xml", ".css", ".js", ".po"):
-            yield path
-    for templates in list_theme_folders():
-        yield from templates.glob("*.html")
-        yield from templates.glob("partials/**/*.html")
+    return _split_words((read_our_text(), *lists))
