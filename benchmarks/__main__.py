@@ -15,6 +15,7 @@ from pathlib import Path
 from benchmarks.building import HUGE, LARGE, hold_building, measure_building
 from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_others
 from benchmarks.dependencies import measure_dependencies
+from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving
 from benchmarks.table import Report
 from benchmarks.trying import measure_trying
@@ -50,13 +51,14 @@ def measure_all(report: Report, folder: Path, sizes: tuple[int, ...], rounds: in
         costs = measure_cluster(report, program, size, _new(folder, f"cluster-{size}"), rounds)
         if size == LARGE:
             hold_cluster(report, size, *costs)
-    measure_others(report, loaded[-1], _new(folder, "others"), files=500 if rounds == 1 else 4000)
+    measure_others(report, loaded[-1], _new(folder, "others"), files=500 if rounds == 1 else 4000, rounds=rounds)
     measure_trying(report, _new(folder, "try"), rounds)
     measure_uptime(report, _new(folder, "uptime"))
     built = {}
     for size in sizes:
         built[size] = measure_building(report, size, _new(folder, f"site-{size}"), rounds if size in loaded else 1)
     hold_building(report, built)
+    measure_publishing(report, _new(folder, "example"), rounds)
     if LARGE in built:
         measure_dependencies(report, _new(folder, "dependencies"), rounds)
         measure_visits(report, built[sizes[0]], built[LARGE])

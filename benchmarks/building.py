@@ -17,6 +17,8 @@ from benchmarks.table import Line, Report, share
 LARGE = 1000
 """The number of applications that most targets are for."""
 HUGE = 10_000
+_TIME_AIMS = {30: 110, 100: 90, LARGE: 70}
+"""Targets for a build by the number of applications, as a percentage of the time of plain MkDocs."""
 OURS = "`kubefolio build`"
 CHECK = "`kubefolio check`"
 PLAIN = "`mkdocs build` of the generated pages, without kubefolio"
@@ -74,16 +76,18 @@ def _create_plain_site(ours: Path, folder: Path) -> Path:
 def hold_building(report: Report, built: dict[int, Built]) -> None:
     """Add the targets of those sizes that were measured."""
     report.hold(*_list_page_sizes(built))
+    for size, aim in _TIME_AIMS.items():
+        if size in built:
+            costs = built[size].costs
+            report.hold(share(f"{_compare(size)}: time", aim, costs[OURS].wall_s, costs[PLAIN].wall_s))
     if LARGE not in built:
         return
     costs = built[LARGE].costs
     ours = costs[OURS]
-    compared = f"Build {LARGE} applications, compared with plain MkDocs"
     smallest = built[min(built)]
     further_ms = 1000 * (ours.cpu_s - smallest.costs[OURS].cpu_s) / (LARGE - smallest.applications)
     report.hold(
-        share(f"{compared}: time", 75, ours.wall_s, costs[PLAIN].wall_s),
-        share(f"{compared}: CPU", 100, ours.cpu_s, costs[PLAIN].cpu_s),
+        share(f"{_compare(LARGE)}: CPU", 100, ours.cpu_s, costs[PLAIN].cpu_s),
         Line(f"Build {LARGE} applications: memory", 400, ours.memory_mb, "MB"),
         Line("CPU for each further application", 10, further_ms, "ms"),
         share("`check`, compared with `build`: time", 50, costs[CHECK].wall_s, ours.wall_s),
@@ -94,6 +98,10 @@ def hold_building(report: Report, built: dict[int, Built]) -> None:
             share(f"Build {HUGE} applications, compared with {LARGE}: CPU", 1000, huge.cpu_s, ours.cpu_s),
             Line(f"Build {HUGE} applications: memory", 1000, huge.memory_mb, "MB"),
         )
+
+
+def _compare(applications: int) -> str:
+    return f"Build {applications} applications, compared with plain MkDocs"
 
 
 def _list_page_sizes(built: dict[int, Built]) -> list[Line]:

@@ -8,7 +8,7 @@ from pathlib import Path
 from benchmarks.costs import Cost, measure, middle
 from benchmarks.metrics import write_samples
 from benchmarks.own_site import BIN
-from benchmarks.read_gitops import make
+from benchmarks.read_gitops import make, upgrade
 from benchmarks.table import Report, share
 from benchmarks.world import CRDS, build_world
 from kubefolio.integrations import KINDS
@@ -80,18 +80,35 @@ def _kubectl(server: ApiServer) -> list[str | Path]:
     return [server.kubectl_program, f"--kubeconfig={server.kubeconfig}", "get", kinds, "-A", "-o", "json"]
 
 
-def measure_others(report: Report, applications: int, folder: Path, files: int) -> None:
+def measure_others(report: Report, applications: int, folder: Path, files: int, rounds: int) -> None:
     """Measure reading Prometheus with this many applications, and a repository with this many files."""
     snapshot: list[str | Path] = [BIN / "kubefolio", "snapshot", "--private", folder / "other.json"]
-    rows: list[tuple[str, Cost, Cost | None]] = []
     with running_prometheus(folder / "prometheus", write_samples(folder / "samples.om", applications)) as server:
         asked = measure([*snapshot, "--prometheus", server.url], folder)
-        rows.append((f"Prometheus, {applications} workloads, a week", asked, None))
+    first, again = _measure_git(snapshot, folder, files, rounds)
+    report.table(
+        "Reading Prometheus and Git",
+        [
+            (f"Prometheus, {applications} workloads, a week", asked, None),
+            (f"Git, {files:,} files, the first time", first, None),
+            ("Git, again after one commit", again, first),
+        ],
+    )
+    what = "Read Git again after one commit, compared with the first time: CPU"
+    report.hold(share(what, 35, again.cpu_s, first.cpu_s))
+
+
+def _measure_git(snapshot: list[str | Path], folder: Path, files: int, rounds: int) -> tuple[Cost, Cost]:
+    """Return the cost of reading a repository with an empty cache, and again after a new image is committed."""
     repository = folder / "infra"
     repository.mkdir()
     make(repository, files)
-    env = {"XDG_CACHE_HOME": str(folder / "cache")}
-    cold = measure([*snapshot, "--from", repository], folder, env)
-    rows.append((f"Git, {files:,} files, the first time", cold, None))
-    rows.append(("Git, the second time", measure([*snapshot, "--from", repository], folder, env), cold))
-    report.table("Reading Prometheus and Git", rows)
+    command = [*snapshot, "--from", repository]
+    first = []
+    again = []
+    for number in range(rounds):
+        env = {"XDG_CACHE_HOME": str(folder / f"cache-{number}")}
+        first.append(measure(command, folder, env))
+        upgrade(repository, f"app-{number:04}")
+        again.append(measure(command, folder, env))
+    return middle(first), middle(again)

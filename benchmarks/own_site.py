@@ -10,6 +10,7 @@ import msgspec
 
 from benchmarks.costs import measure
 from benchmarks.facts import build_facts
+from benchmarks.world import list_approved
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import State, add_state, encode_lines
 from kubefolio.facts.snapshot import write_snapshot
@@ -41,7 +42,7 @@ def create_site(applications: int, folder: Path) -> Path:
 
 
 def create_site_about(facts: FactSet, folder: Path) -> Path:
-    """Create such a site about these facts."""
+    """Create such a site about these facts. Half of the applications are approved, each by its name."""
     snapshot = folder / "private.json"
     write_snapshot(facts, snapshot)
     site = folder / "ours"
@@ -49,7 +50,8 @@ def create_site_about(facts: FactSet, folder: Path) -> Path:
     measure([BIN / "kubefolio", "init", site, "--from", snapshot, *answers], folder, environment_of(folder))
     config = site / "mkdocs.yml"
     config.write_text(config.read_text("utf-8").replace("max_age: 24h", "max_age: 5200w"), "utf-8")
-    (site / "public.yml").write_text("names:\n  publish: ['app-*']\n", "utf-8")
+    approved = ", ".join(list_approved(len(facts.deployments.known)))
+    (site / "public.yml").write_text(f"names:\n  publish: [{approved}]\n  others: alias\n", "utf-8")
     (site / "claims.yml").write_text(CLAIMS, "utf-8")
     (site / "history.jsonl").write_bytes(encode_lines(_invent_year(facts)))
     return site

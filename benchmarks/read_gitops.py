@@ -111,6 +111,13 @@ def change(root: Path, name: str, number: int) -> None:
     git(root, "commit", "--quiet", "--all", "--message", f"change {number}")
 
 
+def upgrade(root: Path, name: str) -> None:
+    """Commit a new version of an application's image."""
+    path = root / "apps" / name / "part-0.yaml"
+    path.write_text(path.read_text().replace(":1.2.3", ":1.2.4"))
+    git(root, "commit", "--quiet", "--all", "--message", f"upgrade {name}")
+
+
 MEASURE = """
 import resource, sys, time
 from pathlib import Path

@@ -13,7 +13,7 @@ import playwright.sync_api as api
 from benchmarks.building import Built
 from benchmarks.inventory import FILTERED
 from benchmarks.table import Line, Report
-from benchmarks.world import name_of
+from benchmarks.world import list_approved
 from tests.real.servers.chromium import Browser, running_browser
 from tests.real.servers.nginx import running_nginx
 
@@ -76,7 +76,8 @@ def measure_visits(report: Report, small: Built, big: Built) -> None:
 
 def measure_filter(report: Report, built: Built) -> None:
     """Measure the slowest of several filters in the list of applications, at this machine's speed."""
-    filters = ("a", "app-00", name_of(built.applications // 2), "healthy", "")
+    name = list_approved(built.applications)[-1]
+    filters = ("a", "name-", name[:2], name, "healthy", "")
     with (
         running_nginx(built.folder / "nginx", built.site) as nginx,
         running_browser() as browser,
@@ -97,8 +98,9 @@ def _visit(browser: Browser, folder: Path, site: Path, applications: int) -> Vis
         page.wait_for_timeout(SETTLE_MS)
         home = sum(wire)
         requests = len(wire)
-        first = _search(page, name_of(applications // 2))
-        later = [_search(page, name_of(applications * part // 7)) for part in (1, 2, 3, 4, 5)]
+        names = list_approved(applications)
+        first = _search(page, names[-1])
+        later = [_search(page, names[len(names) * part // 7]) for part in (1, 2, 3, 4, 5)]
         page.wait_for_timeout(SETTLE_MS)
         return Visit(home, requests, sum(wire) - home, first, median(later))
 

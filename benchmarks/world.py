@@ -19,11 +19,25 @@ GATEWAY = "gateway.networking.k8s.io"
 SINCE = "2026-11-01T08:00:05Z"
 CRDS = build_crds("argoproj.io", "gateway.networking.k8s.io")
 """Projects whose kinds the API server has to know."""
+_SYLLABLES = [consonant + vowel for consonant in "bdfgklmnprstvz" for vowel in "aeiou"]
+_STRIDE = 9_176_549
+"""Has no factor in common with the number of syllables, so no word comes twice."""
 
 
 def name_of(number: int) -> str:
-    """Return the name of an application, which is its namespace as well."""
-    return f"app-{number:04}"
+    """Return the name of an application, which is its namespace as well: an invented word, or two."""
+    rest = (number + 1) * _STRIDE
+    syllables = []
+    for _ in range(4):
+        rest, index = divmod(rest, len(_SYLLABLES))
+        syllables.append(_SYLLABLES[index])
+    word = "".join(syllables)
+    return word if number % 3 else f"{word}-{word[::-1]}"
+
+
+def list_approved(applications: int) -> list[str]:
+    """Return the names that the owner publishes: every second one."""
+    return [name_of(number) for number in range(0, applications, 2)]
 
 
 def build_world(applications: int, nodes: int = 0) -> Iterator[Object]:
