@@ -129,7 +129,7 @@ def _build(into: Path | None, *, is_strict: bool, accepts_loss: bool) -> Finding
             from kubefolio.pipeline.publish.files import finish_site  # noqa: PLC0415  # for nginx only
 
             allow_styles(site, everywhere=not content.site.look)
-            finish_site(site)
+            finish_site(site, into / "current/site")
         elif has_our_look(site):  # other themes may load anything
             add_policies(site)
         write_record(sum_up(content), site.parent if into else site)

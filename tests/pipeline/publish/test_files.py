@@ -13,11 +13,11 @@ from kubefolio.pipeline.publish.files import HASHED, content_time, finish_site
 from tests.pipeline.publish.tiny import write_site
 
 
-def finished(folder: Path, pages: dict[str, str]) -> Path:
+def finished(folder: Path, pages: dict[str, str], before: Path | None = None) -> Path:
     for path, text in pages.items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_text(text)
-    finish_site(folder)
+    finish_site(folder, before)
     return folder
 
 
@@ -80,3 +80,32 @@ def test_modification_time_only_depends_on_the_content(tmp_path: Path) -> None:
         first, again, other = ((site / name).stat().st_mtime for site in sites)
         assert first == again == content_time(b"a" * 2000)
         assert first != other
+
+
+def read_site(site: Path) -> dict[str, tuple[bytes, float]]:
+    return {file.name: (file.read_bytes(), file.stat().st_mtime) for file in site.iterdir()}
+
+
+def test_unchanged_files_are_not_compressed_again(tmp_path: Path) -> None:
+    before = finished(tmp_path / "before", {"same.html": "same " * 1000, "other.html": "old " * 1000})
+    quickly_packed = brotli.compress(b"same " * 1000, quality=0)
+    (before / "same.html.br").write_bytes(quickly_packed)
+    pages = {"same.html": "same " * 1000, "other.html": "new " * 1000}
+    later = read_site(finished(tmp_path / "later", pages, before))
+    fresh = read_site(finished(tmp_path / "fresh", pages))
+    assert [name for name in fresh if later[name] != fresh[name]] == ["same.html.br"]
+    assert later["same.html.br"][0] == quickly_packed
+
+
+@pytest.mark.parametrize("suffix", [".gz", ".br"])
+def test_damaged_files_of_the_last_build_are_not_published_again(suffix: str, tmp_path: Path) -> None:
+    pages = {"index.html": "word " * 1000}
+    before = finished(tmp_path / "before", pages)
+    expected = read_site(before)
+    file = before / f"index.html{suffix}"
+    whole = file.read_bytes()
+    with_name = whole[:3] + b"\x08" + whole[4:10] + b"name\0" + whole[10:]
+    others = (gzip.compress(b"other", mtime=0), brotli.compress(b"other"))
+    for number, damaged in enumerate((b"", whole[:-1], whole + b"more", with_name, *others)):
+        file.write_bytes(damaged)
+        assert read_site(finished(tmp_path / str(number), pages, before)) == expected

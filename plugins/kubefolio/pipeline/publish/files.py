@@ -8,6 +8,7 @@ import os
 import re
 import zlib
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
 from hashlib import sha256
 from pathlib import Path
@@ -24,6 +25,9 @@ COMPRESSED = frozenset({".html", ".css", ".js", ".json", ".xml", ".svg", ".txt",
 MIN_BYTES = 1024
 """Smaller files fit into one packet anyway."""
 
+_GZIP = 16 + zlib.MAX_WBITS
+_BARE_GZIP = b"\x1f\x8b\x08\0\0\0\0\0\x02"
+"""How `_pack` begins a gzip file: without a name, a comment or a time."""
 _LOADED = re.compile(
     r'(<(?:link|script|img)\b[^>]*?\s(?:href|src)=")([^":?#]+\.(?:css|js|svg|png|jpe?g|webp|avif|ico))(?=")'
 )
@@ -33,18 +37,18 @@ _INLINE = re.compile(
 )
 
 
-def finish_site(site: Path) -> None:
-    """Give all assets hashed names, and compress files with gzip and brotli."""
+def finish_site(site: Path, before: Path | None = None) -> None:
+    """Give all assets hashed names, and compress the files with gzip and brotli that the site `before` lacks."""
     names = dict[Path, str]()
     for page in sorted(site.rglob("*.html")):
-        before = page.read_bytes().decode("utf-8", "surrogateescape")
-        after = _INLINE.sub(partial(_move_script, page, site), before)
-        after = _LOADED.sub(partial(_rename, page, site, names), after)
-        if after != before:
-            page.write_bytes(after.encode("utf-8", "surrogateescape"))
+        built = page.read_bytes().decode("utf-8", "surrogateescape")
+        html = _INLINE.sub(partial(_move_script, page, site), built)
+        html = _LOADED.sub(partial(_rename, page, site, names), html)
+        if html != built:
+            page.write_bytes(html.encode("utf-8", "surrogateescape"))
     files = [file for file in site.rglob("*") if file.is_file() and file.suffix != ".gz"]
     with ThreadPoolExecutor(count_workers()) as pool:
-        list(pool.map(_compress, files))
+        list(pool.map(partial(_compress, site, before), files))
 
 
 def _move_script(page: Path, site: Path, match: re.Match[str]) -> str:
@@ -71,17 +75,12 @@ def _rename(page: Path, site: Path, names: dict[Path, str], match: re.Match[str]
     return f"{match[1]}{folder}{slash}{quote(names[file])}"
 
 
-def _compress(file: Path) -> None:
+def _compress(site: Path, before: Path | None, file: Path) -> None:
     content = file.read_bytes()
     forms = [file]
     if file.suffix in COMPRESSED and len(content) >= MIN_BYTES:
-        packer = zlib.compressobj(9, zlib.DEFLATED, 16 + zlib.MAX_WBITS)
-        quality = 11 if HASHED.search(file.name) else 8  # the slowest pays for what browsers keep for a year
-        packed = {
-            ".gz": packer.compress(content) + packer.flush(),
-            ".br": brotli.compress(content, mode=brotli.MODE_TEXT, quality=quality),
-        }
-        for suffix, data in packed.items():
+        packed = _reuse_packed(before / file.relative_to(site), content) if before else None
+        for suffix, data in (packed or _pack(file.name, content)).items():
             if len(data) < len(content):
                 compressed = file.with_name(file.name + suffix)
                 compressed.write_bytes(data)
@@ -89,6 +88,27 @@ def _compress(file: Path) -> None:
     time_s = content_time(content)
     for form in forms:
         os.utime(form, (time_s, time_s))
+
+
+def _pack(name: str, content: bytes) -> dict[str, bytes]:
+    packer = zlib.compressobj(9, zlib.DEFLATED, _GZIP)
+    quality = 11 if HASHED.search(name) else 8  # the slowest pays for what browsers keep for a year
+    return {
+        ".gz": packer.compress(content) + packer.flush(),
+        ".br": brotli.compress(content, mode=brotli.MODE_TEXT, quality=quality),
+    }
+
+
+def _reuse_packed(old: Path, content: bytes) -> dict[str, bytes] | None:
+    """Return the compressed forms of a file of an earlier build, if they unpack to this content and nothing else."""
+    with suppress(OSError, zlib.error, brotli.error):
+        packed = {suffix: old.with_name(old.name + suffix).read_bytes() for suffix in (".gz", ".br")}
+        unpacker = zlib.decompressobj(_GZIP)
+        is_same = unpacker.decompress(packed[".gz"], len(content) + 1) == content
+        is_bare = packed[".gz"].startswith(_BARE_GZIP) and unpacker.eof and not unpacker.unused_data
+        if is_same and is_bare and brotli.decompress(packed[".br"]) == content:
+            return packed
+    return None
 
 
 def content_time(content: bytes) -> int:
