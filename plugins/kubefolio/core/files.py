@@ -47,6 +47,14 @@ def package_path(relative: str = "") -> Path:
     return Path(__file__).parents[1] / relative
 
 
+def list_package_files() -> Iterator[Path]:
+    """Yield the files that come with the package, without what Python compiles from them."""
+    for folder, folders, names in os.walk(package_path()):
+        if "__pycache__" in folders:
+            folders.remove("__pycache__")
+        yield from map(Path(folder).joinpath, names)
+
+
 def find_asset(installed: str, checked_out: str) -> Path:
     """Return the path of a file that a wheel has in the package, and a checkout elsewhere."""
     package = package_path()

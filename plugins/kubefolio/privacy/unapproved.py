@@ -8,6 +8,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator
 from functools import cache
 
+from kubefolio.core.cache import keep_results
 from kubefolio.core.files import package_path
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS
@@ -16,6 +17,7 @@ from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_grou
 from kubefolio.privacy.shipped import read_our_text
 
 _HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:io|com|org|dev|sh|net|app))")
+_SIGNS_TO_SPACES = bytes(byte if chr(byte).isalnum() or not chr(byte).isascii() else ord(" ") for byte in range(256))
 
 
 def list_unapproved(names: Names, written: Iterable[str] = ()) -> tuple[KnownValue, ...]:
@@ -90,11 +92,18 @@ def _is_plain_label(label: str, names: Names) -> bool:
 
 
 def _split_words(texts: Iterable[str]) -> frozenset[str]:
-    return frozenset(WORD.findall("\n".join(texts).lower()))
+    """Return the words of texts. Most come many times, so a quicker and coarser split goes first."""
+    pieces = set("\n".join(texts).encode(errors="replace").translate(_SIGNS_TO_SPACES).split())
+    return frozenset(WORD.findall(b" ".join(pieces).decode().lower()))
 
 
 @cache
 def list_our_words() -> frozenset[str]:
     """Return each word that we or the theme can write on a page."""
+    with keep_results("words") as results:
+        return results.recall(frozenset[str], _split_our_words)
+
+
+def _split_our_words() -> frozenset[str]:
     lists = [package_path(f"assets/{name}").read_text("utf-8") for name in ("names.txt", "software.tsv")]
     return _split_words((read_our_text(), *lists))

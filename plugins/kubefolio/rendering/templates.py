@@ -2,40 +2,33 @@
 
 from __future__ import annotations
 
-import contextlib
 from functools import cache
-from importlib.metadata import version
 from pathlib import Path
 
 from jinja2 import FileSystemLoader, StrictUndefined
 from jinja2.bccache import Bucket, BytecodeCache
 from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-from kubefolio.core.files import cache_folder, write_whole
+from kubefolio.core.cache import read_cached, write_cached
+from kubefolio.core.files import cache_folder
 from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.rendering.components.encode import counted, finalize, format_aged, sentence
 from kubefolio.rendering.components.icons import icon_for
 
-_PROGRAMS = ("jinja2", "kubefolio")
-
 
 class CompiledTemplates(BytecodeCache):
-    """Jinja's bytecode cache in our cache folder; without access to it, templates are compiled again.
-
-    Jinja checks a template's content and Python's version; the folder's name has the versions of Jinja and kubefolio.
-    """
+    """Jinja's bytecode cache in our cache folder; without access to it, templates are compiled again."""
 
     def __init__(self) -> None:
-        self._folder = cache_folder() / "templates" / "-".join(version(name) for name in _PROGRAMS)
+        self._folder = cache_folder() / "templates"
 
     def load_bytecode(self, bucket: Bucket) -> None:
-        with contextlib.suppress(OSError), (self._folder / bucket.key).open("rb") as file:
-            bucket.load_bytecode(file)
+        if bytecode := read_cached(self._folder / bucket.key):
+            bucket.bytecode_from_string(bytecode)
 
     def dump_bytecode(self, bucket: Bucket) -> None:
-        with contextlib.suppress(OSError):
-            write_whole(self._folder / bucket.key, bucket.bytecode_to_string())
+        write_cached(self._folder / bucket.key, bucket.bytecode_to_string())
 
 
 @cache

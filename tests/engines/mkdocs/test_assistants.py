@@ -79,3 +79,26 @@ def test_tasks_keep_their_state_and_code_loses_its_line_numbers() -> None:
     source = '- [x] a\n- [ ] b\n\n```text linenums="1"\nc\nd\n```'
     html = markdown.markdown(source, extensions=["pymdownx.tasklist", "pymdownx.superfences"])
     assert to_markdown(html) == "- [x] a\n- [ ] b\n\n```\nc\nd\n```\n"
+
+
+def test_components_and_tabs_get_the_spaces_of_their_stylesheet() -> None:
+    pair = "<span>a</span><span>b</span>"
+    assert to_markdown(f'<div class="kf-row">{pair}<svg><text>c</text></svg></div>') == "a b\n"
+    assert to_markdown(f'<div class="tabbed-labels">{pair}</div>') == "a b\n"
+    assert to_markdown(f'<div class="kf-text kf-prose">{pair}</div>') == "ab\n"
+    assert to_markdown(f'<div class="kf-row"><code>{pair}</code></div>') == "`ab`\n"
+
+
+def test_a_second_build_has_the_same_files_but_for_an_edit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    config = write_site(tmp_path, {"index.md": PAGE}, ["kubefolio"])
+
+    def build() -> dict[Path, bytes]:
+        site = build_site(config)
+        return {file.relative_to(site): file.read_bytes() for file in (*site.rglob("*.md"), *site.rglob("*.png"))}
+
+    first = build()
+    assert list(tmp_path.glob("cache/kubefolio/markdown/*"))
+    (tmp_path / "docs/index.md").write_text(PAGE.replace("twice", "thrice"))
+    first[Path("index.md")] = first[Path("index.md")].replace(b"twice", b"thrice")
+    assert build() == first

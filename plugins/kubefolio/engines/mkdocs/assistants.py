@@ -8,8 +8,10 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 
+from kubefolio.core.cache import Results, keep_results
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage
+from kubefolio.engines.mkdocs.theme import language_of
 from kubefolio.rendering.portfolio.seo import LLMS
 
 _NEEDS_PARSER = re.compile(r'kf-prose|<pre\b|<ol class="kf-deps')
@@ -46,16 +48,16 @@ def add_markdown(files: Files, config: MkDocsConfig) -> None:
     root = config.site_url or "/"
     texts: dict[str, str] = {}  # both by the URL of the HTML page
     twin_urls: dict[str, str] = {}
-    for file in files.documentation_pages():
-        if not (file.page and file.page.content):
-            continue
-        url = f"{root}{file.page.url}"
-        path = f"{file.dest_uri.removesuffix('html')}md"
-        texts[url] = _copy_page(file.page)
-        twin_urls[url] = f"{root}{path}"
-        twin = generate_file(config, f"{path}.txt", texts[url])
-        twin.dest_uri = path  # a source of this name would be a page
-        files.append(twin)
+    pages = [file.page for file in files.documentation_pages() if file.page and file.page.content]
+    with keep_results("markdown", config.site_name, language_of(config)) as results:
+        for page in pages:
+            url = f"{root}{page.url}"
+            path = f"{page.file.dest_uri.removesuffix('html')}md"
+            texts[url] = _copy_page(page, results)
+            twin_urls[url] = f"{root}{path}"
+            twin = generate_file(config, f"{path}.txt", texts[url])
+            twin.dest_uri = path  # a source of this name would be a page
+            files.append(twin)
     if listing := files.get_file_from_path(LLMS):
         index = listing.content_string
         listed = dict.fromkeys(_LINK_TARGET.findall(index))
@@ -71,11 +73,11 @@ def to_markdown(content: str) -> str:
     return convert_prose(content)
 
 
-def _copy_page(page: Page) -> str:
+def _copy_page(page: Page, results: Results) -> str:
     content = page.content or ""
     if isinstance(page, GeneratedPage) and not _NEEDS_PARSER.search(content):
         return _convert_generated(content) + "\n"
-    return to_markdown(content)
+    return results.recall(str, to_markdown, content)
 
 
 def _convert_generated(text: str) -> str:

@@ -8,8 +8,7 @@ from collections.abc import Collection
 from bs4 import BeautifulSoup, Tag
 from markdownify import ATX, MarkdownConverter
 
-_DECORATION = "svg, .headerlink, .kf-icon, .linenos, .footnote-backref"
-_CODE_LAYOUT = ".highlighttable, .highlighttable :is(tbody, tr, td)"
+_DECORATION = frozenset({"headerlink", "kf-icon", "linenos", "footnote-backref"})
 _MARKUP = re.compile(r"[<\[\]`*|\\]|~(?=~)|&(?=#?\w+;)|(?<![^\W_])_|_(?![^\W_])|^[#>]")
 """Characters of a text that Markdown would act on."""
 _LIST_MARK = re.compile(r"(?m)^(\d+(?=[.)] )|(?=[-+] ))")
@@ -40,20 +39,38 @@ class _Converter(MarkdownConverter):
 def convert_prose(html: str) -> str:
     """Return HTML as Markdown, with its lists, code, tables and deletions."""
     soup = BeautifulSoup(html, "html.parser")
-    for element in soup.select(_DECORATION):
-        element.extract()
-    for element in soup.select(_CODE_LAYOUT):
-        element.unwrap()
-    for element in soup.select('[class^="kf-"]:not(.kf-prose) :not(pre *, code *), .tabbed-labels > *'):
-        if isinstance(element.next_sibling, Tag):  # a stylesheet keeps them apart
+    for element in soup.find_all():  # CSS selectors would take as long as parsing and converting
+        if element.name == "svg" or _DECORATION.intersection(_list_classes(element)):
+            element.extract()
+    for table in soup.find_all(class_="highlighttable"):  # code beside its line numbers
+        for element in (*table.find_all(["tbody", "tr", "td"]), table):
+            element.unwrap()
+    for element in soup.find_all():
+        if isinstance(element.next_sibling, Tag) and _is_spaced_by_style(element):
             element.insert_after(" ")
     converter = _Converter(heading_style=ATX, bullets="-", sub_symbol="<sub>", sup_symbol="<sup>")
     return converter.convert_soup(soup).strip() + "\n"
 
 
+def _list_classes(element: Tag) -> list[str]:
+    return element.get_attribute_list("class")
+
+
+def _is_spaced_by_style(element: Tag) -> bool:
+    """Return whether an element is the label of a tab, or in one of our components but not in its code."""
+    parents = list(element.parents)
+    if "tabbed-labels" in _list_classes(parents[0]):
+        return True
+    if any(parent.name in ("pre", "code") for parent in parents):
+        return False
+    return any(
+        names and names[0].startswith("kf-") and "kf-prose" not in names for names in map(_list_classes, parents)
+    )
+
+
 def _find_language(block: Tag) -> str:
     for element in filter(None, (block.code, block, block.parent)):
-        for name in element.get_attribute_list("class"):
+        for name in _list_classes(element):
             if name == "mermaid" or name.startswith("language-"):
                 return name.removeprefix("language-")
     return ""

@@ -9,12 +9,14 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import partial
 from itertools import groupby
 from urllib.parse import urlsplit
 from xml.sax.saxutils import escape
 
 from markupsafe import Markup
 
+from kubefolio.core.cache import keep_results
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.history import History, describe
 from kubefolio.rendering.components.encode import encode, fill
@@ -41,9 +43,11 @@ def draw_cards(portfolio: Portfolio) -> Iterator[tuple[str, bytes]]:
     if zones and portfolio.world.unread_notice:
         runs = trn("At least {count} application.", "At least {count} applications.", sum(counts.values()))
     text = f"{profile.says or profile.lead} {runs}"
-    yield f"{CARDS}home.png", draw_card(profile.role, portfolio.name, text, foot, zones)
-    for project in portfolio.projects:
-        yield _card(project.address), draw_card(portfolio.name, project.front.title, project.summary, foot)
+    with keep_results("cards", portfolio.site_name, site.language) as results:
+        draw = partial(results.recall, bytes, draw_card)
+        yield f"{CARDS}home.png", draw(profile.role, portfolio.name, text, foot, zones)
+        for project in portfolio.projects:
+            yield _card(project.address), draw(portfolio.name, project.front.title, project.summary, foot)
 
 
 def _card(address: str) -> str:
