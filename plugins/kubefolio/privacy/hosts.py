@@ -45,9 +45,13 @@ class Publisher(msgspec.Struct, frozen=True, dict=True):
     def _domains(self) -> frozenset[str]:
         return WELL_KNOWN | {plain(domain).removeprefix("*.") for domain in self.decisions.domains.publish}
 
+    @cached_property
+    def _names(self) -> frozenset[str]:
+        return frozenset(self.decisions.names.publish)
+
     def shows(self, text: str) -> bool:
         """Return whether a text is an alias, or the owner says it's harmless."""
-        return text in self.decisions.names.publish or bool(ALIAS.fullmatch(text))
+        return text in self._names or bool(ALIAS.fullmatch(text))
 
     def is_public(self, host: str) -> bool:
         """Return whether a host or a domain above it is published or well known."""

@@ -59,6 +59,7 @@ _COUNTER = re.compile(rf"[a-z]|v?\d+[a-z]?|(?:{_HASH}|{_UID}(?:-[a-z])?)(?:-{_RA
 _VALUE = re.compile(rf"{_COUNTER.pattern}|\d+-[a-z]\d+|\d+(?:[kmgtpe]i|t\d+)|v\d+(?:alpha|beta)\d+")
 """Also releases such as `3-r0`, quantities, times and versions of APIs."""
 _VERSION = re.compile(r"v?\d+(?:\.\d+)+")
+_WILDCARD = re.compile(r"[*?\[]")
 _API_VERSION = re.compile(r"v\d")
 
 
@@ -177,7 +178,8 @@ class Names:
         self._suffixes = _list_suffixes(found["objects"])
         self._says_nothing = remember_recent(self._is_common)
         self._show_part = remember_recent(self._show_slug)
-        self._patterns = tuple(pattern.lower() for pattern in decisions.names.publish)
+        self._patterns = frozenset(pattern.lower() for pattern in decisions.names.publish)
+        self._wildcards = tuple(filter(_WILDCARD.search, self._patterns))
 
         listed = (*decisions.names.alias, *decisions.names.hide)
         self.private_aliases = frozenset(as_listed(entry) for entry in listed if ALIAS.fullmatch(entry))
@@ -311,7 +313,9 @@ class Names:
         """Return whether a name is approved, or public already. `alias` and `hide` win over both."""
         if self.is_kept_private(name):
             return False
-        return name in self.approved or any(fnmatchcase(name.lower(), pattern) for pattern in self._patterns)
+        if name in self.approved or name.lower() in self._patterns:
+            return True
+        return any(fnmatchcase(name.lower(), pattern) for pattern in self._wildcards)
 
     def is_public(self, name: str) -> bool:
         """Return whether one of the owner's names may be shown."""
