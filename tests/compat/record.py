@@ -80,7 +80,8 @@ def _record(release):
         "urls": _list_urls(release),
     }
     _write(FOLDER / release / "interface.yml", f"What {release} offered, and what it made of source/.", interface)
-    _write(FOLDER / release / "python.yml", "Functions, classes and methods, with parameters.", _describe_package())
+    comment = "Constants, and functions, classes and methods with their parameters."
+    _write(FOLDER / release / "python.yml", comment, _describe_package())
 
 
 if __name__ == "__main__":

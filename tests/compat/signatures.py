@@ -1,14 +1,16 @@
 """Describe what a module offers, and tell whether a released way to call it still works."""
 
+import ast
 import inspect
 from inspect import Parameter
 
-_POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
+_POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD, Parameter.VAR_POSITIONAL)
+_ANY = {Parameter.VAR_POSITIONAL: "args...", Parameter.VAR_KEYWORD: "keywords..."}
 
 
 def describe_module(module):
-    """Return the parameters of each public function, class and method; None for a property."""
-    offered = {}
+    """Return the parameters of each public function, class and method; None for a property or a constant."""
+    offered = dict.fromkeys(_list_definitions(module))
     for name, value in vars(module).items():
         if name.startswith("_") or not callable(value) or getattr(value, "__module__", "") != module.__name__:
             continue
@@ -17,6 +19,31 @@ def describe_module(module):
             for method in _list_methods(value):
                 offered[f"{name}.{method}"] = describe_parameters(getattr(value, method))
     return offered
+
+
+def _list_definitions(module):
+    """Yield the public names that a module defines or exports, and the constants of its classes."""
+    yield from getattr(module, "__all__", ())
+    statements = ast.parse(inspect.getsource(module)).body
+    yield from _list_assigned(statements)
+    for statement in statements:
+        if isinstance(statement, ast.FunctionDef) and not statement.name.startswith("_"):
+            yield statement.name  # a decorator may turn it into another package's object
+        if isinstance(statement, ast.ClassDef) and not statement.name.startswith("_"):
+            yield from (f"{statement.name}.{name}" for name in _list_assigned(statement.body) if name.isupper())
+
+
+def _list_assigned(statements):
+    for statement in statements:
+        if isinstance(statement, ast.Assign):
+            targets = statement.targets
+        elif isinstance(statement, ast.AnnAssign) and statement.value:
+            targets = [statement.target]
+        else:
+            continue
+        for node in ast.walk(ast.Tuple(targets)):
+            if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store) and not node.id.startswith("_"):
+                yield node.id
 
 
 def _list_methods(cls):
@@ -29,7 +56,10 @@ def _list_methods(cls):
 
 
 def describe_parameters(function):
-    """Return parameters as in `facts name= * strict=`: `=` marks a default, and those after `*` are keywords."""
+    """Return parameters as in `facts name= args... * strict= keywords...`.
+
+    `=` marks a default, `...` takes any number, and those after `*` are keywords.
+    """
     try:
         parameters = inspect.signature(function).parameters.values()
     except (TypeError, ValueError):
@@ -37,10 +67,8 @@ def describe_parameters(function):
     positional, keywords = [], []
     for parameter in parameters:
         word = parameter.name if parameter.default is Parameter.empty else f"{parameter.name}="
-        if parameter.kind in _POSITIONAL:
-            positional.append(word)
-        elif parameter.kind is Parameter.KEYWORD_ONLY:
-            keywords.append(word)
+        kinds = positional if parameter.kind in _POSITIONAL else keywords
+        kinds.append(_ANY.get(parameter.kind, word))
     return " ".join([*positional, "*", *keywords] if keywords else positional)
 
 
@@ -59,4 +87,4 @@ def _list_names(parameters):
 
 
 def _list_required(parameters):
-    return {word for word in parameters.split() if not word.endswith(("=", "*"))}
+    return {word for word in parameters.split() if not word.endswith(("=", "*", "..."))}

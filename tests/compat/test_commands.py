@@ -1,6 +1,7 @@
 """The command lines of 0.1.0 do what they did."""
 
 import json
+import os
 import subprocess
 from pathlib import Path
 
@@ -67,3 +68,25 @@ def test_an_old_command_names_its_successor_and_stays_out_of_help(caplog):
     assert "doctor --rbac" in caplog.text
     assert "rbac" not in run("--help").output
     assert "--format" not in run("check", "--help").output
+
+
+def test_hooks_and_env_tags_see_the_flags():
+    edit(Path("mkdocs.yml"), "\nplugins:", "\nhooks: [see.py]\nsite_author: !ENV KUBEFOLIO_EDITION\nplugins:")
+    Path("see.py").write_text(
+        "import os, pathlib, sys\n"
+        "def on_config(config):\n"
+        "    pathlib.Path('seen').write_text(config.site_author + ' ' + os.environ['KUBEFOLIO_ENGINE'])\n"
+        "    sys.exit()\n"
+    )
+    run("build", "--private", "--engine", "mkdocs")
+    assert Path("seen").read_text() == "private mkdocs"
+    assert "KUBEFOLIO_EDITION" not in os.environ
+
+
+def test_a_kubeconfig_alone_means_its_current_context(capfd):
+    Path("mkdocs.yml").write_text("plugins: [kubefolio]")
+    Path("other.conf").write_text("{")
+    assert run("collect", "--kubeconfig", "other.conf", "--edition", "public").exit_code != 0
+    said = " ".join(capfd.readouterr().err.split())
+    assert "other.conf is damaged" in said
+    assert said.count("--kubeconfig still works") == 1

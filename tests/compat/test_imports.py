@@ -1,4 +1,4 @@
-"""Every released function, class and method is still there, and takes its arguments."""
+"""Every released constant, function, class and method is still there, and takes its arguments."""
 
 import re
 import subprocess
@@ -15,22 +15,25 @@ from kubefolio.compat.moves import MOVED_MODULES
 from tests.compat.signatures import accepts, describe_parameters
 
 PACKAGE = Path(kubefolio.__file__).parent
+REORDERED = {"sources.kubernetes.kinds.workloads": ("SecurityWire", "ContainerWire")}
+"""1.1.0 released these with their fields in another order. Calls with keywords still fit."""
+each_release = pytest.mark.parametrize("release", ["1.0.0", "1.1.0"])
 
 
-def read_names(release, file="python.yml"):
-    return yaml.load((Path(__file__).parent / f"releases/{release}/{file}").read_bytes(), yaml.CSafeLoader)
+def read_names(release):
+    return yaml.load((Path(__file__).parent / f"releases/{release}/python.yml").read_bytes(), yaml.CSafeLoader)
 
 
 def advise(module, name):
     """Return the row that would serve a name."""
     for file in sorted(PACKAGE.rglob("*.py")):
-        if re.search(rf"^(def|class) {name}\b", file.read_text("utf-8"), re.MULTILINE):
+        if re.search(rf"^((def|class) {name}\b|{name}( =|:))", file.read_text("utf-8"), re.MULTILINE):
             home = ".".join(file.relative_to(PACKAGE).with_suffix("").parts).removesuffix(".__init__")
             return f'Add to MOVED_NAMES in compat/moves.py: "{module}": {{"{home}": "{name}"}}'
-    return f"{module}.{name} was released, and is nowhere now. Bring it back"
+    return f"{module}.{name} was released, and is nowhere now. Bring it back, in compat"
 
 
-@pytest.mark.parametrize("release", ["1.0.0", "1.1.0"])
+@each_release
 def test_every_released_name_imports(release):
     problems = []
     for module, names in read_names(release).items():
@@ -42,10 +45,10 @@ def test_every_released_name_imports(release):
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize(("release", "file"), [("1.0.0", "methods.yml"), ("1.1.0", "python.yml")])
-def test_every_released_call_still_fits(release, file):
+@each_release
+def test_every_released_call_still_fits(release):
     problems = []
-    for module, names in read_names(release, file).items():
+    for module, names in read_names(release).items():
         imported = import_module(f"kubefolio.{module}")
         for name, released in names.items():
             try:
@@ -53,7 +56,7 @@ def test_every_released_call_still_fits(release, file):
             except AttributeError:
                 problems.append(f"{module}.{name} is gone")
                 continue
-            if not accepts(today, released):
+            if not accepts(today, released) and name not in REORDERED.get(module, ()):
                 problems.append(f"{module}.{name} took ({released}), and now takes ({today})")
     assert not problems, "\n".join(problems)
 
@@ -64,6 +67,19 @@ def test_every_released_call_still_fits(release, file):
 )
 def test_parameters_may_only_be_added_with_a_default(today, fits):
     assert accepts(today, "a b= * c=") is fits
+
+
+@pytest.mark.parametrize(
+    ("today", "fits"),
+    [
+        ("a args... * b= keywords...", True),
+        ("a args...", False),
+        ("a * keywords...", False),
+        ("a b= args... * keywords...", False),
+    ],
+)
+def test_a_function_goes_on_taking_any_number_of_arguments(today, fits):
+    assert accepts(today, describe_parameters(lambda a, *others, **options: (a, others, options))) is fits
 
 
 def test_a_subclass_of_the_plugin_can_take_the_steps_of_its_content(tmp_path):

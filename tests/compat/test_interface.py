@@ -40,7 +40,8 @@ each_release = pytest.mark.parametrize("release", RELEASES)
 
 
 @each_release
-def test_every_command_takes_its_flags(release, old_site):
+def test_every_command_takes_its_flags(release, old_site, monkeypatch):
+    monkeypatch.setenv("KUBECONFIG", str(old_site / "mkdocs.yml"))  # or --kubeconfig starts another process
     for name, flags in RELEASES[release]["commands"].items():
         for flag in flags:
             with click.Context(main, **main.context_settings) as ctx:

@@ -1,6 +1,7 @@
 """The site of each release builds strictly without an edit."""
 
 import html
+import os
 import re
 
 import pytest
@@ -8,7 +9,8 @@ import pytest
 from kubefolio.compat.addresses import upgrade_links, upgrade_nav
 from kubefolio.config.load import load_settings
 from kubefolio.core.errors import SettingsError
-from tests.compat.sites import RELEASES, copy_site, edit, run
+from kubefolio.privacy.aliases import read_key
+from tests.compat.sites import ALIAS_KEY, RELEASES, copy_site, edit, run
 
 PROJECT = """---
 title: Reader
@@ -83,6 +85,17 @@ def test_adding_the_new_plugin_keeps_the_old_options(old_site):
     assert settings.snapshot == str(old_site / "public-snapshot.json")
     assert settings.portfolio["location"] == "Valencia"
     assert settings.presumed.domains.publish == ("example.net",)
+
+
+@pytest.mark.parametrize("variable", ["MY_KEY", "MY_KEY_FILE"])
+def test_the_alias_key_can_be_in_a_variable_of_the_owner(variable, old_site, monkeypatch):
+    (old_site / "mkdocs.yml").write_text("plugins: [kubefolio: {aliases: {key_env: MY_KEY}}]")
+    (old_site / "key").write_text(ALIAS_KEY)
+    monkeypatch.delenv("KUBEFOLIO_ALIAS_KEY", raising=False)
+    monkeypatch.setenv(variable, "key" if variable.endswith("_FILE") else ALIAS_KEY)
+    before = dict(os.environ)
+    assert read_key(load_settings(old_site / "mkdocs.yml").aliases, pytest.fail) == ALIAS_KEY.encode()
+    assert os.environ == before
 
 
 def test_an_old_variable_works_with_a_new_configuration(old_site, monkeypatch):

@@ -1,13 +1,12 @@
 """Released functions that pass options as environment variables."""
 
-import os
 import shlex
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import click
 
+from kubefolio.compat.variables import environment
 from kubefolio.config.environment import apply_overrides
 from kubefolio.config.overrides import read_overrides
 
@@ -25,16 +24,3 @@ def put(name: str) -> Callable[[click.Context, click.Parameter, Any], None]:
             ctx.with_resource(environment(name, value if isinstance(value, str) else shlex.join(value)))
 
     return callback
-
-
-@contextmanager
-def environment(name: str, value: str) -> Iterator[None]:
-    """Set an environment variable inside the block."""
-    before = os.environ.get(name)
-    os.environ[name] = value
-    try:
-        yield
-    finally:
-        os.environ.pop(name)
-        if before is not None:
-            os.environ[name] = before

@@ -1,4 +1,4 @@
-"""Where the modules and names of 1.0.0 are now. All paths are below `kubefolio`."""
+"""Where the modules and names of earlier releases are now. All paths are below `kubefolio`."""
 
 MOVED_MODULES = {
     "content": "pipeline.content",
@@ -123,9 +123,12 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
-    "privacy.unapproved": {"privacy.shipped": "THEMES"},
+    "cli.deploy": {
+        "cli.deploy.files": "COMMIT",
+    },
     "cli.options": {
-        "compat.environment": "environment put",
+        "compat.environment": "put",
+        "compat.variables": "environment",
     },
     "cli.review": {
         "compat.gate": "refuse_other_key",
@@ -148,9 +151,23 @@ MOVED_NAMES = {
         "scaffold.entrances": "find_open_routes suggest_address",
         "scaffold.repository": "REGISTRIES find_remote",
         "scaffold.vendor": "pack_wheel",
+        "compat.constants": "ARGOCD",
+    },
+    "facts.snapshot": {
+        "compat.constants": "NO_OPENSHIFT OPENSHIFT",
     },
     "gitops.documents": {
         "sources.gitops.kustomize": "MAX_DEPTH",
+        "core.bounded_yaml": "MAX_VALUES",
+    },
+    "gitops.functions": {
+        "compat.constants": "NESTED_REPEAT",
+    },
+    "gitops.globs": {
+        "compat.constants": "MAX_STARS",
+    },
+    "gitops.gotemplate": {
+        "compat.constants": "MAX_STEPS",
     },
     "gitops.kustomize": {
         "sources.gitops.images": (
@@ -160,23 +177,26 @@ MOVED_NAMES = {
     },
     "gitops.network": {
         "integrations.cloudflare_tunnel": "TARGET",
+        "compat.sources": "FACTORS HOSTS SIZE TUNNEL",
     },
     "gitops.roots": {
         "sources.gitops.folders": "RETIRED",
-    },
-    "measures.cluster": {
-        "model.etcd": "ONE_ON_EACH etcd_pods",
     },
     "integrations.traefik": {
         "integrations.traefik.assumed": "attach_ingress may_add_tls",
         "integrations.traefik.middlewares": "split_middlewares",
     },
+    "measures.cluster": {
+        "model.etcd": "ONE_ON_EACH etcd_pods",
+    },
     "measures.promql": {
-        "measures.queries": "CLAIM HOUR_S NODE STEP_OF_USE_S WORKLOAD",
+        "measures.queries": "CLAIM HOUR_S NODE STEP_OF_USE_S WEEK_S WORKLOAD",
+        "compat.constants": "AVAILABLE BY_WORKLOAD FIRING FREE IDLE LOCAL MEMORY MUTUAL_TLS NODE_NAME OF_WORKLOAD SIZE",
     },
     "measures.protection": {
         "model.mesh": "Encryption MESHES Mesh ROOT_NAMESPACE runs",
-        "model.protection": "NO_OPERATOR Protection",
+        "model.protection": "NO_OPERATOR Protection T",
+        "integrations.istio": "ISTIOD ZTUNNEL",
     },
     "mkdocs_plugins.plugin": {
         "engines.mkdocs.problems": "warn_and_go_on",
@@ -188,42 +208,38 @@ MOVED_NAMES = {
     "model.declared": {
         "compat.declared": "list_declared_applications",
     },
+    "model.failure.volumes": {
+        "compat.constants": "UNLOCATED_DRIVERS",
+    },
     "model.gathering": {
         "facts.software": "PARTS",
         "compat.namespaces": "ALIASED SHARED",
+        "model.draft": "ENGINES",
     },
     "model.mesh": {
         "compat.protections": "MESHES runs",
         "integrations.istio": "ISTIOD ROOT_NAMESPACE ZTUNNEL",
     },
-    "model.zones": {
-        "compat.zones": "find_tunnels locate_declared most_open",
-    },
-    "privacy.gate": {
-        "compat.gate": "scan_site",
-    },
-    "privacy.scripts": {
-        "compat.gate": "check_scripts",
-    },
-    "rendering.pages.checks.proof": {
-        "compat.protections": "judge_share",
-    },
     "model.platform": {
         "model.cni": "ENFORCERS FLANNEL IGNORANT NETWORKS OWN_NETWORKS",
-    },
-    "model.verdict": {
-        "compat.gaps": "find_unread",
     },
     "model.reach.survey": {
         "model.reach.routes": "MAY_BE_FORWARDED UNCLEAR_HOST UNCLEAR_TARGET",
     },
+    "model.verdict": {
+        "compat.gaps": "find_unread",
+    },
+    "model.zones": {
+        "compat.zones": "find_tunnels locate_declared most_open",
+    },
     "pages.application.slice": {
-        "rendering.pages.application.floors": "Part",
+        "rendering.pages.application.floors": "MAX_FLOORS MAX_NAME MAX_PARTS Part",
         "rendering.pages.application.storage": "Volume last_failure",
     },
     "pages.application.view": {
-        "rendering.pages.application.delivery": "describe_source short_revision",
+        "rendering.pages.application.delivery": "MAX_CHANGES describe_source short_revision",
         "rendering.pages.application.storage": "NEARLY_FULL",
+        "rendering.pages.application.health": "MAX_CLUES",
     },
     "pages.applications.view": {
         "rendering.pages.applications.rows": "GIT STATES",
@@ -243,19 +259,31 @@ MOVED_NAMES = {
         ),
     },
     "pages.delivery.view": {
-        "rendering.pages.delivery.changes": "shorten",
-        "rendering.pages.delivery.differences": "BY_HAND",
+        "rendering.pages.delivery.changes": "MAX_LAST shorten",
+        "rendering.pages.delivery.differences": "BY_HAND MAX_DIFFERENCES MAX_NAMES",
         "sources.gitops.environments": "Line",
+        "rendering.pages.delivery.waves": "MAX_CHIPS MAX_ON_FLOOR MAX_ON_LOW_FLOOR",
+        "compat.constants": "Chip",
+    },
+    "pages.environments.view": {
+        "rendering.pages.environments.comparison": "MAX_COLUMNS",
     },
     "pages.map": {
         "rendering.pages.map.doors": "MAX_DOORS",
         "rendering.pages.map.entries": "Entry SQUARES",
-        "rendering.pages.map.storage": "Block MAX_BLOCKS",
+        "rendering.pages.map.storage": "BLOCK_WIDTH Block DATA_WIDTH MAX_BLOCKS",
+        "rendering.pages.map.drawing": "MAX_CARDS MAX_LINES",
+        "rendering.pages.map.machines": "MAX_NAMED_NODES MAX_NODES",
+        "rendering.pages.map.areas": "COLUMNS MIN_COLUMNS",
+        "compat.constants": "Step",
+    },
+    "pages.reliability.findings": {
+        "compat.constants": "Finding",
     },
     "pages.reliability.view": {
         "rendering.pages.reliability.budgets": "ROOM",
         "rendering.pages.reliability.days": "describe_day",
-        "rendering.pages.reliability.machines": "USES",
+        "rendering.pages.reliability.machines": "FULLEST MAX_NODES USES",
     },
     "pipeline": {
         "pipeline.live": "GITOPS_FIELDS MAX_TEXT",
@@ -263,7 +291,19 @@ MOVED_NAMES = {
     },
     "portfolio.incidents": {
         "rendering.portfolio.incident_charts": "AROUND draw_bars",
-        "rendering.portfolio.incident_events": "BEFORE LEAST MINUTE NEAR",
+        "rendering.portfolio.incident_events": "BEFORE LEAST MINUTE MOST_DELIVERIES MOST_VERSIONS NEAR",
+    },
+    "privacy.gate": {
+        "compat.gate": "scan_site",
+    },
+    "privacy.scripts": {
+        "compat.gate": "check_scripts",
+    },
+    "privacy.unapproved": {
+        "privacy.shipped": "THEMES",
+    },
+    "rendering.pages.checks.proof": {
+        "compat.protections": "judge_share",
     },
     "rendering.pages.exposure": {
         "compat.zones": "locate_gateways",
@@ -288,6 +328,7 @@ MOVED_NAMES = {
         "config.environment": "ENGINE ONE_URL_ONLY OVERRIDES SHORT_FORM apply_environment find_source list_contexts",
         "config.load": "FILES load_settings parse_settings",
         "config.mkdocs_yml": "GATE_PLUGIN LANGUAGES_PLUGIN PLUGIN list_plugins read_config read_options",
+        "config.overrides": "EDITION FROM PROMETHEUS",
     },
     "site_files": {
         "pipeline.history": "MAX_HISTORY_BYTES Show read_example_history read_history write_history",
@@ -299,8 +340,19 @@ MOVED_NAMES = {
         "sources.gitops.flux_variables": "DISABLED fill",
         "compat.templates": "VARIABLE",
     },
+    "sources.gitops.folders": {
+        "facts.kinship": "is_store",
+    },
+    "sources.gitops.grouping": {
+        "facts.grouping.members": "WORKLOADS",
+        "facts.kinship": "is_product",
+        "sources.gitops.members": "is_workload",
+    },
     "sources.gitops.images": {
         "compat.sources": "of_values with_image",
+    },
+    "sources.gitops.network": {
+        "sources.gitops.volumes": "claims",
     },
     "sources.gitops.patches": {
         "facts.selector": "EQUAL_TERM SET_TERM TERM",
@@ -311,17 +363,6 @@ MOVED_NAMES = {
     },
     "sources.gitops.template_functions": {
         "compat.templates": "CONSTRAINT PLAIN VERSION parse_version satisfies",
-    },
-    "sources.gitops.folders": {
-        "facts.kinship": "is_store",
-    },
-    "sources.gitops.grouping": {
-        "facts.grouping.members": "WORKLOADS",
-        "facts.kinship": "is_product",
-        "sources.gitops.members": "is_workload",
-    },
-    "sources.gitops.network": {
-        "sources.gitops.volumes": "claims",
     },
     "sources.kubernetes.client": {
         "facts.quantity": "parse_quantity",
@@ -334,22 +375,27 @@ MOVED_NAMES = {
             "Conditions FLUX INVENTORY_SEPARATORS ReleaseWire Releases folder health inventory latest_release "
             "namespace reconciled release releases synced"
         ),
+        "compat.constants": "RECONCILED",
+        "compat.sources": "KINDS",
     },
     "sources.kubernetes.kinds.network": {
-        "integrations.gateway_api": "GATEWAY gateways",
+        "integrations.gateway_api": "GATEWAY GATEWAY_ROUTE gateways",
         "integrations.prometheus_operator": "MONITOR",
         "integrations.routes": "NamedWire backends is_there",
-        "integrations.traefik": "TRAEFIK TRAEFIK_HOST TRAEFIK_NAME traefik_hosts",
+        "integrations.traefik": "TRAEFIK TRAEFIK_HOST TRAEFIK_NAME TRAEFIK_ROUTE traefik_hosts",
     },
     "sources.kubernetes.kinds.security": {
         "integrations.cilium": (
-            "CiliumEgressWire CiliumIngressWire CiliumRuleWire CiliumSpecWire DenyWire cilium_rules"
+            "CILIUM CiliumEgressWire CiliumIngressWire CiliumRuleWire CiliumSpecWire DenyWire cilium_rules"
         ),
         "integrations.istio": "ISTIO",
     },
     "sources.kubernetes.kinds.storage": {
         "integrations.cloudnative_pg_backups": "PluginWire Ways archives",
         "integrations.kubernetes.storage": "stored_bytes",
+        "integrations.velero": "VELERO",
+        "integrations.cloudnative_pg": "CNPG",
+        "compat.constants": "KINDS",
     },
     "sources.kubernetes.lists": {
         "compat.sources": "list_kind",
@@ -364,8 +410,10 @@ MOVED_NAMES = {
     },
     "zensical": {
         "engines.zensical.callbacks": "define_env makeExtension",
-        "engines.zensical.configuration": "HEAD WORDS",
+        "engines.zensical.configuration": "HEAD THEME WORDS",
         "engines.zensical.source": "Source",
+        "engines.zensical.pages": "BLOG",
+        "engines.zensical.command": "COLOUR MACRO WARNING",
     },
 }
 """A module, gone or not → another module → the names that moved there."""

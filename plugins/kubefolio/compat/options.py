@@ -1,6 +1,5 @@
 """Translate the plugins, options and environment variables of 0.1.0."""
 
-import os
 import re
 import shlex
 import textwrap
@@ -90,8 +89,8 @@ def upgrade_options(options: Mapping[str, Any]) -> dict[str, Any]:
             upgraded.get(section, upgraded).setdefault(key, _shorten(value) if key == "lead" else value)
     if _take(upgraded, "portfolio.proof"):  # `compat.blocks` shows it
         notify_renamed("the option 'portfolio.proof'", "'portfolio.targets', with the block 'targets'")
-    if variable := _take(upgraded, "aliases.key_env"):
-        _use_key_variable(str(variable))
+    if isinstance(aliases := upgraded.get("aliases"), dict) and aliases.get("key_env"):
+        notify_renamed("the option 'aliases.key_env'", f"the environment variable {KEY}")
     _drop_ignored(upgraded)
     if isinstance(clusters := upgraded.get("clusters"), dict):
         for cluster in clusters.values():
@@ -100,7 +99,7 @@ def upgrade_options(options: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _take(options: object, path: str) -> object:
-    """Remove the option at a path such as `aliases.key_env`, and return it; None if it isn't set."""
+    """Remove the option at a path such as `portfolio.place`, and return it; None if it isn't set."""
     if not isinstance(options, dict):
         return None
     key, _, rest = path.partition(".")
@@ -121,14 +120,6 @@ def _shorten(summary: object) -> object:
         notify(f"the option 'portfolio.summary' is cut to {MAX_LEAD} characters. Shorten it")
         return textwrap.shorten(summary, MAX_LEAD, placeholder="…")
     return summary
-
-
-def _use_key_variable(variable: str) -> None:
-    """Read the alias key from the owner's variable: with another key, every alias would change."""
-    notify_renamed("the option 'aliases.key_env'", f"the environment variable {KEY}")
-    for suffix in ("", "_FILE"):
-        if value := os.environ.get(variable + suffix):
-            os.environ[KEY + suffix] = value
 
 
 def read_publish(options: Mapping[str, Any], *, is_reviewed: bool) -> Decisions | None:

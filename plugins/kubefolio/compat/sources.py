@@ -1,15 +1,22 @@
 """Released helpers of the readers of Git and of the cluster."""
 
+import re
 from typing import Any
 
 from kubefolio.facts.base import Missing, Untrusted
-from kubefolio.integrations import Kind
+from kubefolio.integrations import Kind, argocd, flux
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.images import change, find_in_values, list_pinned
 from kubefolio.sources.gitops.repository import Body
 from kubefolio.sources.http import Connection
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.lists import Lister
+
+FACTORS = {letter: 1000**power for power, letter in enumerate("KMGTP", 1)}
+HOSTS = re.compile(r"Host(?:SNI)?\(`([^`]+)`")
+KINDS = (*argocd.INTEGRATION.kinds, *flux.INTEGRATION.kinds)
+SIZE = re.compile(r"(\d+(?:\.\d+)?)([KMGTP]i?)?")
+TUNNEL = "cloudflare/cloudflared"
 
 
 def of_values(values: Plain) -> set[Untrusted]:

@@ -6,10 +6,11 @@ MkDocs creates the plugin itself, so no argument reaches it: overrides apply to 
 import os
 import shlex
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from contextvars import ContextVar
 from typing import Any, TypedDict, Unpack, cast
 
+from kubefolio.compat import variables
 from kubefolio.core.errors import SettingsError
 
 FROM = "KUBEFOLIO_FROM"
@@ -44,7 +45,10 @@ def override(**options: Unpack[Overrides]) -> Iterator[None]:
     """Use these options inside the block."""
     before = _of_command.set(_of_command.get(Overrides()) | options)
     try:
-        yield
+        with ExitStack() as for_hooks:
+            for name, value in _spell_variables(options).items():
+                for_hooks.enter_context(variables.environment(name, value))
+            yield
     finally:
         _of_command.reset(before)
 
@@ -62,7 +66,11 @@ def read_overrides(environment: Mapping[str, str] = os.environ) -> Overrides:
 
 def export_overrides() -> dict[str, str]:
     """Return the environment in which another kubefolio process has the same overrides."""
-    environment = dict(os.environ)
-    for name, value in _of_command.get(Overrides()).items():
-        environment[_VARIABLES[name]] = shlex.join(value) if isinstance(value, list) else str(value)
-    return environment
+    return {**os.environ, **_spell_variables(_of_command.get(Overrides()))}
+
+
+def _spell_variables(options: Overrides) -> dict[str, str]:
+    return {
+        _VARIABLES[name]: shlex.join(value) if isinstance(value, list) else str(value)
+        for name, value in options.items()
+    }

@@ -79,6 +79,8 @@ class AliasSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """File with the key, created if needed. None: `alias-key` in kubefolio's data folder."""
     table: str | None = None
     """File for the table of aliases. None: `aliases.json` in kubefolio's data folder."""
+    key_env: str | None = None
+    """Of 0.1.0: a variable that comes before KUBEFOLIO_ALIAS_KEY."""
 
 
 KEY, KEY_FILE = "KUBEFOLIO_ALIAS_KEY", "KUBEFOLIO_ALIAS_KEY_FILE"
@@ -91,9 +93,15 @@ def data_folder() -> Path:
     return Path(os.environ.get("XDG_DATA_HOME") or Path.home() / ".local" / "share") / "kubefolio"
 
 
+def _read_variable(settings: AliasSettings, name: str = KEY) -> str:
+    """Return the value of KEY or KEY_FILE, or of the owner's variable in its place."""
+    own_name = name.replace(KEY, settings.key_env or KEY)
+    return os.environ.get(own_name) or os.environ.get(name, "")
+
+
 def has_key(settings: AliasSettings) -> bool:
     """Return whether there is a key already, so that `read_key` creates none."""
-    return bool(os.environ.get(KEY, "").strip()) or os.path.exists(key_path(settings))  # noqa: PTH110  # never raises
+    return bool(_read_variable(settings).strip()) or os.path.exists(key_path(settings))  # noqa: PTH110  # never raises
 
 
 def read_key(settings: AliasSettings, warn: Callable[[str], None]) -> bytes:
@@ -101,7 +109,7 @@ def read_key(settings: AliasSettings, warn: Callable[[str], None]) -> bytes:
 
     If there can be no file, as in a container without a home, the key is only for this build, and `warn` says so.
     """
-    if text := os.environ.get(KEY, "").strip():
+    if text := _read_variable(settings).strip():
         return _checked(text, f"the environment variable {KEY}")
     path = key_path(settings)
     try:
@@ -131,7 +139,7 @@ def _make_key(path: Path) -> None:
 
 def key_path(settings: AliasSettings) -> Path:
     """Return the path of the key file: the one in the settings, a mounted one, or the default."""
-    mounted = os.environ.get(KEY_FILE, "")
+    mounted = _read_variable(settings, KEY_FILE)
     if not settings.key_file and mounted and Path(mounted).exists():
         return Path(mounted)
     return Path(settings.key_file) if settings.key_file else data_folder() / "alias-key"

@@ -1,6 +1,7 @@
 """Translate a command line of 0.1.0 before it's parsed."""
 
 import os
+import signal
 import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -79,17 +80,17 @@ class _Call:
 
 
 def upgrade_arguments(ctx: click.Context, name: str, arguments: Sequence[str]) -> list[str]:
-    """Return a command's arguments with today's flags, and set the variables that replace the others."""
+    """Return a command's arguments with today's flags, and apply the others."""
     call = _Call()
     given = {}
+    ignored = []
     words = iter(arguments)
     for word in words:
         flag = word.partition("=")[0]
         if flag in IGNORED_FLAGS.get(name, ()):
-            notify_ignored(flag)
+            ignored.append(flag)
             _take_value(word, words)
         elif flag in RENAMED_FLAGS:
-            notify_renamed(flag, RENAMED_FLAGS[flag])
             given[flag] = _take_value(word, words)
             call.add_renamed(flag, given[flag])
         elif (name, word) == ("check", "-o"):
@@ -99,8 +100,12 @@ def upgrade_arguments(ctx: click.Context, name: str, arguments: Sequence[str]) -
         else:
             call.arguments.append(word)
     ctx.meta["old_flags"] = given
-    ctx.with_resource(override(**call.overrides))
     _apply(ctx, call, [name, *arguments])
+    ctx.with_resource(override(**call.overrides))
+    for flag in given:
+        notify_renamed(flag, RENAMED_FLAGS[flag])
+    for flag in ignored:
+        notify_ignored(flag)
     return call.arguments
 
 
@@ -113,27 +118,34 @@ def _take_value(word: str, words: Iterator[str]) -> str:
 
 
 def _apply(ctx: click.Context, call: _Call, original: list[str]) -> None:
-    """Set the variables of a call. With another configuration file, run the command in a process that uses it."""
+    """Run a call that needs other variables in a process that has them."""
     if not call.variables:
         return
-    import subprocess  # noqa: PLC0415  # today's command lines need none of this
-
-    from kubefolio.compat.environment import environment  # noqa: PLC0415
-    from kubefolio.config.mkdocs_yml import read_options  # noqa: PLC0415
+    from kubefolio.config.mkdocs_yml import read_options  # noqa: PLC0415  # today's command lines don't need it
 
     given = ctx.meta["old_flags"]
-    current = os.environ.get(CONFIG_VARIABLE, "mkdocs.yml")
-    config = Path(given.get("--config") or given.get("-f") or current)
+    current = {CONFIG_VARIABLE: "mkdocs.yml", **os.environ}
+    config = Path(given.get("--config") or given.get("-f") or current[CONFIG_VARIABLE])
     if CONFIG_VARIABLE in call.variables and original[0] != "publish" and not config.is_file():
         raise click.UsageError(f"there's no file {config}")
-    for variable, value in call.variables.items():
-        ctx.with_resource(environment(variable, value))
-    if config.name != Path(current).name:
-        ctx.exit(subprocess.call([sys.executable, "-m", "kubefolio", *original]))  # noqa: S603  # ourselves
+    if not call.variables.items() <= current.items():
+        ctx.exit(_run_again(original, {**os.environ, **call.variables}))
     if "--kubeconfig" in given and not given.keys() & {"--context", "--cluster"}:
         sources = read_options(config).get("sources") or {}
         if not sources.get("kubernetes"):  # alone, the flag meant that file's current context
             call.arguments += ["--from", "-"]
+
+
+def _run_again(arguments: list[str], environment: dict[str, str]) -> int:
+    """Return the exit code of a command in a new process, which ends in order when this one is told to."""
+    import subprocess  # noqa: PLC0415
+
+    with subprocess.Popen([sys.executable, "-m", "kubefolio", *arguments], env=environment) as child:  # noqa: S603  # ours
+        handler = signal.signal(signal.SIGTERM, lambda *_: child.terminate())
+        try:
+            return child.wait()
+        finally:
+            signal.signal(signal.SIGTERM, handler)
 
 
 def find_old_command(name: str, arguments: Sequence[str]) -> click.Command | None:
