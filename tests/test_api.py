@@ -10,6 +10,7 @@ import pytest
 from kubefolio import api
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.pipeline.read import read_example
+from kubefolio.rendering.pages.checks.statements import STATEMENTS
 
 ROOT = Path(__file__).parents[1]
 PAGE = ROOT / "guide/docs/reference/python.md"
@@ -34,3 +35,11 @@ def test_what_was_not_read_is_an_error(tmp_path):
         api.read_snapshot(tmp_path / "none.json")
     with pytest.raises(api.NotReadError):
         api.applications(api.FactSet())
+    with pytest.raises(api.NotReadError):
+        api.check_applications(api.FactSet())
+    verdicts = api.judge_protections(api.FactSet())
+    assert {type(verdict) for verdict in verdicts.values()} == {api.Missing}
+
+
+def test_the_page_names_every_protection():
+    assert [one.id for one in STATEMENTS if f"`{one.id}`" not in PAGE.read_text("utf-8")] == []

@@ -3,6 +3,7 @@
 The guide's page "Python API" has examples. Other modules are the product's own workings.
 """
 
+from collections.abc import Mapping
 from os import PathLike
 from pathlib import Path
 
@@ -10,22 +11,30 @@ from kubefolio.core.errors import SnapshotError
 from kubefolio.facts import snapshot as _snapshot
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.history import NO_HISTORY
 from kubefolio.integrations.evidence import Reference
-from kubefolio.measures import Catalogue, Measurement, load_catalogue, measure_all
+from kubefolio.measures import CATALOGUE, Catalogue, Measurement, load_catalogue, measure_all, measure_on_demand
+from kubefolio.measures.standard.rules import Finding
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.backups import Backups, find_backups
 from kubefolio.model.drift import Comparison
 from kubefolio.model.health import Health
+from kubefolio.model.safeguards.coverage import Coverage
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.model.version import Version
 from kubefolio.pipeline.history import read_history
+from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.checks.statements import try_statements
 
 __all__ = [
     "Application",
     "Backups",
     "Catalogue",
     "Comparison",
+    "Coverage",
     "FactSet",
+    "Finding",
     "Health",
     "Measurement",
     "Missing",
@@ -38,7 +47,9 @@ __all__ = [
     "Verdict",
     "Version",
     "applications",
+    "check_applications",
     "find_backups",
+    "judge_protections",
     "load_catalogue",
     "measure_all",
     "read_history",
@@ -53,3 +64,21 @@ def read_snapshot(path: str | PathLike[str]) -> FactSet:
         SnapshotError: the file is missing, damaged, or from a newer release.
     """
     return _snapshot.read_snapshot(Path(path))
+
+
+def judge_protections(facts: FactSet, catalogue: Catalogue = CATALOGUE) -> dict[str, Coverage | Missing]:
+    """Return the verdicts of the page Checks by ID, without the protections that don't apply to the cluster."""
+    world = World(facts, Site(catalogue=catalogue), taken=measure_on_demand(facts, catalogue, NO_HISTORY))
+    verdicts = {}
+    for statement, proof in try_statements(world):
+        verdicts[statement.id] = proof if isinstance(proof, Missing) else proof.coverage or Coverage(proof.state)
+    return verdicts
+
+
+def check_applications(facts: FactSet, catalogue: Catalogue = CATALOGUE) -> dict[Application, Mapping[str, Finding]]:
+    """Return the results of each application that runs in the cluster, by the ID of the check.
+
+    Raises:
+        NotReadError: the cluster's workloads weren't read.
+    """
+    return {score.application: score.findings for score in catalogue.scorer(facts).scores}

@@ -40,6 +40,24 @@ def test_diff_reads_old_days_and_invents_no_exposure():
     assert "Opened" not in output
 
 
+@pytest.mark.parametrize(
+    ("of_pod", "of_container", "host_access", "root_access"),
+    [
+        ({}, {"run_as_non_root": True}, (), ()),
+        ({"host_network": True}, {"run_as_user": 1000}, ("hostNetwork",), ()),
+        ({"host_pid": True}, {"privileged": True, "run_as_user": 0}, ("hostPID", "privileged"), ("runAsNonRoot",)),
+    ],
+)
+def test_an_old_workload_keeps_its_results_of_pod_security(of_pod, of_container, host_access, root_access):
+    document = json.loads(SNAPSHOTS["1.0.0"].read_bytes())
+    stored = document["deployments"]["value"][0]
+    plain = {"run_as_non_root": False, "run_as_user": None, "privileged": False}
+    containers = [stored["containers"][0] | plain | of_container]
+    stored.update({"host_network": False, "host_pid": False, "containers": containers} | of_pod)
+    workload = decode_snapshot(json.dumps(document).encode()).deployments.known[0]
+    assert (workload.host_access, workload.root_access) == (host_access, root_access)
+
+
 @pytest.mark.parametrize("release", RELEASES)
 def test_rewriting_a_history_loses_nothing(release):
     stored = (FOLDER / release / "source/history.jsonl").read_bytes().replace(b'{"at"', b'{"note":[1],"at"', 2)

@@ -105,6 +105,8 @@ def workload(kind: WorkloadKind, namespace: str, name: str, *images: str, **fiel
         "service_account": U(""),
         "labels": ((U("app"), U(name)),),
         "host_network": False,
+        "host_access": (),
+        "root_access": (),
         "owner": None,
         "tracking": Tracking(),
         "schedule": U(""),

@@ -96,7 +96,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupDoubt]:
             reason = Missing("a CronJob seems to make backups, and doesn't say of what", "undecidable")
         else:
             reason = Missing(Message("{tool} runs, and its backups aren't read", tool=tool), "undecidable")
-        mounts_host = isinstance(workload.host_access, Missing) or "hostPath" in workload.host_access
+        mounts_host = isinstance(workload.nfs_mounts, Missing) or _reads_node(workload)  # its volumes may be unread
         reaches_all = (
             tool in CLUSTER_WIDE or (tool in FILE_TOOLS and mounts_host) or (tool == JOB and _reads_node(workload))
         )

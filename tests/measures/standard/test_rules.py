@@ -123,7 +123,7 @@ KEPT: dict[str, list[FactSet]] = {
         world(deployment(scraped=True)),
         world(services=found(msgspec.structs.replace(SERVICE, scraped=True))),
     ],
-    "non-root": [world(), world(holding(run_as_non_root=False, run_as_user=1000))],
+    "non-root": [world()],
     "read-only-root": [world()],
     "no-host-access": [world()],
 }
@@ -173,14 +173,11 @@ BROKEN: dict[str, list[tuple[FactSet, str]]] = {
         (world(pod_monitors=found(monitor("PodMonitor", selector=Selector(((U("app"), U("db")),))))), "web"),
     ],
     "non-root": [
-        (world(holding(run_as_non_root=False)), "web (runAsNonRoot)"),
-        (world(holding(run_as_non_root=False, run_as_user=0)), "web (runAsNonRoot)"),
+        (world(deployment(root_access=("runAsNonRoot",))), "web (runAsNonRoot)"),
     ],
     "read-only-root": [(world(holding(read_only_root=False)), "web")],
     "no-host-access": [
-        (world(deployment(host_network=True)), "web (hostNetwork)"),
-        (world(deployment(host_pid=True)), "web (hostPID)"),
-        (world(holding(privileged=True)), "web (privileged)"),
+        (world(deployment(host_access=("hostPID", "privileged"))), "web (hostPID, privileged)"),
     ],
 }
 

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 import msgspec
 import pytest
 
+from kubefolio import api
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.history import History, State
 from kubefolio.facts.metrics import Point, QueryResult, Series
+from kubefolio.facts.repository import DeclaredDocument
 from kubefolio.facts.storage import Restore
 from kubefolio.measures import load_catalogue
 from kubefolio.measures.promql import BY_ID
@@ -116,13 +119,53 @@ def test_unenforced_policies_are_explained_in_the_private_edition_only() -> None
     assert not any("accept connections from any pod" in text for text in shown.values())
 
 
-def test_degraded_control_plane_tolerates_no_failure() -> None:
-    members = [node(f"cp-{at}", "control-plane") for at in range(3)]
-    pods = (one for one in EXAMPLE.pods.known if one.component != "etcd")
-    for ready, state in ((True, "works"), (False, "written")):
-        nodes = found(*members[:2], msgspec.structs.replace(members[2], ready=ready))
-        proof = prove("control-plane", nodes=nodes, pods=found(*pods))
-        assert proof is None or proof.state == state
+@pytest.mark.parametrize(
+    ("servers", "is_ready", "state", "told"),
+    [(3, True, "works", "its quorum"), (3, False, "written", "not all healthy"), (1, True, "partly", "one API server")],
+)
+def test_control_plane_needs_a_spare_member_and_a_spare_server(servers, is_ready, state, told) -> None:
+    nodes = [node(f"cp-{at}", *["control-plane"] * (at < servers), "etcd") for at in range(3)]
+    nodes[2] = msgspec.structs.replace(nodes[2], ready=is_ready)
+    proof = prove("control-plane", nodes=found(*nodes), pods=found())
+    assert (proof.state, told in proof.how) == (state, True)
+
+
+def test_replicas_prove_nothing_about_volumes_on_other_storage() -> None:
+    whole = [volume for volume in EXAMPLE.longhorn_volumes.known if volume.robustness == "healthy"][:2]
+    claims = EXAMPLE.volume_claims.known
+    in_longhorn = [claim for claim in claims if claim.volume in {volume.name for volume in whole}]
+    assert prove("replicas", longhorn_volumes=found(*whole), volume_claims=found(*in_longhorn)).state == "works"
+    proof = prove("replicas", longhorn_volumes=found(*whole))
+    assert (proof.state, proof.step) == ("partly", None)
+    assert proof.how.striptags() == "2 of 24 volumes have all their replicas. Can't tell for 22"
+
+
+def test_sealed_secrets_prove_nothing_about_plain_ones_in_git() -> None:
+    plain = DeclaredDocument(U("apps/secret.yaml"), 1, U("Secret"), U("shop"), U("shop"))
+    assert prove("sealed-secrets", documents=found(source="gitops")).state == "works"
+    assert prove("sealed-secrets", documents=found(plain, source="gitops")).state == "partly"
+
+
+def test_routes_that_pass_without_tls_do_not_show_that_tls_works(tmp_path: Path) -> None:
+    standard = tmp_path / "standard.yml"
+    standard.write_text("rules:\n  route: {tls: false}\n")
+    assert "ways-in" not in api.judge_protections(EXAMPLE, load_catalogue(None, str(standard)))
+
+
+@pytest.mark.parametrize(
+    ("recorded", "since"),
+    [
+        (["partly", "works", "works"], "18 Oct 2025"),
+        (["works", "works", "works"], ""),
+        (["works", "works", "partly"], ""),
+        ([None, "works", "works"], ""),
+    ],
+)
+def test_a_state_only_has_a_beginning_that_the_history_shows(recorded, since) -> None:
+    days = [datetime(2025, 10, day, tzinfo=UTC) for day in (17, 18, 19)]
+    past = [State(day, checks=state and {"certificates": state}) for day, state in zip(days, recorded, strict=True)]
+    view = build_pages(World(EXAMPLE, replace(SITE, past=History(past))))[0].view
+    assert next(row.since for row in view.rows if row.statement.id == "certificates") == since
 
 
 def test_public_page_names_no_application_that_fails_a_check() -> None:

@@ -5,6 +5,7 @@ from collections import Counter
 from functools import partial
 from typing import Any
 
+from kubefolio.facts.merge import WORKLOAD_FIELDS
 from kubefolio.facts.metrics import digest_of
 from kubefolio.facts.migrations.ways import add_networks, add_ways
 
@@ -28,6 +29,9 @@ def migrate_snapshot(document: Document) -> None:
         for daemon_set in _list_facts(document, "daemon_sets"):
             if daemon_set.get("name") == "aws-node":  # its arguments decide, and weren't read
                 daemon_set["enforces_policies"] = None
+    for field in WORKLOAD_FIELDS:
+        for workload in _list_facts(document, field):
+            _add_pod_security(workload)
     add_networks(_list_facts(document, "declared_applications"))
     if document.get("edition") == "public":
         add_ways(partial(_list_facts, document))
@@ -39,6 +43,22 @@ def _list_facts(document: Document, kind: str) -> list[Document]:
     if not isinstance(reading, dict) or not isinstance(reading.get("value"), list):
         return []
     return [fact for fact in reading["value"] if isinstance(fact, dict)]
+
+
+def _add_pod_security(workload: Document) -> None:
+    """Give a workload of 1.0.0 the results that the checks had then, from the few fields that were read."""
+    containers = workload.get("containers")
+    if isinstance(workload.get("host_access"), list) or not isinstance(containers, list):
+        return
+    containers = [container for container in containers if isinstance(container, dict)]
+    fields = {
+        "hostNetwork": workload.get("host_network"),
+        "hostPID": workload.get("host_pid"),
+        "privileged": any(container.get("privileged") for container in containers),
+    }
+    workload["host_access"] = [field for field, is_set in fields.items() if is_set]
+    is_non_root = all(container.get("run_as_non_root") or container.get("run_as_user") for container in containers)
+    workload["root_access"] = [] if is_non_root else ["runAsNonRoot"]
 
 
 def _locate_services(document: Document) -> None:

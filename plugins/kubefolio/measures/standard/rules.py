@@ -267,41 +267,21 @@ def check_metrics(subject: Subject) -> Finding:
 
 def check_host(subject: Subject) -> Finding:
     """Check the baseline Pod Security Standard."""
-    return _judge_fields(subject, _find_host_access)
+    return _judge_fields(subject, lambda workload: workload.host_access)
 
 
 def check_non_root(subject: Subject) -> Finding:
     """Check the two controls of the restricted Pod Security Standard that are about the user."""
-    return _judge_fields(subject, _find_root_access)
+    return _judge_fields(subject, lambda workload: workload.root_access)
 
 
-def _judge_fields(subject: Subject, find: Callable[[Workload], Iterable[str]]) -> Finding:
+def _judge_fields(subject: Subject, find: Callable[[Workload], Iterable[str] | Missing]) -> Finding:
     failing = []
     for workload in subject.workloads:
-        fields = ", ".join(find(workload))
+        fields = ", ".join(need(find(workload)))
         if fields:
             failing.append(f"{workload.name} ({fields})")
     return judge(failing, subject.workloads, NO_WORKLOAD)
-
-
-def _find_host_access(workload: Workload) -> Iterable[str]:
-    if not isinstance(workload.host_access, Missing):
-        return workload.host_access
-    in_older_snapshots = {
-        "hostNetwork": workload.host_network,
-        "hostPID": workload.host_pid,
-        "privileged": any(container.privileged for container in workload.containers),
-    }
-    return [field for field, is_set in in_older_snapshots.items() if is_set]
-
-
-def _find_root_access(workload: Workload) -> Iterable[str]:
-    if not isinstance(workload.root_access, Missing):
-        return workload.root_access
-    # An older snapshot keeps the result that it had.
-    if all(container.run_as_non_root or container.run_as_user for container in workload.containers):
-        return ()
-    return ("runAsNonRoot",)
 
 
 RULES: tuple[Rule, ...] = (

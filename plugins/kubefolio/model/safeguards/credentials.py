@@ -43,6 +43,14 @@ def judge_encrypted_files(facts: FactSet) -> Coverage | None:
     return judge_coverage(with_sops + sealed.covered, len(secrets) + sealed.total, tools=("SOPS", *sealed.tools))
 
 
+def judge_sealed_secrets(facts: FactSet) -> Coverage | None:
+    """Return how many SealedSecrets were decrypted. Beside Secrets that may be unencrypted, that's only a part."""
+    coverage = judge_safeguards(facts, "sealed-secret")
+    if coverage and coverage.state == "works" and list_declared_secrets(facts):
+        return replace(coverage, state="partly")
+    return coverage
+
+
 def judge_decryption(facts: FactSet) -> Coverage | None:
     """Return how much of what a controller decrypts was applied. Beside unencrypted Secrets, that proves nothing."""
     coverage = judge_safeguards(facts, "decryption")

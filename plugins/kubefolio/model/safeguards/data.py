@@ -1,9 +1,12 @@
 """Whether data and the control plane survive a loss."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from kubefolio.facts.base import NotReadError, need
+from kubefolio.facts.base import Missing, NotReadError, need
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.storage import VolumeClaim
+from kubefolio.model.failure.control_plane import ControlPlane
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
 from kubefolio.model.storage import Storage, Stored
 from kubefolio.model.verdict import NotKnown, Stated
@@ -12,14 +15,21 @@ _MIN_MEMBERS = 3
 """A smaller etcd can't lose a member."""
 
 
-def judge_replicas(storage: Storage) -> Coverage | None:
-    """Return how many volumes of replicating storage have all their replicas."""
+def judge_replicas(storage: Storage, claims: Iterable[VolumeClaim]) -> Coverage | None:
+    """Return how many volumes have all their replicas. Other storage may or may not survive the loss of a disk."""
     volumes = storage.redundancy
     if not volumes:
         return None
+    unread = [volume for volume in volumes if isinstance(volume.is_whole, Missing)]
+    for volume in unread:
+        if not volume.volume or len(unread) == len(volumes):
+            need(volume.is_whole)
+    replicating = {volume.volume for volume in volumes}
+    elsewhere = sum(claim.holds_own_data and claim.volume not in replicating for claim in claims)
     return judge_coverage(
-        sum(need(volume.is_whole) for volume in volumes),
-        len(volumes),
+        sum(volume.is_whole is True for volume in volumes),
+        len(volumes) + elsewhere,
+        unknown=len(unread) + elsewhere,
         tools=[volume.tool for volume in volumes],
         is_set_up=any(volume.is_replicated for volume in volumes),
     )
@@ -65,8 +75,12 @@ def judge_restores(storage: Storage) -> Coverage | None:
     return Coverage("written", 0, len(records), len(reasons), tuple(record.tool for record in records))
 
 
-def judge_quorum(members: int, failures_tolerated: int) -> Coverage | None:
-    """Return whether etcd can lose a member."""
+def judge_quorum(facts: FactSet, members: int, failures_tolerated: int) -> Coverage | None:
+    """Return whether the control plane can lose any node. It works partly if only etcd can."""
     if members < _MIN_MEMBERS:
         return None
-    return Coverage("works" if failures_tolerated else "written", total=members, tools=("etcd",))
+    if not failures_tolerated:
+        return Coverage("written", total=members, tools=("etcd",))
+    control_plane = ControlPlane(facts)
+    needs_one_node = any(control_plane.find_obstacle([node]) == "control-plane" for node in facts.nodes.known)
+    return Coverage("partly" if needs_one_node else "works", total=members, tools=("etcd",))

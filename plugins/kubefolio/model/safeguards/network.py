@@ -7,14 +7,20 @@ from functools import partial
 
 from kubefolio.facts.base import Missing, NotReadError, attempt
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.merge import seen
+from kubefolio.facts.gaps import pick
+from kubefolio.facts.merge import known, seen
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.platform import platform
 from kubefolio.model.pod_groups import list_all_pod_groups, list_pod_groups, list_running_pods
 from kubefolio.model.protection import Protection
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
 
-_ROUTERS = {"http_routes": "Gateway API", "openshift_routes": "OpenShift", "ingress_routes": "Traefik"}
+_ROUTERS = {
+    "http_routes": "Gateway API",
+    "ingresses": "Ingress",
+    "ingress_routes": "Traefik",
+    "openshift_routes": "OpenShift",
+}
 """Field of the facts → what serves such routes."""
 _WITH_OWN_POLICIES = frozenset({"Calico", "Antrea", "Kube-OVN"})
 """Networks with kinds of policies that aren't read."""
@@ -33,11 +39,12 @@ class MeshCoverage:
 
 def judge_ways_in(facts: FactSet, passed: int, failed: int, undecided: Iterable[Application]) -> Coverage | None:
     """Return how many exposed applications are only reached through TLS, from the results of their checks."""
-    router = next((name for field, name in _ROUTERS.items() if getattr(facts, field).if_installed), "Ingress")
     if not passed and not failed:
+        known(*pick(facts, _ROUTERS))  # raises if it only seems that nothing is exposed
         return None
+    routers = [name for field, name in _ROUTERS.items() if seen(getattr(facts, field))]
     unknown = sum(application.zone != "inside" for application in undecided)
-    return judge_coverage(passed, passed + failed + unknown, unknown=unknown, tools=[router], is_set_up=False)
+    return judge_coverage(passed, passed + failed + unknown, unknown=unknown, tools=routers, is_set_up=False)
 
 
 def judge_blocking(counts: Sequence[int], *, is_installed: bool) -> Coverage | None:
@@ -111,8 +118,8 @@ def judge_encryption(facts: FactSet, encrypted_connections: int) -> MeshCoverage
     if not meshes:
         return None
     mesh = max(sorted(meshes), key=meshes.__getitem__)
-    has_effect = encrypted_connections > 0
+    has_effect = has_proxies and encrypted_connections > 0
     coverage = judge_coverage(required, len(running), unknown=len(undecided), tools=[mesh], has_effect=has_effect)
-    if has_effect and has_proxies and not required:
+    if has_effect and not required:
         coverage = replace(coverage, state="partly")  # it encrypts, but takes plain text too
     return MeshCoverage(coverage, has_proxies)

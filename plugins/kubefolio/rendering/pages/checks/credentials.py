@@ -6,6 +6,7 @@ from kubefolio.model.safeguards.credentials import (
     judge_decryption,
     judge_encrypted_files,
     judge_safeguards,
+    judge_sealed_secrets,
     list_declared_secrets,
 )
 from kubefolio.rendering.components.encode import counted, format_day, sentence
@@ -42,7 +43,7 @@ def find_encrypted_secrets(world: World) -> Proof | None:
 
 def find_sealed_secrets(world: World) -> Proof | None:
     """Return how many SealedSecrets were decrypted."""
-    decrypted = judge_safeguards(world.facts, "sealed-secret")
+    decrypted = judge_sealed_secrets(world.facts)
     if not decrypted:
         return None
     share = link_coverage(decrypted)

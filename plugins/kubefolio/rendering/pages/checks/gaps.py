@@ -63,12 +63,13 @@ def describe_gaps(world: World) -> Gaps | None:
         for workload in running:
             by_namespace[workload.namespace].append(workload)
     shown = [name for name in sorted(by_namespace) if not is_hidden(name)][:MAX_NAMES]
+    policies = [policy for policy in list_policies(world.facts) if not is_hidden(policy.namespace, policy.name)]
     return Gaps(
         label=world.site.gaps_label,
         failing=tuple(_list_check_gaps(world, scorecard, "fail")),
         exempt=tuple(_list_check_gaps(world, scorecard, "exempt")),
         unused_exemptions=tuple(_list_unused_exemptions(scorecard)),
-        open_policies=[policy for policy in list_policies(world.facts) if policy.allows("Ingress")],
+        open_policies=[policy for policy in policies if policy.allows("Ingress")],
         namespaces=[describe_namespace(world, name, by_namespace[name]) for name in shown],
         more_namespaces=len(by_namespace) - len(shown),
     )

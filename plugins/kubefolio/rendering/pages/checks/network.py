@@ -20,7 +20,7 @@ from kubefolio.rendering.pages.parts import Note
 def find_ways_in(world: World) -> Proof | None:
     """Return how many exposed applications are only reached through TLS."""
     scorecard = need(world.scorecard)
-    if "route" in scorecard.standard.off:
+    if "route" in scorecard.standard.off or scorecard.standard.of("route").tls is False:
         return None
     by_outcome = scorecard.outcomes("route")
     undecided = [score.application for score in by_outcome.get("unknown", ())]

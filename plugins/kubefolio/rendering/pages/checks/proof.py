@@ -29,11 +29,14 @@ class Proof:
     """Software that provides it."""
     step: Note | None = None
     """Next step, and the reason."""
+    coverage: Coverage | None = None
+    """The verdict that it words."""
 
     @classmethod
     def of(cls, coverage: Coverage, how: Markup, step: Note | None = None) -> Proof:
         """Return a verdict with its words. What works needs no next step."""
-        return cls(coverage.state, how, ", ".join(coverage.tools), None if coverage.state == "works" else step)
+        needed_step = None if coverage.state == "works" else step
+        return cls(coverage.state, how, ", ".join(coverage.tools), needed_step, coverage)
 
 
 @dataclass(frozen=True)

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+from kubefolio.facts.merge import seen
 from kubefolio.model.safeguards.data import judge_quorum, judge_replicas
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.checks.proof import Proof, link_coverage, link_fact, read_count
+from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
 from kubefolio.rendering.pages.parts import Note
 
 
 def find_replicas(world: World) -> Proof | None:
-    """Return how many volumes of replicating storage have all their replicas."""
-    whole = judge_replicas(world.storage)
+    """Return how many volumes have all their replicas."""
+    whole = judge_replicas(world.storage, seen(world.facts.volume_claims))
     if not whole:
         return None
     step = Note(
@@ -22,15 +23,19 @@ def find_replicas(world: World) -> Proof | None:
             whole.lacking,
         ),
     )
-    return Proof.of(whole, sentence("{share} volumes have all their replicas", share=link_coverage(whole)), step)
+    how = sentence("{share} volumes have all their replicas", share=link_coverage(whole))
+    return Proof.of(whole, add_doubt(how, whole), step if whole.lacking else None)
 
 
 def find_quorum(world: World) -> Proof | None:
-    """Return whether etcd can lose a member."""
-    quorum = judge_quorum(read_count(world, "etcd.members") or 0, read_count(world, "etcd.failures_tolerated") or 0)
+    """Return whether the control plane can lose a node."""
+    members = read_count(world, "etcd.members") or 0
+    quorum = judge_quorum(world.facts, members, read_count(world, "etcd.failures_tolerated") or 0)
     if not quorum:
         return None
     count = link_fact(str(quorum.total))
     if quorum.state == "works":
         return Proof.of(quorum, sentence("{count} etcd members; it keeps its quorum if one fails", count=count))
+    if quorum.state == "partly":
+        return Proof.of(quorum, sentence("{count} etcd members, but only one API server is ready", count=count))
     return Proof.of(quorum, sentence("{count} etcd members, not all healthy", count=count))

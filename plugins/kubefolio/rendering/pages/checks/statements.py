@@ -118,7 +118,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Availability",
         mark("The control plane survives the loss of a node"),
         mark("Without one of them, the healthy etcd members are still a majority."),
-        "Not verified: there are three members or more, but not enough of them are healthy.",
+        "Not verified: three members or more, but too few are healthy. Works partly: only one API server is ready.",
         find_quorum,
     ),
 )

@@ -63,7 +63,7 @@ class ProtectionRow:
     state: State
     how: str
     since: str
-    """Date of its last change; empty if the history has none."""
+    """When its state began; empty if the history has none."""
 
 
 @dataclass(frozen=True)
@@ -152,19 +152,20 @@ def _summarise(proofs: Collection[Proof | Missing]) -> str:
 
 
 def _describe_protection(world: World, statement: Statement, proof: Proof | Missing) -> ProtectionRow:
-    since = _find_last_change(world, statement)
     if isinstance(proof, Missing):
-        return ProtectionRow(statement, "", State(tr("Not read"), "quiet"), tr_known(proof.missing), since)
+        return ProtectionRow(statement, "", State(tr("Not read"), "quiet"), tr_known(proof.missing), "")
+    since = _find_beginning(world, statement, proof.state)
     word, tone = WORDS[proof.state]
     return ProtectionRow(statement, proof.by, State(tr(word), tone), proof.how, since)
 
 
-def _find_last_change(world: World, statement: Statement) -> str:
+def _find_beginning(world: World, statement: Statement, state: Found) -> str:
+    """Return the day on which a protection came into its present state, if the history shows that."""
     for newer, older in pairwise(reversed(world.site.past)):
-        after = (newer.checks or {}).get(statement.id)
-        before = (older.checks or {}).get(statement.id)
-        if after != before:
-            return format_day(newer.at, newer.at)
+        if (newer.checks or {}).get(statement.id) != state or older.checks is None:
+            break
+        if older.checks.get(statement.id) != state:
+            return format_day(newer.at, world.observed_at)
     return ""
 
 
