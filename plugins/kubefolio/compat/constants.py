@@ -18,6 +18,7 @@ KINDS = (*storage.KINDS, *longhorn.INTEGRATION.kinds, *velero.INTEGRATION.kinds,
 NO_OPENSHIFT = Missing("the cluster isn't OpenShift", "absent")
 OPENSHIFT = frozenset({"cluster_versions", "openshift_routes"})
 RECONCILED = "status.history[].firstReconciled"
+THEMES = ("material", "zensical")
 UNLOCATED_DRIVERS = ("io.openebs.csi-mayastor", "linstor.csi.linbit.com", "pxd.portworx.com")
 
 MAX_STARS = 8

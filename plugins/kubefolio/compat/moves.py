@@ -300,7 +300,7 @@ MOVED_NAMES = {
         "compat.gate": "check_scripts",
     },
     "privacy.unapproved": {
-        "privacy.shipped": "THEMES",
+        "compat.constants": "THEMES",
     },
     "rendering.pages.checks.proof": {
         "compat.protections": "judge_share",
