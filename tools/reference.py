@@ -31,6 +31,14 @@ from kubefolio.rendering.pages.checks.statements import STATEMENTS
 
 FOLDER = Path(__file__).parents[1] / "guide/docs/reference"
 GENERATED = "<!-- Written from the code by `make reference`. -->"
+_OPTIONS_HEAD = ("| Option | Meaning |", "| --- | --- |")
+_THRESHOLDS = {
+    "directions": "Ingress, Egress or both",
+    "min_replicas": "a number",
+    "probes": "readiness, liveness or both",
+    "resources": "any of cpu, memory and ephemeral-storage",
+    "tls": "true or false",
+}
 
 
 def head(title: str, description: str, text: str) -> list[str]:
@@ -51,17 +59,25 @@ def row(*cells: str) -> str:
 
 
 def list_commands() -> Iterator[str]:
-    """Yield the page of the commands."""
-    text = "Also available with `--help`. These options override [`mkdocs.yml`](options.md)."
+    """Yield the page of the commands. Options that all but `try` have are listed once."""
+    commands = [load_command(name) for name in COMMANDS]
+    contexts = [click.Context(command, info_name=f"kubefolio {command.name}") for command in commands]
+    rows = {context.command.name: list(_list_options(context)) for context in contexts}
+    common = [line for line in rows["build"] if all(line in rows[name] for name in rows if name != "try")]
+    text = "Also available with `--help`. Options override [`mkdocs.yml`](options.md). All commands but `try` take:"
     yield from head("Commands", "Every command with its options.", text)
-    for command in map(load_command, COMMANDS):
-        context = click.Context(command, info_name=f"kubefolio {command.name}", help_option_names=["-h", "--help"])
+    yield from ("", *_OPTIONS_HEAD, *common)
+    for context in contexts:
+        command = context.command
         usage = " ".join([context.command_path, *command.collect_usage_pieces(context)])
         yield from ("", f"## kubefolio {command.name}", "", f"`{usage}`", "", cleandoc(command.help or ""), "")
-        options = [one for one in command.params if isinstance(one, click.Option)]
-        if options:
-            yield from (row("Option", "Meaning"), row("---", "---"))
-        for option in options:
+        yield from _OPTIONS_HEAD
+        yield from (line for line in rows[command.name] if command.name == "try" or line not in common)
+
+
+def _list_options(context: click.Context) -> Iterator[str]:
+    for option in context.command.params:
+        if isinstance(option, click.Option):
             name, meaning = option.get_help_record(context) or ("", "")
             yield row(f"`{name}`", meaning)
 
@@ -69,15 +85,16 @@ def list_commands() -> Iterator[str]:
 def list_rules() -> Iterator[str]:
     """Yield the page of the checks."""
     text = (
-        "Every application is checked for this. [Change the checks, or exempt an application](../how-to/standard.md)."
+        "Every application gets these checks, unless you [change them](../how-to/standard.md). One that doesn't apply, "
+        "or whose data couldn't be read, counts as neither passed nor failed."
     )
     yield from head("Checks", "What each check looks at, why it matters, and how to pass it.", text)
     for rule in RULES:
         yield from ("", f"## {rule.title}", "", f"`{rule.id}`", "", rule.why, "")
         yield from (f"**Passes if:** {rule.checked}", "", f"**To fix it:** {rule.fix}")
         if rule.thresholds:
-            names = ", ".join(f"`{name}`" for name in sorted(rule.thresholds))
-            yield from ("", f"**Thresholds** in `standard.yml`: {names}.")
+            names = ", ".join(f"`{name}` ({_THRESHOLDS[name]})" for name in sorted(rule.thresholds))
+            yield from ("", f"**To change it:** set {names} in `standard.yml`.")
 
 
 ELSEWHERE = {
@@ -129,11 +146,11 @@ def list_statements() -> Iterator[str]:
     """Yield the page of the protections."""
     text = (
         "kubefolio only says that something works if the cluster has shown it. A policy, a label or a schedule alone "
-        "isn't enough. These tables list the evidence for each statement, and what the site says without it."
+        "isn't enough. These tables list the evidence for each protection, and what the site says without it."
     )
-    yield from head("Statements", "What kubefolio says about security, storage, availability and delivery.", text)
+    yield from head("Protections", "What kubefolio says about security, storage, availability and delivery.", text)
     for topic, others in ELSEWHERE.items():
-        yield from ("", f"## {topic}", "", row("Statement", "Page", "Evidence", "Without it"))
+        yield from ("", f"## {topic}", "", row("The site says", "Page", "Evidence", "Without it"))
         yield row(*["---"] * 4)
         yield from (row(one.title, "Checks", one.evidence, one.otherwise) for one in STATEMENTS if one.topic == topic)
         yield from (row(*one) for one in others)
@@ -166,13 +183,26 @@ def list_measures() -> Iterator[str]:
         "[badges](../how-to/badges.md). You can [add your own](../how-to/measures.md)."
     )
     yield from head("Measures", "Every number that kubefolio knows, and what it counts.", text)
-    for group, measures in groupby(sorted(MEASURES, key=_group), key=_group):
-        yield from ("", f"## {title_of(group)}", "", row("Name", "What it is", "Definition"), row(*["---"] * 3))
-        yield from (row(f"`{one.id}`", one.title, one.definition) for one in measures)
+    for group, measures in groupby(sorted(MEASURES, key=lambda measure: _group(measure).lower()), key=_group):
+        yield from ("", f"## {group}", "", row("Name", "What it is", "Definition"), row(*["---"] * 3))
+        yield from _describe_measures(list(measures))
+
+
+def _describe_measures(measures: list[Measure]) -> Iterator[str]:
+    """Yield a row for each measure, but only one for those that differ in their window or their check."""
+    checks = [f"scorecard.{rule.id.replace('-', '_')}" for rule in RULES]
+    for measure in measures:
+        stem, _, window = measure.id.rpartition(".")
+        if measure.id == checks[0]:
+            names = ", ".join(f"`{name}`" for name in checks)
+            yield row(names, "Check passed", "Share of the checked applications that pass [that check](rules.md).")
+        elif measure.id not in checks and window not in ("90d", "365d"):
+            others = [f"`.{other}`" for other in ("90d", "365d") if f"{stem}.{other}" in {one.id for one in measures}]
+            yield row(", ".join([f"`{measure.id}`", *others]), measure.title, measure.definition)
 
 
 def _group(measure: Measure) -> str:
-    return measure.id.partition(".")[0].replace("_", " ")
+    return title_of(measure.id.partition(".")[0].replace("_", " "))
 
 
 FILES = {

@@ -19,8 +19,8 @@ MEASURES = CATALOGUE.measures
 QUERIES = CATALOGUE.queries
 
 SPELT = {"api": "API", "argocd": "Argo CD", "cpu": "CPU", "crds": "CRDs", "crowdsec": "CrowdSec"}
-SPELT |= {"etcd": "etcd", "gitops": "GitOps"}
-"""First words of measures, if they aren't capitalized."""
+SPELT |= {"etcd": "etcd", "gitops": "GitOps", "scorecard": "Checks"}
+"""Titles of the groups of measures that aren't their first word, capitalized."""
 
 __all__ = [
     "CATALOGUE",

@@ -23,7 +23,7 @@ from kubefolio.rendering.pages.measures.view import build_pages as measures
 from tests.scenarios import BUILDERS, SITE, scenario
 
 STYLED = "{0}.svg flat-square/{0}.svg for-the-badge/{0}.svg"
-GUIDE = Path(__file__).parents[3] / "guide/docs/how-to/badges.md"
+GUIDE = Path(__file__).parents[3] / "guide/docs/reference/json.md"
 
 
 def files(world: str, *badges: str) -> dict[str, str]:
