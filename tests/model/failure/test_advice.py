@@ -6,6 +6,7 @@ from examples.homelab.record import SNAPSHOT
 from kubefolio.facts.failure import Toll
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot
 from kubefolio.model.failure.advice import advise
+from kubefolio.model.failure.remedies import add_members, add_replica
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from tests.model.failure.objects import app, cluster, coredns, node, stored_app
@@ -119,3 +120,31 @@ def test_a_list_that_is_cut_says_so():
     text = read(cluster(NODES, *crowded))
     assert "More changes may help" in text
     assert "No fix found" not in text
+
+
+def test_room_is_added_to_the_roomiest_node_in_whole_cores():
+    web = app("web", "attic")
+    web[1]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "5500m"
+    nodes = node("attic", cpu="8") + node("cellar", cpu="4") + node("shed", cpu="4", memory="16Gi")
+    (step,) = advise(cluster(nodes, web)).steps
+    assert (step.remedy.nodes, step.remedy.memory_bytes, step.remedy.cpu_cores) == (("shed",), 0, 2)
+
+
+@pytest.mark.parametrize(
+    ("servers", "workers", "promoted"),
+    [(0, 3, None), (1, 1, None), (1, 2, ("w1", "w2")), (2, 1, ("w1",)), (2, 3, ("w1",)), (3, 1, None)],
+)
+def test_ready_workers_fill_the_control_plane_up_to_three(servers, workers, promoted):
+    nodes = [node(f"s{number}", labels=WITH_ETCD) for number in range(servers)]
+    nodes += [node(f"w{number}", ready=str(number > 0)) for number in range(workers + 1)]
+    applied = add_members(cluster(*nodes))
+    assert (applied and applied.remedy.nodes) == promoted
+    assert not applied or sum(one.is_control_plane for one in applied.facts.nodes.known) == 3
+
+
+def test_a_replica_leaves_room_for_the_pods_that_wait_for_a_node():
+    waiting = app("db", "", memory="7Gi")
+    for size, place in (("1Gi", ("cellar",)), ("1025Mi", None)):
+        facts = cluster(ONE_SERVER, app("web", "attic", memory=size), waiting)
+        applied = add_replica(facts, next(pod for pod in facts.pods.known if pod.node))
+        assert (applied and applied.remedy.nodes) == place
