@@ -215,3 +215,27 @@ def test_a_hidden_namespace_does_not_hide_namesakes_elsewhere():
     places = ("zebra/immich", "zebra/jellyfin", "jellyfin/jellyfin")
     facts = read_objects([item for place in places for item in program(place, "nginx:1")])
     assert list_shown(public(facts, names=Choice(hide=("zebra",)))) == ["jellyfin"]
+
+
+MISTAKES = {
+    "applications": {
+        "split": {"shop": ["shop-ledgre"]},
+        "rename": {"quokak": "a", "zoo": "b", "gitae": "c"},
+        "version": {"shop": "acme/bokos", "quokka": "acme/quokak"},
+    },
+    "dependencies": {"add": {"gitea": ["qoukka"]}},
+}
+
+
+@pytest.mark.parametrize(
+    ("command", "names"), [("build", "{}"), ("snapshot", "{hide: [quokka, shop], others: publish}")]
+)
+def test_mistakes_in_options_bring_no_private_name_into_the_log(tmp_path, caplog, command, names):
+    write(tmp_path / "repository", FILES)
+    plugins = [{"kubefolio": {"sources": {"gitops": "../repository"}, **MISTAKES}}, "kubefolio/gate"]
+    config = json.dumps({"site_name": "Lab", "theme": "material", "plugins": plugins})
+    files = {"mkdocs.yml": config, "public.yml": f"names: {names}", "docs/index.md": "Hello"}
+    output = " ".join(run(command, "-C", write(tmp_path / "lab", files)).output.split()) + caplog.text
+    assert "unknown application 'qoukka'. Use its name" in output
+    assert [name for name in ("quokka", "ledger", "books") if name in output] == []
+    assert command == "snapshot" or "Did you mean 'gitea'?" in output

@@ -25,8 +25,10 @@ from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
+from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
 from kubefolio.pipeline.edition import (
     Edition,
+    be_discreet,
     make_redactor,
     write_aliases,
 )
@@ -168,6 +170,10 @@ def is_worth_recording(facts: FactSet) -> bool:
     return facts.edition == "public" and not (facts.example or is_unread or is_old)
 
 
+def _choose_discretion(settings: Settings, facts: FactSet, warn: Warn) -> Discretion:
+    return be_discreet(settings, facts, warn) if settings.edition == "public" else OUTSPOKEN
+
+
 def _read_cluster(
     settings: Settings,
     name: str,
@@ -197,9 +203,10 @@ def _read_cluster(
     else:
         facts = read_example()
 
-    facts = add_statements(facts, own, warn=warn, is_unattended=policy.stays_online)
+    state = partial(add_statements, stated=own, is_unattended=policy.stays_online)
+    facts = state(facts, warn=warn, discretion=_choose_discretion(own, facts, warn))
     if fallback:
-        fallback = add_statements(fallback, own, may_be_old=True, is_unattended=policy.stays_online)
+        fallback = state(fallback, may_be_old=True, discretion=_choose_discretion(own, fallback, warn))
     read = _Unredacted(Cluster(name, facts, read_duration(own.max_age), own.sources.is_live), fallback)
     if name:
         try:

@@ -1,23 +1,25 @@
 """Look up the names in the option `applications`, before redaction replaces them."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
-from kubefolio.core.spelling import suggest
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import Correction, StatedApplications
 from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application, applications
 from kubefolio.pipeline.callbacks import Fault, Warn, ignore
+from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
 from kubefolio.privacy.aliases import ALIAS
 
 _Place = tuple[str, str]
 
 
-def state_applications(facts: FactSet, stated: StatedApplications, warn: Warn = ignore) -> FactSet:
+def state_applications(
+    facts: FactSet, stated: StatedApplications, warn: Warn = ignore, discretion: Discretion = OUTSPOKEN
+) -> FactSet:
     """Return the facts with the owner's corrections. A public snapshot keeps those whose names have aliases."""
     if stated == StatedApplications():
         return replace(facts, splits=None, corrections=()) if facts.splits or facts.corrections else facts
@@ -27,7 +29,7 @@ def state_applications(facts: FactSet, stated: StatedApplications, warn: Warn = 
         return replace(facts, splits=stated.splits)
     aliased = [correction for correction in facts.corrections if ALIAS.search(repr(correction))]
     may_be_aliased = aliased or any(ALIAS.search("/".join(_place(application))) for application in known)
-    corrector = _Corrector(known, ignore if may_be_aliased else warn)
+    corrector = _Corrector(known, ignore, OUTSPOKEN) if may_be_aliased else _Corrector(known, warn, discretion)
     for name, parts in stated.split.items():
         corrector.check_split(name, parts)
     for name, new_name in stated.rename.items():
@@ -47,9 +49,11 @@ def _place(application: Application) -> _Place:
 class _Corrector:
     """Collects corrections, and warns of those that can't apply."""
 
-    def __init__(self, known: Sequence[Application], warn: Warn) -> None:
+    def __init__(self, known: Sequence[Application], warn: Warn, discretion: Discretion) -> None:
         self.corrections: dict[_Place, Correction] = {}
-        self._warn: Warn = lambda text: warn(Fault(text))
+        self._known = known
+        self._send = warn
+        self._discretion = discretion
         self._named = defaultdict[str, list[Application]](list)
         self._successors = defaultdict[str, list[Application]](list)
         self._merged_into: dict[Application, Application] = {}
@@ -63,16 +67,15 @@ class _Corrector:
         matches = self._named.get(name) or self._successors.get(name, [])
         if len(matches) == 1:
             return self._merged_into.get(matches[0], matches[0])
-        if matches:
-            choices = " or ".join("/".join(_place(match)) for match in matches[:3])
-            self._warn(f"applications.{where}: '{name}' stands for several applications. Write {choices}")
-        else:
-            self._warn_of_unknown(where, suggest("application", name, self._named), "the Applications page")
+        self._warn(where, self._discretion.explain_places(name, map(_place, matches), map(_place, self._known)))
         return None
 
-    def _warn_of_unknown(self, where: str, problem: str, page: str) -> None:
-        hint = "" if problem.endswith("?") else f". Use its name on {page}"
-        self._warn(f"applications.{where}: {problem}{hint}")
+    def _warn(self, where: str, problem: str) -> None:
+        self._send(Fault(f"applications.{self._discretion.mask(where)}: {problem}"))
+
+    def _explain_part(self, whole: Application, kind: str, written: str, known: Iterable[str], source: str) -> str:
+        is_public = all(self._discretion.may_say("/".join(_place(part))) for part in (whole, *self._list_merged(whole)))
+        return self._discretion.explain_unknown(kind, written, known if is_public else (), source)
 
     def _change(self, application: Application, **fields: object) -> None:
         place = _place(application)
@@ -90,7 +93,7 @@ class _Corrector:
             names = names or [parse_image(image).name for image in whole.images]
             for part in lacking:
                 others = (other for other in names if other != part)
-                self._warn_of_unknown(f"split.{name}", suggest("workload", part, others), "its manifest")
+                self._warn(f"split.{name}", self._explain_part(whole, "workload", part, others, "its manifest"))
 
     def rename(self, name: str, new_name: str) -> None:
         """Rename an application. Other entries may use either name."""
@@ -98,7 +101,9 @@ class _Corrector:
         if application is None or application.name == new_name:
             return
         if any(other.namespace == application.namespace for other in self._named.get(new_name, ())):
-            self._warn(f"applications.rename.{name}: another application is called '{new_name}'. Use merge")
+            self._warn(
+                f"rename.{name}", f"another application is called '{self._discretion.mask(new_name)}'. Use merge"
+            )
             return
         self._change(application, name=new_name)
         self._named[new_name].append(application)
@@ -125,4 +130,6 @@ class _Corrector:
             if f"/{repository}".endswith(f"/{parse_image(wanted).repository}"):
                 self._change(application, image=image)
                 return
-        self._warn_of_unknown(f"version.{name}", suggest("image", wanted, images), "the application's page")
+        self._warn(
+            f"version.{name}", self._explain_part(application, "image", wanted, images, "the application's page")
+        )

@@ -7,7 +7,6 @@ from itertools import product
 from msgspec.structs import replace
 
 from kubefolio.core.errors import SettingsError
-from kubefolio.core.spelling import suggest
 from kubefolio.facts.base import Missing, Untrusted, attempt
 from kubefolio.facts.dependencies import Edge, StatedDependencies
 from kubefolio.facts.factset import FactSet
@@ -17,13 +16,19 @@ from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Target, find_dependencies
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Warn
+from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
 from kubefolio.privacy.aliases import ALIAS
 
 _Place = tuple[Untrusted, Untrusted]
 
 
 def state_dependencies(
-    facts: FactSet, stated: StatedDependencies, *, may_be_old: bool = False, warn: Warn | None = None
+    facts: FactSet,
+    stated: StatedDependencies,
+    *,
+    may_be_old: bool = False,
+    warn: Warn | None = None,
+    discretion: Discretion = OUTSPOKEN,
 ) -> FactSet:
     """Return the facts with the owner's edges. A public snapshot keeps those whose names have aliases.
 
@@ -39,23 +44,18 @@ def state_dependencies(
         return facts
     has_aliases = any(ALIAS.search(f"{application.namespace}/{application.name}") for application in known)
     is_complete = not (may_be_old or has_aliases or _lacks_applications(facts))
-    users = _Names(known, is_complete=is_complete)
-    targets = _Names((*known, *find_dependencies(bare).targets), is_complete=is_complete)
+    users = _Names(known, discretion, is_complete=is_complete)
+    targets = _Names((*known, *find_dependencies(bare).targets), discretion, is_complete=is_complete)
 
     edges = [edge for edge in facts.stated_edges if ALIAS.search("/".join((*edge.user, *edge.used)))]
     for action, user_name, used_name in _list_entries(stated):
         try:
             using = users.find(user_name, f"dependencies.{action}")
             used = targets.find(used_name, f"dependencies.{action}.{user_name}")
-        except SettingsError:  # its suggestions may be unapproved names
+        except SettingsError as error:
             if warn is None:
                 raise
-            entry = f"dependencies.{action}.{user_name}: {used_name}"
-            warn(
-                Fault(
-                    f"{entry}: is skipped, since a name fits no application, or several. To see which: kubefolio doctor"
-                )
-            )
+            warn(Fault(f"{error} (the entry is skipped)"))
             continue
         edges += [Edge(*ends, is_removed=action == "remove") for ends in product(using, used)]
     return replace(facts, stated_edges=tuple(dict.fromkeys(edges)))
@@ -75,7 +75,8 @@ def _list_entries(stated: StatedDependencies) -> Iterator[tuple[str, str, str]]:
 class _Names:
     """Applications by `name` and by `namespace/name`."""
 
-    def __init__(self, targets: Iterable[Target], *, is_complete: bool) -> None:
+    def __init__(self, targets: Iterable[Target], discretion: Discretion, *, is_complete: bool) -> None:
+        self._discretion = discretion
         self._is_complete = is_complete
         self._places = defaultdict[str, set[_Place]](set)
         self._successors = defaultdict[str, set[_Place]](set)
@@ -90,12 +91,9 @@ class _Names:
     def find(self, name: str, where: str) -> list[_Place]:
         """Return namespace and name: of each successor for a former name, of none if it may be one that's unseen."""
         places = sorted(self._places.get(name, ()))
-        if len(places) > 1:
-            choices = " or ".join(map("/".join, places[:3]))
-            raise SettingsError(f"{where}: several applications are called '{name}'. Write {choices}")
-        places = places or sorted(self._successors.get(name, ()))
-        if not places and self._is_complete:
-            problem = suggest("application", name, self._places)
-            hint = "" if problem.endswith("?") else ". Use its name on the Applications page"
-            raise SettingsError(f"{where}: {problem}{hint}")
-        return places
+        found = places or sorted(self._successors.get(name, ()))
+        if len(places) > 1 or (not found and self._is_complete):
+            known = set[_Place]().union(*self._places.values())
+            problem = self._discretion.explain_places(name, places, known)
+            raise SettingsError(f"{self._discretion.mask(where)}: {problem}")
+        return found

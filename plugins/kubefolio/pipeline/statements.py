@@ -6,16 +6,25 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.model.stated_backups import state_backups
 from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.callbacks import Warn, ignore
+from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
 from kubefolio.pipeline.options import Statements
 from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 
 
 def add_statements(
-    facts: FactSet, stated: Statements, *, may_be_old: bool = False, warn: Warn = ignore, is_unattended: bool = False
+    facts: FactSet,
+    stated: Statements,
+    *,
+    may_be_old: bool = False,
+    warn: Warn = ignore,
+    is_unattended: bool = False,
+    discretion: Discretion = OUTSPOKEN,
 ) -> FactSet:
     """Return the facts with all statements. Old facts may lack what those name; unattended, that only warns."""
-    facts = state_applications(facts, stated.applications, warn)
+    facts = state_applications(facts, stated.applications, warn, discretion)
     facts = state_exposure(facts, stated.exposure)
     facts = state_backups(facts, stated.backups)
-    return state_dependencies(facts, stated.dependencies, may_be_old=may_be_old, warn=warn if is_unattended else None)
+    return state_dependencies(
+        facts, stated.dependencies, may_be_old=may_be_old, warn=warn if is_unattended else None, discretion=discretion
+    )
