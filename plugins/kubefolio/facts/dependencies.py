@@ -11,6 +11,25 @@ Rule = Literal["address", "issuer", "guard", "credentials", "gateway"]
 """address: a setting names its Service; issuer: an OIDC setting names it; guard: it approves a route's requests;
 credentials: a pod gets the Secret of a database; gateway: a route attaches to it."""
 Store = Literal["", "database", "cache"]
+ClassKind = Literal["IngressClass", "GatewayClass", "Gateway", "StorageClass"]
+STORAGE_DRIVERS = {
+    "democratic-csi": "democratic-csi",
+    "longhorn": "longhorn",
+    "ceph": "rook-ceph",
+    "openebs": "openebs",
+    "local-path": "local-path-provisioner",
+    "nfs.csi": "csi-driver-nfs",
+    "smb.csi": "csi-driver-smb",
+    "nfs-subdir": "nfs-subdir-external-provisioner",
+    "proxmox": "proxmox-csi",
+    "synology": "synology-csi",
+    "topolvm": "topolvm",
+    "linstor": "piraeus",
+    "ebs.csi": "aws-ebs-csi-driver",
+    "efs.csi": "aws-efs-csi-driver",
+    "hetzner": "hcloud-csi",
+}
+"""IDs in the catalogue, by a part of the provisioner's name."""
 
 
 class Connection(Namespaced, frozen=True, order=True, omit_defaults=True):
@@ -41,7 +60,16 @@ class Offer(msgspec.Struct, frozen=True):
     store_name: Private[str] = ""
     is_prefix: Public[bool] = False
     """Whether it's what a chart's Services begin with."""
-    is_ingress_class: Public[bool] = False
+
+
+class DeclaredClass(msgspec.Struct, frozen=True):
+    """A class or a Gateway that Git declares, or that a chart will create."""
+
+    kind: Public[ClassKind]
+    name: Private[str]
+    """Of a Gateway as `namespace/name`. The default class is listed again, with an empty one."""
+    controller: Private[str]
+    """Of a Gateway, its class. Empty if it's the chart that creates it."""
 
 
 class Edge(msgspec.Struct, frozen=True):

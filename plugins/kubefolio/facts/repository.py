@@ -7,7 +7,7 @@ import msgspec
 
 from kubefolio.facts.backups import DeclaredBackup, VolumeTraits
 from kubefolio.facts.base import NOT_RECORDED, Missing, Untrusted
-from kubefolio.facts.dependencies import Connection, Mention, Offer
+from kubefolio.facts.dependencies import Connection, DeclaredClass, Mention, Offer
 from kubefolio.facts.editions import AliasedImage, AliasedUrl, Message, Name, Private, Public, ReadmeText, Reason
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.grouping.members import Bond
@@ -164,6 +164,10 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     is_rendered: Public[bool | Missing] = NOT_RECORDED
     """False if charts or remote bases may add objects that Git doesn't show."""
     volume_traits: Public[tuple[VolumeTraits, ...]] = ()
+    classes: Private[tuple[DeclaredClass, ...]] = ()
+    """Empty once its source has looked them up."""
+    storage_classes: Name[tuple[Untrusted, ...]] = ()
+    """Those whose driver it is, whoever declares them. The default class has an empty name."""
 
     @property
     def cluster(self) -> object:

@@ -47,15 +47,15 @@ def _start(declared: Declared) -> Draft:
 
 
 class _Users:
-    """The application behind each Service, and those that mount each claim."""
+    """The applications behind each Service, and those that mount each claim."""
 
     def __init__(self) -> None:
-        self._by_backend: dict[tuple[object, Backend], Draft] = {}
+        self._by_backend = defaultdict[tuple[object, Backend], list[Draft]](list)
         self._by_claim = defaultdict[tuple[object, str, str], list[Draft]](list)
 
     def add(self, application: DeclaredApplication, draft: Draft) -> None:
         for backend in application.backends:
-            self._by_backend[application.cluster, backend] = draft
+            self._by_backend[application.cluster, backend].append(draft)
         for claim in application.mounts:
             self._by_claim[application.cluster, draft.namespace, claim].append(draft)
 
@@ -63,7 +63,9 @@ class _Users:
         for route in application.routes:
             reached = defaultdict[Draft | None, set[Backend]](set)
             for backend in route.backends:
-                reached[self._by_backend.get((application.cluster, backend), declarer)].add(backend)
+                servers = self._by_backend[application.cluster, backend]
+                for server in servers if servers and declarer not in servers else [declarer]:
+                    reached[server].add(backend)
             for owner in filter(None, reached or [declarer]):
                 owner.routes.append(_narrow(route, reached[owner]) if len(reached) > 1 else route)
 

@@ -90,3 +90,68 @@ def test_the_map_marks_what_an_application_uses_unless_it_is_hidden():
     assert marks(facts) == {"app-wiki": ["app-burns", "app-longhorn"], "app-burns": [], "app-longhorn": []}
     published = public(facts, names=Choice(hide=("burns",), others="publish"))
     assert marks(published) == {"app-wiki": ["app-longhorn"], "app-longhorn": []}
+
+
+def release(place, chart, **values):
+    source = {"kind": "HelmRepository", "name": "charts"}
+    spec = {"chart": {"spec": {"chart": chart, "sourceRef": source}}, "values": values}
+    return [manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", place, spec=spec)]
+
+
+def routed(**values):
+    return release("shop/wiki", "wiki", **values)
+
+
+def of_class(name):
+    return routed(ingress={"host": HOST, "className": name})
+
+
+def at_gateway(namespace, name):
+    return routed(route={"hostnames": [HOST], "parentRefs": [{"namespace": namespace, "name": name}]})
+
+
+def gateway_of(controller):
+    version = "gateway.networking.k8s.io/v1"
+    return [
+        manifest(version, "Gateway", "net/main", spec={"gatewayClassName": "ours", "listeners": [listener()]}),
+        manifest(version, "GatewayClass", "ours", spec={"controllerName": controller}),
+    ]
+
+
+PROXY = release("net/edge", "traefik", providers={"kubernetesGateway": {"enabled": True}})
+DISKS = release("disks/disks", "longhorn")
+NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"defaultClass": True})
+
+
+@pytest.mark.parametrize(
+    ("user", "others", "used"),
+    [
+        (of_class("edge-traefik"), [PROXY], "edge"),
+        (of_class(None), [PROXY], "edge"),
+        (of_class(None), [release("net/edge", "ingress-nginx")], None),
+        (of_class("alb"), [PROXY, release("net/balancer", "aws-load-balancer-controller")], "balancer"),
+        (
+            of_class("nginx"),
+            [release("net/edge", "ingress-nginx", controller={"ingressClassResource": {"name": "lan"}})],
+            "nginx",
+        ),
+        (of_class("tailscale"), [release("net/vpn", "tailscale-operator")], "vpn"),
+        (at_gateway("net", "traefik-gateway"), [PROXY], "edge"),
+        (
+            at_gateway("net", "main"),
+            [PROXY, gateway_of("io.cilium/gateway-controller"), release("net/cni", "cilium")],
+            "cni",
+        ),
+        (at_gateway("net", "main"), [PROXY, gateway_of("example.org/other")], "main"),
+        (routed(persistence={"size": "1Gi"}), [DISKS, NAS], "nas"),
+        (routed(persistence={"size": "1Gi"}), [DISKS], None),
+        (routed(persistence={"storageClass": "nfs-client"}), [DISKS, NAS], "nas"),
+        (
+            routed(persistence={"storageClass": "fast"}),
+            [DISKS, NAS, [manifest("storage.k8s.io/v1", "StorageClass", "fast", provisioner="driver.longhorn.io")]],
+            "disks",
+        ),
+    ],
+)
+def test_git_alone_tells_the_application_behind_a_class_or_a_gateway(tmp_path, user, others, used):
+    assert [name for _, name, _ in edges(read_repository(tmp_path, user, *others))] == ([used] if used else [])

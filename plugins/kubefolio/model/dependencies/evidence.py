@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.dependencies import Connection
+from kubefolio.facts.dependencies import STORAGE_DRIVERS, Connection
 from kubefolio.facts.exposure import Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -13,7 +13,7 @@ from kubefolio.integrations import cloudflare_tunnel
 from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.edges import Dependency, Kind, Resource, Source, Target, software_id
-from kubefolio.model.dependencies.roles import CONTROLLERS, ROLES, STORAGE_DRIVERS
+from kubefolio.model.dependencies.roles import CONTROLLERS, ROLES
 from kubefolio.model.zones import has_only_git
 
 _IN_GIT = "declared"
@@ -80,10 +80,13 @@ class Evidence:
                 yield _describe(user, used, connection, "git")
 
     def _read_volumes(self, user: Application) -> Iterator[Dependency]:
-        for name in sorted({claim.storage_class for claim in user.claims}):
+        provisioned = (claim for claim in user.claims if claim.storage_class or not claim.volume)
+        for name in sorted({claim.storage_class for claim in provisioned}):
+            used: Target | None = self._find("class", name) if self._source == "git" else None
             is_name = name[:1].isalnum() and "$" not in name  # Git may have a variable, or Helm's "-" for none
             if is_name:
-                used = self._find_driver(self._provisioners.get(name, name)) or Resource("", name)
+                used = used or self._find_driver(self._provisioners.get(name, name)) or Resource("", name)
+            if used:
                 yield Dependency(user, used, "storage", "volume", (self._source,))
 
     def _find_driver(self, provisioner: str) -> Application | None:
@@ -133,6 +136,7 @@ def _list_keys(application: Application) -> Iterator[tuple[str, ...]]:
     for declaration in application.declarations:
         declared = declaration.application
         yield _IN_GIT, declared.runs_in or declared.namespace, declared.name
+        yield from (("class", name) for name in declared.storage_classes)
     if application.gitops and not application.is_local:
         return
     yield "name", application.name

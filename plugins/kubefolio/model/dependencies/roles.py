@@ -18,24 +18,6 @@ ROLES: Mapping[str, Kind] = {
 }
 IDENTITY_PROVIDERS = frozenset({"authelia", "authentik", "dex", "kanidm", "keycloak", "pocket-id", "zitadel"})
 """Their address alone doesn't show sign-in: dashboards and exporters call them, too."""
-STORAGE_DRIVERS = {
-    "democratic-csi": "democratic-csi",
-    "longhorn": "longhorn",
-    "ceph": "rook-ceph",
-    "openebs": "openebs",
-    "local-path": "local-path-provisioner",
-    "nfs.csi": "csi-driver-nfs",
-    "smb.csi": "csi-driver-smb",
-    "nfs-subdir": "nfs-subdir-external-provisioner",
-    "proxmox": "proxmox-csi",
-    "synology": "synology-csi",
-    "topolvm": "topolvm",
-    "linstor": "piraeus",
-    "ebs.csi": "aws-ebs-csi-driver",
-    "efs.csi": "aws-efs-csi-driver",
-    "hetzner": "hcloud-csi",
-}
-"""By a part of the provisioner's name."""
 CONTROLLERS = {"argo-cd": "Argo CD", "flux": "Flux"}
 FOUNDATION = ("cilium", "calico", "flannel", "coredns", "flux-operator", *CONTROLLERS)
 """What has to run before anything else can be deployed, in order."""

@@ -1,7 +1,8 @@
 """Look up the names in each application's settings among what the others declare, and forget all other names."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import cached_property
 
 from msgspec.structs import replace
 
@@ -11,6 +12,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import Middleware
 from kubefolio.integrations.mentions import list_services_meant
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
+from kubefolio.sources.gitops.classes import Classes
 from kubefolio.sources.gitops.repository import text
 
 
@@ -26,7 +28,7 @@ def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[D
 
 def forget_mentions(application: DeclaredApplication) -> DeclaredApplication:
     """Return an application without anything that was read from its settings."""
-    return replace(application, mentions=(), offers=())
+    return replace(application, mentions=(), offers=(), classes=())
 
 
 def _as_target(application: DeclaredApplication) -> Connection:
@@ -42,7 +44,7 @@ class _Directory:
         """Those that a step applies; they may belong to no application."""
         self._releases = defaultdict[tuple[str, str], set[Connection]](set)
         self._hosts = defaultdict[str, set[Connection]](set)
-        self._gateways = defaultdict[str, set[Connection]](set)
+        self._classes = Classes()
         self._routes = defaultdict[Connection, list[Route]](list)
         self._backends = defaultdict[Connection, set[Backend]](set)
         self._middlewares: dict[str, Mention] = {}
@@ -52,6 +54,7 @@ class _Directory:
         """Note what an application or a step offers."""
         self._middlewares |= {mention.middleware: mention for mention in application.mentions if mention.middleware}
         self._chains |= index_middlewares((application.network or DeclaredNetwork()).middlewares)
+        self._classes.add(application, _as_target(application) if application.listed is True else None)
         if application.listed is not True:
             for offer in application.offers:
                 if offer.store:
@@ -60,37 +63,29 @@ class _Directory:
             return
         target = _as_target(application)
         for offer in application.offers:
-            if offer.is_ingress_class:
-                self._gateways[offer.service].add(target)
-                continue
             index = self._releases if offer.is_prefix else self._services
             index[offer.namespace, offer.service].add(replace(target, store=offer.store))
         if application.charts or not application.is_rendered:
             self._releases[target.namespace, target.name].add(target)
-        for gateway in (application.network or DeclaredNetwork()).gateways:
-            self._gateways[f"{gateway.namespace}/{gateway.name}"].add(target)
 
     def add_routes(self, declarer: DeclaredApplication) -> None:
         """Note each route for the applications that it leads to, else for the one that declares it."""
         for route in declarer.routes:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
-                if target := self._find_server(service, declarer):
+                for target in self._find_servers(service, declarer):
                     self._backends[target].add(Backend(*map(text, service)))
-                elif declarer.listed is True:
-                    target = _as_target(declarer)
-                else:
-                    continue
-                self._routes[target].append(route)
-                for host in hosts:
-                    self._hosts[host].add(target)
+                    self._routes[target].append(route)
+                    for host in hosts:
+                        self._hosts[host].add(target)
 
-    def _find_server(self, service: tuple[str, str], declarer: DeclaredApplication) -> Connection | None:
-        """Return the application with a Service. A name is only a guess, so a declarer's own chart comes first."""
-        targets: Collection[Connection] = self._services[service]
-        may_be_own = declarer.listed and not declarer.is_rendered and service[0] == _as_target(declarer).namespace
-        if not targets:
-            targets = self._releases[service] if may_be_own else self._find_release(*service)
-        return replace(next(iter(targets)), store="") if len(targets) == 1 else None
+    def _find_servers(self, service: tuple[str, str], declarer: DeclaredApplication) -> Collection[Connection]:
+        """Return the applications with a Service. A name is only a guess, so a declarer's own chart comes first."""
+        own = {_as_target(declarer)} if declarer.listed is True else set()
+        if targets := {replace(target, store="") for target in self._services[service]}:
+            return targets & own or targets
+        may_be_own = own and not declarer.is_rendered and service[0] == _as_target(declarer).namespace
+        releases = self._releases[service] if may_be_own else self._find_release(*service)
+        return releases if len(releases) == 1 else own
 
     def connect(self, application: DeclaredApplication) -> DeclaredApplication:
         """Return an application with what it uses, and with its Services that routes lead to."""
@@ -98,14 +93,18 @@ class _Directory:
             return replace(application, connections=())
         connections = tuple(sorted(set(self._list_connections(application))))
         backends = tuple(sorted(self._backends[_as_target(application)]))
-        return replace(application, connections=connections, backends=backends)
+        storage_classes = tuple(map(text, self._storage_classes.get(_as_target(application), ())))
+        return replace(application, connections=connections, backends=backends, storage_classes=storage_classes)
+
+    @cached_property
+    def _storage_classes(self) -> Mapping[Connection, list[str]]:
+        return self._classes.index_storage()
 
     def _list_connections(self, application: DeclaredApplication) -> Iterator[Connection]:
         mentions = [mention for mention in application.mentions if not mention.middleware]
         for route in self._routes[_as_target(application)]:
-            for parent in route.parents:
-                if route.kind == "Ingress" or "/" in parent:  # not an entry point of Traefik
-                    yield from _choose(self._gateways[parent], "gateway", application)
+            for candidates in self._classes.list_entrances(route):
+                yield from _choose(candidates, "gateway", application)
             for rule in route.rules:
                 chain = follow_chains(rule.middlewares, self._chains)
                 mentions += [self._middlewares[name] for name in chain if name in self._middlewares]

@@ -17,6 +17,7 @@ from kubefolio.sources.gitops import applicationset, flux, network, storage, vol
 from kubefolio.sources.gitops.applicationset import selected
 from kubefolio.sources.gitops.argocd import ArgoCD, chart_name, sources_of
 from kubefolio.sources.gitops.checkout import OwnRepository, join
+from kubefolio.sources.gitops.classes import list_classes
 from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.entrances import read_network
 from kubefolio.sources.gitops.flux import Flux, instance_as_kustomization
@@ -244,6 +245,7 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         routes=tuple(dict.fromkeys(routes)),
         mentions=(*list_mentions(node.build, routes, home), *list_referenced(node.build, home, delivery.deployed)),
         offers=tuple(list_offers(node.build, home)),
+        classes=tuple(list_classes(node.build, home)),
         backups=storage.find_backups(node.build.objects, node.build.values, node.build.charts, place),
         volume_traits=find_volume_traits(node.build, claims, place),
         nfs_mounts=storage.count_nfs_mounts(node.build.objects, node.build.values),

@@ -18,7 +18,6 @@ from kubefolio.sources.gitops.repository import (
     Body,
     Build,
     Obj,
-    UnrenderedChart,
     dotted,
     mapping,
     mappings,
@@ -120,13 +119,11 @@ def _targets_any(policy: Body, routes: Sequence[Route]) -> bool:
 
 
 def list_offers(build: Build, place: Place) -> Iterator[Offer]:
-    """Yield an application's Services and ingress classes, with those that operators and charts create."""
+    """Yield an application's Services, with those that operators and charts create."""
     for obj in build.objects:
         namespace = place.of(obj).namespace
         if obj.kind == "Service":
             yield Offer(namespace, place.fill(obj.name))
-        elif obj.kind == "IngressClass":
-            yield Offer("", obj.name, is_ingress_class=True)
         elif obj.group == _POSTGRES and obj.kind == "Pooler":
             yield Offer(namespace, obj.name, "database", string(dotted(obj.spec, "cluster.name")) or obj.name)
         elif operated := find_operator(obj):
@@ -136,13 +133,3 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
         namespace = place.of_chart(chart).namespace
         for name in {chart.full_name, chart.release or chart.name.replace("-", "")}:
             yield Offer(namespace, name, is_prefix=True)
-        if name := _name_ingress_class(chart):
-            yield Offer("", name, is_ingress_class=True)
-
-
-def _name_ingress_class(chart: UnrenderedChart) -> str:
-    """Return the class that the chart of an ingress controller creates."""
-    for path in ("controller.ingressClassResource", "controller.ingressClass", "ingressClass"):
-        if name := string(dotted(chart.values, f"{path}.name")):
-            return name
-    return "nginx" if chart.name == "ingress-nginx" else ""

@@ -1,0 +1,174 @@
+"""Find the application behind each ingress class, Gateway and storage class."""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+
+from kubefolio.facts.base import need
+from kubefolio.facts.dependencies import STORAGE_DRIVERS, ClassKind, Connection, DeclaredClass
+from kubefolio.facts.image import parse_image
+from kubefolio.facts.network import Route
+from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.software import find_known
+from kubefolio.sources.gitops.documents import is_object
+from kubefolio.sources.gitops.network import Place
+from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart, dotted, mapping, nested, string
+
+_DEFAULT = ""
+"""The name of the class that objects get if they name none."""
+_DEFAULT_MARKS = ("ingressclass.kubernetes.io/is-default-class", "storageclass.kubernetes.io/is-default-class")
+_PROXIES = {
+    "ingressgateway": ("istio-gateway", "istio"),
+    "nginx": ("ingress-nginx", "nginx-ingress-controller"),
+    "alb": ("aws-load-balancer-controller",),
+    "cloudflare": ("cloudflare-operator",),
+    "konghq": ("kong",),
+    "projectcontour": ("contour",),
+    **{name: (name,) for name in ("apisix", "cilium", "contour", "haproxy", "istio", "kgateway", "kong", "ngrok")},
+    **{name: (name,) for name in ("pomerium", "tailscale", "traefik")},
+    **dict.fromkeys(("envoy", "envoyproxy"), ("envoy-gateway",)),
+}
+"""IDs in the catalogue, by a word in the name of a controller or of its usual class."""
+
+
+def list_classes(build: Build, place: Place) -> Iterator[DeclaredClass]:
+    """Yield the classes and Gateways in manifests, and those that charts create."""
+    for obj in build.objects:
+        yield from _read_object(obj, place.of(obj).namespace)
+    for chart in build.unrendered:
+        namespace = place.of_chart(chart).namespace
+        for section in filter(is_object, nested(chart.values)):
+            extra = Obj(section, chart.file, 0)
+            yield from _read_object(extra, extra.namespace or namespace)
+        yield from _read_proxy_chart(chart, namespace)
+        if software := find_known(chart.name):
+            yield from _read_storage_chart(chart.values, software.id)
+
+
+def _declare(kind: ClassKind, name: str, controller: str = "", *, is_default: bool = False) -> Iterator[DeclaredClass]:
+    if name:
+        yield DeclaredClass(kind, name, controller)
+    if is_default:
+        yield DeclaredClass(kind, _DEFAULT, controller)
+
+
+def _read_object(obj: Obj, namespace: str) -> Iterator[DeclaredClass]:
+    if obj.kind in ("IngressClass", "StorageClass"):
+        is_default = any(string(obj.annotations.get(mark)) == "true" for mark in _DEFAULT_MARKS)
+        controller = string(obj.spec.get("controller") or obj.body.get("provisioner"))
+        kind: ClassKind = "IngressClass" if obj.kind == "IngressClass" else "StorageClass"
+        yield from _declare(kind, obj.name, controller, is_default=is_default)
+    elif obj.kind == "GatewayClass":
+        yield from _declare("GatewayClass", obj.name, string(obj.spec.get("controllerName")))
+    elif obj.kind == "Gateway":
+        of_istio = "ingressgateway" if obj.group == "networking.istio.io" else ""
+        yield from _declare("Gateway", f"{namespace}/{obj.name}", of_istio or string(obj.spec.get("gatewayClassName")))
+
+
+def _read_proxy_chart(chart: UnrenderedChart, namespace: str) -> Iterator[DeclaredClass]:
+    def read(path: str) -> str:
+        return string(dotted(chart.values, path))
+
+    if chart.name == "traefik":
+        if read("ingressClass.enabled") != "false":
+            is_default = read("ingressClass.isDefaultClass") != "false"
+            yield from _declare("IngressClass", read("ingressClass.name") or chart.full_name, is_default=is_default)
+        yield from _declare("IngressClass", read("providers.kubernetesIngress.ingressClass"))
+        yield from _declare("IngressClass", read("providers.kubernetesCRD.ingressClass"))
+        if read("providers.kubernetesGateway.enabled") == "true":
+            class_name = read("gatewayClass.name") or "traefik"
+            yield from _declare("GatewayClass", class_name)
+            if read("gateway.enabled") != "false":
+                name = f"{read('gateway.namespace') or namespace}/{read('gateway.name') or 'traefik-gateway'}"
+                yield from _declare("Gateway", name, class_name)
+    elif chart.name == "ingress-nginx":
+        marks = (read("controller.ingressClassResource.default"), read("controller.watchIngressWithoutClass"))
+        name = read("controller.ingressClassResource.name") or "nginx"
+        yield from _declare("IngressClass", name, is_default="true" in marks)
+    elif chart.name == "cilium":
+        yield from _declare("IngressClass", "cilium", is_default=read("ingressController.default") == "true")
+    else:
+        for path in ("controller.ingressClassResource", "controller.ingressClass", "ingressClass"):
+            yield from _declare("IngressClass", read(f"{path}.name"))
+
+
+def _read_storage_chart(values: Body, software: str) -> Iterator[DeclaredClass]:
+    if software not in STORAGE_DRIVERS.values():
+        return
+    usual_name = "nfs-client" if software == "nfs-subdir-external-provisioner" else ""
+    is_default = dotted(values, "persistence.defaultClass") is True
+    yield from _declare("StorageClass", "" if "storageClass" in values else usual_name, is_default=is_default)
+    for section in nested(values):
+        several = section.get("storageClasses")
+        for options in map(mapping, (section.get("storageClass"), *(several if isinstance(several, list) else ()))):
+            if options and False not in (options.get("create"), options.get("enabled")):
+                is_default = True in (options.get("defaultClass"), options.get("isDefault"))
+                yield from _declare("StorageClass", string(options.get("name")) or usual_name, is_default=is_default)
+
+
+def _list_software(application: DeclaredApplication) -> set[str]:
+    """Return the IDs of what it installs: by its charts, its main images, and its name."""
+    names: list[str] = [chart.name.rpartition("/")[2] for chart in application.charts]
+    names += [parse_image(image).name for image in need(application.main_images)]
+    if names or application.images or not application.is_rendered:
+        names.append(application.name)
+    known = (find_known(name) for name in names if "crd" not in name)
+    return {software.id for software in known if software}
+
+
+class Classes:
+    """Knows who declares the classes and Gateways of one cluster, and who runs their controllers."""
+
+    def __init__(self) -> None:
+        self._declared = defaultdict[tuple[ClassKind, str], list[tuple[Connection | None, str]]](list)
+        """The application that declares each, unless a step does, and its controller."""
+        self._runners = defaultdict[str, set[Connection]](set)
+        self._with_own_class: set[tuple[ClassKind, Connection | None]] = set()
+
+    def add(self, application: DeclaredApplication, target: Connection | None) -> None:
+        """Note what an application declares and runs. A step has no `target`."""
+        for declared in application.classes:
+            self._declared[declared.kind, declared.name].append((target, declared.controller))
+            self._with_own_class.add((declared.kind, target))
+        if target:
+            for software in _list_software(application):
+                self._runners[software].add(target)
+
+    def list_entrances(self, route: Route) -> Iterator[Collection[Connection]]:
+        """Yield the candidates for each application that a route's requests pass."""
+        if route.kind == "Ingress":
+            yield self._find_controllers("IngressClass", "".join(route.parents))
+        elif route.class_name:
+            yield self._find_controllers("IngressClass", route.class_name)
+        for gateway in (parent for parent in route.parents if "/" in parent):  # not an entry point of Traefik
+            declarations = self._declared["Gateway", gateway]
+            yield {declarer for declarer, _ in declarations if declarer}
+            for class_name in {class_name for _, class_name in declarations} or {gateway}:
+                yield self._find_controllers("GatewayClass", class_name)
+
+    def index_storage(self) -> Mapping[Connection, list[str]]:
+        """Return the storage classes of each driver. The default class has an empty name."""
+        by_driver = defaultdict[Connection, list[str]](list)
+        for name in sorted(name for kind, name in self._declared if kind == "StorageClass"):
+            if len(drivers := self._find_controllers("StorageClass", name)) == 1:
+                by_driver[drivers.pop()].append(name)
+        return by_driver
+
+    def _find_controllers(self, kind: ClassKind, name: str) -> set[Connection]:
+        declarations = self._declared[kind, name]
+        if not declarations:  # its name may tell, unless that controller is known to have other classes
+            runners = self._find_runners(kind, name)
+            return {runner for runner in runners if (kind, runner) not in self._with_own_class}
+        controllers: set[Connection] = set()
+        for declarer, controller in declarations:
+            runners = self._find_runners(kind, controller)
+            is_own = not controller or declarer in runners or (kind != "StorageClass" and not runners)
+            controllers |= {declarer} if declarer and is_own else runners
+        return controllers
+
+    def _find_runners(self, kind: ClassKind, controller: str) -> set[Connection]:
+        if kind == "StorageClass":
+            products = [software for word, software in STORAGE_DRIVERS.items() if word in controller]
+        else:
+            products = [software for word in re.findall("[a-z]+", controller) for software in _PROXIES.get(word, ())]
+        return next(filter(None, (self._runners[software] for software in products)), set())
