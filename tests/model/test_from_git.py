@@ -152,3 +152,75 @@ def test_a_schedule_selects_a_chart_by_its_usual_label(tmp_path):
 def test_only_its_own_chart_stands_in_for_a_version(declare):
     listed = declare(cache=of_chart("redis"), notes=of_chart("notes"), wiki=of_chart("app-template"))
     assert [label_version(one) for one in listed] == ["chart 1.0.0", "chart 1.0.0", ""]
+
+
+def test_a_route_stays_with_its_declarer_if_another_has_the_same_service(declare):
+    listed = declare(
+        blue=program("web/shop", "acme/shop:1", host="blue"),
+        green=program("web/shop", "acme/shop:2", host="green"),
+        routes=[route("web/all", both="shop")],
+    )
+    hosts = [sorted(host for route in one.routes for host in route.hosts) for one in listed]
+    assert hosts == [["blue.example.org", "both.example.org"], ["both.example.org", "green.example.org"], []]
+
+
+DISK = {"type": "persistent-claim", "size": "2Gi"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec", "summary"),
+    [
+        ("postgresql.cnpg.io/v1 Cluster", {"imageCatalogRef": {"major": 17}}, ("17", "", [])),
+        ("k8s.keycloak.org/v2alpha1 Keycloak", {"hostname": {"hostname": "https://a.example.org/b"}}, ("", "a", [])),
+        (
+            "k8s.keycloak.org/v2alpha1 Keycloak",
+            {"hostname": {"hostname": "a.example.org"}, "ingress": {"enabled": False}},
+            ("", "", []),
+        ),
+        (
+            "awx.ansible.com/v1beta1 AWX",
+            {
+                "ingress_type": "ingress",
+                "hostname": "a.example.org",
+                "postgres_storage_requirements": {"requests": {"storage": "8Gi"}},
+            },
+            ("", "a", [8]),
+        ),
+        (
+            "kafka.strimzi.io/v1beta2 Kafka",
+            {"kafka": {"version": "3.9.0", "replicas": 2, "storage": {"type": "jbod", "volumes": [DISK, DISK]}}},
+            ("3.9.0", "", [2, 2, 2, 2]),
+        ),
+        (
+            "minio.min.io/v2 Tenant",
+            {"pools": [{"servers": 3, "volumesPerServer": 2, "volumeClaimTemplate": {"spec": request(1)}}]},
+            ("", "", [1] * 6),
+        ),
+        (
+            "monitoring.coreos.com/v1 Prometheus",
+            {
+                "image": "mirror:5000/prometheus",
+                "version": "v3.5.0",
+                "shards": 2,
+                "storage": {"volumeClaimTemplate": {"spec": request(4)}},
+            },
+            ("v3.5.0", "", [4, 4]),
+        ),
+    ],
+)
+def test_an_operator_s_object_is_read_by_the_fields_of_its_definition(declare, kind, spec, summary):
+    assert summarise(declare(ours=[thing(*kind.split(), "web/ours", spec)])) == {"ours": summary}
+
+
+def test_a_database_is_no_part_of_another_that_it_is_named_after(declare):
+    clusters = [thing("postgresql.cnpg.io/v1", "Cluster", f"data/{name}", {}) for name in ("maps-db", "maps-db-prod")]
+    assert list(summarise(declare(databases=clusters))) == ["maps-db", "maps-db-prod"]
+
+
+def test_values_for_a_library_chart_tell_version_and_host(declare):
+    values = "{java: {image: 'acme.example/shop/api:1.4', ingressHost: a.example.org}, tool: {image: 'acme/tool:2'}}"
+    assert summarise(declare(shop=of_chart("shop-api", more=f", helm: {{valuesObject: {values}}}")))["shop"] == (
+        "1.4",
+        "a",
+        [],
+    )

@@ -10,15 +10,19 @@ class Operated(NamedTuple):
 
     image: str
     """Its default image, without a tag."""
-    version: str = "version"
-    """Where the version is, if the object names no image."""
+    version: str = ""
+    """Where the version is, if the object names no tag."""
     services: tuple[str, ...] = ("{}",)
     store: Store = ""
     replicas: str = "replicas"
 
 
 _POSTGRES = Operated(
-    "cloudnative-pg/postgresql", "", ("{}-rw", "{}-ro", "{}-r"), store="database", replicas="instances"
+    "cloudnative-pg/postgresql",
+    "imageCatalogRef.major",
+    ("{}-rw", "{}-ro", "{}-r"),
+    store="database",
+    replicas="instances",
 )
 _REDIS = Operated("redis", store="cache", replicas="clusterSize")
 _VICTORIA = "operator.victoriametrics.com"
@@ -32,10 +36,12 @@ OPERATED = {
     ("postgres-operator.crunchydata.com", "PostgresCluster"): Operated(
         "postgres", "postgresVersion", ("{}-primary", "{}-replicas", "{}-pgbouncer"), store="database"
     ),
-    ("k8s.mariadb.com", "MariaDB"): Operated("mariadb", services=("{}", "{}-primary"), store="database"),
-    ("mysql.oracle.com", "InnoDBCluster"): Operated("mysql", store="database", replicas="instances"),
+    ("k8s.mariadb.com", "MariaDB"): Operated(
+        "mariadb", services=("{}", "{}-primary", "{}-secondary"), store="database"
+    ),
+    ("mysql.oracle.com", "InnoDBCluster"): Operated("mysql", "version", store="database", replicas="instances"),
     ("mongodbcommunity.mongodb.com", "MongoDBCommunity"): Operated(
-        "mongo", services=("{}-svc",), store="database", replicas="members"
+        "mongo", "version", services=("{}-svc",), store="database", replicas="members"
     ),
     ("dragonflydb.io", "Dragonfly"): Operated("dragonflydb/dragonfly", store="cache"),
     ("redis.redis.opstreelabs.in", "Redis"): _REDIS,
@@ -43,14 +49,18 @@ OPERATED = {
     ("rabbitmq.com", "RabbitmqCluster"): Operated("rabbitmq"),
     ("kafka.strimzi.io", "Kafka"): Operated("apache/kafka", "kafka.version", ("{}-kafka-bootstrap",)),
     ("apps.emqx.io", "EMQX"): Operated("emqx/emqx", services=("{}-listeners", "{}-dashboard")),
-    ("elasticsearch.k8s.elastic.co", "Elasticsearch"): Operated("elasticsearch", services=("{}-es-http",)),
-    ("kibana.k8s.elastic.co", "Kibana"): Operated("kibana/kibana", services=("{}-kb-http",)),
+    ("elasticsearch.k8s.elastic.co", "Elasticsearch"): Operated("elasticsearch", "version", services=("{}-es-http",)),
+    ("kibana.k8s.elastic.co", "Kibana"): Operated("kibana/kibana", "version", services=("{}-kb-http",)),
     ("minio.min.io", "Tenant"): Operated("minio/minio", services=("minio", "{}-hl", "{}-console")),
     ("k8s.keycloak.org", "Keycloak"): Operated("keycloak/keycloak", services=("{}-service",)),
     ("awx.ansible.com", "AWX"): Operated("ansible/awx", "image_version", ("{}-service",)),
-    ("grafana.integreatly.org", "Grafana"): Operated("grafana/grafana", services=("{}-service",)),
-    ("monitoring.coreos.com", "Prometheus"): Operated("prometheus/prometheus", services=("prometheus-operated",)),
-    ("monitoring.coreos.com", "Alertmanager"): Operated("prometheus/alertmanager", services=("alertmanager-operated",)),
+    ("grafana.integreatly.org", "Grafana"): Operated("grafana/grafana", "version", services=("{}-service",)),
+    ("monitoring.coreos.com", "Prometheus"): Operated(
+        "prometheus/prometheus", "version", services=("prometheus-operated",)
+    ),
+    ("monitoring.coreos.com", "Alertmanager"): Operated(
+        "prometheus/alertmanager", "version", services=("alertmanager-operated",)
+    ),
     ("opentelemetry.io", "OpenTelemetryCollector"): Operated("opentelemetry-collector", services=("{}-collector",)),
     (_VICTORIA, "VMSingle"): Operated("victoriametrics/victoria-metrics", "image.tag", ("vmsingle-{}",)),
     (_VICTORIA, "VLSingle"): Operated("victoriametrics/victoria-logs", "image.tag", ("vlsingle-{}",)),

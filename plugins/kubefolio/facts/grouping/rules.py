@@ -137,6 +137,8 @@ def _is_named_after(family: Family, namesake: Family, name: str) -> bool:
     """Return whether a family is a part of the one whose name it contains, unlike `radarr-4k` with its own host."""
     if not (family.name.startswith(f"{name}-") or is_telling(name)):
         return False
+    if family is not namesake and family.head.is_store and family.head.images == namesake.head.images:
+        return False  # two databases of one kind
     if family is namesake or family.is_auxiliary or is_component(family.name.removeprefix(f"{name}-")):
         return True
     is_other_release = family.head.instance and namesake.head.instance and family.head.instance == family.name

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name, list_prefixes
+from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name, is_store, list_prefixes
 from kubefolio.sources.gitops.images import pod_specs, read_image
 from kubefolio.sources.gitops.operated import find_operator, name_operated_image
 from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, ValueImage, mappings, string
@@ -57,7 +57,7 @@ def find_main_images(name: str, build: Build) -> MainImages:
         for chart in own_charts:
             if tag := _find_bare_tag(chart, names):
                 return MainImages(tag=Untrusted(tag))
-            containers += _list_containers_in_values(chart, names)
+            containers += list(_list_containers_in_values(chart, names)) or _list_namesakes(chart, names)
     images = {Untrusted(container.image) for container in _narrow(containers, names)}
     return MainImages(tuple(sorted(images)))
 
@@ -131,6 +131,16 @@ def _list_containers_in_values(chart: UnrenderedChart, names: Sequence[str]) -> 
                 yield _Container(image.reference, workload="main" if image.path == ("image",) else "")
 
 
+def _list_namesakes(chart: UnrenderedChart, names: Sequence[str]) -> list[_Container]:
+    """Return the images under any key that are called like it: `shop/api` for `shop-api`, given to a library chart."""
+    namesakes = []
+    for image in chart.images:
+        *_, project, name = f"/{image.name}".split("/")
+        if image.path[1:] in ((), ("image",)) and (_is_among(name, names) or _is_among(project + name, names)):
+            namesakes.append(_Container(image.reference))
+    return namesakes
+
+
 def _narrow(containers: list[_Container], names: Sequence[str]) -> list[_Container]:
     """Keep the containers with the best sign of being the application: by their image, else by their place."""
     for name in names:
@@ -139,6 +149,8 @@ def _narrow(containers: list[_Container], names: Sequence[str]) -> list[_Contain
     own = [container for container in containers if not is_companion(parse_image(container.image).name, *names)]
     if not own:  # a database may be called anything
         own = [container for container in containers if _is_among(container.workload, (*names, "main"))]
+    if not own and is_store(names[0]):
+        own = [container for container in containers if is_store(parse_image(container.image).name)]
     similar = [container for container in own if _has_similar_image(container, names)]
     return [container for container in _prefer_main_place(similar or own, names) if container.image]
 

@@ -11,7 +11,7 @@ from kubefolio import integrations
 from kubefolio.facts.network import Backend, Route
 from kubefolio.integrations import Kind, cloudflare_tunnel
 from kubefolio.integrations.manifest import parse_manifest
-from kubefolio.sources.gitops.operated import find_operator
+from kubefolio.sources.gitops.operated import find_operator, read_ingress_settings
 from kubefolio.sources.gitops.repository import (
     Body,
     Obj,
@@ -74,7 +74,7 @@ def routes(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple
         if kind:
             declared.append(parse_object(kind, obj, place))
         elif find_operator(obj):
-            declared.extend(_routes_in_values(obj.spec, "", place.of(obj)._replace(name=obj.name)))
+            declared.extend(_routes_in_values(read_ingress_settings(obj), "", place.of(obj)._replace(name=obj.name)))
     for chart_values in values:
         declared.extend(_routes_in_values(chart_values, _find_own_host(chart_values), place))
     return tuple(dict.fromkeys(declared))
@@ -91,10 +91,12 @@ def _find_route_kind(obj: Obj) -> Kind | None:
 
 
 def _routes_in_values(values: Body, own_host: str, place: Place) -> Iterator[Route]:
-    """Yield the routes that Helm values define by `hostnames` or an enabled `ingress`."""
+    """Yield the routes that Helm values define by `hostnames`, `ingressHost` or an enabled `ingress`."""
     if sequence(values.get("hostnames")):
         metadata = {"name": place.name, "labels": values.get("labels")}
         yield parse_declared(_BY_FIELD["http_routes"], metadata, values, place)
+    if host := string(values.get("ingressHost")):
+        yield _ingress(values, [host], place)
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False or "apiVersion" in section:
             continue
@@ -128,7 +130,7 @@ def _list_ingresses(section: Body, own_host: str, place: Place) -> list[Route]:
 
 
 def _list_hosts(values: Body) -> list[str]:
-    entries = [values.get(key) for key in ("host", "hostname", "hostName", "domain")]
+    entries = [values.get(key) for key in ("host", "hostname", "hostName", "domain", "fqdn")]
     for key in ("hosts", "extraHosts"):
         entries += [*sequence(values.get(key)), *mapping(values.get(key)).values()]
     entries += [rule.get("host") for rule in mappings(values.get("rules"))]

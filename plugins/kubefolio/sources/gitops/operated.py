@@ -1,9 +1,9 @@
 """Read the objects for which an operator runs a program."""
 
 from kubefolio.facts.grouping.operated import OPERATED, Operated
-from kubefolio.sources.gitops.repository import Obj, dotted, mappings, string
+from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, string
 
-_IMAGE_PATHS = ("imageName", "image", "dockerImage", "kubernetesConfig.image")
+_IMAGE_PATHS = ("imageName", "image", "dockerImage", "kubernetesConfig.image", "image.repository")
 
 
 def find_operator(obj: Obj) -> Operated | None:
@@ -23,4 +23,17 @@ def name_operated_image(obj: Obj) -> str:
     version = string(dotted(obj.spec, operated.version))
     if "/" in version:  # Grafana's may be a whole image
         return version
-    return f"{image}:{version}" if version and ":" not in image else image
+    return f"{image}:{version}" if version and ":" not in image.rpartition("/")[2] else image
+
+
+def read_ingress_settings(obj: Obj) -> Body:
+    """Return the settings of an operator's object, with its Ingress written as a chart's values would have it."""
+    spec = obj.spec
+    if obj.kind == "Keycloak":  # the operator makes one unless it's switched off
+        address = string(dotted(spec, "hostname.hostname"))
+        host = address.rpartition("://")[2].partition("/")[0].partition(":")[0]
+        return {"ingress": mapping(spec.get("ingress")) | {"host": host}}
+    if obj.kind == "AWX" and string(spec.get("ingress_type")).lower() == "ingress":
+        hosts = [entry.get("hostname") for entry in mappings(spec.get("ingress_hosts"))] or [spec.get("hostname")]
+        return {"ingress": {"hosts": hosts, "className": spec.get("ingress_class_name")}}
+    return spec

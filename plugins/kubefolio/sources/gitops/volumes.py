@@ -6,7 +6,6 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
-from kubefolio.facts.grouping.operated import Operated
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import KINDS
 from kubefolio.sources.gitops.documents import Plain, is_object
@@ -16,11 +15,19 @@ from kubefolio.sources.gitops.repository import Body, Obj, UnrenderedChart, dott
 
 _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
 _MAX_REPLICAS = 32
-_STORAGE_KEY = re.compile(r"persist|storage(spec)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
+_STORAGE_KEY = re.compile(r"persist|storage(spec|_requirements)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
 _CLAIM_KEY = re.compile(r"persistence|persistentvolume(claim)?|pvc|datastorage", re.IGNORECASE)
 """Switched on, these make a claim even if its size is left to the chart."""
 _OTHER_KEY = re.compile(r"ephemeral|workvolume|emptydir|^(resources|env|config[mM]aps?|annotations)$", re.IGNORECASE)
-_SIZES = ("resources.requests.storage", "size", "storageSize", "storage", "requestedSize", "capacity")
+_SIZES = (
+    "resources.requests.storage",
+    "requests.storage",
+    "size",
+    "storageSize",
+    "storage",
+    "requestedSize",
+    "capacity",
+)
 _SIZE = re.compile(r"[\d.]+[KMGTP]i?|\$\{.*")
 _CLASSES = ("storageClassName", "storageClass", "className", "class")
 _CLAIM_TYPES = ("", "pvc", "persistentvolumeclaim", "persistent-claim", "statefulset", "sts", "dynamic")
@@ -94,12 +101,14 @@ def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
             for number in range(_count(obj.spec.get("replicas"))):
                 yield f"{prefix}-{obj.name}-{number}", mapping(template.get("spec"))
     elif operated := find_operator(obj):
-        yield from _list_of_operator(obj, operated)
+        yield from _list_of_operator(obj, operated.replicas)
+    elif obj.kind == "KafkaNodePool":
+        yield from _list_of_operator(obj, "replicas")
 
 
-def _list_of_operator(obj: Obj, operated: Operated) -> Iterator[tuple[str, Body]]:
+def _list_of_operator(obj: Obj, replicas_key: str) -> Iterator[tuple[str, Body]]:
     is_cloudnative_pg = obj.kind == "Cluster"
-    for request in _find_requests(obj.spec, (), _count(obj.spec.get(operated.replicas))):
+    for request in _find_requests(obj.spec, (), _count(obj.spec.get(replicas_key))):
         for number in range(request.replicas):
             words = (str(number + 1), *request.words) if is_cloudnative_pg else (*request.words, str(number))
             yield "-".join((obj.name, *words)), request.spec
@@ -111,10 +120,13 @@ def _count(replicas: Plain, default: int = 1) -> int:
 
 
 def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Iterator[_Request]:
+    if section.get("type") == "jbod":  # Strimzi's word for several disks
+        section = {f"disk{number}": disk for number, disk in enumerate(mappings(section.get("volumes")))}
     is_other_volume = _is_about_storage(path) and not _makes_claim(section)
     if is_other_volume or (path and section.get("enabled") is False) or is_object(section):
         return
-    replicas = _count(section.get("replicas") or section.get("count"), replicas)
+    pods = _count(section.get("replicas") or section.get("count") or section.get("servers"), replicas)
+    replicas = _count(pods * _count(section.get("volumesPerServer") or section.get("shards")))
     spec = _read_spec(section)
     if spec["resources"] and _is_about_storage(path):
         yield _Request(_name_path(path), spec, replicas, path, section)
