@@ -8,6 +8,7 @@ import yaml
 from kubefolio.sources.gitops import checkout
 from kubefolio.sources.gitops.delivery import Delivery
 from kubefolio.sources.gitops.flux_variables import fill
+from kubefolio.sources.gitops.reader import read
 from kubefolio.sources.gitops.repository import BlobCache, Repo
 from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.real.servers.programs import find_program
@@ -122,3 +123,14 @@ def test_a_kustomization_gives_the_same_objects_as_in_flux(case, tmp_path):
 @pytest.mark.parametrize("text", ["${SECRET}", "${SECRET:-a}", "${HOST//./-}", "${NAME/n/${SECRET}}", "${NAME"])
 def test_what_depends_on_a_secret_stays_a_variable(text):
     assert fill(text, {"NAME": "notes", "HOST": "wiki.${SECRET}"}, complete=False) == text
+
+
+@pytest.mark.parametrize("kind", ["ConfigMap", "Secret"])
+def test_an_optional_secret_may_exist_although_git_lacks_it(tmp_path, kind):
+    sources = f"  postBuild: {{substitute: {{A: b}}, substituteFrom: [{{kind: {kind}, name: more, optional: true}}]}}"
+    files = {
+        "sync.yaml": kustomization("web", "./web", sources),
+        "web/a.yaml": OBJECTS.replace("web:1", "web:${TAG:=1}"),
+    }
+    (declared,) = read(GitopsSettings(url=str(write(tmp_path, files))), None).declared
+    assert ("web:1" in declared.images) == (kind == "ConfigMap")

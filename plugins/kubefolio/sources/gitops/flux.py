@@ -181,7 +181,7 @@ class Flux:
             source = self.find(item, obj.namespace)
             data = mapping(source.body.get("data")) if source is not None and source.kind == "ConfigMap" else {}
             variables |= {key: string(value) for key, value in data.items()}
-            complete = complete and (bool(data) or (source is None and item.get("optional") is True))
+            complete = complete and (bool(data) or (source is None and _may_be_absent(item)))
         variables |= {key: string(value) for key, value in mapping(post.get("substitute")).items()}
         build.objects = [substituted(item, variables, complete=complete) for item in build.objects]
         return build
@@ -246,8 +246,7 @@ class Flux:
         """Return the text of a `valuesFrom` entry: `NOT_KEPT` if it can't be read, None if it may be left out."""
         holder = self.find(reference, namespace)
         if holder is None:
-            is_absent = reference.get("optional") is True and reference.get("kind") == "ConfigMap"
-            return None if is_absent else documents.NOT_KEPT
+            return None if _may_be_absent(reference) else documents.NOT_KEPT
         build.paths.add(holder.file)
         key = string(reference.get("valuesKey")) or "values.yaml"
         return string(mapping(holder.body.get("data")).get(key)) or documents.NOT_KEPT
@@ -283,6 +282,11 @@ class Flux:
         if ref.get("kind") == "GitRepository" and (not url or self.own.is_own(url)):
             return ChartSource(unpackaged, join("", path), file=file, revision=_pinned_revision(source))
         return ChartSource(unpackaged, known=source is not None, file=file)
+
+
+def _may_be_absent(reference: Body) -> bool:
+    """Return whether an object that Git lacks counts as empty. Secrets usually come from elsewhere."""
+    return reference.get("optional") is True and reference.get("kind") == "ConfigMap"
 
 
 def _list_edits(obj: Obj) -> Body:
