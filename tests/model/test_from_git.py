@@ -109,6 +109,7 @@ def test_a_variable_may_come_from_the_config_map_of_another_unit(declare):
         ("mealie-postgresql", ["postgres:17.5", "prometheuscommunity/postgres-exporter:v1"], "postgresql"),
         ("authelia-sessions", ["valkey/valkey:8"], "valkey"),
         ("mealie-db", [], None),
+        ("shop-prod-oauth2-proxy", ["quay.io/oauth2-proxy/oauth2-proxy:v7"], "oauth2-proxy"),
         ("immich-backup", ["acme/dumper:1"], None),
         ("calibre", ["linuxserver/calibre-web:0.6"], "calibre-web"),
     ],
@@ -224,3 +225,8 @@ def test_values_for_a_library_chart_tell_version_and_host(declare):
         "a",
         [],
     )
+
+
+@pytest.mark.parametrize(("chart", "software"), [("pihole", "pihole"), ("external-dns", "external-dns-pihole")])
+def test_a_name_that_begins_with_its_chart_is_of_that_software(chart, software):
+    assert our_software().find("pihole-dns", [chart], []).id == software

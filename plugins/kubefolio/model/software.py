@@ -101,13 +101,21 @@ class SoftwareCatalogue:
             return self.by_name[plain(name)]
         return (
             self._find_by_only_image(charts, images)
-            or self.by_name.get(plain(name))
+            or self._find_by_name(name, charts)
             or self.by_name.get(plain(short_name))
             or self._find_by_chart(charts)
             or self._find_store(images)
             or self._find_by_images(name, images)
             or self._find_by_first_words(short_name, images)
         )
+
+    def _find_by_name(self, name: str, charts: Sequence[str]) -> Software | None:
+        """Return the software of this name, unless it's named after its chart: `pihole-dns` may be Pi-hole itself."""
+        software = self.by_name.get(plain(name))
+        of_chart = self._find_by_chart(charts)
+        if software is None or of_chart is None or software.id.startswith(of_chart.id):
+            return software
+        return of_chart if plain(name).startswith(plain(of_chart.id)) else software
 
     def _has_more_than_a_store(self, name: str, images: Sequence[str]) -> bool:
         """Return whether a database in an application only serves its other images."""
@@ -141,12 +149,18 @@ class SoftwareCatalogue:
     def _find_by_images(self, name: str, images: Iterable[str]) -> Software | None:
         recognised = []
         for image in images:
-            software = self.of_image(image)
+            software = self.of_image(image) or self._find_by_last_words(name, parse_image(image).name)
             if software is None and plain(name) in plain(parse_image(image).name):
                 return None  # the owner's own software
             if software and software not in recognised:
                 recognised.append(software)
         return recognised[0] if len(recognised) == 1 else None
+
+    def _find_by_last_words(self, name: str, image_name: str) -> Software | None:
+        """Return the infrastructure that both an image and the end of a name are called after."""
+        software = self.by_name.get(plain(image_name))
+        is_named = software and name.endswith(f"-{image_name}") and image_name not in RUNTIMES
+        return software if software and is_named and _tells_software(image_name, software) else None
 
     def _find_by_first_words(self, name: str, images: Sequence[str]) -> Software | None:
         words = re.findall(r"[a-z0-9]+", name.lower())
