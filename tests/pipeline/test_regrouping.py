@@ -1,6 +1,8 @@
 """The option `applications`, and what becomes of old names."""
 
+import html
 import json
+import re
 from datetime import timedelta
 
 import pytest
@@ -23,6 +25,8 @@ from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.compat.sites import run
 from tests.model.programs import program, summarise
 from tests.privacy import public
+from tests.rendering.single_cluster import render
+from tests.scenarios import SITE
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder
@@ -38,8 +42,14 @@ UNITS = {
     ],
     "sessions": program("web/sessions", "redis:8.0", size=1),
 }
-FILES = {f"{name}/all.yaml": yaml.safe_dump_all(objects) for name, objects in UNITS.items()}
-FILES |= {f"argo/{name}.yaml": application(name, in_folder(name)) for name in UNITS}
+
+
+def list_files(units):
+    files = {f"{name}/all.yaml": yaml.safe_dump_all(objects) for name, objects in units.items()}
+    return files | {f"argo/{name}.yaml": application(name, in_folder(name)) for name in units}
+
+
+FILES = list_files(UNITS)
 CORRECTIONS = [
     {"split": {"shop": ("ledger",)}},
     {"merge": {"shop": ("sessions",)}},
@@ -48,11 +58,14 @@ CORRECTIONS = [
 ]
 
 
-def read_cluster():
+def read_cluster(units=UNITS):
     everything = []
-    for name, objects in UNITS.items():
+    for name, objects in units.items():
         resources = [{"kind": item["kind"], **item["metadata"]} for item in objects]
-        everything += [*objects, yaml.safe_load(FILES[f"argo/{name}.yaml"]) | {"status": {"resources": resources}}]
+        everything += [
+            *objects,
+            yaml.safe_load(application(name, in_folder(name))) | {"status": {"resources": resources}},
+        ]
     return read_objects(everything)
 
 
@@ -60,11 +73,13 @@ def read_cluster():
 def corrected(request, tmp_path):
     """Return a function that reads the sources with these corrections."""
 
-    def correct(warn=pytest.fail, **entries):
+    def correct(warn=pytest.fail, units=UNITS, **entries):
         stated = StatedApplications(**entries)
-        facts = FactSet() if request.param == "git" else read_cluster()
+        facts = FactSet() if request.param == "git" else read_cluster(units)
         if request.param != "cluster":
-            declared = read(GitopsSettings(url=str(write(tmp_path, FILES))), None, splits=stated.splits).declared
+            declared = read(
+                GitopsSettings(url=str(write(tmp_path, list_files(units)))), None, splits=stated.splits
+            ).declared
             facts = replace(facts, declared_applications=found(*declared, source="gitops"))
         return state_applications(facts, stated, warn)
 
@@ -123,6 +138,16 @@ def test_parts_of_a_hidden_application_are_hidden(corrected):
     facts = public(corrected(), names=Choice(hide=("zoo",), others="publish"))
     assert list_shown(facts) == ["sessions", "shop"]
     assert b"quokka" not in encode_snapshot(facts)
+
+
+@pytest.mark.parametrize("other", ["gitea", "gitea-mirror"])
+def test_a_hidden_part_hides_no_namesake(corrected, other):
+    private = corrected(units=UNITS | {other: program(f"web/{other}", "gitea/gitea:1.25")})
+    facts = public(private, names=Choice(hide=("zoo",), others="publish"))
+    assert [(one.name, one.version) for one in World(facts).applications if "gitea" in one.name] == [(other, "1.25")]
+    assert len(World(facts).hidden) == 2
+    pages = "".join(str(file.content) for file in render(facts, SITE) if file.path.endswith((".md", ".json")))
+    assert set(re.findall(r"\b(?:1\.2[45]|zoo|quokka)\b", html.unescape(pages))) == {"1.25"}
 
 
 def test_parts_of_an_aliased_application_have_aliases(corrected):

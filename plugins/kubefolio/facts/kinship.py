@@ -104,6 +104,11 @@ def is_product(name: str, parts: Iterable[str]) -> bool:
     return product in list_known_names() or any(plain(part).startswith(product) for part in parts)
 
 
+def has_hidden_alias(name: str) -> bool:
+    """Return whether a name of the public edition is one that the owner hides, or contains one."""
+    return "hidden" in ALIASED.findall(name)
+
+
 def list_runs(name: str) -> list[str]:
     """Return each run of a name's words, the longest first: `a-b`, `a` and `b`. An alias is one word."""
     words = [word[0] for word in _WORD.finditer(name)][:_MAX_WORDS]

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import Correction
+from kubefolio.facts.kinship import has_hidden_alias
 from kubefolio.model.declared import index_declared
 from kubefolio.model.draft import Draft
 from kubefolio.model.gathering import gather
@@ -17,7 +18,19 @@ _OBJECTS = ("workloads", "pods", "services", "routes", "claims", "ways", "schedu
 def list_drafts(facts: FactSet) -> list[Draft]:
     """Return every application with its objects."""
     drafts = gather_declared(facts) if has_only_git(facts) else gather(facts, index_declared(facts))
-    return _correct(drafts, facts.corrections)
+    drafts = _correct(drafts, facts.corrections)
+    if facts.edition == "public":
+        for draft in drafts:
+            _hide_heir(draft)
+    return drafts
+
+
+def _hide_heir(draft: Draft) -> None:
+    """Name what has objects of a hidden application after that. Its own name stays public if others have it, too."""
+    name = draft.stated_name or draft.name
+    hidden = [former for _, former in draft.former if has_hidden_alias(former)]
+    if hidden and not has_hidden_alias(f"{draft.namespace}/{name}"):
+        draft.stated_name = f"{hidden[0]}-{name}"
 
 
 def _correct(drafts: list[Draft], corrections: Sequence[Correction]) -> list[Draft]:

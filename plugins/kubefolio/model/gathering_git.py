@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.kinship import ALIASED
+from kubefolio.facts.kinship import has_hidden_alias
 from kubefolio.facts.network import Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.model.declared import Declared, check_unread, list_declared
@@ -25,8 +25,8 @@ def gather_declared(facts: FactSet) -> list[Draft]:
             users.add(declared.application, draft)
     for declared, draft in zip(declarations, drafts, strict=True):
         application = declared.application
-        names = f"{application.runs_in or application.namespace}/{application.name}"
-        is_hidden = (draft or application.role == "app") and "hidden" in ALIASED.findall(names)
+        names = (application.runs_in or application.namespace, application.name, *application.former_names)
+        is_hidden = (draft or application.role == "app") and any(map(has_hidden_alias, names))
         takers = _Users() if is_hidden else users  # no other page may show what it declares
         takers.hand_out_routes(application, draft)
         takers.hand_out_claims(application, draft)

@@ -19,6 +19,16 @@ def record_groups(facts: FactSet) -> FactSet:
     return facts if isinstance(cluster, Missing) else replace(facts, groups=cluster.groups)
 
 
+def list_places(facts: FactSet) -> Iterator[tuple[str, str]]:
+    """Yield namespace and name of each application, before the owner's corrections."""
+    for declared in seen(facts.declared_applications):
+        if declared.is_application:
+            yield declared.runs_in or declared.namespace, declared.name
+    cluster = attempt(lambda: outline(facts))
+    for draft in () if isinstance(cluster, Missing) else cluster.drafts:
+        yield draft.namespace, draft.name
+
+
 def list_lineage(facts: FactSet) -> Iterator[Descent]:
     """Yield where applications have their objects from, in the order of regrouping."""
     declarations = seen(facts.declared_applications)

@@ -1,9 +1,10 @@
 """Decide which names are public: those of public software and approved ones. All others get an alias."""
 
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 from functools import cache, lru_cache
+from itertools import filterfalse
 
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet, fields_of
@@ -165,8 +166,12 @@ class Names:
         found: Found,
         approved: Collection[str] = (),
         lineage: Iterable[Descent] = (),
+        places: Iterable[tuple[str, str]] = (),
     ) -> None:
-        """Take the owner's decisions, the texts of all facts, names that are public already, and how they regrouped."""
+        """Take the owner's decisions, the texts of all facts, and names that are public already.
+
+        `lineage` says how applications regrouped, and `places` has namespace and name of each.
+        """
         self.decisions = decisions
         self.approved = frozenset(approved)
         self.found = found
@@ -186,7 +191,9 @@ class Names:
         """The entries of `alias` and `hide` that only the right key can match."""
         self._kept_aliases = self._resolve(listed)
         self._hidden_aliases = self._resolve(decisions.names.hide)
-        self._heirs = self._inherit(lineage)
+        self.only_of_hidden: set[str] = set()
+        """Names of hidden applications that stay public, because others have them as a part of theirs."""
+        self._heirs = self._inherit(list(lineage), places)
 
         self.own = self._find_own()
         """The owner's names, with those parts that nobody else has."""
@@ -218,13 +225,18 @@ class Names:
                 aliases.add(self.alias_of(entry))
         return frozenset(aliases)
 
-    def _inherit(self, lineage: Iterable[Descent]) -> frozenset[str]:
+    def _inherit(self, lineage: Sequence[Descent], places: Iterable[tuple[str, str]]) -> frozenset[str]:
         """Keep private what has objects of a private application, and return the keys of those names."""
         heirs = set()
+        listed, shared = self._list_unhidden(lineage, places) if self._hidden_aliases else ((), ())
+        hidden_by_owner = self._hidden_aliases
         for (home, name), (namespace, former) in lineage:
             is_only_by_namespace = former == namespace or not any(map(self.is_kept_private, _list_runs(former)))
             if home == namespace and self.is_hidden(home) and is_only_by_namespace:
                 continue  # that still hides it, and spares its namesakes elsewhere
+            if key_of(name) in shared and self.alias_of(former) in hidden_by_owner:
+                self.only_of_hidden.update(() if name in listed else (name,))
+                continue  # likewise its former name: see `model.drafts`
             was_hidden = any(
                 is_hidden(text) or any(map(self.is_hidden, _list_runs(text))) for text in (namespace, former)
             )
@@ -236,6 +248,20 @@ class Names:
             if was_hidden:
                 self._hidden_aliases |= {self.alias_of(name)}
         return frozenset(heirs)
+
+    def _list_unhidden(
+        self, lineage: Sequence[Descent], places: Iterable[tuple[str, str]]
+    ) -> tuple[set[str], set[str]]:
+        """Return the names of the applications that have nothing hidden, and all keys that would hide one of them."""
+
+        def has_hidden_name(place: tuple[str, str]) -> bool:
+            return is_hidden(*place) or any(self.is_hidden(run) for text in place for run in _list_runs(text))
+
+        unhidden = set(filterfalse(has_hidden_name, places))
+        unhidden.difference_update(place for place, former in lineage if has_hidden_name(former))
+        formers = [former for place, former in lineage if place in unhidden]
+        keys = {run for place in (*unhidden, *formers) for text in place for run in _list_runs(text)}
+        return {name for _, name in unhidden}, keys
 
     def _find_own(self) -> dict[str, tuple[str, ...]]:
         own: dict[str, tuple[str, ...]] = {}

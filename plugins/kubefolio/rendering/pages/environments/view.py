@@ -88,8 +88,9 @@ def _build_view(world: World, applications: Sequence[ApplicationVersions], colum
     differing: dict[Progress, list[Row]] = {"waiting": [], "tried": [], "absent": []}
     same = []
     unnamed = []
+    withheld = {name for hidden in world.hidden for name in (hidden.name, *hidden.former_names)}.difference(links)
     for application in applications:
-        if is_hidden(application.name):
+        if is_hidden(application.name) or application.name in withheld:
             continue
         comparison = Comparison(application, columns)
         link = links.get(application.name, "")
