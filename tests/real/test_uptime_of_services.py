@@ -33,6 +33,7 @@ BLOG, PHOTOS, SHOP = PUBLIC = ("blog.example.org", "photos.example.org", "shop.e
 HOME = "tv.home.arpa"
 EXPOSURE = StatedExposure(internet=("*.example.org",))
 SEEDS = range(6)
+INTERVALS_S = (45, 61, 75, 89, 90, 100, 120, 130, 300)
 AWAY = range(END - 9 * HOUR, END - 7 * HOUR)
 BROKEN = range(END - 8 * HOUR, END - 8 * HOUR + 30)
 
@@ -87,13 +88,18 @@ def list_samples():
         down, missed, _ = invent(seed)
         for host in down:
             yield probe(seed, host, down[host], missed[host], every_s=(60, 30, 15)[seed % 3])
-    for every_s in (90, 120, 300):
+    for every_s in INTERVALS_S:
         yield probe(f"every-{every_s}", BLOG, every_s=every_s)
+        yield probe(
+            f"paused-{every_s}", BLOG, missed=range(AWAY.start, AWAY.start + 1 + every_s // 30), every_s=every_s
+        )
     yield from (probe("outage", BLOG, BROKEN), probe("outage", PHOTOS), probe("outage", HOME))
     yield from (probe("silent", BLOG), probe("silent", PHOTOS, missed=range(END - 4 * HOUR, END + 1)))
     yield from gatus("counting", lambda _: True)
     yield from gatus("frozen", lambda minute: minute not in BROKEN)
     yield from gatus("restarted", lambda _: True, restart=BROKEN.stop)
+    yield from gatus("seldom", lambda minute: minute in (START, AWAY.start + 5))
+    yield from gatus("slow", lambda minute: minute % 4 == 0 and minute not in AWAY[:40])
 
 
 @pytest.fixture(
@@ -120,10 +126,11 @@ def collect(url, tmp_path):
     """Return a function that reads and records the uptime of a cluster with routes for some hosts."""
     settings = Settings(history=str(tmp_path / "history.jsonl"))
 
-    def read(name, hosts, now=END, *, exposure=EXPOSURE, retention=2 * DAY, private=()):
+    def read(name, hosts, now=END, *, exposure=EXPOSURE, retention=2 * DAY, private=(), unknown=()):
         cluster = build_cluster(hosts, exposure)
+        zones = dict.fromkeys(private, "network") | dict.fromkeys(unknown, "unknown")
         routes = [
-            replace(route, zone="network", ways=()) if route.name in private else route
+            replace(route, zone=zones[route.name], ways=()) if route.name in zones else route
             for route in cluster.ingresses.if_installed
         ]
         cluster = replace(cluster, ingresses=replace(cluster.ingresses, value=tuple(routes)))
@@ -164,10 +171,17 @@ def test_the_bounds_are_exactly_what_the_samples_allow(seed, collect):
     assert count_minutes(facts) == pytest.approx((seen_down, count(missed.get)), abs=0.001)
 
 
-@pytest.mark.parametrize("every_s", [90, 120, 300])
-def test_a_probe_that_runs_seldom_has_no_gaps(collect, every_s):
+@pytest.mark.parametrize("every_s", INTERVALS_S)
+def test_a_probe_has_a_gap_only_if_a_sample_was_due(collect, every_s):
     collect(f"every-{every_s}", [BLOG], END - 12)
     assert count_minutes(collect(f"every-{every_s}", [BLOG])) == (0, 0)
+
+
+@pytest.mark.parametrize("every_s", INTERVALS_S)
+def test_missed_samples_are_a_gap_at_any_interval(collect, every_s):
+    pause_min = 1 + every_s // 30
+    _, unobserved_min = count_minutes(collect(f"paused-{every_s}", [BLOG]))
+    assert pause_min <= unobserved_min <= pause_min + 2 * every_s / 60
 
 
 @pytest.mark.parametrize(
@@ -177,6 +191,24 @@ def test_the_label_says_what_was_counted(collect, exposure, title, down_min):
     facts = collect("outage", [BLOG, HOME], exposure=exposure)
     assert CATALOGUE.labelled_for([facts]).objectives[0].title == title
     assert count_minutes(facts) == (down_min, 0)
+
+
+@pytest.mark.parametrize(("unknown", "minutes"), [(PHOTOS, (30, 0)), (BLOG, (0, 15))])
+def test_a_host_of_unknown_exposure_dilutes_no_outage_and_its_own_widens_the_bounds(collect, unknown, minutes):
+    collect("outage", [BLOG, PHOTOS], BROKEN.start + 10, unknown=[unknown])
+    facts = collect("outage", [BLOG, PHOTOS], unknown=[unknown])
+    assert count_minutes(facts) == minutes
+    assert CATALOGUE.labelled_for([facts]).objectives[0].title == "Public services"
+    assert any(f"exposure of {unknown}" in finding.text for finding in examine_prometheus(facts, ""))
+
+
+@pytest.mark.parametrize("seed", SEEDS[:2])
+def test_the_lower_bound_holds_whichever_hosts_of_unknown_exposure_are_public(seed, collect):
+    down, _, _ = invent(seed)
+    low, _ = read_window(collect(seed, list(down), unknown=[PHOTOS, SHOP]), PROBES, 1).bounds
+    for public in ([BLOG], [BLOG, PHOTOS], [BLOG, SHOP], PUBLIC):
+        down_min = sum(len(down[host].intersection(LAST_DAY)) for host in public) / len(public)
+        assert low <= 1 - down_min / DAY + 1e-9
 
 
 @pytest.mark.parametrize(("hosts", "private"), [([HOME], []), ([], []), ([BLOG, HOME], [BLOG])])
@@ -208,19 +240,24 @@ def test_a_service_that_was_removed_with_its_probe_leaves_no_gap(collect):
     assert count_minutes(collect("silent", [BLOG])) == (0, 0)
 
 
-@pytest.mark.parametrize(("name", "minutes"), [("counting", (30, 0)), ("frozen", (0, 120)), ("restarted", (0, 120))])
-def test_a_counter_that_runs_on_settles_a_gap(collect, name, minutes):
+@pytest.mark.parametrize(
+    ("name", "down_min", "unobserved_min"),
+    [("counting", 30, 0), ("frozen", 0, 30), ("restarted", 0, 120), ("seldom", 0, 111), ("slow", 30, 40)],
+)
+def test_a_counter_settles_as_much_of_a_gap_as_it_has_results_for(collect, name, down_min, unobserved_min):
     collect(name, [BLOG], BROKEN.start)
-    assert count_minutes(collect(name, [BLOG])) == minutes
+    one_check_min = 4 if name == "slow" else 0
+    assert count_minutes(collect(name, [BLOG])) == pytest.approx((down_min, unobserved_min), abs=one_check_min)
 
 
-@pytest.mark.parametrize("retention", [2 * HOUR, 2 * DAY])
-def test_a_history_of_format_3_keeps_the_outage_of_a_deleted_route(collect, tmp_path, retention):
+@pytest.mark.parametrize(("retention", "minutes"), [(2 * HOUR, (15, 0)), (2 * DAY, (0, 15))])
+def test_a_history_of_format_3_keeps_the_outage_of_a_deleted_route(collect, tmp_path, retention, minutes):
+    """It doesn't say who could reach that route, so minutes that are read again only count against the target."""
     collect("outage", [BLOG, PHOTOS], END - HOUR)
     file = Path(tmp_path, "history.jsonl")
     line = json.loads(file.read_text()) | {"schema": 3}
     del line["uptime"]["probes roles"]
     line["uptime"]["probes"] = "0123456789"
     file.write_text(json.dumps(line))
-    assert count_minutes(collect("outage", [PHOTOS], retention=retention)) == (15, 0)
+    assert count_minutes(collect("outage", [PHOTOS], retention=retention)) == minutes
     assert json.loads(file.read_text().splitlines()[0])["schema"] == 4

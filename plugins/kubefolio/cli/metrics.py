@@ -79,6 +79,10 @@ def examine_prometheus(facts: FactSet, area: str) -> Iterator[Finding]:
                 f"uptime leaves out {count(len(ignored), 'probe')}: {names}. To choose, set sources.prometheus.probes"
             )
             yield Finding("skipped" if result.uptime.spans else "warning", text, area)
+        if result.uptime and result.uptime.doubtful:
+            names = plain(shorten(result.uptime.doubtful, MAX_NAMED))
+            text = f"the exposure of {names} isn't known, so failures there count as time without data"
+            yield Finding("warning", f"{text}. State it with the option 'exposure'", area)
         if result.uptime and result.uptime.silent:
             names = plain(shorten(result.uptime.silent, MAX_NAMED))
             text = f"the probes of {names} have stopped. Repair them, or list the others in sources.prometheus.probes"

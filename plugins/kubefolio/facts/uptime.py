@@ -86,6 +86,8 @@ class Uptime(msgspec.Struct, frozen=True, omit_defaults=True):
     """Probes that don't count as public services."""
     silent: Private[tuple[Untrusted, ...]] = ()
     """Hosts that count, and whose probes have stopped."""
+    doubtful: Private[tuple[Untrusted, ...]] = ()
+    """Hosts whose exposure isn't known, and whose failures are unobserved time."""
     roles: Public[tuple[ProbeRole, ...]] = ()
     is_public: Public[bool] = False
     """Whether all probes that count are known to watch public services."""
@@ -169,26 +171,40 @@ def subtract(timeline: Timeline, unwanted: Timeline) -> Timeline:
     return tuple(spans)
 
 
-def average_services(observed: Iterable[Timeline], awaited: Iterable[Timeline]) -> Timeline:
-    """Return the mean of what was observed, with its coverage of the services whose data were awaited."""
+def average_services(observed: Iterable[Timeline], awaited: Iterable[Timeline], doubts: Iterable[Timeline]) -> Timeline:
+    """Return the mean of what was observed, with its coverage of the services whose data were awaited.
+
+    `doubts` are the minutes in which something wasn't seen up that may be a service. They only lower what's surely up.
+    """
     heard_changes = Counter[int]()
     up_changes = Counter[int]()
-    awaited_changes = Counter[int]()
     for span in chain.from_iterable(observed):
         parts = round(span.share * _PARTS)
         heard_changes.update({span.start: 1, span.end: -1})
         up_changes.update({span.start: parts, span.end: -parts})
-    for span in chain.from_iterable(awaited):
-        awaited_changes.update({span.start: 1, span.end: -1})
+    awaited_changes = _count_changes(awaited)
+    doubt_changes = _count_changes(doubts)
     spans = []
-    heard = up = services = 0
-    for start, end in pairwise(sorted({*heard_changes, *awaited_changes})):
+    heard = up = services = doubtful = 0
+    for start, end in pairwise(sorted({*heard_changes, *awaited_changes, *doubt_changes})):
         heard += heard_changes[start]
         up += up_changes[start]
         services += awaited_changes[start]
+        doubtful += doubt_changes[start]
         if heard:
-            spans.append(Span(start, end, round(up / heard / _PARTS, 9), coverage=round(heard / services, 9)))
+            surely_down = (heard - up / _PARTS) / services
+            surely_up = up / _PARTS / (services + doubtful)
+            coverage = surely_down + surely_up
+            spans.append(Span(start, end, round(surely_up / coverage, 9), coverage=round(coverage, 9)))
     return join(spans)
+
+
+def _count_changes(timelines: Iterable[Timeline]) -> Counter[int]:
+    """Return how many spans begin at each minute, less those that end."""
+    changes = Counter[int]()
+    for span in chain.from_iterable(timelines):
+        changes.update({span.start: 1, span.end: -1})
+    return changes
 
 
 def combine(timelines: Iterable[Timeline], choose: Callable[[Iterable[float]], float]) -> Timeline:

@@ -1,12 +1,13 @@
 """Settle gaps with Gatus' counter of results, which runs on while Prometheus is away."""
 
+import math
 from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
-from kubefolio.facts.uptime import HOUR_MIN, Span, Timeline, clip, list_gaps, overlay, time_of
+from kubefolio.facts.uptime import HOUR_MIN, LOOKBACK_MIN, Span, Timeline, clip, list_gaps, overlay, time_of
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
 from kubefolio.sources.prometheus.store import Store
 from kubefolio.sources.prometheus.wire import Labels
@@ -65,17 +66,31 @@ class _Counters:
         count = _Count(last.checks - first.checks, last.failed - first.failed)
         return count if 0 <= count.failed <= count.checks else None
 
-    def settle(self, endpoint: Labels, timeline: Timeline, gap: range) -> Span | None:
-        """Return what the counter says about a gap; None unless it grew as fast as in the hour before."""
-        last_seen = gap.start - 1
-        usual = self._count(endpoint, last_seen - HOUR_MIN, last_seen)
-        during = self._count(endpoint, last_seen, gap.stop)
-        if usual is None or during is None or not during.checks:
+    def _find_rate(self, endpoint: Labels, end: int, minutes: int) -> float | None:
+        """Return the most checks per minute that there can have been before a gap. A count can miss one at its edge."""
+        hour = self._count(endpoint, end - HOUR_MIN, end)
+        if hour is None:
             return None
+        rate = (hour.checks + 1) / HOUR_MIN
+        if minutes > HOUR_MIN and (longer := self._count(endpoint, end - minutes, end)):  # that's more exact
+            rate = max((longer.checks + 1) / minutes, (hour.checks - 1) / HOUR_MIN)
+        return max(rate, 1 / LOOKBACK_MIN)
+
+    def settle(self, endpoint: Labels, timeline: Timeline, gap: range) -> Span | None:
+        """Return as much of a gap as its results stand for, each for the usual time between two checks."""
+        last_seen = gap.start - 1
         minutes = gap.stop - last_seen
-        if during.checks + 1 < (usual.checks - 1) * minutes / HOUR_MIN:  # each count can miss one at its edge
+        during = self._count(endpoint, last_seen, gap.stop)
+        if during is None or not during.checks:
+            return None
+        rate = self._find_rate(endpoint, last_seen, minutes)
+        if rate is None:
+            return None
+        checked_min = min(minutes, math.floor(round((during.checks + 1) / rate, 9)))
+        settled_min = checked_min - 1  # the first minute after the gap has its own sample
+        if settled_min < 1:
             return None
         (next_minute,) = clip(timeline, gap.stop, gap.stop + 1)
-        down_min = minutes * during.failed / during.checks - next_minute.down_min
-        share = 1 - down_min / len(gap)
-        return Span(gap.start, gap.stop, round(min(1.0, max(0.0, share)), 9))
+        down_min = checked_min * during.failed / during.checks - next_minute.down_min
+        share = 1 - down_min / settled_min
+        return Span(gap.start, gap.start + settled_min, round(min(1.0, max(0.0, share)), 9))

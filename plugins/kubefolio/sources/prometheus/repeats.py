@@ -4,7 +4,8 @@ Prometheus does that for five minutes. Without this, a node that reboots in four
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import chain
 from statistics import median_high
 
 from msgspec.structs import replace
@@ -14,6 +15,7 @@ from kubefolio.facts.promql_text import STRING, list_selectors, strip_comments
 from kubefolio.facts.series import PROBE_LABELS
 from kubefolio.facts.uptime import HOUR_MIN, Span, Timeline, subtract
 from kubefolio.sources.prometheus.store import Minutes, Store
+from kubefolio.sources.prometheus.wire import Labels
 
 _NEIGHBOURS = 10
 """So many samples before and after a pause say how often a series is scraped."""
@@ -28,6 +30,9 @@ def ask_sampled_minutes(store: Store, query: Query, minutes: range) -> Minutes:
         return answer
     pauses = store.ask_minutes(_select_pauses(query), range(minutes.start - HOUR_MIN, minutes.stop))
     gaps = {labels: tuple(_list_unusual(timeline)) for labels, timeline in pauses.series}
+    if any(gap.minutes == 1 for gap in chain.from_iterable(gaps.values())):
+        for labels, timeline in _ask_skipped_minutes(store, query, minutes):
+            gaps[labels] = subtract(gaps.get(labels, ()), timeline)
     series = [(labels, subtract(timeline, gaps.get(labels, ()))) for labels, timeline in answer.series]
     return Minutes(series, (*answer.warnings, *pauses.warnings))
 
@@ -46,14 +51,35 @@ def _select_pauses(query: Query) -> Query:
     present = []
     fresh = []
     for selector in list_selectors(query.promql):
-        group = f"group by ({', '.join(PROBE_LABELS[selector] if query.watches == 'probes' else ())})"
-        on_time = f"count_over_time({selector}[59999ms])"
+        group = _group(query, selector)
+        on_time = f"count_over_time({selector}[59s999ms])"
         for samples, due_within in _FREQUENT_SCRAPES.items():
             frequent = f"count_over_time({selector}[10m]) > {samples}"
             on_time += f" unless ({frequent} unless count_over_time({selector}[{due_within}]))"
         present.append(f"{group} ({selector})")
         fresh.append(f"{group} ({on_time})")
     return replace(query, promql=f"({' or '.join(present)}) unless ({' or '.join(fresh)})")
+
+
+def _ask_skipped_minutes(store: Store, query: Query, minutes: range) -> Iterator[tuple[Labels, Timeline]]:
+    """Yield the minutes that lie between two samples of a series that's scraped every 61 to 89 seconds.
+
+    It has a sample less than 30 seconds before and after such a minute. A missed scrape at 60 seconds can't have both.
+    """
+    skipped = []
+    for selector in list_selectors(query.promql):
+        before = f"count_over_time({selector}[29s] offset 2m)"
+        after = f"count_over_time({selector}[29s] offset 31s)"
+        is_seldom = f"count_over_time({selector}[10m]) <= 10"
+        skipped.append(f"{_group(query, selector)} ({before} and {after} and {is_seldom})")
+    one_later = range(minutes.start + 1, minutes.stop + 1)
+    for labels, timeline in store.ask_minutes(replace(query, promql=" or ".join(skipped)), one_later).series:
+        yield labels, tuple(replace(span, start=span.start - 1, end=span.end - 1) for span in timeline)
+
+
+def _group(query: Query, selector: str) -> str:
+    labels = PROBE_LABELS[selector] if query.watches == "probes" else ()
+    return f"group by ({', '.join(labels)})"
 
 
 def _list_unusual(pauses: Timeline) -> Iterator[Span]:
@@ -68,7 +94,13 @@ def _list_unusual(pauses: Timeline) -> Iterator[Span]:
         end = pause.end
     waits += [0] * _NEIGHBOURS
     for pause, at in zip(pauses, positions, strict=True):
-        before = median_high(waits[at - _NEIGHBOURS : at])
-        after = median_high(waits[at + 1 : at + 1 + _NEIGHBOURS])
+        before = _find_longest_usual(waits[at - _NEIGHBOURS : at])
+        after = _find_longest_usual(waits[at + 1 : at + 1 + _NEIGHBOURS])
         if pause.minutes > max(before, after):
             yield pause
+
+
+def _find_longest_usual(waits: Sequence[int]) -> int:
+    """Return the longest pause without a missed sample. At 130 seconds, most have one minute, and some have two."""
+    shortest = min(waits)
+    return max(median_high(waits), shortest + 1 if shortest else 0)

@@ -21,6 +21,7 @@ from kubefolio.facts.uptime import (
     combine,
     join,
     overlay,
+    subtract,
 )
 from kubefolio.facts.uptime_history import Memory
 from kubefolio.sources.prometheus.minutes import OVERLAP_MIN
@@ -100,6 +101,12 @@ class Roster:
         has_public = self._services.has_internet or any(role.role == "internet" for role in roles)
         return [role for role in roles if role.role != "private" or not has_public]
 
+    def _list_doubtful(self) -> set[str]:
+        """Return the services of unknown exposure, if others are known to be public. They mustn't dilute those."""
+        counted = self._list_counted()
+        public = {role.service for role in counted if role.role in _PUBLIC}
+        return {role.service for role in counted} - public if public else set()
+
     def _find_timeline(self, service: str) -> Timeline:
         return overlay(self._past.get(service, ()), self._observed.get(service, ()))
 
@@ -117,12 +124,19 @@ class Roster:
 
     def average(self) -> Timeline:
         """Return the mean of the services that count, for the minutes that the server had."""
+        doubtful = self._list_doubtful()
         observed = []
         awaited = []
+        doubts = []
         for service, since in {role.service: role.since for role in self._list_counted()}.items():
-            observed.append(clip(self._observed.get(service, ()), since, self._period.stop))
-            awaited.append(clip(join(self._list_awaited(service)), since, self._period.stop))
-        return average_services(observed, awaited)
+            heard = clip(self._observed.get(service, ()), since, self._period.stop)
+            due = clip(join(self._list_awaited(service)), since, self._period.stop)
+            if service in doubtful:
+                doubts.append(subtract(due, tuple(span for span in heard if span.share == 1)))
+            else:
+                observed.append(heard)
+                awaited.append(due)
+        return average_services(observed, awaited, doubts)
 
     def _list_awaited(self, service: str) -> Iterator[Span]:
         """Yield when a service should have data: from its first to its last, and on while it has a route."""
@@ -158,8 +172,11 @@ class Roster:
                 silent.append(Untrusted(self._hosts[service]))
         return tuple(sorted(silent))
 
+    def list_doubtful_hosts(self) -> tuple[Untrusted, ...]:
+        """Return the hosts that would count if the internet were known to reach them."""
+        return tuple(sorted(Untrusted(self._hosts[service]) for service in self._list_doubtful() & self._hosts.keys()))
+
     @property
     def is_public(self) -> bool:
-        """Whether the internet is known to reach all that counts, or the owner chose it."""
-        counted = self._list_counted()
-        return bool(counted) and all(role.role in _PUBLIC for role in counted)
+        """Whether the mean is of services that the internet is known to reach, or that the owner chose."""
+        return any(role.role in _PUBLIC for role in self._list_counted())

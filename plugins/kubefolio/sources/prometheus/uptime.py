@@ -72,6 +72,7 @@ def read_uptime(store: Store, query: Query, services: PublicServices, memory: Me
             hosts=tuple(replace(host, spans=_finish(host.spans, corrections, now)) for host in roster.list_hosts()),
             ignored=roster.list_ignored(),
             silent=roster.list_silent(),
+            doubtful=roster.list_doubtful_hosts(),
             roles=roster.list_roles(),
             is_public=roster.is_public,
         )
