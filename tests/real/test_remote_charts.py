@@ -22,6 +22,7 @@ CHART = {
     "templates/web.yaml": DEPLOYMENT.replace("nginx:1.25", "acme/web:{{ .Values.pin | default .Chart.AppVersion }}"),
     "templates/cache.yaml": DEPLOYMENT.replace("web", "cache").replace("nginx:1.25", "redis:8.2.1"),
     "templates/rest.yaml": """\
+{{ if .Values.slow }}{{ range until 99999 }}{{ range until 99999 }}{{ end }}{{ end }}{{ end }}
 {{ if .Values.broken }}{{ fail "broken on purpose" }}{{ end }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -139,6 +140,19 @@ def test_a_chart_that_fails_costs_only_its_own_details(servers, tmp_path):
     assert "broken on purpose" in warnings[1]
 
 
+def test_all_charts_share_one_time_limit_and_the_next_run_goes_on(servers, tmp_path):
+    files = of_chart("fine", servers.http)
+    for name in "abc":
+        files |= of_chart(name, servers.http, values="{slow: true}")
+    declared, [warning] = read_applications(tmp_path, files, pull_charts=True, max_render_s=1.6)
+    assert "Raise sources.gitops.max_render_s" in warning
+    assert declared["a"].unknown == ("Helm couldn't render its chart",)
+    for name in "abc":
+        files |= of_chart(name, servers.http)
+    declared, warnings = read_applications(tmp_path, files, pull_charts=True)
+    assert (warnings, declared["a"].unknown) == ([], ())
+
+
 def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(tmp_path):
     with socket.create_server(("127.0.0.1", 0)) as silent:
         silent.settimeout(0)
@@ -147,7 +161,9 @@ def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(
         with pytest.raises(BlockingIOError):
             silent.accept()
         _, [warning] = read_applications(tmp_path, files, pull_charts=True, chart_timeout_s=0.3)
-    assert "took longer than 0.3 s" in warning
+        assert "took longer than 0.3 s" in warning
+        _, [warning] = read_applications(tmp_path, files, pull_charts=True, timeout_s=1.6)
+        assert "Raise sources.gitops.timeout_s" in warning
 
 
 def test_helm_has_neither_the_users_cluster_nor_their_plugins(tmp_path, monkeypatch):

@@ -20,6 +20,8 @@ ASSURED_WORK = 40_000
 """What an application may use whatever the others did. What it leaves is theirs."""
 MAX_EXTRA_WORK = 10_000_000
 """What all applications of a repository together may use beyond that, by default."""
+MAX_RENDER_S = 20.0
+"""Helm's work can't be counted, so all its charts share this CPU time by default."""
 _WORK_PER_SECOND = 1_000_000
 
 

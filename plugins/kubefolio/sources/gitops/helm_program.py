@@ -29,7 +29,7 @@ class HelmTimeoutError(HelmError):
     """Helm was ended at its time limit."""
 
 
-def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float) -> str:
+def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float, max_bytes: int = MAX_MEMORY_BYTES) -> str:
     """Run Helm in a temporary folder and return its output, or raise HelmError."""
     program = shutil.which("helm")
     if program is None:
@@ -46,7 +46,7 @@ def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float) -> str:
             stderr=stderr,
             start_new_session=True,
         )
-    _limit_resources(process.pid)
+    _limit_resources(process.pid, max_bytes)
     try:
         process.wait(timeout_s)
     except subprocess.TimeoutExpired:
@@ -54,7 +54,10 @@ def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float) -> str:
         process.wait()
         raise HelmTimeoutError(f"helm {arguments[0]} took longer than {timeout_s:g} s (chart_timeout_s)") from None
     if process.returncode:
-        raise HelmError(_read_error(errors) or f"helm {arguments[0]} ended with {process.returncode}")
+        error = _read_error(errors)
+        if error.startswith("fatal error") and "memory" in error:  # from Go's runtime
+            error = f"helm {arguments[0]} needs more than {max_bytes // 1_000_000} MB of memory"
+        raise HelmError(error or f"helm {arguments[0]} ended with {process.returncode}")
     if output.stat().st_size > MAX_OUTPUT_BYTES:
         raise HelmError(f"it renders to more than {MAX_OUTPUT_BYTES} bytes")
     return output.read_text(encoding="utf-8", errors="replace")
@@ -66,12 +69,12 @@ def _build_environment(folder: Path) -> dict[str, str]:
     return environment | {"KUBECONFIG": os.devnull, "HELM_NO_PLUGINS": "1", "GOMAXPROCS": str(count_workers())}
 
 
-def _limit_resources(pid: int) -> None:
+def _limit_resources(pid: int, max_bytes: int) -> None:
     if sys.platform == "linux":
         import resource  # noqa: PLC0415 - other systems can't limit another process
 
         with suppress(OSError):  # it has ended already, or has lower limits
-            resource.prlimit(pid, resource.RLIMIT_DATA, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
+            resource.prlimit(pid, resource.RLIMIT_DATA, (max_bytes, max_bytes))
             resource.prlimit(pid, resource.RLIMIT_FSIZE, (MAX_FILE_BYTES, MAX_FILE_BYTES))
 
 

@@ -95,7 +95,13 @@ def read(
         charts = None
         if settings.pull_charts:
             folder = cache_dir or Path(stack.enter_context(TemporaryDirectory(prefix="kubefolio-")))
-            charts = RemoteCharts(folder / "charts", settings.chart_timeout_s, warn)
+            charts = RemoteCharts(
+                folder / "charts",
+                settings.chart_timeout_s,
+                warn,
+                pull_s=settings.timeout_s,
+                render_s=settings.max_render_s,
+            )
         for _ in range(MAX_PASSES):
             repo = Repo(opened.tree, cache, settings, revisions, charts)
             repo.splits = splits

@@ -1,30 +1,40 @@
 """Pull charts and render them with the real Helm, into a cache.
 
-Reading a repository only looks into the cache, and notes what it lacks. That's then rendered in parallel, for the
+Reading a repository only looks into the cache, and notes what it lacks. That's then pulled and rendered, for the
 applications that turned out to be deployed, and the repository is read again.
 """
 
 import hashlib
+import math
 import re
 import shutil
 import tempfile
-from collections.abc import Callable, Collection
+import time
+from collections.abc import Callable, Collection, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
 
 import msgspec
 
 from kubefolio.core.files import write_whole
+from kubefolio.core.processes import read_cpu_clock
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops import documents
+from kubefolio.sources.gitops.budget import MAX_RENDER_S, spend
 from kubefolio.sources.gitops.documents import ParsedFile, Plain
-from kubefolio.sources.gitops.helm_program import NOT_INSTALLED, HelmError, HelmTimeoutError, run_helm
+from kubefolio.sources.gitops.helm_program import MAX_MEMORY_BYTES, NOT_INSTALLED, HelmError, HelmTimeoutError, run_helm
 
 CACHE_FORMAT = 1
 MAX_PARALLEL = 4
+"""Pulls. Charts are rendered one by one, so that each can have this much memory."""
+_RENDER_BYTES = 800_000_000
+_BYTES_PER_UNIT = 4
+"""Of work, for a cached chart. Else the cache could grow until the manifests fill the memory."""
+_SHORTEST_RUN_S = 0.5
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
 REPOSITORY = re.compile(r"(https?|oci)://[\w.:-]+(/[\w./~%+@-]*)?")
@@ -88,16 +98,56 @@ class Manifest(msgspec.Struct, array_like=True):
     body: dict[str, Plain]
 
 
+@dataclass
+class _SharedTime:
+    """The time that all charts have for one step, and the option that raises it."""
+
+    left_s: float
+    option: str
+    clock: Callable[[], float]
+    _since_s: float = 0.0
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        self._since_s = self.clock()
+        yield
+        self.left_s -= self.clock() - self._since_s
+
+    def find_share_s(self) -> float:
+        """Return the time for one more chart: a third of the rest, so that a slow one leaves enough to the others."""
+        share_s = (self.left_s - (self.clock() - self._since_s)) / 3
+        if share_s < _SHORTEST_RUN_S:
+            raise _OutOfTimeError(self.describe())
+        return share_s
+
+    def describe(self) -> str:
+        return f"Helm ran out of time, so some charts are left to the next run. Raise sources.gitops.{self.option}"
+
+
+class _OutOfTimeError(Exception):
+    """The time for all charts is over, or this chart's share of it."""
+
+
 class RemoteCharts:
     """The cache of pulled and rendered charts."""
 
-    def __init__(self, folder: Path, timeout_s: float, warn: Callable[[str], None]) -> None:
+    def __init__(
+        self,
+        folder: Path,
+        timeout_s: float,
+        warn: Callable[[str], None],
+        *,
+        pull_s: float = math.inf,
+        render_s: float = MAX_RENDER_S,
+    ) -> None:
+        """Take the time for one run of Helm, and for all pulls and all renderings together."""
         self._folder = folder.absolute()
         self._timeout_s = timeout_s
         self._warn = warn
         self._wanted: dict[Path, Request] = {}
         self._failures: dict[Path, str] = {}
-        self._too_slow: set[Path] = set()
+        self._pulling = _SharedTime(pull_s, "timeout_s", time.monotonic)
+        self._rendering = _SharedTime(render_s, "max_render_s", read_cpu_clock)
 
     def find(self, request: Request) -> list[Manifest] | str:
         """Return what a chart renders to, or why that isn't known."""
@@ -106,6 +156,7 @@ class RemoteCharts:
                 return reason
         file = self._locate(request, ".manifests")
         with suppress(OSError, msgspec.DecodeError):
+            spend(file.stat().st_size // _BYTES_PER_UNIT)
             return msgspec.msgpack.decode(file.read_bytes(), type=list[Manifest])
         if file not in self._failures:
             self._wanted[file] = request
@@ -123,9 +174,10 @@ class RemoteCharts:
         if wanted and not shutil.which("helm"):
             self._warn(SourceProblem("gitops", "chart", f"pull_charts: {NOT_INSTALLED}"))
             return False
-        with ThreadPoolExecutor(MAX_PARALLEL) as pool:
+        with self._pulling.running(), ThreadPoolExecutor(MAX_PARALLEL) as pool:
             warnings = list(pool.map(self._pull, archives))
-            warnings += pool.map(self._render, wanted, wanted.values())
+        with self._rendering.running():
+            warnings += map(self._render, wanted, wanted.values())
         for warning in sorted(set(warnings) - {""}):
             self._warn(SourceProblem("gitops", "chart", warning))
         return bool(wanted)
@@ -141,10 +193,12 @@ class RemoteCharts:
             return ""
         try:
             with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
-                run_helm(_list_pull_arguments(archive), Path(folder), self._timeout_s)
+                self._run(_list_pull_arguments(archive), Path(folder), self._pulling, MAX_MEMORY_BYTES)
                 for pulled in Path(folder).iterdir():
                     if pulled.is_file() and pulled.name not in ("stdout", "stderr"):  # the server chooses its name
                         write_whole(file, pulled.read_bytes())
+        except _OutOfTimeError as error:
+            return str(error)
         except (HelmError, OSError) as error:
             return f"can't pull the chart {archive.chart.name} {archive.chart.version}: {error}"
         return ""
@@ -154,20 +208,26 @@ class RemoteCharts:
         if not all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
             self._failures[file] = "Helm couldn't pull its chart"
             return ""
-        if len(self._too_slow) >= MAX_PARALLEL:
-            self._failures[file] = "Helm couldn't render its chart"
-            return f"{MAX_PARALLEL} charts took longer than chart_timeout_s, so the rest isn't rendered"
+        self._failures[file] = "Helm couldn't render its chart"  # only read if there's no such file
         try:
             with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
                 self._write_inputs(request, Path(folder))
-                printed = run_helm(_list_template_arguments(request), Path(folder), self._timeout_s)
-            write_whole(file, msgspec.msgpack.encode(_parse_manifests(printed)))
+                printed = self._run(_list_template_arguments(request), Path(folder), self._rendering, _RENDER_BYTES)
+            write_whole(file, msgspec.msgpack.encode(_parse_manifests(printed, self._rendering)))
+        except _OutOfTimeError as error:
+            return str(error)
         except (HelmError, OSError, documents.YamlError) as error:
-            if isinstance(error, HelmTimeoutError):
-                self._too_slow.add(file)
-            self._failures[file] = "Helm couldn't render its chart"
             return f"can't render the release {request.name!r}: {error}"
         return ""
+
+    def _run(self, arguments: list[str], folder: Path, shared: _SharedTime, max_bytes: int) -> str:
+        share_s = shared.find_share_s()
+        try:
+            return run_helm(arguments, folder, min(share_s, self._timeout_s), max_bytes)
+        except HelmTimeoutError as error:
+            if share_s < self._timeout_s:
+                raise _OutOfTimeError(shared.describe()) from error
+            raise
 
     def _write_inputs(self, request: Request, folder: Path) -> None:
         (folder / "values.json").write_bytes(msgspec.json.encode(request.values))
@@ -213,9 +273,10 @@ def _list_template_arguments(request: Request) -> list[str]:
     ]
 
 
-def _parse_manifests(printed: str) -> list[Manifest]:
+def _parse_manifests(printed: str, shared: _SharedTime) -> list[Manifest]:
     manifests = []
     for document in documents.split(printed):
+        shared.find_share_s()  # parsing counts too
         if UNUSED.search(document.text):
             continue
         source = TEMPLATE_NAME.search(document.text)

@@ -2,7 +2,7 @@
 
 import msgspec
 
-from kubefolio.sources.gitops.budget import MAX_EXTRA_WORK
+from kubefolio.sources.gitops.budget import MAX_EXTRA_WORK, MAX_RENDER_S
 from kubefolio.sources.options import Count, Seconds, Text
 
 
@@ -26,7 +26,7 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     team: str = ""
     """Annotation or label with an application's team; comes before the usual ones."""
     timeout_s: Seconds = 120.0
-    """Time limit for fetching."""
+    """Time limit for fetching, and again for pulling all charts."""
     max_bytes: Count = 1_000_000_000
     """Size limit for a fetched repository."""
     max_files: Count = 50_000
@@ -35,6 +35,8 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     """Let the `helm` on the PATH pull and render remote charts. It contacts the servers that the repository names."""
     chart_timeout_s: Seconds = 60.0
     """Time limit for pulling one chart, and for rendering it."""
+    max_render_s: Seconds = MAX_RENDER_S
+    """CPU seconds for Helm to render all charts that aren't cached."""
     max_work: Count = MAX_EXTRA_WORK
     """Limit for rendering all applications, beyond the minimum that each one gets."""
 
