@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from markupsafe import Markup
 
 from kubefolio.core.cache import Results, read_cached, write_cached
 from kubefolio.rendering.templates import environment
@@ -22,7 +23,7 @@ def shout(file: Path, *texts: str) -> list[str]:
         return text.upper()
 
     results = Results(file)
-    assert [results.recall(str, upper, text) for text in texts] == [text.upper() for text in texts]
+    assert [results.recall(upper, text) for text in texts] == [text.upper() for text in texts]
     results.save()
     return computed
 
@@ -33,6 +34,14 @@ def test_only_new_arguments_are_computed_and_unused_results_are_dropped(tmp_path
     assert shout(file, "second", "third") == ["third"]
     assert b"FIRST" not in file.read_bytes()
     assert file.stat().st_mode & 0o777 == 0o600
+
+
+def test_html_is_told_apart_like_other_text(tmp_path: Path) -> None:
+    def count(text: str) -> int:
+        return len(text)
+
+    results = Results(tmp_path / "results")
+    assert [results.recall(count, html) for html in (Markup("<b>"), Markup("<br>"), Markup("<b>"))] == [3, 4, 3]
 
 
 def test_a_damaged_file_is_only_slower(tmp_path: Path) -> None:

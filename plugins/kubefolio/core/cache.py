@@ -6,18 +6,21 @@ import os
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from functools import cache
+from functools import cache, lru_cache
 from hashlib import sha256
 from pathlib import Path
-from typing import TypeVar
+from typing import Any, TypeVar, TypeVarTuple, get_type_hints
 
 import msgspec
 
 from kubefolio.core.files import cache_folder, list_package_files, write_whole
 
 _T = TypeVar("_T")
+_Arguments = TypeVarTuple("_Arguments")
 _SEAL_BYTES = sha256().digest_size
 _OTHERS_MAY_WRITE = 0o022
+_CANT_ENCODE = (TypeError, UnicodeError, OverflowError)
+"""For an unknown class, half a character, and a huge number."""
 
 
 def read_cached(path: Path) -> bytes | None:
@@ -75,26 +78,38 @@ class Results:
         self._kept = msgspec.msgpack.decode(data, type=dict[bytes, bytes]) if data else {}
         self._used: dict[bytes, bytes] = {}
 
-    def recall(self, kind: type[_T], function: Callable[..., _T], *arguments: object) -> _T:
+    def recall(self, function: Callable[[*_Arguments], _T], *arguments: *_Arguments) -> _T:
         """Return what a function returns for these arguments. An object among them stands for its attributes."""
         if self._path is None:
             return function(*arguments)
         try:
-            key = sha256(msgspec.msgpack.encode((function.__name__, arguments), enc_hook=vars)).digest()
-        except (UnicodeError, OverflowError):  # half a character, or a huge number
+            key = sha256(msgspec.msgpack.encode((function.__name__, arguments), enc_hook=_spell_out)).digest()
+        except _CANT_ENCODE:
             return function(*arguments)
+        decode: Callable[[bytes], _T] = _build_decoder(function).decode
         if known := self._used.get(key) or self._kept.get(key):
             self._used[key] = known
-            return msgspec.msgpack.decode(known, type=kind)
+            return decode(known)
         result = function(*arguments)
-        with suppress(UnicodeError, OverflowError):
-            self._used[key] = msgspec.msgpack.encode(result)
+        with suppress(*_CANT_ENCODE, msgspec.ValidationError):
+            encoded = msgspec.msgpack.encode(result)
+            if decode(encoded) == result:
+                self._used[key] = encoded
         return result
 
     def save(self) -> None:
         """Keep the results that this run used, and no others."""
         if self._path and self._used.keys() != self._kept.keys():
             write_cached(self._path, msgspec.msgpack.encode(self._used))
+
+
+@lru_cache
+def _build_decoder(function: Callable[..., object]) -> msgspec.msgpack.Decoder[Any]:
+    return msgspec.msgpack.Decoder(get_type_hints(function)["return"])
+
+
+def _spell_out(argument: object) -> object:
+    return str(argument) if isinstance(argument, str) else vars(argument)
 
 
 @contextmanager

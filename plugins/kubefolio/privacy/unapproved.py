@@ -101,7 +101,7 @@ def _split_words(texts: Iterable[str]) -> frozenset[str]:
 def list_our_words() -> frozenset[str]:
     """Return each word that we or the theme can write on a page."""
     with keep_results("words") as results:
-        return results.recall(frozenset[str], _split_our_words)
+        return results.recall(_split_our_words)
 
 
 def _split_our_words() -> frozenset[str]:

@@ -160,21 +160,53 @@ def test_the_cache_may_be_deleted_or_damaged_at_any_time(repository: GitFolder, 
     settings = GitopsSettings(url=str(repository.root))
     cold = read(settings, tmp_path / "cache")
     assert read(settings, tmp_path / "cache") == cold
-    (kept,) = (tmp_path / "cache" / "gitops").glob("*.documents")
-    assert stat.S_IMODE(kept.stat().st_mode) == 0o600
-    for damage in (b"", b"\x93\x01\x80", kept.read_bytes()[:-9]):
-        kept.write_bytes(damage)
+    for suffix in ("documents", "applications"):
+        (kept,) = (tmp_path / "cache" / "gitops").glob(f"*.{suffix}")
+        assert stat.S_IMODE(kept.stat().st_mode) == 0o600
+        whole = kept.read_bytes()
+        assert b"nginx" in whole
+        for damage in (b"", b"\x93\x01\x80", whole[:-9], whole.replace(b"nginx", b"httpd")):
+            kept.write_bytes(damage)
+            assert read(settings, tmp_path / "cache") == cold
+        kept.unlink()
         assert read(settings, tmp_path / "cache") == cold
-    kept.unlink()
-    assert read(settings, tmp_path / "cache") == cold
+
+
+def test_a_commit_changes_the_same_with_and_without_the_cache(repository: GitFolder, tmp_path: Path) -> None:
+    def settings_of(host: str) -> str:
+        metadata = "metadata: {name: settings, namespace: a}"
+        return f"apiVersion: v1\nkind: ConfigMap\n{metadata}\ndata: {{API_URL: 'http://{host}.a.svc'}}\n"
+
+    service = "apiVersion: v1\nkind: Service\nmetadata: {name: one, namespace: a}\n"
+    user = """\
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: user, namespace: a}
+spec: {template: {spec: {containers: [{name: main, image: "user:1", envFrom: [{configMapRef: {name: settings}}]}]}}}
+"""
+    other = {"b.yaml": application("b", in_folder("b")), "b/service.yaml": service, "b/d.yaml": DEPLOYMENT}
+    commits = (
+        FILES | other | {"svc/d.yaml": user, "b/settings.yaml": settings_of("one")},
+        {"b/settings.yaml": settings_of("two")},
+        {"svc/d.yaml": user.replace("user:1", "user:2")},
+        {"svc/e.yaml": DEPLOYMENT},
+    )
+    settings = GitopsSettings(url=str(repository.root))
+    results = set()
+    for files in commits:
+        repository.commit(files, "change")
+        facts = read(settings, None)
+        assert read(settings, tmp_path) == read(settings, tmp_path) == facts
+        results.add(facts.declared)
+    assert len(results) == len(commits)
 
 
 def test_no_secret_value_reaches_the_cache(repository: GitFolder, tmp_path: Path) -> None:
     secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {key: hunter2}\n"
     repository.commit(FILES | {"s.yaml": secret, "values.yaml": "db: {password: hunter2}\n"}, "all")
     read(GitopsSettings(url=str(repository.root)), tmp_path)
-    (kept,) = (tmp_path / "gitops").glob("*.documents")
-    assert b"hunter2" not in kept.read_bytes()
+    documents, applications = (tmp_path / "gitops").iterdir()
+    assert b"hunter2" not in documents.read_bytes() + applications.read_bytes()
 
 
 def test_history_has_the_last_changes(repository: GitFolder) -> None:

@@ -77,7 +77,7 @@ def _copy_page(page: Page, results: Results) -> str:
     content = page.content or ""
     if isinstance(page, GeneratedPage) and not _NEEDS_PARSER.search(content):
         return _convert_generated(content) + "\n"
-    return results.recall(str, to_markdown, content)
+    return results.recall(to_markdown, content)
 
 
 def _convert_generated(text: str) -> str:

@@ -9,7 +9,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from functools import partial
 from itertools import groupby
 from urllib.parse import urlsplit
 from xml.sax.saxutils import escape
@@ -44,10 +43,10 @@ def draw_cards(portfolio: Portfolio) -> Iterator[tuple[str, bytes]]:
         runs = trn("At least {count} application.", "At least {count} applications.", sum(counts.values()))
     text = f"{profile.says or profile.lead} {runs}"
     with keep_results("cards", portfolio.site_name, site.language) as results:
-        draw = partial(results.recall, bytes, draw_card)
-        yield f"{CARDS}home.png", draw(profile.role, portfolio.name, text, foot, zones)
+        yield f"{CARDS}home.png", results.recall(draw_card, profile.role, portfolio.name, text, foot, zones)
         for project in portfolio.projects:
-            yield _card(project.address), draw(portfolio.name, project.front.title, project.summary, foot)
+            card = results.recall(draw_card, portfolio.name, project.front.title, project.summary, foot)
+            yield _card(project.address), card
 
 
 def _card(address: str) -> str:

@@ -27,7 +27,13 @@ from kubefolio.sources.gitops.helm import Helm
 from kubefolio.sources.gitops.images import of_build
 from kubefolio.sources.gitops.kustomize import Kustomize
 from kubefolio.sources.gitops.main_images import find_main_images
-from kubefolio.sources.gitops.mentions import list_mentions, list_offers, list_referenced
+from kubefolio.sources.gitops.mentions import (
+    ConfigMapUse,
+    list_config_map_uses,
+    list_mentions,
+    list_offers,
+    list_referenced,
+)
 from kubefolio.sources.gitops.repository import (
     FLUX_SOURCE,
     Body,
@@ -214,51 +220,60 @@ ARGO_KINDS = frozenset({"Application", "ApplicationSet"})
 
 
 def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
+    """Return the application that a node declares. Most of it only changes when its own manifests do."""
     obj = node.obj
-    spec = node.obj.spec
-    images = of_build(node.build)
-    main = find_main_images(obj.name, node.build)
-    variables = flux.UNKNOWN.findall(str([obj.name, spec.get("destination"), spec.get("targetNamespace")]))
-    said = [f"a variable is set outside of the repository: {name}" for name in sorted({*variables})]
+    specific = argocd_fields(node, delivery) if obj.kind == "Application" else flux_fields(obj, delivery)
+    application, uses = delivery.repo.cache.results.recall(_declare, obj, node.build.without_paths(), specific)
     # The file of an ApplicationSet is all its children's, so no one's own.
     own_file = set() if node.parent.startswith("ApplicationSet/") and obj.line != 1 else {obj.file}
-    specific = argocd_fields(node, delivery) if obj.kind == "Application" else flux_fields(obj, delivery)
+    return msgspec.structs.replace(
+        application,
+        mentions=(*application.mentions, *list_referenced(uses, delivery.deployed)),
+        team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
+        parent=Untrusted(node.parent),
+        paths=tuple(map(Untrusted, sorted(node.build.paths | own_file))),
+    )
+
+
+def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[ConfigMapUse]]:
+    spec = obj.spec
+    images = of_build(build)
+    main = find_main_images(obj.name, build)
+    variables = flux.UNKNOWN.findall(str([obj.name, spec.get("destination"), spec.get("targetNamespace")]))
+    said = [f"a variable is set outside of the repository: {name}" for name in sorted({*variables})]
     place = network.Place(flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"])
-    runs_in = find_home(node.build, place.namespace)
+    runs_in = find_home(build, place.namespace)
     home = place._replace(namespace=runs_in or place.namespace)
-    routes = network.routes(node.build.objects, (), place)
-    claims = volumes.claims(node.build.objects, (), place)
-    for chart in node.build.unrendered:
+    routes = network.routes(build.objects, (), place)
+    claims = volumes.claims(build.objects, (), place)
+    for chart in build.unrendered:
         extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
         routes += network.routes(extra, [chart.values], place.of_chart(chart))
         claims += volumes.claims(extra, [chart.values], place.of_chart(chart)._replace(name=chart.full_name))
-    mounts = volumes.list_mounts((item for item in node.build.objects if not item.is_delivery), node.build.unrendered)
-    return DeclaredApplication(
+    mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
+    application = DeclaredApplication(
         name=text(obj.name),
         runs_in=text(runs_in),
         own_namespace=text(obj.namespace),
-        charts=tuple(dict.fromkeys(node.build.charts)) if obj.kind != "Kustomization" else (),
-        local_charts=tuple(dict.fromkeys(node.build.local_charts)),
+        charts=tuple(dict.fromkeys(build.charts)) if obj.kind != "Kustomization" else (),
+        local_charts=tuple(dict.fromkeys(build.local_charts)),
         images=tuple(sorted(images)),
         main_images=main.images,
         main_tag=main.tag,
         routes=tuple(dict.fromkeys(routes)),
-        mentions=(*list_mentions(node.build, routes, home), *list_referenced(node.build, home, delivery.deployed)),
-        offers=tuple(list_offers(node.build, home)),
-        classes=tuple(list_classes(node.build, home)),
-        backups=storage.find_backups(node.build.objects, node.build.values, node.build.charts, place),
-        volume_traits=find_volume_traits(node.build, claims, place),
-        nfs_mounts=storage.count_nfs_mounts(node.build.objects, node.build.values),
+        mentions=list_mentions(build, routes, home),
+        offers=tuple(list_offers(build, home)),
+        classes=tuple(list_classes(build, home)),
+        backups=storage.find_backups(build.objects, build.values, build.charts, place),
+        volume_traits=find_volume_traits(build, claims, place),
+        nfs_mounts=storage.count_nfs_mounts(build.objects, build.values),
         claims=tuple(dict.fromkeys(claims)),
         mounts=tuple(sorted(text(place.fill(name)) for name in mounts)),
-        is_rendered=not (node.build.unrendered or node.build.unknown),
-        tunnel=network.tunnel(images, node.build.objects, node.build.values, place),
-        network=read_network(node.build.objects, node.build.values, place),
+        is_rendered=not (build.unrendered or build.unknown),
+        tunnel=network.tunnel(images, build.objects, build.values, place),
+        network=read_network(build.objects, build.values, place),
         sync_wave=parse_wave(string(obj.annotations.get(WAVE))),
-        team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
-        parent=Untrusted(node.parent),
-        unknown=tuple(map(Untrusted, dict.fromkeys([*node.build.unknown, *said]))),
-        paths=tuple(map(Untrusted, sorted(node.build.paths | own_file))),
+        unknown=tuple(map(Untrusted, dict.fromkeys([*build.unknown, *said]))),
         file=Untrusted(obj.file),
         line=obj.line,
         automated=_is_automated(obj),
@@ -267,6 +282,7 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         destination=_name_destination(obj),
         **specific,
     )
+    return application, list(list_config_map_uses(build, home))
 
 
 def _is_automated(obj: Obj) -> bool:

@@ -21,7 +21,12 @@ HOMES = frozenset({"clusters", "environments", "envs", "env", "overlays", "stage
 def is_retired_path(path: str) -> bool:
     """Return whether a path is named as retired, an example or a test."""
     *folders, name = path.split("/")
-    return any(RETIRED.search(part) for part in (*folders, posixpath.splitext(name)[0]))
+    return any(map(_is_retired_name, (*folders, posixpath.splitext(name)[0])))
+
+
+@lru_cache(maxsize=4096)
+def _is_retired_name(name: str) -> bool:
+    return bool(RETIRED.search(name))
 
 
 def is_within(path: str, folder: str) -> bool:

@@ -6,6 +6,7 @@ The rules group what runs. Other objects go to the application that they lead to
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -44,6 +45,45 @@ class Group:
     def is_unit(self) -> bool:
         """Whether it's the application that the Application or the Kustomization itself stands for."""
         return "unit" in self.bonds and self.release is None
+
+
+class NumberedGroup(NamedTuple):
+    """A group that can be cached: in place of objects and charts, it has their positions in the build."""
+
+    name: str
+    namespace: str
+    folder: str
+    objects: list[int]
+    release: int | None
+    charts: list[int]
+    bonds: tuple[rules.Bond, ...]
+    former_names: set[str]
+
+    def fill(self, build: Build) -> Group:
+        """Return the group with the objects and charts of its build."""
+        objects = [build.objects[position] for position in self.objects]
+        release = None if self.release is None else build.objects[self.release]
+        charts = [build.unrendered[position] for position in self.charts]
+        return Group(self.name, self.namespace, self.folder, objects, release, charts, self.bonds, self.former_names)
+
+
+Division = tuple[list[NumberedGroup], list[int]]
+"""The groups of a build, and the positions of the objects that belong to none."""
+
+
+def number_division(groups: Sequence[Group], rest: Sequence[Obj], build: Build) -> Division:
+    """Return groups and other objects by their positions in a build."""
+    positions = {id(item): at for items in (build.objects, build.unrendered) for at, item in enumerate(items)}
+
+    def locate(items: Sequence[object]) -> list[int]:
+        return [positions[id(item)] for item in items]
+
+    numbered = []
+    for group in groups:
+        release = positions[id(group.release)] if group.release else None
+        contents = {"objects": locate(group.objects), "release": release, "charts": locate(group.charts)}
+        numbered.append(NumberedGroup(**vars(group) | contents))
+    return numbered, locate(rest)
 
 
 def divide(objects: Sequence[Obj], name: str = "", splits: tuple[Split, ...] = ()) -> tuple[list[Group], list[Obj]]:

@@ -13,7 +13,7 @@ from kubefolio.facts.grouping.rules import group_synced
 from kubefolio.facts.kinship import is_collection, is_product, name_folder
 from kubefolio.facts.repository import Chart, DeclaredApplication, DeclaredSource
 from kubefolio.sources.gitops.delivery import Delivery, Node, declared
-from kubefolio.sources.gitops.grouping import Group, distribute
+from kubefolio.sources.gitops.grouping import Division, Group, distribute, number_division
 from kubefolio.sources.gitops.members import Members, is_workload
 from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, mapping, string, text
 from kubefolio.sources.gitops.unread import is_remote
@@ -38,7 +38,7 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
     beside = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
     build = dataclasses.replace(node.build, objects=node.build.objects + beside.objects)
     whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), beside)
-    groups, rest = _find_groups(node, build, whole, delivery.repo.splits)
+    groups, rest = _recall_groups(node, build, whole, delivery)
     own = next((group for group in groups if group.is_unit), None)
     if own and whole.role != "app" and (len(own.former_names) > 1 or not any(map(is_workload, own.objects))):
         whole = _with_origin(whole, own)
@@ -67,10 +67,17 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
         yield _declare_part(group, build, whole, delivery)
 
 
-def _find_groups(
-    node: Node, build: Build, whole: DeclaredApplication, splits: tuple[Split, ...]
+def _recall_groups(
+    node: Node, build: Build, whole: DeclaredApplication, delivery: Delivery
 ) -> tuple[list[Group], list[Obj]]:
-    members = Members(build, whole.namespace)
+    """Return the applications in a build, and the objects that belong to none."""
+    contents = dataclasses.replace(node, build=build.without_paths())
+    groups, rest = delivery.repo.cache.results.recall(_find_groups, contents, whole, delivery.repo.splits)
+    return [group.fill(build) for group in groups], [build.objects[position] for position in rest]
+
+
+def _find_groups(node: Node, whole: DeclaredApplication, splits: tuple[Split, ...]) -> Division:
+    members = Members(node.build, whole.namespace)
     charts = [source for source in whole.sources if source.chart]
     is_release = whole.kind == "HelmRelease" or (whole.role == "app" and len(charts) == 1)
     if is_release or (whole.role == "app-of-apps" and _installs_software(node, whole)):
@@ -80,7 +87,7 @@ def _find_groups(
             member for key, member in members.by_key.items() if not _is_carrier(members.charts.get(key, ()), node)
         ]
         found = group_synced(running, whole.name, is_step=whole.role != "app")
-    return distribute(found, members, whole.name, splits)
+    return number_division(*distribute(found, members, whole.name, splits), node.build)
 
 
 def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:

@@ -1,7 +1,8 @@
 """Find the Services that an application's manifests and Helm values name, and those that it offers."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -47,20 +48,33 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
     return tuple(sorted(mentions))
 
 
-def list_referenced(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
-    """Yield the names in the variables that its pods take from ConfigMaps, whoever declares those."""
+class ConfigMapUse(NamedTuple):
+    """Variables that a pod takes from a ConfigMap."""
+
+    namespace: str
+    name: str
+    key: str
+    """Empty if it takes all."""
+    variable: str
+
+
+def list_config_map_uses(build: Build, place: Place) -> Iterator[ConfigMapUse]:
+    """Yield the ConfigMaps from which an application's pods take variables."""
     sources = [(obj.spec, place.of(obj)) for obj in build.objects if obj.kind in POD_PARENTS]
     sources += [(chart.values, place.of_chart(chart)) for chart in build.unrendered]
     for settings, (_, namespace) in sources:
         for section in nested(settings):
-            reference = mapping(section.get("configMapRef") or dotted(section, "valueFrom.configMapKeyRef"))
-            holder = deployed.get(("ConfigMap", namespace, string(reference.get("name"))))
-            if holder is None:
-                continue
+            if reference := mapping(section.get("configMapRef") or dotted(section, "valueFrom.configMapKeyRef")):
+                key = string(reference.get("key"))
+                yield ConfigMapUse(namespace, string(reference.get("name")), key, string(section.get("name")) or key)
+
+
+def list_referenced(uses: Iterable[ConfigMapUse], deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
+    """Yield the names in the variables from ConfigMaps, whoever declares those."""
+    for use in uses:
+        if holder := deployed.get(("ConfigMap", use.namespace, use.name)):
             data = mapping(holder.body.get("data"))
-            if key := string(reference.get("key")):
-                data = {string(section.get("name")) or key: data.get(key)}
-            yield from find_mentions(data, namespace)
+            yield from find_mentions({use.variable: data.get(use.key)} if use.key else data, use.namespace)
 
 
 def _read_settings(obj: Obj) -> Plain:

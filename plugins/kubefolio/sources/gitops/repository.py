@@ -6,15 +6,15 @@ import contextlib
 import posixpath
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
 import msgspec
 
+from kubefolio.core.cache import Results, read_cached, write_cached
 from kubefolio.core.errors import SourceError
-from kubefolio.core.files import write_whole
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import GENERAL_CHARTS
@@ -102,11 +102,14 @@ def dotted(value: Plain, key: str) -> Plain:
 
 def nested(value: Plain) -> Iterator[Body]:
     """Yield a mapping, and all those in it."""
-    if isinstance(value, dict):
-        yield value
-    for child in value.values() if isinstance(value, dict) else sequence(value):
-        if isinstance(child, dict | list):
-            yield from nested(child)
+    waiting = [value]
+    while waiting:
+        item = waiting.pop()
+        if isinstance(item, dict):
+            yield item
+            waiting += reversed(item.values())
+        elif isinstance(item, list):
+            waiting += reversed(item)
 
 
 def string(value: Plain) -> str:
@@ -199,6 +202,10 @@ class Build:
     field_specs: list[tuple[str, Body]] = field(default_factory=list)
     """The same for its other options, each with the option's name."""
 
+    def without_paths(self) -> Build:
+        """Return the same contents as the key of a cache: a set has another order in each run."""
+        return replace(self, paths=set())
+
     def add(self, other: Build) -> None:
         """Add another build, up to `MAX_OBJECTS`: kustomizations can multiply each other."""
         if len(self.objects) + len(other.objects) > MAX_OBJECTS and TOO_MANY not in self.unknown:
@@ -215,20 +222,15 @@ def chart(name: Plain, version: Plain, repository: Plain) -> Chart:
     return Chart(text(name), text(version), strip_credentials(string(repository)))
 
 
-VERSION = 4
-"""Increase it when the cached type changes."""
-
-
 class BlobCache:
-    """Files parsed in earlier runs, by blob ID. A damaged cache counts as empty."""
+    """Files parsed in earlier runs, by blob ID, and what was concluded from them. A damaged cache counts as empty."""
 
     def __init__(self, cache_dir: Path | None, repository: str) -> None:
         self.path = cache_dir / "gitops" / f"{repository}.documents" if cache_dir is not None else None
+        self.results = Results(self.path and self.path.with_suffix(".applications"))
         self.kept: dict[str, msgspec.Raw] = {}
-        if self.path is not None:
-            with contextlib.suppress(OSError, msgspec.DecodeError):
-                version, files = msgspec.msgpack.decode(self.path.read_bytes(), type=tuple[int, dict[str, msgspec.Raw]])
-                self.kept = files if version == VERSION else {}
+        if data := self.path and read_cached(self.path):
+            self.kept = msgspec.msgpack.decode(data, type=dict[str, msgspec.Raw])
         self.used: dict[str, msgspec.Raw] = {}
         self.decoder = msgspec.msgpack.Decoder(ParsedFile)
 
@@ -246,8 +248,8 @@ class BlobCache:
 
     def save(self) -> None:
         if self.path is not None and self.used.keys() != self.kept.keys():
-            with contextlib.suppress(OSError):
-                write_whole(self.path, msgspec.msgpack.encode((VERSION, self.used)))
+            write_cached(self.path, msgspec.msgpack.encode(self.used))
+        self.results.save()
 
 
 YAML = (".yaml", ".yml")
