@@ -14,10 +14,12 @@ from kubefolio.facts.grouping.operated import OPERATED
 from kubefolio.facts.kinship import is_store
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.workloads import Workload
+from kubefolio.integrations import KINDS
 from kubefolio.model.draft import Draft
 from kubefolio.model.ownership import Key
 
 _OPERATED_BY_KIND = {kind: operated for (_, kind), operated in OPERATED.items()}
+_KNOWN_KINDS = frozenset({*WORKLOADS, *_OPERATED_BY_KIND, *(kind.name for kind in KINDS)})
 
 
 class Members:
@@ -29,6 +31,11 @@ class Members:
         self._facts = facts
         self._workloads = workloads
         self._selected = selected
+        self._by_owner: dict[Key, Key] = {}
+        """A workload of each custom resource that nothing else is known about."""
+        for key, workload in sorted(workloads.items()):
+            if workload.owner and workload.kind in WORKLOADS and workload.owner.kind not in _KNOWN_KINDS:
+                self._by_owner.setdefault((workload.owner.kind, workload.namespace, workload.owner.name), key)
 
     @cached_property
     def _hosts(self) -> Mapping[Key, set[str]]:
@@ -52,12 +59,15 @@ class Members:
         for child in unit.objects:
             key = (child.kind, child.namespace, child.name)
             is_flux = key in self._workloads and self._workloads[key].tracking.part_of == "flux"
-            if (child.kind in WORKLOADS and not is_flux) or (child.group, child.kind) in OPERATED:
+            is_operated = (child.group, child.kind) in OPERATED or key in self._by_owner
+            if (child.kind in WORKLOADS and not is_flux) or is_operated:
                 yield key
 
     def describe(self, key: Key) -> Member:
         """Return a workload or another owner of pods as a member."""
         member_key = MemberKey(*key)
+        if key in self._by_owner:
+            return replace(self.describe(self._by_owner[key]), key=member_key)
         if workload := self._workloads.get(key):
             images = tuple(container.image for container in workload.containers)
             member = describe_workload(member_key, dict(workload.labels), workload.tracking.part_of, images)
