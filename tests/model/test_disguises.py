@@ -31,6 +31,10 @@ MIRRORS = (
 )
 
 
+def serve(name, image):
+    return [*running("Deployment", f"media/{name}", pod_spec(image)), service(f"media/{name}")]
+
+
 def build_cluster(network, neighbour):
     """Return a small cluster, in which one program beside the shop casts doubt on its exposure or its backup."""
     claim = thing("v1", "PersistentVolumeClaim", "shop/data", {"volumeName": "pv"}, status={"phase": "Bound"})
@@ -39,10 +43,14 @@ def build_cluster(network, neighbour):
         *longhorn(),
         *velero(),
         *synced("network", cilium(network)),
+        thing("crd.projectcalico.org/v1", "GlobalNetworkPolicy", "/out", {"egress": [{"action": "Allow"}]}),
         *synced("flannel", running("DaemonSet", "kube-system/cni", pod_spec("flannel/flannel:v1"))),
         *synced("istio", istio(namespace="mesh")),
         *synced("shop", [*shop(AMBIENT), service("shop/shop"), claim, policy()]),
         *synced("helper", running("Deployment", "shop/helper", pod_spec(neighbour))),
+        *synced(
+            "media", [*serve("jellyfin", "jellyfin/jellyfin:10.11.0"), *serve("navidrome", "deluan/navidrome:0.58.0")]
+        ),
         *running("Deployment", "sandbox/debug", pod_spec("busybox:1.37")),
     ]
 

@@ -16,11 +16,29 @@ from tests.model.upstream import longhorn, node, synced, velero
 WIDGET = thing("example.com/v1", "Widget", "shop/web")
 STACK = [*longhorn(), *velero(), *synced("widgets", [deployment("widgets/widget-operator"), WIDGET])]
 OF_HELM = {"meta.helm.sh/release-name": "web"}
-K3S = node(kubelet="v1.34.1+k3s1", system="Debian GNU/Linux 13")
+OF_ADD_ON_MANAGER = {"addonmanager.kubernetes.io/mode": "Reconcile"}
+OF_FOLDER = {"objectset.rio.cattle.io/hash": "bce283298811743a0386ab510f2f67ef74240c57"}
+OF_K0S = {"k0s.k0sproject.io/stack": "any"}
+KUBELETS = {
+    "k3s": "v1.34.1+k3s1",
+    "RKE2": "v1.34.1+rke2r1",
+    "k0s": "v1.34.1+k0s",
+    "GKE": "v1.34.1-gke.1829001",
+    "EKS": "v1.34.1-eks-113cf36",
+    "kubeadm": "v1.34.1",
+}
 
 
 def written_by(manager):
     return [{"manager": manager, "time": LONG_AGO}]
+
+
+def released(name, chart=""):
+    annotations = {"meta.helm.sh/release-name": name, "meta.helm.sh/release-namespace": "kube-system"}
+    return {"annotations": annotations, "labels": {"helm.sh/chart": chart}}
+
+
+APPLIED = written_by("kubectl-client-side-apply")
 
 
 def judge(*objects):
@@ -45,14 +63,18 @@ def judge(*objects):
             {"labels": labels(managed_by="widget-operator"), "managedFields": written_by("kubectl")},
             "manual",
         ),
+        ("kube-system/kube-flannel", {"annotations": OF_HELM}, "manual"),
+        ("kube-system/node-local-dns", {"labels": OF_ADD_ON_MANAGER, "managedFields": APPLIED}, "manual"),
+        ("longhorn-system/copy", {"labels": {"longhorn.io/managed-by": "x"}, "managedFields": APPLIED}, "manual"),
         ("kube-system/coredns", {}, "not counted"),
         ("kube-system/kube-flannel", {}, "not counted"),
-        ("kube-system/agent", {"labels": {"addonmanager.kubernetes.io/mode": "Reconcile"}}, "not counted"),
         ("kube-system/svclb-web", {"labels": {"svccontroller.k3s.cattle.io/svcname": "web"}}, "not counted"),
         ("shop/web", {"labels": labels(managed_by="widget-operator")}, "not counted"),
         ("shop/web", {"ownerReferences": [{"kind": "Widget", "name": "web"}]}, "not counted"),
         ("sandbox/web", {"ownerReferences": owned_by("Widget/web")}, "not known"),
         ("shop/web", {"labels": labels(managed_by="gadgets")}, "not known"),
+        ("shop/web", {"labels": labels(managed_by="velero")}, "not known"),
+        ("kube-system/node-local-dns", {"labels": OF_ADD_ON_MANAGER}, "not known"),
         ("shop/web", {"managedFields": written_by("gadget-operator")}, "not known"),
     ],
     ids=str,
@@ -66,9 +88,64 @@ def test_a_sealed_secret_in_git_does_not_vouch_for_its_namespace():
     assert judge(node(), *secrets, deployment("sandbox/web", ownerReferences=owned_by("Kafka/web"))) == "not known"
 
 
-def test_add_on_only_comes_with_its_own_distribution():
-    traefik = deployment("kube-system/traefik", annotations=OF_HELM)
-    assert (judge(K3S, traefik), judge(node(), traefik)) == ("not counted", "manual")
+@pytest.mark.parametrize(
+    ("distribution", "name", "metadata", "verdict"),
+    [
+        ("k3s", "traefik", released("traefik", "traefik-34.2.1_up34.2.0"), "not counted"),
+        ("k3s", "traefik", released("traefik", "traefik-34.2.0"), "manual"),
+        ("kubeadm", "traefik", released("traefik", "traefik-34.2.1_up34.2.0"), "manual"),
+        ("k3s", "metrics-server", {"labels": OF_FOLDER}, "not counted"),
+        ("k3s", "metrics-server", {"image": "rancher/mirrored-metrics-server:v0.8.0"}, "not counted"),
+        ("k3s", "metrics-server", {"image": "registry.k8s.io/metrics-server/metrics-server:v0.8.0"}, "manual"),
+        ("k3s", "kube-vip", {"labels": OF_FOLDER, "managedFields": written_by("deploy@attic")}, "manual"),
+        ("k3s", "kube-vip", {"labels": OF_FOLDER}, "not known"),
+        ("k3s", "svclb-web", {"labels": OF_FOLDER | {"svccontroller.k3s.cattle.io/svcname": "web"}}, "not counted"),
+        ("RKE2", "cilium-operator", released("rke2-cilium"), "not counted"),
+        ("RKE2", "cilium-operator", released("cilium"), "manual"),
+        ("k0s", "metrics-server", {"labels": OF_K0S}, "not counted"),
+        ("k0s", "kube-vip", {"labels": OF_K0S}, "not known"),
+        ("GKE", "l7-default-backend", {"labels": OF_ADD_ON_MANAGER}, "not counted"),
+        ("GKE", "debug", {}, "manual"),
+        ("EKS", "aws-node", {"managedFields": APPLIED}, "not counted"),
+        ("EKS", "aws-node", released("aws-vpc-cni"), "manual"),
+    ],
+    ids=str,
+)
+def test_only_the_distributions_own_add_ons_are_left_out(distribution, name, metadata, verdict):
+    server = node(kubelet=KUBELETS[distribution], system="Debian GNU/Linux 13")
+    assert judge(server, deployment(f"kube-system/{name}", **metadata)) == verdict
+
+
+def test_release_of_a_helm_chart_in_git_is_no_manual_change():
+    chart = synced("charts", [thing("helm.cattle.io/v1", "HelmChart", "kube-system/web")])
+    assert judge(*chart, deployment("shop/web", annotations=OF_HELM)) == "not counted"
+
+
+@pytest.mark.parametrize("name", ["flux-operator", "influxdb-operator", "argocd-operator"])
+def test_operator_may_be_named_after_an_installer(name):
+    operator = synced("operator", [deployment(f"tools/{name}")])
+    assert judge(*operator, deployment("tools/controller", labels=labels(managed_by=name))) == "not counted"
+
+
+def test_hook_that_flux_ran_is_no_manual_change():
+    marks = {"labels": labels(managed_by="Helm"), "managedFields": written_by("helm-controller")}
+    assert judge(thing("batch/v1", "Job", "shop/migrate", **marks)) == "not counted"
+
+
+@pytest.mark.parametrize(("ready", "verdict"), [("True", "manual"), ("False", "not counted")])
+def test_label_of_flux_does_not_vouch_for_what_its_inventory_lacks(ready, verdict):
+    status = {"inventory": {"entries": [{"id": "shop_web_apps_Deployment"}]}, **conditions("Ready", ready)}
+    unit = thing("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "flux-system/shop", status=status)
+    marks = {"kustomize.toolkit.fluxcd.io/name": "shop", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}
+    assert judge(unit, deployment("shop/web", labels=marks), deployment("shop/web-copy", labels=marks)) == verdict
+
+
+def test_operators_work_belongs_to_the_one_in_its_own_namespace():
+    other = synced("aardvark", [deployment("aardvark/backup", "velero/velero:v1.18.1")])
+    failed = velero()
+    failed[-1]["status"] = conditions("Failed", "True")
+    health = {each.name: each.health for each in applications(read_objects([*other, *failed]))}
+    assert health["velero"] == "Degraded"
 
 
 def test_add_on_in_git_counts_as_managed():

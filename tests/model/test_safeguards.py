@@ -100,11 +100,60 @@ def test_cilium_policy_can_open_port_15008_too(sources, outcome):
         ([*cilium(), *shop(), policy()], "works"),
         ([*cilium(), *shop()], "absent"),
         ([*cilium(), *shop(AMBIENT), policy({"ports": [{"port": 15008}]})], "unknown"),
-        ([*cilium("quay.io/calico/node:v3"), *shop()], "unknown"),
     ],
 )
 def test_policies_of_unread_kinds_may_isolate(objects, state):
     assert judge_default_deny(read_objects(objects), refused_packets=1).state == state
+
+
+def calico(place="/all", action="Allow", tier=None, **rule):
+    kind = "GlobalNetworkPolicy" if place.startswith("/") else "NetworkPolicy"
+    return thing("crd.projectcalico.org/v1", kind, place, {"tier": tier, "ingress": [{"action": action, **rule}]})
+
+
+def admin(kind, action, tier=None, peer=None, **rule):
+    rule |= {"action": action, "from": [peer or {"namespaces": {}}]}
+    return thing("policy.networking.k8s.io/v1alpha1", kind, "/all", {"tier": tier, "ingress": [rule]})
+
+
+@pytest.mark.parametrize(
+    ("other", "with_policy", "without"),
+    [
+        (calico(), "unknown", "unknown"),
+        (calico("shop/all"), "unknown", "unknown"),
+        (calico("elsewhere/all"), "pass", "fail"),
+        (calico(action="Deny"), "pass", "unknown"),
+        (calico(action="Pass"), "unknown", "unknown"),
+        (calico(action="Pass", tier="security"), "pass", "unknown"),
+        (calico(protocol="TCP", destination={"ports": [9090]}), "pass", "unknown"),
+        (calico(protocol="ICMP"), "pass", "unknown"),
+        (calico(source={"nets": ["0.0.0.0/0"]}), "unknown", "unknown"),
+        (calico(source={"selector": "app == 'prometheus'"}), "pass", "unknown"),
+        (calico(source={"selector": "all()"}), "unknown", "unknown"),
+        (calico("shop/own", source={"selector": "all()"}), "pass", "unknown"),
+        (admin("AdminNetworkPolicy", "Allow"), "unknown", "fail"),
+        (admin("AdminNetworkPolicy", "Allow", ports=[{"namedPort": "metrics"}]), "pass", "fail"),
+        (admin("AdminNetworkPolicy", "Allow", peer={"namespaces": {"matchLabels": {"a": "b"}}}), "pass", "fail"),
+        (admin("BaselineAdminNetworkPolicy", "Deny"), "pass", "unknown"),
+        (admin("ClusterNetworkPolicy", "Accept", "Admin"), "unknown", "fail"),
+        (admin("ClusterNetworkPolicy", "Accept", "Baseline"), "pass", "fail"),
+    ],
+)
+def test_policy_that_could_reverse_a_verdict_makes_it_unknown(other, with_policy, without):
+    for_egress = thing("crd.projectcalico.org/v1", "GlobalNetworkPolicy", "/out", {"egress": [{"action": "Allow"}]})
+    cluster = [*cilium("quay.io/calico/node:v3"), *shop(), for_egress, other]
+    assert check_shop(*cluster, policy())["network-policy"].outcome == with_policy
+    assert check_shop(*cluster)["network-policy"].outcome == without
+
+
+@pytest.mark.parametrize("image", ["quay.io/calico/node:v3", "antrea/antrea-agent-ubuntu:v2.4.0"])
+@pytest.mark.parametrize("policies", [[], [policy()]])
+def test_network_whose_own_policies_were_not_read_gives_no_verdict(image, policies):
+    assert check_shop(*cilium(image), *shop(), *policies)["network-policy"].outcome == "unknown"
+
+
+def beside(*images):
+    return running("DaemonSet", "kube-system/agent", {"containers": [{"image": image} for image in images]})
 
 
 @pytest.mark.parametrize(
@@ -114,6 +163,11 @@ def test_policies_of_unread_kinds_may_isolate(objects, state):
         (cilium("example.com/image-17", {"k8s-app": "cilium"}), True),
         (cilium("example.com/image-17"), None),
         (cilium("registry.k8s.io/kube-proxy:v1.34.0"), False),
+        (cilium("docker.io/library/busybox:1.37"), None),
+        (cilium("docker.io/neuvector/controller:5.4.0"), None),
+        (beside("example.com/image-17", "quay.io/prometheus/node-exporter:v1.9.0"), None),
+        (beside("example.com/image-17", "flannel/flannel:v0.27.0"), None),
+        (beside("registry.k8s.io/sig-storage/livenessprobe:v2", "quay.io/cephcsi/cephcsi:v3"), False),
     ],
 )
 def test_unrecognised_agent_may_enforce_policies(agent, enforces):

@@ -29,7 +29,7 @@ def running(kind, place, spec, labels=None, pod_annotations=None, **metadata):
     status = dict.fromkeys(["observedGeneration", *counts.split()], 1)
     template = {"template": {"metadata": {"labels": labels}, "spec": spec}}
     workload = thing("apps/v1", kind, place, template, status=status, labels=labels, **metadata)
-    owner = f"ReplicaSet/{name}-5d8" if kind == "Deployment" else f"{kind}/{name}"
+    owner = f"ReplicaSet/{name}-5d8f7c9b6d" if kind == "Deployment" else f"{kind}/{name}"
     return [workload, pod(f"{place}-1", owner, spec, labels=labels, annotations=pod_annotations)]
 
 

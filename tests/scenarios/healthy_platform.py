@@ -20,6 +20,7 @@ from kubefolio.facts.security import (
     Certificate,
     CiliumPolicy,
     CiliumRule,
+    OrderedPolicy,
     PeerAuthentication,
     SecretSource,
     ServiceAccount,
@@ -66,6 +67,11 @@ def _security() -> dict[str, Reading[Any]]:
         ),
         "cilium_policies": found(CiliumPolicy(U("web"), U("web-egress"), (rule,))),
         "cilium_clusterwide_policies": found(CiliumPolicy(U(""), U("everyone"), (rule,))),
+        "calico_policies": found(OrderedPolicy(U("web"), U("dns"), (), ())),
+        "calico_global_policies": found(OrderedPolicy(U(""), U("dns"), (), ())),
+        "admin_policies": found(OrderedPolicy(U(""), U("dns"), (), ())),
+        "baseline_policies": found(OrderedPolicy(U(""), U("dns"), (), ())),
+        "cluster_policies": found(OrderedPolicy(U(""), U("dns"), (), ())),
         "peer_authentications": found(PeerAuthentication(U("istio-system"), U("default"), U("STRICT"), Selector(), 0)),
         "certificates": found(
             Certificate(U("web"), U("web"), True, NOW + timedelta(days=60), NOW + timedelta(days=30))

@@ -1,12 +1,15 @@
-"""Service accounts, mutual TLS, certificates, sources of Secrets, and Cilium policies."""
+"""Service accounts, mutual TLS, certificates, sources of Secrets, and network policies that aren't Kubernetes' own."""
 
 from datetime import datetime
+from typing import Literal
 
 import msgspec
 
 from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
 from kubefolio.facts.editions import Name, Public
 from kubefolio.facts.selector import Selector
+
+Direction = Literal["Ingress", "Egress"]
 
 
 class ServiceAccount(Namespaced, frozen=True):
@@ -51,7 +54,7 @@ class SecretSource(msgspec.Struct, frozen=True):
 
 class CiliumRule(msgspec.Struct, frozen=True):
     selector: Public[Selector]
-    """Without the prefixes `k8s:` and `any:`."""
+    """Only labels that aren't read have a source, such as `reserved:` or `k8s:`."""
     types: Public[tuple[Untrusted, ...]]
     """Directions that it denies by default."""
     allows_all_ingress: Public[bool]
@@ -75,3 +78,11 @@ class CiliumPolicy(msgspec.Struct, frozen=True):
     """Without those for nodes."""
     valid: Public[bool | Missing] = NOT_RECORDED
     """Cilium ignores a policy that isn't."""
+
+
+class OrderedPolicy(Namespaced, frozen=True):
+    """A policy of Calico, or an admin network policy. Its selector and its place among the others aren't read."""
+
+    may_close: Public[tuple[Direction, ...]]
+    may_open: Public[tuple[Direction, ...]]
+    """Directions in which a rule allows all pods on all ports."""

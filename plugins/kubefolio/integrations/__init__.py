@@ -30,6 +30,7 @@ _MODULES = (
     "tailscale",
     "other_forwarders",
     "cilium",
+    "ordered_policies",
     "istio",
     "linkerd",
     "cert_manager",

@@ -16,6 +16,11 @@ NAMESPACE_KEYS = frozenset(
     {"io.kubernetes.pod.namespace", "io.cilium.k8s.namespace.labels.kubernetes.io/metadata.name"}
 )
 """Labels that every pod has. A selector with one of them isn't limited to the policy's namespace."""
+ACCOUNT_KEY = Text("io.kubernetes.pod.serviceaccount")
+_SYNONYMS = {
+    "io.cilium.k8s.policy.serviceaccount": ACCOUNT_KEY,
+    **dict.fromkeys(NAMESPACE_KEYS, "io.kubernetes.pod.namespace"),
+}
 LAST_PORT = 65535
 
 
@@ -151,10 +156,11 @@ def _selects_every_pod(endpoints: SelectorWire, namespace: str) -> bool:
 
 
 def _own_labels(label_selector: Selector) -> Selector:
-    """Remove Cilium's prefixes `k8s:` and `any:` from the keys of a selector."""
+    """Spell the keys of a selector so that aliases keep their meaning. Only those that aren't read have a source."""
 
     def plain(key: Text) -> Text:
-        return Text(key[4:] if key.startswith(("k8s:", "any:")) else key)
+        bare = key[4:] if key.startswith(("k8s:", "any:")) else key
+        return Text(_SYNONYMS.get(bare) or (f"k8s:{bare}" if bare.startswith("io.cilium.") else bare))
 
     return Selector(
         tuple((plain(key), value) for key, value in label_selector.match_labels),

@@ -15,6 +15,7 @@ from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import Kind, length
 from kubefolio.integrations.decode import Wire, convert, pairs
+from kubefolio.integrations.recogniser import Recogniser
 from kubefolio.integrations.safeguards import Membership, Mesh
 
 ISTIO = "security.istio.io/v1 security.istio.io/v1beta1"
@@ -41,13 +42,34 @@ def _is_component(workload: Workload, name: str, repository: str) -> bool:
     return ("app", name) in workload.labels or workload.runs(repository)
 
 
-def _list_ztunnels(facts: FactSet) -> Iterator[Pod]:
+def _list_istiods(facts: FactSet) -> Iterator[tuple[str, str, str]]:
+    for deployment in seen(facts.deployments):
+        if _is_component(deployment, "istiod", ISTIOD):
+            yield deployment.kind, deployment.namespace, deployment.name
+
+
+def _list_ztunnels(facts: FactSet) -> Iterator[tuple[str, str, str]]:
     daemon_sets = [daemon for daemon in seen(facts.daemon_sets) if _is_component(daemon, "ztunnel", ZTUNNEL)]
     owners = {(daemon.namespace, daemon.name) for daemon in daemon_sets}
     for pod in seen(facts.pods):
         is_owned = pod.owner and (pod.namespace, pod.owner.name) in owners
         if is_owned or any(is_image_of(image, ZTUNNEL) for image, _digest in pod.images):
-            yield pod
+            yield "Pod", pod.namespace, pod.name
+
+
+def _is_only_proxy(workload: Workload) -> bool:
+    return [container.name for container in workload.containers] == ["istio-proxy"]
+
+
+def _list_proxies(facts: FactSet) -> Iterator[tuple[str, str, str]]:
+    for workload in filter(_is_only_proxy, seen(facts.deployments, facts.daemon_sets)):
+        yield workload.kind, workload.namespace, workload.name
+
+
+_ISTIODS = Recogniser("mesh-controller", _list_istiods)
+_ZTUNNELS = Recogniser("mesh-node-proxy", _list_ztunnels)
+_PROXIES = Recogniser("mesh-proxy", _list_proxies)
+RECOGNISERS = (_ISTIODS, _ZTUNNELS, _PROXIES)
 
 
 class _Installation:
@@ -56,9 +78,9 @@ class _Installation:
     def __init__(self, facts: FactSet) -> None:
         self._facts = facts
         self._namespaces = {namespace.name: namespace for namespace in seen(facts.namespaces)}
-        istiods = [workload for workload in seen(facts.deployments) if _is_component(workload, "istiod", ISTIOD)]
+        istiods = _ISTIODS.find(facts)
         self._has_istiod = bool(istiods)
-        self._root = min((istiod.namespace for istiod in istiods), default=ROOT_NAMESPACE)
+        self._root = min((namespace for _, namespace, _ in istiods), default=ROOT_NAMESPACE)
         self._policies = defaultdict[str, list[PeerAuthentication]](list)
         """By namespace, the oldest first: of several with one scope, Istio uses that."""
         policies = seen(facts.peer_authentications)
@@ -120,7 +142,8 @@ class _Installation:
 
     @cached_property
     def _nodes_with_ztunnel(self) -> set[str] | Missing:
-        ztunnels = list(_list_ztunnels(self._facts))
+        keys = _ZTUNNELS.find(self._facts)
+        ztunnels = [pod for pod in seen(self._facts.pods) if ("Pod", pod.namespace, pod.name) in keys]
         return {pod.node for pod in ztunnels if pod.ready} if ztunnels else _NO_ZTUNNEL
 
 
@@ -128,7 +151,7 @@ _find_installation = once(_Installation)
 
 
 def _list_memberships(facts: FactSet, workload: Workload, pods: Sequence[Pod]) -> Iterator[Membership]:
-    if [container.name for container in workload.containers] == ["istio-proxy"]:
+    if _is_only_proxy(workload) or (workload.kind, workload.namespace, workload.name) in _PROXIES.find(facts):
         return  # a gateway, a waypoint or ztunnel itself: no proxy stands before it
     istio = _find_installation(facts)
     sidecars = sum(pod.proxy == "istio-proxy" for pod in pods)

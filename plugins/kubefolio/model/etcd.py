@@ -2,6 +2,7 @@
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod
+from kubefolio.model.system_namespaces import spell_system
 
 ONE_ON_EACH = "Talos"
 """Talos runs etcd on each control-plane node, but not as a pod."""
@@ -9,7 +10,8 @@ ONE_ON_EACH = "Talos"
 
 def etcd_pods(facts: FactSet) -> tuple[Pod, ...]:
     """Return the static pods of etcd."""
-    return tuple(pod for pod in facts.pods.known if pod.component == "etcd" and pod.namespace == "kube-system")
+    system = spell_system(facts)
+    return tuple(pod for pod in facts.pods.known if pod.component == "etcd" and pod.namespace == system)
 
 
 def find_etcd_members(facts: FactSet) -> dict[str, bool]:

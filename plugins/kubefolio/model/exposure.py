@@ -8,11 +8,13 @@ from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.exposure import Backend, Way, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
-from kubefolio.facts.merge import ROUTE_FIELDS, seen
+from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.entrances import hop
 from kubefolio.integrations.evidence import Reference
+from kubefolio.integrations.recogniser import Recogniser
 from kubefolio.model.draft import Draft
+from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.reach.declared import CHARTS_ADD_MORE
 from kubefolio.model.reach.ports import NO_ADDRESS, listens_on_nodes, widest
 from kubefolio.model.reach.statements import OPTION
@@ -23,6 +25,14 @@ from kubefolio.model.zones import has_only_git
 
 ELSEWHERE = Missing("nothing of it was found in the cluster that was read", "not-reported")
 _TUNNEL_FIELDS = ("deployments", "daemon_sets", "stateful_sets")
+
+
+def _list_forwarding(facts: FactSet) -> Iterator[Key]:
+    return map(key_of, filter(has_forwarder, seen(*pick(facts, WORKLOAD_FIELDS))))
+
+
+_FORWARDING = Recogniser("tunnel-or-proxy", _list_forwarding)
+RECOGNISERS = (_FORWARDING,)
 
 
 def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
@@ -40,7 +50,8 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
     hops = tuple(hop(workload.kind, workload) for workload in draft.workloads if listens_on_nodes(workload))
     if hops and (to_nodes := _find_way_to_nodes(facts)):
         ways.append(replace(to_nodes, hops=hops))
-    if not ways and any(map(has_forwarder, draft.workloads)):  # it needs no Service to reach its own pod
+    tunnels = (has_forwarder(each) or key_of(each) in _FORWARDING.find(facts) for each in draft.workloads)
+    if not ways and any(tunnels):  # it needs no Service to reach its own pod
         ways += _list_unseen_ways(facts)
     return tuple(dict.fromkeys(ways))
 

@@ -29,12 +29,11 @@ from kubefolio.model.makers import find_operator
 from kubefolio.model.members import Members, describe_application
 from kubefolio.model.ownership import Key, Register, key_of, resolve, stateful_sets_of
 from kubefolio.model.selection import index_pods, index_selected, index_selected_owners, selects
+from kubefolio.model.system_namespaces import PLATFORM, is_of_platform
 from kubefolio.model.units import Units
 
 __all__ = ["ADDONS", "PLATFORM", "VERSION", "Outline", "gather", "index_pods", "outline", "selects"]
 
-PLATFORM = re.compile(r"kube-(system|public|node-lease)|openshift(-.*)?|gke-.*|gmp-.*|aks-.*")
-"""Namespaces of the platform: without a name of its own, nothing there is an application."""
 ADDONS = frozenset({"aws-vpc-cni"})
 """Add-ons with the labels of a Helm release that doesn't exist."""
 VERSION = re.compile(r"v?\d+\.\d.*")
@@ -182,7 +181,7 @@ class _Grouping:
                 neighbours[namespace][draft.name] = draft
             elif kind == "Pod" and not self._members.has_service(key):
                 continue  # such as a pod for debugging
-            elif not PLATFORM.fullmatch(namespace):
+            elif not is_of_platform(self._facts, namespace):
                 unmarked[namespace].append(key)
         for service in seen(self._facts.services):
             self._find_by_marks("Service", service)  # a release of which no workload was read still has a name
@@ -221,7 +220,7 @@ class _Grouping:
     def _find_by_operator(self, item: Tracked) -> Draft | None:
         """Return the application of the operator that created an object beside itself."""
         operator = find_operator(self._facts, item)
-        return self._find(key_of(operator)) if operator and operator.namespace == item.namespace else None
+        return self._find(key_of(operator)) if operator else None
 
     def _find_by_release(self, item: Tracked) -> Draft | None:
         marks = item.tracking
@@ -236,8 +235,8 @@ class _Grouping:
         name = item.tracking.part_of or item.tracking.instance or item.tracking.name
         if draft := self._by_name.get((item.namespace, name)):
             return draft
-        stands_alone = isinstance(item, Workload) and not item.owner and not PLATFORM.fullmatch(item.namespace)
-        if name and stands_alone:
+        stands_alone = isinstance(item, Workload) and not item.owner
+        if name and stands_alone and not is_of_platform(self._facts, item.namespace):
             return self._get_or_add(item.namespace, name, ["label"])
         return None
 

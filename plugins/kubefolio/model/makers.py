@@ -1,37 +1,56 @@
 """What created an object that no GitOps controller manages: an operator, the distribution, or a person."""
 
 import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from typing import Literal
 
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import pick
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.merge import seen
+from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.workloads import Tracked, Workload
-from kubefolio.integrations.maker_labels import DISTRIBUTION
+from kubefolio.integrations.maker_labels import ADD_ON, DISTRIBUTION
+from kubefolio.integrations.recogniser import Recogniser
 from kubefolio.model.platform import platform
 
 Maker = Literal["operator", "distribution", "person", "unknown"]
 
 _INSTALLERS = re.compile(
-    "helm|tiller|kustomize|kubectl|argo-?cd|flux|terraform|tofu|pulumi|ansible|skaffold|tanka|timoni|tilt|manual",
+    r"\b(helm|helmfile|tiller|kustomize|kubectl|argo-?cd|flux(cd)?|terraform|terragrunt|(open)?tofu|pulumi|ansible"
+    r"|skaffold|tanka|timoni|tilt|manual(ly)?)\b(?!.*operator)",
     re.IGNORECASE,
 )
 """What people install with. Its name on an object doesn't mean that an operator created it."""
-_CREATING_COMMANDS = ("kubectl", "kubectl-client-side-apply", "kubectl-create")
+_CREATING_COMMANDS = ("kubectl", "kubectl-client-side-apply", "kubectl-create", "kubectl-replace", "oc")
+_SERVERS_FOLDER = "deploy@"
+"""The field manager of k3s and RKE2 for the files in their folder of manifests."""
 _CONTROLLER = re.compile("operator|controller|manager")
 _ADD_ONS = frozenset({"coredns", "kube-dns", "kube-proxy", "konnectivity-agent"})
 """What most distributions put into kube-system, without a mark."""
 _OWN_ADD_ONS = {
     "Talos Linux": "kube-system/kube-flannel|default/talos",
-    "k3s": "kube-system/(traefik|local-path-provisioner|metrics-server)",
-    "RKE2": "kube-system/rke2-.*",
+    "k3s": "kube-system/(local-path-provisioner|helm-install-(traefik|traefik-crd|gateway-api-crd))",
+    "RKE2": "kube-system/(helm-install-)?rke2-.*|(kube-system|kube-public|default)/default-network-.*policy",
     "kind": "kube-system/kindnet|local-path-storage/local-path-provisioner",
     "MicroK8s": "kube-system/calico-.*",
     "Amazon EKS": "kube-system/(aws-node|eks-.*)",
+}
+"""What else comes with a distribution, as `namespace/name`."""
+_MARKED_ADD_ONS = {
+    "k3s": "kube-system/metrics-server",
+    "k0s": "kube-system/(kube-router|calico-.*|metrics-server)|k0s-system/.*",
+    "Google Kubernetes Engine": "kube-system/.*",
+    "Azure Kubernetes Service": "kube-system/.*",
+}
+"""The same, if it's marked as an add-on. In a cloud, the owner has no access to the folder."""
+_OWN_NAMESPACES = {
     "Google Kubernetes Engine": "(gke-managed-.*|(gke-)?gmp-system)/.*",
     "OpenShift": "openshift(-.*)?/.*|default/openshift",
 }
-"""What else comes with a distribution, as `namespace/name`."""
+"""The same, unless somebody applied it."""
+_OWN_RELEASES = {"RKE2": "kube-system/rke2-.*"}
+"""The Helm releases of a distribution."""
 
 
 def judge_maker(facts: FactSet, item: Tracked) -> Maker:
@@ -41,42 +60,71 @@ def judge_maker(facts: FactSet, item: Tracked) -> Maker:
     is_applied = manager in _CREATING_COMMANDS
     if _comes_with_distribution(facts, item, is_applied=is_applied):
         return "distribution"
-    if item.owner or marks.made_by not in ("", DISTRIBUTION):
+    is_hook = isinstance(item, Workload) and item.kind == "Job" and manager == "helm-controller"  # Flux marks none
+    if item.owner or is_hook or (_name_marking_operator(item) and not is_applied):
         return "operator"
-    if is_applied or marks.helm_release or _INSTALLERS.search(marks.managed_by):
+    if is_applied or marks.helm_release or manager.startswith(_SERVERS_FOLDER) or _INSTALLERS.search(marks.managed_by):
         return "person"
-    if find_operator(facts, item):
+    if _index_operators(facts).has_maker_of(item):
         return "operator"
     is_of_controller = _CONTROLLER.search(manager) and not _INSTALLERS.search(manager)
     return "unknown" if marks.managed_by or marks.made_by or is_of_controller else "person"
 
 
 def find_operator(facts: FactSet, item: Tracked) -> Workload | None:
-    """Return the workload that an object's labels name as what created it."""
-    name = item.tracking.made_by or item.tracking.managed_by
-    if name in ("", DISTRIBUTION) or _INSTALLERS.search(name):
-        return None
-    return _index_operators(facts).find(name)
+    """Return the workload in its own namespace that an object's labels name as what created it."""
+    operators = _index_operators(facts)
+    if operator := operators.find(item):
+        return operator
+    neighbours = operators.by_namespace[item.namespace] if _name_marking_operator(item) else ()
+    known = _MARKING.find(facts) if neighbours else ()
+    return next((each for each in neighbours if (each.kind, each.namespace, each.name) in known), None)
+
+
+def _list_marking_operators(facts: FactSet) -> Iterator[tuple[str, str, str]]:
+    for workload in seen(*pick(facts, WORKLOAD_FIELDS)):
+        if _name_marking_operator(workload) and (operator := _index_operators(facts).find(workload)):
+            yield operator.kind, operator.namespace, operator.name
+
+
+_MARKING = Recogniser("operator", _list_marking_operators)
+RECOGNISERS = (_MARKING,)
+
+
+def _name_marking_operator(item: Tracked) -> str:
+    return "" if item.tracking.made_by in (DISTRIBUTION, ADD_ON) else item.tracking.made_by
 
 
 class _Operators:
     """Finds the workloads that labels name, and remembers them."""
 
     def __init__(self, facts: FactSet) -> None:
-        workloads = seen(facts.deployments, facts.daemon_sets, facts.stateful_sets)
-        self._workloads = [workload for workload in workloads if not workload.tracking.made_by]
-        self._by_name: dict[str, Workload | None] = {}
-        for workload in self._workloads:
+        self.by_namespace = defaultdict[str, list[Workload]](list)
+        self._by_name = defaultdict[str, dict[str, Workload | None]](dict)
+        """By name or image, and then by namespace."""
+        for workload in seen(facts.deployments, facts.daemon_sets, facts.stateful_sets):
+            if _name_marking_operator(workload):
+                continue
+            self.by_namespace[workload.namespace].append(workload)
             images = [parse_image(container.image).name for container in workload.containers]
             for name in {workload.name, workload.tracking.name, *images} - {workload.tracking.managed_by}:
-                self._by_name.setdefault(name, workload)
+                self._by_name[name].setdefault(workload.namespace, workload)
 
-    def find(self, name: str) -> Workload | None:
-        """Return the workload of a name, or of an image such as `velero/velero`."""
-        if "/" in name and name not in self._by_name:
-            running = (workload for workload in self._workloads if workload.runs(name))
-            self._by_name[name] = next(running, self._by_name.get(name.rpartition("/")[2]))
-        return self._by_name.get(name)
+    def find(self, item: Tracked) -> Workload | None:
+        """Return the neighbour that runs the operator's image, else the one that has its name."""
+        if image := _name_marking_operator(item):
+            if item.namespace not in self._by_name[image]:
+                running = (workload for workload in self.by_namespace[item.namespace] if workload.runs(image))
+                namesake = self._by_name[image.rpartition("/")[2]].get(item.namespace)
+                self._by_name[image][item.namespace] = next(running, namesake)
+            return self._by_name[image][item.namespace]
+        name = item.tracking.managed_by
+        return self._by_name[name].get(item.namespace) if name and not _INSTALLERS.search(name) else None
+
+    def has_maker_of(self, item: Tracked) -> bool:
+        """Return whether what it names runs. In another namespace, a namesake must be called like a controller."""
+        name = item.tracking.managed_by
+        return bool(self.find(item) or (_CONTROLLER.search(name) and self._by_name[name]))
 
 
 _index_operators = once(_Operators)
@@ -84,12 +132,30 @@ _index_operators = once(_Operators)
 
 def _comes_with_distribution(facts: FactSet, item: Tracked, *, is_applied: bool) -> bool:
     marks = item.tracking
-    if item.namespace == "kube-system":
-        is_usual = item.name in _ADD_ONS and not marks.helm_release
-        if is_usual or marks.made_by == DISTRIBUTION or marks.managed_by == "EKS":
-            return True
-    elif is_applied and not marks.made_by:
+    place = f"{item.namespace}/{item.name}"
+    is_in_system = item.namespace == "kube-system"
+    if marks.made_by == DISTRIBUTION or marks.managed_by == "EKS":
+        return is_in_system or not is_applied
+    if is_in_system and not is_applied and _is_repackaged_for_k3s(facts, item):
+        return True
+    if marks.helm_release:
+        return _is_listed(facts, _OWN_RELEASES, marks.helm_release)
+    if marks.made_by == ADD_ON and _is_listed(facts, _MARKED_ADD_ONS, place):
+        return True
+    if not is_applied and _is_listed(facts, _OWN_NAMESPACES, place):
+        return True
+    return (is_in_system and item.name in _ADD_ONS) or _is_listed(facts, _OWN_ADD_ONS, place)
+
+
+def _is_repackaged_for_k3s(facts: FactSet, item: Tracked) -> bool:
+    """Return whether it's k3s' own copy of software that owners often replace with upstream's."""
+    if not _is_listed(facts, {"k3s": "traefik|metrics-server"}, item.name):
         return False
+    images = [container.image for container in item.containers] if isinstance(item, Workload) else []
+    return "_up" in item.tracking.chart or any("rancher/mirrored-" in image for image in images)
+
+
+def _is_listed(facts: FactSet, patterns: Mapping[str, str], place: str) -> bool:
     cluster = platform(facts)
     names = [reported.name for reported in (cluster.distribution, *cluster.systems) if reported]
-    return any(re.fullmatch(_OWN_ADD_ONS.get(name, ""), f"{item.namespace}/{item.name}") for name in names)
+    return any(re.fullmatch(patterns[name], place) for name in names if name in patterns)

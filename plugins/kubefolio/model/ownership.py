@@ -4,8 +4,9 @@ Argo CD lists an Application's objects in its status, and annotates each one wit
 inventory of a Kustomization, and labels them.
 """
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.delivery import GitopsApplication
@@ -13,8 +14,9 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import known, known_gitops_applications, known_workloads, seen
 from kubefolio.facts.workloads import Pod, Tracked, Workload
 from kubefolio.integrations import INTEGRATIONS, KINDS
+from kubefolio.integrations.recogniser import Recogniser
 from kubefolio.integrations.running import Delivery
-from kubefolio.model.makers import judge_maker
+from kubefolio.model.makers import Maker, judge_maker
 
 Key = tuple[str, str, str]
 """Kind, namespace and name of an object."""
@@ -55,6 +57,8 @@ class Register:
         self._by_mark: dict[tuple[str, str], GitopsApplication] = {}
         self._destinations: set[str] = set()
         """Namespaces that get unknown custom resources, or a release whose objects aren't listed."""
+        self._charts: set[str] = set()
+        """The releases that k3s installs for a HelmChart."""
         for application in delivered:
             if application.is_local:
                 self._add(application)
@@ -62,6 +66,8 @@ class Register:
     def _add(self, application: GitopsApplication) -> None:
         for child in application.objects:
             self.listed[child.kind, child.namespace, child.name] = application
+            if (child.group, child.kind) == ("helm.cattle.io", "HelmChart"):
+                self._charts.add(child.name)
             is_custom = "." in child.group and not child.group.endswith(".k8s.io")
             if is_custom and (child.group, child.kind) not in _KNOWN_KINDS:
                 self._destinations.add(child.namespace)
@@ -82,6 +88,17 @@ class Register:
             or self._by_mark.get(("HelmRelease", item.tracking.flux_helm_release))
             or self._by_mark.get(("Kustomization", item.tracking.flux_kustomization))
         )
+
+    def find_manager(self, kind: str, item: Tracked) -> GitopsApplication | None:
+        """Return the owner, unless it has left the object out of its inventory: labels outlast that, and get copied."""
+        owner = self.owner_of(kind, item)
+        has_inventory = owner and owner.kind == "Kustomization" and owner.objects and owner.last_sync == "succeeded"
+        is_left_out = has_inventory and not item.owner and (kind, item.namespace, item.name) not in self.listed
+        return None if is_left_out else owner
+
+    def has_chart_of(self, item: Tracked) -> bool:
+        """Return whether Git has the HelmChart for an object's release."""
+        return item.tracking.helm_release.partition("/")[2] in self._charts
 
     def may_have_owner_of(self, item: Tracked) -> bool:
         """Return whether Git can be behind an operator's object. Owners of owners aren't read."""
@@ -114,43 +131,75 @@ def resolve(facts: FactSet, delivered: Iterable[GitopsApplication]) -> list[Gito
 
 
 @once
+def _build_register(facts: FactSet) -> Register:
+    return Register(resolve(facts, known_gitops_applications(facts)))
+
+
+@once
 def find_managed_workloads(facts: FactSet) -> Ownership:
     """Return which workloads GitOps controllers manage, without those of operators and of the distribution."""
     workloads = known_workloads(facts)
-    register = Register(resolve(facts, known_gitops_applications(facts)))
+    register = _build_register(facts)
     owned = []
     unmanaged = []
     undecided = []
     for workload in workloads:
-        if owner := register.owner_of(workload.kind, workload):
+        if owner := register.find_manager(workload.kind, workload):
             if not workload.owner:  # operators copy their object's labels
                 owned.append((workload, f"{owner.kind}/{owner.name}"))
-            continue
-        maker = judge_maker(facts, workload)
-        if maker == "person":
+        elif key_of(workload) in _MANUAL.find(facts):
             unmanaged.append(workload)
-        elif maker == "unknown" or (maker == "operator" and not register.may_have_owner_of(workload)):
+        elif key_of(workload) in _MAYBE_MANUAL.find(facts):
             undecided.append(workload)
     return Ownership(tuple(owned), tuple(unmanaged), tuple(undecided))
 
 
+def _list_made_by(wanted: Maker, facts: FactSet) -> Iterator[Key]:
+    """Yield the workloads outside Git that have this maker. An operator that Git isn't behind is an unknown one."""
+    workloads = known_workloads(facts)
+    register = _build_register(facts)
+    for workload in workloads:
+        if register.find_manager(workload.kind, workload) or register.has_chart_of(workload):
+            continue
+        maker = judge_maker(facts, workload)
+        if maker == "operator" and not register.may_have_owner_of(workload):
+            maker = "unknown"
+        if maker == wanted:
+            yield key_of(workload)
+
+
 def list_orphans(facts: FactSet) -> tuple[Orphan, ...]:
     """Return the orphaned resources besides workloads."""
-    register = Register(resolve(facts, known_gitops_applications(facts)))
+    unmanaged = [(kind, item.namespace, item.name) for kind, item in _list_unmanaged_objects(facts)]
+    return tuple(Orphan(*key) for key in unmanaged if key in _MANUAL_OBJECTS.find(facts))
+
+
+def _list_unmanaged_objects(facts: FactSet) -> Iterator[tuple[str, Tracked]]:
+    register = _build_register(facts)
     known(facts.stateful_sets, *(getattr(facts, field) for field in OBJECTS))
-    stateful_sets = {(workload.namespace, workload.name) for workload in facts.stateful_sets.if_recorded}
-    marked: list[Workload | Pod] = [*seen(facts.deployments), *seen(facts.pods)]
-    of_operators = {(item.namespace, item.name) for item in marked if item.tracking and item.tracking.made_by}
-    orphans = []
     for field, kind in OBJECTS.items():
         for item in getattr(facts, field).if_recorded:
-            if register.owner_of(kind, item) or _is_from_kubernetes(kind, item, stateful_sets):
-                continue
-            # Longhorn names a budget after what it protects, and doesn't mark it.
-            is_for_operator = kind == "PodDisruptionBudget" and (item.namespace, item.name) in of_operators
-            if not is_for_operator and judge_maker(facts, item) == "person":
-                orphans.append(Orphan(kind, item.namespace, item.name))
-    return tuple(orphans)
+            if not register.find_manager(kind, item):
+                yield kind, item
+
+
+def _list_manual_objects(facts: FactSet) -> Iterator[Key]:
+    stateful_sets = {(workload.namespace, workload.name) for workload in seen(facts.stateful_sets)}
+    marked: list[Workload | Pod] = [*seen(facts.deployments), *seen(facts.pods)]
+    of_operators = {(item.namespace, item.name) for item in marked if item.tracking and item.tracking.made_by}
+    for kind, item in _list_unmanaged_objects(facts):
+        if _is_from_kubernetes(kind, item, stateful_sets) or _build_register(facts).has_chart_of(item):
+            continue
+        # Longhorn names a budget after what it protects, and doesn't mark it.
+        is_for_operator = kind == "PodDisruptionBudget" and (item.namespace, item.name) in of_operators
+        if not is_for_operator and judge_maker(facts, item) == "person":
+            yield kind, item.namespace, item.name
+
+
+_MANUAL = Recogniser("manual", partial(_list_made_by, "person"))
+_MAYBE_MANUAL = Recogniser("maybe-manual", partial(_list_made_by, "unknown"))
+_MANUAL_OBJECTS = Recogniser("manual-object", _list_manual_objects)
+RECOGNISERS = (_MANUAL, _MAYBE_MANUAL, _MANUAL_OBJECTS)
 
 
 def _is_from_kubernetes(kind: str, item: Tracked, stateful_sets: Container[tuple[str, str]]) -> bool:

@@ -1,21 +1,21 @@
 """How network policies, of Kubernetes and of Cilium, isolate a workload."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import Literal
 
-from kubefolio.facts.base import Missing, NotReadError, Untrusted
+from kubefolio.facts.base import Cause, Missing, NotReadError, Untrusted
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.gaps import check_complete
+from kubefolio.facts.gaps import NEWER_KINDS, check_complete, find_gap, pick
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import NetworkPolicy
-from kubefolio.facts.security import CiliumPolicy, CiliumRule
+from kubefolio.facts.security import CiliumPolicy, CiliumRule, Direction, OrderedPolicy
 from kubefolio.facts.selector import Selector
 from kubefolio.facts.workloads import Workload
+from kubefolio.integrations.cilium import ACCOUNT_KEY
+from kubefolio.model.cni import has_unread_policies
 from kubefolio.model.platform import platform
 from kubefolio.model.pod_groups import list_running_pods
 
-Direction = Literal["Ingress", "Egress"]
 Labels = Mapping[Untrusted, Untrusted]
 
 CILIUM_NAMESPACE = Untrusted("io.kubernetes.pod.namespace")
@@ -25,6 +25,9 @@ CILIUM_ACCOUNT = Untrusted("io.cilium.k8s.policy.serviceaccount")
 CILIUM_OWN = "io.cilium."
 """Other labels with this prefix, or with a source such as `reserved:host`, are unknown."""
 UNDECIDED = Missing("a Cilium policy selects by labels that weren't read", "undecidable")
+_UP_TO_OTHERS = Missing("a Calico or admin network policy may change it, and its selector isn't read", "undecidable")
+_UNREAD = Missing("the network has policies of its own, which weren't read", "undecidable")
+_ORDERED = ("calico_policies", "calico_global_policies", "admin_policies", "baseline_policies", "cluster_policies")
 
 
 @dataclass(frozen=True)
@@ -93,7 +96,7 @@ def labels_of(workload: Workload) -> Labels:
         **dict(workload.labels),
         CILIUM_NAMESPACE: workload.namespace,
         CILIUM_NAMESPACE_NAME: workload.namespace,
-        CILIUM_ACCOUNT: workload.service_account or Untrusted("default"),
+        **dict.fromkeys((CILIUM_ACCOUNT, ACCOUNT_KEY), workload.service_account or Untrusted("default")),
     }
 
 
@@ -154,7 +157,31 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
     if could_open or could_close:
         raise NotReadError(UNDECIDED)
     check_complete(facts.network_policies, namespace=workload.namespace)
+    _check_other_policies(facts, workload.namespace, direction, is_closed=isolation.is_closed)
     return isolation
+
+
+def _check_other_policies(facts: FactSet, namespace: str, direction: Direction, *, is_closed: bool) -> None:
+    """Raise NotReadError if a policy of another kind could open what's closed, or close what's open."""
+    if has_unread_policies(facts):
+        raise NotReadError(_UNREAD)
+    tolerated: Collection[Cause] = NEWER_KINDS if is_closed else ()
+    if isinstance(facts.custom_resource_definitions.value, Missing):  # then nothing says that they're installed
+        tolerated = {*NEWER_KINDS, "not-dumped"}
+    if gap := find_gap(*pick(facts, _ORDERED), namespace=namespace, tolerate=tolerated):
+        raise NotReadError(gap)
+    by_namespace = _index_ordered(facts)
+    for policy in (*by_namespace.get(namespace, ()), *by_namespace.get("", ())):
+        if direction in (policy.may_open if is_closed else policy.may_close):
+            raise NotReadError(_UP_TO_OTHERS)
+
+
+@once
+def _index_ordered(facts: FactSet) -> Mapping[str, list[OrderedPolicy]]:
+    by_namespace: dict[str, list[OrderedPolicy]] = {}
+    for policy in seen(*pick(facts, _ORDERED)):
+        by_namespace.setdefault(policy.namespace, []).append(policy)
+    return by_namespace
 
 
 def _accepts_tunnels(facts: FactSet, workload: Workload) -> bool:

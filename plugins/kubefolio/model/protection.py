@@ -14,11 +14,13 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import check_complete
 from kubefolio.facts.merge import check_read, find_missing, seen
 from kubefolio.facts.network import Monitor, Service
+from kubefolio.facts.security import Direction
 from kubefolio.facts.workloads import DisruptionBudget, LimitRange, Quota, Workload
 from kubefolio.model.mesh import Encryption, Meshes
 from kubefolio.model.pod_groups import list_running_pods
-from kubefolio.model.policies import UNDECIDED, Direction, Isolation, Policy, judge_isolation, list_policies
+from kubefolio.model.policies import UNDECIDED, Isolation, Policy, judge_isolation, list_policies
 from kubefolio.model.selection import selects
+from kubefolio.model.system_namespaces import spell_default
 
 __all__ = ["NO_OPERATOR", "UNDECIDED", "Direction", "Encryption", "Isolation", "Policy", "Protection", "list_policies"]
 
@@ -60,7 +62,7 @@ class Protection:
         """Return whether its pods get the token of their service account."""
         if workload.automount_token is not None:
             return workload.automount_token
-        name = workload.service_account or "default"
+        name = workload.service_account or spell_default(self._facts)
         accounts = self._list("service_accounts", workload.namespace)
         return all(account.automount is not False for account in accounts if account.name == name)
 

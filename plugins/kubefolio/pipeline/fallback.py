@@ -63,7 +63,8 @@ def fall_back(live: FactSet, snapshot: FactSet, warn: Warn) -> FactSet:
             replacements[name] = stand_in(getattr(snapshot, name), reading.value) or reading
     groups = live.groups if snapshot.groups is None else (*snapshot.groups, *(live.groups or ()))
     corrections = live.corrections or snapshot.corrections
-    return msgspec.structs.replace(live, groups=groups, corrections=corrections, **replacements)
+    roles = (*snapshot.roles, *live.roles) if "deployments" in replacements else live.roles
+    return msgspec.structs.replace(live, groups=groups, roles=roles, corrections=corrections, **replacements)
 
 
 def stand_in(recorded: Reading[Any], missing: Missing) -> Reading[Any] | None:

@@ -22,6 +22,9 @@ NEWEST = "v1.37.0-local"
 """The newest API that `kubernetes-validate` has."""
 META = {"$ref": "#/$defs/io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"}
 WITHOUT_SCHEMA = {
+    "crd.projectcalico.org",
+    "projectcalico.org",
+    "policy.networking.k8s.io",
     "eks.amazonaws.com",
     "elbv2.k8s.aws",
     "externaldns.k8s.io",

@@ -1,10 +1,14 @@
 """The types of what uses what."""
 
+from collections.abc import Container
 from dataclasses import dataclass
 from typing import Literal, TypeAlias, get_args
 
 from kubefolio.facts.dependencies import Rule
-from kubefolio.model.applications import Application
+from kubefolio.facts.factset import FactSet
+from kubefolio.integrations.recogniser import Recogniser
+from kubefolio.model.applications import Application, applications
+from kubefolio.model.ownership import Key
 
 Kind = Literal["database", "cache", "sign-in", "application", "storage", "gateway"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
@@ -39,12 +43,22 @@ def software_id(target: Target) -> str:
     return target.software.id if isinstance(target, Application) and target.software else ""
 
 
-def is_telemetry(edge: Dependency) -> bool:
+def is_telemetry(edge: Dependency, observers: Container[Key] = ()) -> bool:
     """Return whether an application only sends logs, metrics or traces, and so works without the receiver."""
     if edge.kind != "application" or edge.reason == "stated":
         return False
-    return _is_observability(edge.used) and not _is_observability(edge.user)
+    return _is_observability(edge.used, observers) and not _is_observability(edge.user, observers)
 
 
-def _is_observability(target: Target) -> bool:
-    return isinstance(target, Application) and target.software is not None and target.software.group == "observability"
+def _is_observability(target: Target, observers: Container[Key] = ()) -> bool:
+    if isinstance(target, Application) and target.software:
+        return target.software.group == "observability"
+    return ("Application", target.namespace, target.name) in observers
+
+
+def _list_observers(facts: FactSet) -> list[Key]:
+    return [("Application", each.namespace, each.name) for each in filter(_is_observability, applications(facts))]
+
+
+OBSERVERS = Recogniser("monitoring", _list_observers)
+RECOGNISERS = (OBSERVERS,)

@@ -12,6 +12,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.failure import RecordedForecast, Toll
 from kubefolio.facts.scheduling import Doubt, Fate
 from kubefolio.facts.workloads import Pod
+from kubefolio.integrations.recogniser import Recogniser
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.failure.control_plane import ControlPlane
@@ -155,6 +156,15 @@ class Forecast:
 def find_needs(facts: FactSet) -> Needs:
     """Return the applications that run, and what they need."""
     return Needs(facts, group_replicas(facts))
+
+
+def _list_database_operators(facts: FactSet) -> list[Key]:
+    owners = find_needs(facts).owners
+    return [key for key in owners if key[0] == "Deployment" and software_id(owners[key]) == "cloudnative-pg"]
+
+
+_OPERATORS = Recogniser("database-operator", _list_database_operators)
+RECOGNISERS = (_OPERATORS,)
 
 
 @once
@@ -333,11 +343,7 @@ class _Losses:
 
     def add_failovers(self) -> None:
         """Note what waits for an operator. Only CloudNativePG is modelled, and any lost instance may be the primary."""
-        operators = [
-            key
-            for key, owner in self._needs.owners.items()
-            if key[0] == "Deployment" and software_id(owner) == "cloudnative-pg"
-        ]
+        operators = sorted(_OPERATORS.find(self._facts).intersection(self._needs.owners))
         for loss, key, pod in self._failovers:
             outcome = _judge_provider(Provider("database", tuple(operators)), loss)
             can_promote = loss.stops_control_plane is False and operators and outcome in ("runs", "moves")

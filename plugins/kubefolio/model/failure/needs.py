@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from functools import cached_property
 from typing import Literal
 
 from kubefolio.facts.exposure import Hop, Way
@@ -11,16 +10,20 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Dependency, Resource, find_dependencies
-from kubefolio.model.dependencies.edges import is_telemetry
+from kubefolio.model.dependencies.edges import OBSERVERS, is_telemetry
 from kubefolio.model.dependencies.evidence import is_tunnel_hop
 from kubefolio.model.dependencies.graph import list_components
 from kubefolio.model.failure.nodes import unite
-from kubefolio.model.failure.replicas import Replicas
+from kubefolio.model.failure.replicas import Replicas, recognise_by_pods
 from kubefolio.model.failure.software import is_cluster_dns, is_tunnel
 from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.selection import index_selected
+from kubefolio.model.system_namespaces import spell_system
 
 _PROXIES = ("gateway", "class", "entrypoint", "router")
+_RESOLVERS = recognise_by_pods("dns", is_cluster_dns)
+_TUNNELS = recognise_by_pods("tunnel", is_tunnel)
+RECOGNISERS = (_RESOLVERS, _TUNNELS)
 ApplicationBits = int
 """A bit for each running application, as one failure can reach thousands."""
 
@@ -82,6 +85,7 @@ class _Providers:
     """Finds the workloads behind DNS, tunnels and gateways."""
 
     def __init__(self, facts: FactSet, replicas: Mapping[Key, Replicas]) -> None:
+        self._observers = OBSERVERS.find(facts)
         self._replicas = replicas
         workloads = seen(*(getattr(facts, field) for field in WORKLOAD_FIELDS))
         self._behind = defaultdict[Key, list[Key]](list)
@@ -91,13 +95,11 @@ class _Providers:
         for workload in workloads:
             if workload.owner and workload.owner.kind == "Gateway":
                 self._behind["Gateway", workload.namespace, workload.owner.name].append(key_of(workload))
-        resolvers = [key for key in self._behind["Service", "kube-system", "kube-dns"] if key in replicas]
-        resolvers = resolvers or [key for key, group in replicas.items() if is_cluster_dns(group.pods[0])]
+        resolvers = [key for key in self._behind["Service", spell_system(facts), "kube-dns"] if key in replicas]
+        resolvers = resolvers or [key for key in replicas if key in _RESOLVERS.find(facts)]
         self._dns = Provider("dns", tuple(resolvers))
-
-    @cached_property
-    def _tunnels(self) -> tuple[Key, ...]:
-        return tuple(key for key, group in self._replicas.items() if is_tunnel(group.pods[0]))
+        tunnels = _TUNNELS.find(facts)
+        self._tunnels = tuple(key for key in replicas if key in tunnels)
 
     def list_needed(self, application: Application, edges: Iterable[Dependency]) -> Iterator[Needed]:
         """Yield what an application needs. Storage is left out, as it's judged volume by volume."""
@@ -110,7 +112,7 @@ class _Providers:
         yield from filter(None, gateways)
         for edge in edges:
             is_settled = edge.reason in ("volume", "tunnel") or (edge.reason == "gateway" and all(gateways))
-            if is_settled or is_telemetry(edge):
+            if is_settled or is_telemetry(edge, self._observers):
                 continue
             if not isinstance(edge.used, Resource):
                 yield edge.used

@@ -1,16 +1,19 @@
 """The pods that stand in for each other, and what they do together when some are lost."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import groupby
 from operator import attrgetter
 from typing import Literal, get_args
 
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
+from kubefolio.facts.roles import Role
 from kubefolio.facts.scheduling import DownReason, Fate
 from kubefolio.facts.workloads import Pod
+from kubefolio.integrations.recogniser import Recogniser
 from kubefolio.model.failure.daemons import StorageDaemons
 from kubefolio.model.failure.fates import rank
 from kubefolio.model.failure.software import find_quorum_rule
@@ -60,7 +63,7 @@ def group_replicas(facts: FactSet) -> dict[Key, Replicas]:
             key = _name_workload(pods[0])
             groups[peers.get(key, key)] += pods
     members = {key_of(workload): workload.desired for workload in seen(facts.stateful_sets)}
-    return {key: _count_needed(pods, members.get(key, 1)) for key, pods in groups.items()}
+    return {key: _count_needed(facts, key, pods, members.get(key, 1)) for key, pods in groups.items()}
 
 
 def _name_workload(pod: Pod) -> Key:
@@ -71,7 +74,24 @@ def _name_workload(pod: Pod) -> Key:
     return pod.owner.kind, pod.namespace, pod.component if pod.owner.kind in ONE_ON_EACH_NODE else pod.owner.name
 
 
-def _count_needed(pods: list[Pod], members: int) -> Replicas:
-    if members > 1 and (rule := find_quorum_rule(pods[0])):
-        return Replicas(pods, min(members // 2 + 1, len(pods)), rule)
+def _count_needed(facts: FactSet, key: Key, pods: list[Pod], members: int) -> Replicas:
+    for rule, recogniser in _BY_QUORUM_RULE.items():
+        if members > 1 and key in recogniser.find(facts):
+            return Replicas(pods, min(members // 2 + 1, len(pods)), rule)
     return Replicas(pods)
+
+
+def recognise_by_pods(role: Role, has_role: Callable[[Pod], bool]) -> Recogniser:
+    """Return a recogniser for the workloads of such pods."""
+    return Recogniser(role, lambda facts: map(_name_workload, filter(has_role, seen(facts.pods))))
+
+
+def _follows(rule: str, pod: Pod) -> bool:
+    return pod.owner is not None and pod.owner.kind == "StatefulSet" and find_quorum_rule(pod) == rule
+
+
+_BY_QUORUM_RULE: dict[Literal["majority", "consensus"], Recogniser] = {
+    "majority": recognise_by_pods("majority", partial(_follows, "majority")),
+    "consensus": recognise_by_pods("maybe-majority", partial(_follows, "consensus")),
+}
+RECOGNISERS = tuple(_BY_QUORUM_RULE.values())

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from kubefolio.facts.base import Missing, NotReadError, attempt
-from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import known, seen
 from kubefolio.model.applications import Application, applications
@@ -22,10 +22,6 @@ _ROUTERS = {
     "openshift_routes": "OpenShift",
 }
 """Field of the facts → what serves such routes."""
-_WITH_OWN_POLICIES = frozenset({"Calico", "Antrea", "Kube-OVN"})
-"""Networks with kinds of policies that aren't read."""
-_OTHER_POLICIES = (".projectcalico.org", ".crd.antrea.io", ".kubeovn.io", ".policy.networking.k8s.io")
-"""The API groups of such kinds."""
 
 
 @dataclass(frozen=True)
@@ -79,22 +75,14 @@ def judge_default_deny(facts: FactSet, refused_packets: int) -> Coverage | None:
 
 
 def _denies_by_default(facts: FactSet, protection: Protection, application: Application) -> bool | None:
-    """Return whether all its pods do; None if that's up to policies of a kind that isn't read."""
+    """Return whether all its pods do; None if that's up to the mesh's policies, which aren't read."""
     groups = list_pod_groups(facts, application.workloads, application.pods)
     if not groups:
         return None
     isolations = [protection.isolation(workload, "Ingress") for workload in groups]
     if all(isolation.is_closed for isolation in isolations):
         return True
-    if all(isolation.is_closed or isolation.is_open_to_mesh for isolation in isolations):
-        return None
-    return None if _has_other_policies(facts) else False
-
-
-@once
-def _has_other_policies(facts: FactSet) -> bool:
-    has_kind = any(definition.name.endswith(_OTHER_POLICIES) for definition in seen(facts.custom_resource_definitions))
-    return has_kind or platform(facts).network in _WITH_OWN_POLICIES
+    return None if all(isolation.is_closed or isolation.is_open_to_mesh for isolation in isolations) else False
 
 
 def judge_encryption(facts: FactSet, encrypted_connections: int) -> MeshCoverage | None:

@@ -1,0 +1,26 @@
+"""Record what only names and images tell, before they get aliases."""
+
+from functools import partial
+from itertools import starmap
+
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.grouping.members import MemberKey
+from kubefolio.facts.roles import RoleHolders
+from kubefolio.integrations import istio
+from kubefolio.model import cni, exposure, makers, ownership, system_namespaces
+from kubefolio.model.dependencies import edges
+from kubefolio.model.failure import losses, needs, replicas
+
+_MODULES = (ownership, makers, cni, istio, exposure, edges, losses, needs, replicas, system_namespaces)
+
+
+def list_roles(facts: FactSet) -> tuple[RoleHolders, ...]:
+    """Return the objects of each role, as far as the facts tell."""
+    roles = []
+    for module in _MODULES:
+        for recogniser in module.RECOGNISERS:
+            keys = attempt(partial(recogniser.find, facts))
+            if not isinstance(keys, Missing):
+                roles.append(RoleHolders(recogniser.role, tuple(starmap(MemberKey, sorted(keys)))))
+    return tuple(roles)

@@ -1,0 +1,40 @@
+"""The namespaces that Kubernetes and its distributions create, under the names that they have in an edition."""
+
+import re
+from collections.abc import Iterator
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.integrations.recogniser import Recogniser
+
+PLATFORM = re.compile(r"kube-(system|public|node-lease)|openshift(-.*)?|gke-.*|gmp-.*|aks-.*")
+"""Namespaces of the platform: without a name of its own, nothing there is an application."""
+
+
+def _list_of_platform(facts: FactSet) -> Iterator[tuple[str, str, str]]:
+    names = {item.namespace for item in seen(facts.deployments, facts.daemon_sets, facts.stateful_sets)}
+    names.update(namespace.name for namespace in seen(facts.namespaces))
+    return (("Namespace", "", name) for name in names if PLATFORM.fullmatch(name))
+
+
+_OF_PLATFORM = Recogniser("platform-namespace", _list_of_platform)
+_SYSTEM = Recogniser("system-namespace", lambda _: [("Namespace", "", "kube-system")])
+_DEFAULT = Recogniser("default-namespace", lambda _: [("Namespace", "", "default")])
+RECOGNISERS = (_OF_PLATFORM, _SYSTEM, _DEFAULT)
+
+
+def is_of_platform(facts: FactSet, namespace: str) -> bool:
+    """Return whether a namespace is the platform's."""
+    return bool(PLATFORM.fullmatch(namespace)) or ("Namespace", "", namespace) in _OF_PLATFORM.find(facts)
+
+
+def spell_system(facts: FactSet) -> str:
+    """Return `kube-system`, or its alias."""
+    _, _, name = min(_SYSTEM.find(facts))
+    return name
+
+
+def spell_default(facts: FactSet) -> str:
+    """Return `default`, or its alias. Service accounts of that name get the same one."""
+    _, _, name = min(_DEFAULT.find(facts))
+    return name
