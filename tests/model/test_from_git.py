@@ -153,6 +153,8 @@ def test_a_schedule_selects_a_chart_by_its_usual_label(tmp_path):
 def test_only_its_own_chart_stands_in_for_a_version(declare):
     listed = declare(cache=of_chart("redis"), notes=of_chart("notes"), wiki=of_chart("app-template"))
     assert [label_version(one) for one in listed] == ["chart 1.0.0", "chart 1.0.0", ""]
+    listed = declare(**{"istio-base": of_chart("base"), "shop-base": of_chart("base")})
+    assert [label_version(one) for one in listed if "base" in one.name] == ["chart 1.0.0", ""]
 
 
 def test_a_route_stays_with_its_declarer_if_another_has_the_same_service(declare):

@@ -13,5 +13,6 @@ def label_version(application: Application) -> str:
         return application.version
     (chart,) = application.charts
     software = application.software.id if application.software else ""
-    is_another_program = chart.name in GENERAL_CHARTS or is_companion(chart.name, application.name, software)
+    is_general = chart.name in GENERAL_CHARTS and not software.endswith(f"-{chart.name}")  # Istio's is called `base`
+    is_another_program = is_general or is_companion(chart.name, application.name, software)
     return "" if is_another_program or not chart.version else tr("chart {version}", version=chart.version)
