@@ -208,6 +208,9 @@ MOVED_NAMES = {
     "model.declared": {
         "compat.declared": "list_declared_applications",
     },
+    "model.dependencies.roles": {
+        "facts.dependencies": "STORAGE_DRIVERS",
+    },
     "model.failure.volumes": {
         "compat.constants": "UNLOCATED_DRIVERS",
     },
@@ -357,6 +360,9 @@ MOVED_NAMES = {
     "sources.gitops.patches": {
         "facts.selector": "EQUAL_TERM SET_TERM TERM",
         "compat.templates": "holds",
+    },
+    "sources.gitops.repository": {
+        "compat.sources": "VERSION",
     },
     "sources.gitops.revisions": {
         "compat.templates": "RANGE",

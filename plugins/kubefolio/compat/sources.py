@@ -17,6 +17,8 @@ HOSTS = re.compile(r"Host(?:SNI)?\(`([^`]+)`")
 KINDS = (*argocd.INTEGRATION.kinds, *flux.INTEGRATION.kinds)
 SIZE = re.compile(r"(\d+(?:\.\d+)?)([KMGTP]i?)?")
 TUNNEL = "cloudflare/cloudflared"
+VERSION = 4
+"""Of the cache of parsed files."""
 
 
 def of_values(values: Plain) -> set[Untrusted]:

@@ -40,7 +40,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Secrets are encrypted in Git"),
         mark("Secrets in Git are encrypted with SOPS, Flux decrypts with it, or each SealedSecret was decrypted."),
-        "Not verified: SealedSecrets exist, but none was decrypted.",
+        "Not verified: SealedSecrets exist, but none was decrypted. Works partly: Git also has other Secrets.",
         find_encrypted_secrets,
     ),
     Statement(
@@ -94,7 +94,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Storage",
         mark("Volumes survive the loss of a disk"),
         mark("Longhorn has all replicas of the volume on at least two nodes, or Ceph has all those of its pool."),
-        "Works partly, with the number of volumes that have all their copies.",
+        "Works partly, with the number of volumes that have all their copies. Other storage isn't known.",
         find_replicas,
     ),
     Statement(
