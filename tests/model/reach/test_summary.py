@@ -1,11 +1,24 @@
 """The line on exposure that `kubefolio try` prints."""
 
+import re
+
 from kubefolio.cli.try_ import show_exposure
 from kubefolio.model.applications import applications
-from tests.model.reach import TRAEFIK, cluster
-from tests.scenarios import without
+from tests.model.manifests import deployment, service
+from tests.model.reach import TRAEFIK, TUNNEL, cluster, ingress
+from tests.rendering.single_cluster import render
+from tests.scenarios import SITE, without
 
 
 def test_unread_routes_are_not_reported_as_no_address(capsys):
     show_exposure(applications(without(cluster(TRAEFIK), "ingresses")))
     assert "Exposure is not known." in capsys.readouterr().out
+
+
+def test_the_columns_are_the_areas_of_the_map(capsys):
+    others = deployment("blog/blog"), service("blog/blog"), deployment("job/worker")
+    facts = cluster(TUNNEL, ingress(address=""), *others)
+    show_exposure(applications(facts))
+    assert re.search("1 With a route or port +3 No route or port found", capsys.readouterr().out)
+    areas = re.findall(r'class="sky"><b>(.)</b> <span>(.*?)<', str(render(facts, SITE)))
+    assert set(areas) == {("1", "With a route or port"), ("3", "No route or port found")}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from kubefolio.core.language import mark, tr, tr_known
@@ -22,6 +22,14 @@ NAMES: dict[Zone, str] = {
 }
 
 
+class Place(NamedTuple):
+    """An area of the map, or a column in the terminal."""
+
+    name: str
+    """In English."""
+    members: list[Application]
+
+
 class Access(NamedTuple):
     """A way to an application."""
 
@@ -36,6 +44,24 @@ def name_zone(site: Site, zone: Zone) -> str:
     if zone == "network" and site.network:
         return site.network
     return tr_known(NAMES[zone])
+
+
+def place_applications(applications: Sequence[Application], *, has_cluster: bool) -> dict[Zone, Place]:
+    """Return where applications are shown. If most without an address are unknown, they all share one place."""
+    by_zone = {zone: [application for application in applications if application.zone == zone] for zone in NAMES}
+    names = dict(NAMES)
+    can_tell = not has_cluster or any(application.has_address for application in applications)
+    unproven = [application for application in by_zone["unknown"] if not application.has_address]
+    if can_tell and len(unproven) > len(by_zone["inside"]):
+        by_zone["inside"] += unproven
+        by_zone["unknown"] = [application for application in by_zone["unknown"] if application.has_address]
+        names["inside"] = mark("No route or port found") if has_cluster else mark("No route in Git")
+    if all(application.has_address for application in by_zone["unknown"]):
+        if not (by_zone["internet"] or by_zone["network"]):
+            names["unknown"] = mark("With a route or port")
+        elif not has_cluster:
+            names["unknown"] = mark("Other addresses")
+    return {zone: Place(names[zone], members) for zone, members in by_zone.items() if members}
 
 
 def list_access(application: Application, gateways: Mapping[str, Zone] | None = None) -> Iterator[Access]:  # noqa: ARG001

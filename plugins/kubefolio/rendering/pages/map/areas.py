@@ -7,13 +7,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import chain
 
-from kubefolio.core.language import format_number, tr
+from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.merge import missing_routes
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import list_access, name_doors, name_zone
+from kubefolio.rendering.pages.exposure import NAMES, Place, list_access, name_doors, name_zone, place_applications
 from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors
 from kubefolio.rendering.pages.map.entries import Entry
 
@@ -52,7 +52,9 @@ class Area:
 
 def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_cards: bool) -> Iterator[Area]:
     """Yield the zones that have applications, the most open first."""
-    by_zone = _place(world, entries)
+    applications = list(chain.from_iterable(entry.members for entry in entries))
+    places = place_applications(applications, has_cluster=world.has_cluster)
+    by_zone = _place(entries, places)
     groups: dict[Zone, list[Group]] = {}
     for zone, members in by_zone.items():
         group = _group_by_entrance if zone == "unknown" and doors[zone] else _group_by_purpose
@@ -61,7 +63,7 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
     for zone, columns in _share_columns(groups).items():
         yield Area(
             zone=zone,
-            name=_name_area(world, zone, by_zone[zone], doors),
+            name=_name_area(world, zone, places.get(zone), doors),
             count=format_number(sum(len(entry.members) for entry in by_zone[zone])),
             doors=label_doors(doors[zone]),
             groups=groups[zone],
@@ -71,29 +73,19 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
         first_column += columns
 
 
-def _place(world: World, entries: Sequence[Entry]) -> dict[Zone, list[Entry]]:
-    """Return where the entries are drawn. If most without an address are unknown, they all share one area."""
-    by_zone = {zone: [entry for entry in entries if entry.zone == zone] for zone in ZONES}
-    can_tell = not world.has_cluster or any(map(_has_address, entries))
-    unproven = [entry for entry in by_zone["unknown"] if not _has_address(entry)]
-    if can_tell and len(unproven) > len(by_zone["inside"]):
-        by_zone["inside"] = [*unproven, *by_zone["inside"]]
-        by_zone["unknown"] = list(filter(_has_address, by_zone["unknown"]))
+def _place(entries: Sequence[Entry], places: Mapping[Zone, Place]) -> dict[Zone, list[Entry]]:
+    """Return where the entries are drawn: those without an address may be set apart from their zone."""
+    sets_apart = "inside" in places and places["inside"].name != NAMES["inside"]
+    by_zone: dict[Zone, list[Entry]] = {zone: [] for zone in ZONES}
+    for entry in sorted(entries, key=lambda entry: ZONES.index(entry.zone)):
+        is_apart = sets_apart and entry.zone == "unknown" and not any(member.has_address for member in entry.members)
+        by_zone["inside" if is_apart else entry.zone].append(entry)
     return {zone: members for zone, members in by_zone.items() if members}
 
 
-def _has_address(entry: Entry) -> bool:
-    return any(member.has_address for member in entry.members)
-
-
-def _name_area(world: World, zone: Zone, entries: Sequence[Entry], doors: Doors) -> str:
-    if zone == "inside" and entries[0].zone == "unknown":
-        return tr("No route or port found") if world.has_cluster else tr("No route in Git")
-    if zone == "unknown" and all(map(_has_address, entries)):
-        if not (doors["internet"] or doors["network"]):
-            return tr("With a route or port")
-        if not world.has_cluster:
-            return tr("Other addresses")
+def _name_area(world: World, zone: Zone, place: Place | None, doors: Doors) -> str:
+    if place and place.name != NAMES[zone]:
+        return tr_known(place.name)
     if zone == "unknown" and not doors[zone] and missing_routes(world.facts):
         return tr("Routes were not read")
     return name_zone(world.site, zone)
