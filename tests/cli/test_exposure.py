@@ -68,6 +68,20 @@ def test_the_rest_never_includes_what_a_tunnel_reaches():
     assert zones(answer(facts, "none")) == ["network", "internet"]
 
 
+def test_an_answer_with_one_host_leaves_its_port_open_under_every_name():
+    stated = answer(cluster(TUNNEL, ingress_route(), *BLOG), HOST).exposure
+    assert stated.network == ("blog.example.org",)
+
+
+def test_a_host_that_one_entrance_makes_public_is_never_closed_for_another():
+    same_host = ingress("traefik", "", place="blog/api", hosts={HOST: "blog"})
+    tunnel = [{"hostname": "blog.example.com", "service": "https://traefik.traefik"}]
+    news = ingress("traefik", "", place="news/news", hosts={"blog.example.com": "news"})
+    facts = cluster(ingress(), *BLOG, same_host, news, rules=tunnel)
+    assert shop(answer(facts, "none")).zone == "internet"
+    assert HOST not in next(entry for entry in applications(facts) if entry.name == "blog").exposure.setting
+
+
 def test_a_host_that_the_tunnel_leaves_out_is_suggested_without_its_entrance():
     rules = [{"hostname": "blog.example.org", "service": "https://traefik.traefik"}]
     assert (

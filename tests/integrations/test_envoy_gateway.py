@@ -3,7 +3,7 @@
 import pytest
 
 from tests.model.manifests import thing
-from tests.model.reach import cluster, gateway, listener, route, shop
+from tests.model.reach import API, cluster, gateway, listener, route, shop
 
 
 def rule(action, *ranges, **principal):
@@ -66,3 +66,43 @@ def test_a_merge_keeps_what_the_route_does_not_set(of_gateway, of_route, expecte
     own = policy(of_route)
     own["spec"]["mergeType"] = "StrategicMerge"
     assert shop(cluster(gateway(), route(), policy(of_gateway, "Gateway", "edge/main"), own)).zone == expected
+
+
+ONLY_LAN = policy({"rules": [LAN]}, "Gateway", "edge/main")
+IN_SET = (
+    gateway(),
+    thing(API, "ListenerSet", "edge/extra", {"parentRef": {"name": "main"}, "listeners": [listener()]}),
+    route(kind="ListenerSet", name="extra"),
+)
+REFUSED = {"status": {"ancestors": [{"conditions": [{"type": "Accepted", "status": "False"}]}]}}
+ACROSS = {"targetSelectors": [{"kind": "HTTPRoute", "matchLabels": {"tier": "web"}, "namespaces": {"from": "All"}}]}
+RIVAL = policy(None, "Gateway", "edge/main") | {"metadata": {"namespace": "edge", "name": "rival"}}
+IN_EFFECT = {
+    "the Gateway's, for a ListenerSet": ("network", *IN_SET, ONLY_LAN),
+    "the ListenerSet's own": ("internet", *IN_SET, ONLY_LAN, policy(None, "ListenerSet", "edge/extra")),
+    "not a listener's namesake": ("internet", *IN_SET, policy({"rules": [LAN]}, "Gateway", "edge/main", "https")),
+    "an invalid one of the route": ("unknown", gateway(), route(), ONLY_LAN, policy(None) | REFUSED),
+    "either of two": ("unknown", gateway(), route(), ONLY_LAN, RIVAL),
+    "the accepted one of two": ("network", gateway(), route(), RIVAL | REFUSED, ONLY_LAN),
+    "one from another namespace": (
+        "unknown",
+        gateway(),
+        route(),
+        ONLY_LAN,
+        thing("gateway.envoyproxy.io/v1alpha1", "SecurityPolicy", "edge/cors", ACROSS),
+    ),
+    "the Gateway's, for TCP": ("unknown", gateway(listener("tcp", 22)), route("TCPRoute"), ONLY_LAN),
+    "none at another product": (
+        "internet",
+        gateway(),
+        thing(API, "GatewayClass", "/envoy", {"controllerName": "io.cilium/gateway-controller"}),
+        route(),
+        ONLY_LAN,
+    ),
+}
+
+
+@pytest.mark.parametrize("name", IN_EFFECT)
+def test_only_the_policy_in_effect_makes_a_route_private(name):
+    expected, *objects = IN_EFFECT[name]
+    assert shop(cluster(*objects)).zone == expected

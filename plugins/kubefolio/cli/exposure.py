@@ -22,13 +22,14 @@ from kubefolio.model.applications import Application, applications
 from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.suggestions import name_exactly, suggest_option
 from kubefolio.model.verdict import NotKnown
-from kubefolio.model.zones import locate, state_exposure, survey_of
+from kubefolio.model.zones import has_only_git, locate, state_exposure, survey_of
 
 MAX_NAMED = 8
 _MAX_CHOICES = 80
 """With more hosts, only entrances are listed."""
 _NUMBERS = re.compile(r"(?P<first>[0-9]{1,6})(-(?P<last>[0-9]{1,6}))?")
 _STRAIGHT = "If a tunnel leads straight to a Service, write service/NAMESPACE/NAME"
+_FORWARDED = "A port that your router forwards opens every host behind it: choose its entrance."
 _ANSWER_FILE = "tried-exposure.json"
 
 
@@ -91,8 +92,7 @@ def _write_question(facts: FactSet, choices: Mapping[str, str]) -> Iterator[str]
         yield f"{number:4}  {entry:{width}}  {names}"
     yield ""
     yield "Answer as in 1 3-5, *.example.com, all or none. The rest counts as private. Enter skips this."
-    if survey_of(facts).tunnels.hidden:
-        yield _STRAIGHT
+    yield _STRAIGHT if survey_of(facts).tunnels.hidden else _FORWARDED
 
 
 def _list_choices(facts: FactSet) -> dict[str, str]:
@@ -202,7 +202,9 @@ def _list_unsettled(facts: FactSet) -> dict[Application, NotKnown]:
 def _summarise(facts: FactSet) -> str:
     reasons = Counter(verdict.reason.missing for verdict in _list_unsettled(facts).values())
     reason, _ = reasons.most_common(1)[0]
-    return f"not known for {count(reasons.total(), 'application')}: {reason}."
+    unknown = sum(application.zone == "unknown" for application in _list_applications(facts))
+    total = reasons.total() if has_only_git(facts) else unknown  # as on the map, which sets those without a route apart
+    return f"not known for {count(total, 'application')}: {reason}."
 
 
 def _list_unknown_ways(facts: FactSet) -> list[Way]:

@@ -25,6 +25,7 @@ __all__ = [
     "Backend",
     "DeclaredForwarder",
     "DeclaredNetwork",
+    "DeclaredTraefik",
     "Gateway",
     "GatewayClass",
     "GatewayListener",
@@ -169,6 +170,10 @@ class Route(Tracked, frozen=True):
     funnel: Public[bool | None] = None
     has_address: Public[bool | None] = None
     """Of an Ingress; None for other routes, and if it wasn't recorded."""
+    host_aliases: Private[tuple[Untrusted, ...]] = ()
+    """Further names for its hosts, which only ingress-nginx heeds."""
+    redirects: Private[bool | None] = None
+    """Whether ingress-nginx answers every request with a redirect."""
 
     def list_served(self) -> Iterator[tuple[tuple[str, str], tuple[str, ...]]]:
         """Yield namespace and name of each Service that it leads to, with the hosts that lead there."""
@@ -184,6 +189,13 @@ class DeclaredForwarder(msgspec.Struct, frozen=True):
     """Empty for whatever a chart runs."""
     namespace: Private[Untrusted]
     has_replicas: Public[bool]
+
+
+class DeclaredTraefik(msgspec.Struct, frozen=True):
+    """A Traefik in Git."""
+
+    classes: Private[tuple[Untrusted, ...]]
+    """Of the Ingresses, IngressRoutes and Gateways that it takes."""
 
 
 class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -203,6 +215,7 @@ class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):
     eks_target_group_bindings: Private[tuple[TargetGroupBinding, ...]] = ()
     tcp_middlewares: Private[tuple[Middleware, ...]] = ()
     forwarders: Private[tuple[DeclaredForwarder, ...]] = ()
+    traefiks: Private[tuple[DeclaredTraefik, ...]] = ()
 
 
 class NetworkPolicy(Tracked, frozen=True):

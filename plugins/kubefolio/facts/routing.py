@@ -105,6 +105,7 @@ class TargetSelector(msgspec.Struct, frozen=True):
 
     kind: Public[Untrusted]
     selector: Public[Selector]
+    crosses_namespaces: Private[bool | None] = None
 
 
 class SecurityPolicy(msgspec.Struct, frozen=True):

@@ -10,7 +10,7 @@ from kubefolio.facts.exposure import Backend, Clients, EntranceKind, Hop, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
-from kubefolio.facts.network import Route, Service
+from kubefolio.facts.network import ListenerSet, Route, Service
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations.decode import Text
 
@@ -19,6 +19,10 @@ WEB = frozenset({"web", "websecure"})
 """The ports for HTTP and HTTPS, as Traefik's chart names them."""
 _CONTROLLER = re.compile(r"traefik|ingress-nginx|(nginx|haproxy|kubernetes|cilium|istio)-ingress|kong.*-proxy")
 _SIDE_SERVICE = re.compile(r"admission|metrics|dashboard|backend|webhook|auth|bouncer")
+_PRODUCT = re.compile(
+    r"traefik|nginx(\.org)?|cilium|haproxy|kong|istio|tailscale|cloudflare|contour|envoy|caddy|apisix|pomerium|ngrok"
+    r"|\b(gce|alb)\b"
+)
 
 
 @dataclass(frozen=True, eq=False)
@@ -42,6 +46,8 @@ class Entrance:
     """Kind and name of what else the same port is called."""
     is_exact: bool = False
     """Whether it's one port of a known controller: behind its one Service, or else on the nodes."""
+    product: str = ""
+    """As `name_product` calls its controller; empty if that isn't recognised."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -59,6 +65,8 @@ class Attachment:
     """Ports of the controller that serve it, by name. Routes at one port share its fate."""
     doubt: Missing | None = None
     """Why the controller may not serve it."""
+    listener_set: ListenerSet | None = None
+    """What has its listeners, if the Gateway doesn't."""
 
 
 @dataclass(frozen=True)
@@ -103,6 +111,14 @@ class Forwarder:
 def hop(kind: str, fact: Namespaced) -> Hop:
     """Return an object as a part of a way."""
     return Hop(fact.namespace, fact.name, Text(kind))
+
+
+def name_product(controller: str, class_name: str, services: Iterable[Service] = ()) -> str:
+    """Return the software behind a class, such as `traefik`. Others imitate ingress-nginx, so `nginx` counts last."""
+    matches = [_PRODUCT.match(service.name) for service in services]
+    matches += map(_PRODUCT.search, (controller, class_name))
+    products = [match[0] for match in matches if match]
+    return min(products, key=lambda product: product == "nginx", default="")
 
 
 def list_rules(route: Route) -> tuple[RouteRule, ...]:

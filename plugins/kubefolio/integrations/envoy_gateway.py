@@ -4,10 +4,11 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from ipaddress import IPv4Network, IPv6Network, collapse_addresses, ip_network
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Clients
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.facts.network import Gateway, Route
+from kubefolio.facts.network import Gateway, ListenerSet, Route
 from kubefolio.facts.routing import ParentRef, SecurityPolicy, TargetSelector
 from kubefolio.integrations.addresses import classify_clients
 from kubefolio.integrations.base import Integration
@@ -18,7 +19,11 @@ from kubefolio.integrations.listeners import index_gateways
 from kubefolio.integrations.routes import BASIC_AUTH, NAMESPACE, NamedWire, name_external_auth, read_status
 
 _Network = IPv4Network | IPv6Network
+_HTTP_KINDS = ("HTTPRoute", "GRPCRoute")
+_ROUTE_KINDS = (*_HTTP_KINDS, "TCPRoute", "TLSRoute")
 _EVERYBODY = ("0.0.0.0/0", "::/0")
+_MAY_APPLY = Missing("a SecurityPolicy may apply to it, but is invalid, contested or needs a grant", "undecidable")
+_BY_VERSION = Missing("only some versions of Envoy Gateway apply a Gateway's allow list to TCP", "undecidable")
 _MAX_BLOCKED_SHARE = 1 / 256
 """A block list of up to a /8 of public addresses leaves a route open to the internet."""
 
@@ -29,12 +34,18 @@ class _TargetWire(Wire):
     section_name: str = ""
 
 
+class _NamespacesWire(Wire, rename={"scope": "from"}):
+    scope: str = "Same"
+
+
 class _TargetSelectorWire(SelectorWire):
     kind: str = ""
+    namespaces: _NamespacesWire | None = None
 
 
 class _JwtWire(Wire):
     optional: bool = False
+    fail_open: bool = False
 
 
 class _AuthServiceWire(Wire):
@@ -44,6 +55,7 @@ class _AuthServiceWire(Wire):
 class _ExternalAuthWire(Wire):
     http: _AuthServiceWire | None = None
     grpc: _AuthServiceWire | None = None
+    fail_open: bool = False
 
 
 class _PrincipalWire(Wire, rename={"ranges": "clientCIDRs", "places": "clientIPGeoLocations", "cert": "clientCert"}):
@@ -77,7 +89,12 @@ def _read_targets(
 
 
 def _read_selectors(selectors: list[_TargetSelectorWire] | None) -> tuple[TargetSelector, ...]:
-    return tuple(TargetSelector(Text(wire.kind), selector(wire)) for wire in selectors or ())
+    return tuple(map(_read_selector, selectors or ()))
+
+
+def _read_selector(wire: _TargetSelectorWire) -> TargetSelector:
+    scope = (wire.namespaces or _NamespacesWire()).scope
+    return TargetSelector(Text(wire.kind), selector(wire), crosses_namespaces=scope != "Same")
 
 
 def _read_sign_in(
@@ -87,9 +104,9 @@ def _read_sign_in(
         return "OIDC"
     if basic:
         return BASIC_AUTH
-    if jwt and not jwt.optional:
+    if jwt and not (jwt.optional or jwt.fail_open):
         return "JWT"
-    if external and (service := external.http or external.grpc):
+    if external and not external.fail_open and (service := external.http or external.grpc):
         return name_external_auth(" ".join(backend.name for backend in service.backend_refs or ()))
     return ""
 
@@ -170,19 +187,53 @@ def _is_refused(conditions: list[ConditionWire]) -> bool:
 def list_guards(facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield the policies in effect: a route's replaces its listener's, which replaces the Gateway's."""
     route = attachment.route
-    if attachment.entrance.is_exact or route.kind not in ("HTTPRoute", "GRPCRoute", "TCPRoute"):
+    entrance = attachment.entrance
+    if entrance.is_exact or entrance.product not in ("", "envoy") or route.kind not in _ROUTE_KINDS:
         return
+    gateway = index_gateways(facts).get(entrance.name)
     if unread := facts.security_policies.gap(route.namespace):
         yield Guard(unread=unread)
-    of_route = _find_policies(facts, route.kind, route)
-    if of_rules := [policy for section, policy in of_route.items() if section]:
-        if all(policy.clients != "any" for policy in of_rules):  # whether it has other rules isn't read
-            yield Guard(clients="listed")
         return
-    gateway = index_gateways(facts).get(attachment.entrance.name)
+    if gateway and (unread := facts.security_policies.gap(gateway.namespace)):
+        yield Guard(unread=unread)
+    try:
+        yield _find_guard(facts, attachment, gateway)
+    except _UnclearError:
+        yield Guard(unread=_MAY_APPLY)
+
+
+class _UnclearError(Exception):
+    """It can't be told which policy is in effect, or what it does."""
+
+
+def _find_guard(facts: FactSet, attachment: Attachment, gateway: Gateway | None) -> Guard:
+    route = attachment.route
+    of_route = _find_policies(facts, route.kind, route)
+    if of_rules := [_choose(rivals) for section, rivals in of_route.items() if section]:
+        is_restricted = all(policy and policy.clients != "any" for policy in of_rules)
+        return Guard(clients="listed" if is_restricted else "any")  # whether it has other rules isn't read
+    own = _choose(of_route.get("", ()))
+    if own and not own.is_merged:
+        return _combine(own, None)
     of_gateway = _find_policies(facts, "Gateway", gateway) if gateway else {}
-    inherited = (of_gateway.get(listener) or of_gateway.get("") for listener in attachment.listeners or ("",))
-    yield _find_weakest([_combine(of_route.get(""), shared) for shared in inherited])
+    listener_set = attachment.listener_set
+    of_parent = _find_policies(facts, "ListenerSet", listener_set) if listener_set else of_gateway
+    guards = []
+    for listener in attachment.listeners or ("",):
+        rivals = of_parent.get(listener) or of_parent.get("") or of_gateway.get("", ())
+        guards.append(_combine(own, _choose(rivals)))
+    weakest = _find_weakest(guards)
+    if route.kind in _HTTP_KINDS:
+        return weakest
+    return Guard(clients=weakest.clients) if own or weakest.clients == "any" else Guard(unread=_BY_VERSION)
+
+
+def _choose(rivals: Sequence[SecurityPolicy]) -> SecurityPolicy | None:
+    """Return the policy in effect. The oldest wins, which only a status tells; an invalid one may answer 500."""
+    accepted = [policy for policy in rivals if not policy.is_refused]
+    if rivals and len({(policy.sign_in, policy.clients) for policy in accepted}) != 1:
+        raise _UnclearError
+    return next(iter(accepted), None)
 
 
 def _combine(own: SecurityPolicy | None, shared: SecurityPolicy | None) -> Guard:
@@ -204,16 +255,24 @@ def _find_weakest(policies: Sequence[Guard]) -> Guard:
     return Guard(methods.pop() if len(methods) == 1 else "", widest.clients)
 
 
-def _find_policies(facts: FactSet, kind: str, target: Route | Gateway) -> dict[str, SecurityPolicy]:
-    """Return the policies of an object by section; that for all of it has none."""
-    by_section: dict[str, SecurityPolicy] = {}
+def _find_policies(
+    facts: FactSet, kind: str, target: Route | Gateway | ListenerSet
+) -> Mapping[str, Sequence[SecurityPolicy]]:
+    """Return the policies of an object by section; those for all of it have none."""
+    by_section = defaultdict[str, list[SecurityPolicy]](list)
     for policy in _index_policies(facts).get(target.namespace, ()):
         for reference in policy.targets:
             if (reference.kind, reference.name) == (kind, target.name):
-                by_section.setdefault(reference.section, policy)
-        for choice in policy.selectors:
-            if choice.kind == kind and choice.selector.selects(dict(target.labels)):
-                by_section.setdefault("", policy)
+                by_section[reference.section].append(policy)
+    for policy, choice in _list_selectors(facts):
+        if choice.kind != kind or not (choice.crosses_namespaces or policy.namespace == target.namespace):
+            continue
+        if isinstance(target, ListenerSet):  # its labels aren't read
+            raise _UnclearError
+        if choice.selector.selects(dict(target.labels)):
+            if choice.crosses_namespaces:
+                raise _UnclearError
+            by_section[""].append(policy)
     return by_section
 
 
@@ -221,14 +280,18 @@ def _find_policies(facts: FactSet, kind: str, target: Route | Gateway) -> dict[s
 def _index_policies(facts: FactSet) -> Mapping[str, list[SecurityPolicy]]:
     by_namespace = defaultdict[str, list[SecurityPolicy]](list)
     for policy in seen(facts.security_policies):
-        if not policy.is_refused:
-            by_namespace[policy.namespace].append(policy)
+        by_namespace[policy.namespace].append(policy)
     return by_namespace
+
+
+@once
+def _list_selectors(facts: FactSet) -> list[tuple[SecurityPolicy, TargetSelector]]:
+    return [(policy, choice) for policy in seen(facts.security_policies) for choice in policy.selectors]
 
 
 INTEGRATION = Integration(
     name="Envoy Gateway",
-    understood="Sign-in and allow lists in the SecurityPolicy of a route, a listener or a Gateway.",
+    understood="Sign-in and allow lists in the SecurityPolicy of a route, a listener, a ListenerSet or a Gateway.",
     kinds=(
         Kind(
             "security_policies",

@@ -1,23 +1,30 @@
-"""ingress-nginx: sign-in and allow lists in the annotations of an Ingress."""
+"""ingress-nginx: aliases, sign-in and allow lists in the annotations of an Ingress."""
 
 import re
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+
+from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.exposure import Clients
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.exposure import Backend, Clients
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.merge import seen
+from kubefolio.facts.network import Route
+from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations import aws_load_balancer
 from kubefolio.integrations.addresses import classify_clients, split_list
 from kubefolio.integrations.base import Integration
-from kubefolio.integrations.decode import convert
-from kubefolio.integrations.entrances import Attachment, Guard
+from kubefolio.integrations.decode import Text, convert
+from kubefolio.integrations.entrances import Attachment, Entrance, Guard, find_controllers, list_rules
 from kubefolio.integrations.routes import BASIC_AUTH, name_external_auth
 
 _ANNOTATION = "metadata.annotations[nginx.ingress.kubernetes.io/{}]"
-_OTHER_CONTROLLERS = ("traefik", "cilium", "haproxy", "kong", "istio", "tailscale", "cloudflare", "gce", "contour")
-"""They ignore these annotations, which often stay behind after a migration."""
 _DENIES_ALL = re.compile(r"\bdeny\s+all\b|\$remote_addr\s+!|0\.0\.0\.0/[01]\b")
 _DENIALS = ("denylist-source-range", "configuration-snippet", "server-snippet")
+_REDIRECTS = tuple(map(_ANNOTATION.format, ("permanent-redirect", "temporal-redirect")))
+_STREAM_PORT = re.compile(r"(.+-)?[0-9]+-(tcp|udp)")
+"""How its chart names the ports for `tcp` and `udp`."""
 _BYPASSES = tuple(map(_ANNOTATION.format, ("ssl-passthrough", "canary")))
 """With one of these, the Ingress's own allow list and sign-in may not apply."""
 _IMITATED = Missing("Traefik serves it in place of ingress-nginx, and may ignore its allow list", "undecidable")
@@ -60,20 +67,65 @@ CLIENT_PATHS = _BYPASSES + tuple(
 )
 
 
+def _read_aliases(annotation: str | None) -> tuple[Text, ...]:
+    return tuple(map(Text, (annotation or "").replace(",", " ").split()))
+
+
+HOST_ALIASES = convert(_read_aliases, _ANNOTATION.format("server-alias"))
+REDIRECTS = convert(lambda *urls: any(urls), *_REDIRECTS, types=[str, str])
+
+
+def may_run(entrance: Entrance) -> bool:
+    """Return whether an entrance may be ingress-nginx. Its annotations often stay behind after a migration."""
+    is_other = entrance.is_exact or aws_load_balancer.is_own_class(entrance.class_name)
+    return not is_other and entrance.product in ("", "nginx")
+
+
+def add_aliases(facts: FactSet, ingress: Route) -> Iterator[RouteRule]:
+    """Yield the rules of an Ingress with all names of their hosts. An alias counts for every Ingress with the host."""
+    for rule in list_rules(ingress):
+        aliases: list[Text] = []
+        for host in rule.hosts:
+            aliases += _index_aliases(facts).get((ingress.parents, host), ())
+        patterns = [alias for alias in aliases if alias.startswith("~") or alias.endswith("*")]
+        hosts = (*rule.hosts, *(alias for alias in aliases if alias not in patterns))
+        yield replace(rule, hosts=tuple(dict.fromkeys(hosts)))
+        if patterns:
+            yield replace(rule, hosts=(), has_host_pattern=True)
+
+
+@once
+def _index_aliases(facts: FactSet) -> Mapping[object, list[Text]]:
+    by_server = defaultdict[object, list[Text]](list)
+    for ingress in seen(facts.ingresses):
+        for host in ingress.hosts:
+            by_server[ingress.parents, host] += ingress.host_aliases
+    return by_server
+
+
+@once
+def list_stream_targets(facts: FactSet) -> set[Backend]:
+    """Return the Services with a port that it opens for TCP or UDP. Only its ConfigMap tells which one gets it."""
+    controllers = [service for service in find_controllers(facts, "nginx") if service.type != "ClusterIP"]
+    numbers: set[int] = set()
+    for controller in controllers:
+        numbers.update(port.port for port in controller.ports if _STREAM_PORT.fullmatch(port.name))
+    targets = (service for service in seen(facts.services) if any(port.port in numbers for port in service.ports))
+    return {Backend(service.namespace, service.name) for service in targets if service not in controllers}
+
+
 def list_guards(_facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield what the annotations of an Ingress put in front of it."""
-    if attachment.entrance.is_exact or aws_load_balancer.is_own_class(attachment.entrance.class_name):
-        return
     route = attachment.route
-    names = [attachment.entrance.class_name, *(service.name for service in attachment.entrance.services)]
-    if route.kind == "Ingress" and not any(name.startswith(_OTHER_CONTROLLERS) for name in names):
+    entrance = attachment.entrance
+    if route.kind == "Ingress" and may_run(entrance):
         yield Guard(route.sign_in, route.clients or "any")
-    elif "nginx" in attachment.entrance.class_name and route.clients in ("private", "listed"):
+    elif entrance.product == "traefik" and "nginx" in entrance.class_name and route.clients in ("private", "listed"):
         yield Guard(unread=_IMITATED)
 
 
 INTEGRATION = Integration(
     name="ingress-nginx",
-    understood="Sign-in and allow lists in annotations, but not its ConfigMaps, such as that for TCP services.",
+    understood="Aliases, sign-in and allow lists in annotations, but not its ConfigMaps.",
     list_guards=list_guards,
 )

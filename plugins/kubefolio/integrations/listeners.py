@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 
 from msgspec import structs
@@ -27,13 +28,17 @@ from kubefolio.integrations.entrances import (
     hop,
     is_controller_of,
     list_rules,
+    name_product,
 )
+from kubefolio.integrations.traefik.assumed import list_class_aliases, name_class
 from kubefolio.integrations.traefik.routers import serve_at_gateway
 
 IN_MESH = Missing("the route only applies inside the mesh", "absent")
 REFUSED = Missing("the route wasn't accepted", "absent")
 NO_LISTENER = Missing("no listener of the gateway allows the route", "absent")
 NO_GATEWAY = Missing("the gateway that its route names is not there", "absent")
+MERGED_CLASS = "gateway.envoyproxy.io/owning-gatewayclass"
+"""The label of a Service that Envoy Gateway makes for all Gateways of a class."""
 _PORT_NAMES = {80: "web", 8000: "web", 443: "websecure", 8443: "websecure"}
 _PROTOCOLS = {
     "HTTPRoute": ("HTTP", "HTTPS"),
@@ -59,10 +64,11 @@ def _index_listener_sets(facts: FactSet) -> Mapping[str, ListenerSet]:
 @once
 def _index_entrances(facts: FactSet) -> Mapping[str, Entrance]:
     entrances = {}
+    controllers: dict[str, str] = {entry.name: entry.controller for entry in seen(facts.gateway_classes)}
     for name, gateway in index_gateways(facts).items():
         if gateway.is_waypoint:
             continue
-        class_name = gateway.class_name if isinstance(gateway.class_name, str) else ""
+        class_name = name_class(facts, gateway.class_name) if isinstance(gateway.class_name, str) else ""
         addresses = gateway.addresses or gateway.requested_addresses
         ports = WEB_PORTS.union(listener.port for listener in gateway.listeners)
         services = tuple(service for service in seen(facts.services) if _is_made_for(service, gateway))
@@ -78,6 +84,8 @@ def _index_entrances(facts: FactSet) -> Mapping[str, Entrance]:
             could_have=partial(_is_named_after, name),
             class_name=class_name,
             dns_targets=gateway.dns_targets,
+            aliases=list_class_aliases(facts, class_name),
+            product=name_product(controllers.get(class_name, ""), "envoy" if class_name == "eg" else class_name),
         )
     return entrances
 
@@ -86,8 +94,8 @@ def _is_made_for(service: Service, gateway: Gateway) -> bool:
     labels: dict[str, str] = dict(service.labels)
     if labels.get("gateway.envoyproxy.io/owning-gateway-name") == gateway.name:
         return labels.get("gateway.envoyproxy.io/owning-gateway-namespace") == gateway.namespace
-    merged_class = labels.get("gateway.envoyproxy.io/owning-gatewayclass")
-    if merged_class and "gateway.envoyproxy.io/owning-gateway-name" not in labels:  # one proxy for the whole class
+    merged_class = labels.get(MERGED_CLASS)
+    if merged_class and "gateway.envoyproxy.io/owning-gateway-name" not in labels:
         return merged_class == gateway.class_name
     if service.namespace != gateway.namespace:
         return False
@@ -156,6 +164,8 @@ def _attach(facts: FactSet, route: Route, parent: ParentRef) -> Sequence[Attachm
     attachments = attach_to_listeners(route, route.hosts, entrance, listeners, offered)
     if not attachments and parent.accepted:  # the controller knows better
         return [Attachment(route, rule, entrance, route.tls or None) for rule in list_rules(route)]
+    if listener_set:
+        attachments = [replace(attachment, listener_set=listener_set) for attachment in attachments]
     return attachments or [Detachment(route, NO_LISTENER)]
 
 

@@ -16,6 +16,8 @@ ROUTE: dict[str, str | Conversion] = {
     **dict.fromkeys(
         ("ways", "parent_refs", "rules", "labels", "dns_targets", "delegates", "entry_points"), constant(())
     ),
+    "host_aliases": constant(()),
+    "redirects": constant(None),
     "class_name": constant(""),
     "sign_in": constant(""),
     "clients": constant(None),

@@ -64,6 +64,20 @@ REDIRECT = (
     ingress_route("https", entry_point="web"),
 )
 NGINX = balancer("nginx/ingress-nginx", PUBLIC, ports={"http": 80})
+LAN_FOR_NGINX = {"nginx.ingress.kubernetes.io/whitelist-source-range": HOME}
+LAN_FOR_TRAEFIK = {"traefik.ingress.kubernetes.io/router.middlewares": "shop-lan@kubernetescrd"}
+
+
+def ingress_class(name, controller="k8s.io/ingress-nginx"):
+    return thing("networking.k8s.io/v1", "IngressClass", f"/{name}", {"controller": controller})
+
+
+def two_nginx(second_controller):
+    classes = ingress_class("nginx"), ingress_class("lan", second_controller)
+    second = balancer("lan/ingress-nginx", HOME, ports={"http": 80})
+    return *classes, NGINX, second, ingress(place="blog/blog"), ingress("lan", HOME)
+
+
 PATHS = {
     "served": ("internet", *running(), ingress_route()),
     "no replicas": ("inside", *running(replicas=0), ingress_route()),
@@ -117,6 +131,26 @@ PATHS = {
     ),
     "passed over by nginx": ("unknown", NGINX, ingress(place="blog/blog"), ingress(address="")),
     "nginx's snippet": ("unknown", ingress(annotations={"nginx.ingress.kubernetes.io/server-snippet": "deny all;"})),
+    "nginx's redirect": ("inside", ingress(annotations={"nginx.ingress.kubernetes.io/permanent-redirect": "/a"})),
+    "two nginx with one controller name": ("unknown", *two_nginx("k8s.io/ingress-nginx")),
+    "two nginx with their own": ("network", *two_nginx("k8s.io/lan")),
+    "nginx's port for TCP": ("unknown", WITH_PORT, balancer("nginx/ingress-nginx", PUBLIC, ports={"80-tcp": 80})),
+    "nginx's allow list in F5's": (
+        "internet",
+        ingress_class("nginx", "nginx.org/ingress-controller"),
+        ingress(annotations=LAN_FOR_NGINX),
+    ),
+    "nginx's allow list in HAProxy": (
+        "internet",
+        ingress_class("edge", "haproxy.org/ingress-controller"),
+        ingress("edge", annotations=LAN_FOR_NGINX),
+    ),
+    "Traefik's allow list in nginx": (
+        "internet",
+        ingress_class("edge"),
+        LAN_ONLY,
+        ingress("edge", annotations=LAN_FOR_TRAEFIK),
+    ),
     "right port in Envoy": ("internet", gateway(), *route_to(80)),
     "wrong port in Envoy": ("inside", gateway(), *route_to(8080)),
     "Envoy's second Service": (
@@ -147,6 +181,35 @@ def test_a_path_has_its_zone(name):
 )
 def test_any_name_opens_a_port_and_no_other_closes_it(controller, served, names):
     assert shop(cluster(TUNNEL, *controller, served, internet=names[:1], network=names[1:])).zone == "internet"
+
+
+@pytest.mark.parametrize(
+    ("class_name", "alias", "expected"),
+    [
+        ("nginx", "a.example.org,buy.example.org", "internet"),
+        ("nginx", "*.example.org", "internet"),
+        ("nginx", "~^buy", "unknown"),
+        ("nginx", "a.example.org", "network"),
+        ("cilium", "buy.example.org", "network"),
+    ],
+)
+@pytest.mark.parametrize("place", ["shop/shop", "blog/blog"], ids=["own", "of another Ingress"])
+def test_an_alias_is_a_name_for_the_whole_host(class_name, alias, expected, place):
+    aliased = ingress(class_name, HOME, {"nginx.ingress.kubernetes.io/server-alias": alias}, f"{place}-alias")
+    objects = [aliased] if place == "shop/shop" else [aliased, ingress(class_name, HOME)]
+    controller = balancer(f"edge/{class_name}-ingress", HOME, ports={"https": 443})
+    rules = [{"hostname": "buy.example.org", "service": f"https://{HOME}"}]
+    facts = cluster(controller, *objects, rules=rules)
+    assert shop(facts).zone == expected
+    assert b"example.org" not in encode_snapshot(public(facts, names=OPEN))
+
+
+def test_the_owner_learns_what_lies_in_another_namespace():
+    foreign = ingress_route()
+    foreign["spec"]["routes"][0]["middlewares"] = [{"name": "auth", "namespace": "traefik"}]
+    middleware = thing("traefik.io/v1alpha1", "Middleware", "traefik/auth", {})
+    (finding,) = list_rejections(cluster(*running(), middleware, foreign))
+    assert finding.text.startswith("Not served: IngressRoute shop/shop (Middleware traefik/auth)\n")
 
 
 def test_gateways_of_one_proxy_are_one_entrance():

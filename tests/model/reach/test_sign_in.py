@@ -14,6 +14,7 @@ from tests.model.reach import (
     gateway,
     ingress,
     ingress_route,
+    listener,
     route,
     shop,
     traefik,
@@ -23,6 +24,7 @@ from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 
 AUTH_URL = {"nginx.ingress.kubernetes.io/auth-url": "https://planted-idp.example.org/verify"}
+AUTHELIA = {"http": {"backendRefs": [{"name": "authelia"}]}}
 ON_GATEWAY = [{"kind": "Gateway", "name": "main"}]
 ON_ROUTE = [{"kind": "HTTPRoute", "name": "shop"}]
 CHAIN = traefik("Middleware", "chain", {"chain": {"middlewares": [{"name": "auth"}, {"name": "chain"}]}})
@@ -48,6 +50,10 @@ FOR_ALL = policy("edge/all", targetRefs=ON_GATEWAY, oidc={})
         ([route(), policy(targetRefs=ON_ROUTE, oidc={}, accepted="False")], ""),
         ([route(), policy(targetRefs=ON_ROUTE, jwt={"optional": True})], ""),
         ([route(), policy(targetSelectors=[{"kind": "HTTPRoute", "matchLabels": {"tier": "web"}}], jwt={})], "JWT"),
+        ([route(), policy(targetRefs=ON_ROUTE, jwt={"failOpen": True})], ""),
+        ([route(), policy(targetRefs=ON_ROUTE, extAuth=AUTHELIA)], "Authentication service"),
+        ([route(), policy(targetRefs=ON_ROUTE, extAuth=AUTHELIA | {"failOpen": True})], ""),
+        ([route("TCPRoute"), gateway(listener("tcp", 22)), FOR_ALL], ""),
         ([ingress(annotations=AUTH_URL)], "Authentication service"),
         ([ingress("traefik", annotations=AUTH_URL)], ""),
         ([ingress_route("chain"), CHAIN, forward_auth("http://authelia")], "Authentication service"),

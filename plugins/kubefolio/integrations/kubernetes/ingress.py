@@ -1,7 +1,7 @@
 """Which controller serves an Ingress, and where an ExternalName Service leads."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import chain
 
 from kubefolio.facts.base import Missing
@@ -9,7 +9,7 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service
-from kubefolio.integrations import cloudflare_tunnel, tailscale
+from kubefolio.integrations import cloudflare_tunnel, ingress_nginx, tailscale
 from kubefolio.integrations.addresses import find_service
 from kubefolio.integrations.backends import drop_wrong_ports
 from kubefolio.integrations.entrances import (
@@ -21,13 +21,22 @@ from kubefolio.integrations.entrances import (
     find_listening,
     is_controller_of,
     list_rules,
+    name_product,
 )
-from kubefolio.integrations.traefik.assumed import attach_ingress, may_add_tls
+from kubefolio.integrations.traefik.assumed import (
+    attach_ingress,
+    list_class_aliases,
+    may_add_tls,
+    name_class,
+    takes_classless,
+)
 from kubefolio.integrations.traefik.instances import list_instances
 from kubefolio.integrations.traefik.routers import serve_ingress
 
 _NO_STATUS = Missing("its controller has given an address to other Ingresses, but not to this one", "undecidable")
 _NO_CLASS = Missing("its Ingress has neither an address nor a class that exists", "undecidable")
+_ONLY_REDIRECTS = Missing("the route only redirects to another address", "absent")
+_TWIN = Missing("its IngressClass has the same controller as another, so both may serve it", "undecidable")
 _KNOWN_TLS = re.compile(r"\b(nginx|cilium|istio|contour|alb|gce)\b")
 """Controllers whose ways to turn on TLS are all read."""
 
@@ -46,6 +55,9 @@ def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
         yield from by_traefik
         if by_traefik and not _has_second_controller(facts, ingress):
             continue
+        if ingress.redirects and entrance.product == "nginx":
+            yield Detachment(ingress, _ONLY_REDIRECTS, is_mistake=False)
+            continue
         for attachment in _attach(facts, ingress, entrance):
             yield from drop_wrong_ports(facts, attachment)
 
@@ -60,14 +72,18 @@ def _has_second_controller(facts: FactSet, ingress: Route) -> bool:
 
 def _attach(facts: FactSet, ingress: Route, entrance: Entrance) -> Iterator[Attachment]:
     is_traefiks = "traefik" in entrance.class_name or may_add_tls(entrance)
-    names_entry_points = ingress.entry_points and "nginx" not in entrance.class_name
+    may_be_traefik = entrance.product in ("", "traefik") and "nginx" not in entrance.class_name
+    names_entry_points = ingress.entry_points and may_be_traefik
     knows_traefik = list_instances(facts) is not None and not facts.ingress_classes.gap()
     if (is_traefiks or names_entry_points) and not entrance.zone and not knows_traefik:
         yield from attach_ingress(facts, ingress, entrance)
         return
     doubt = None if ingress.addresses or entrance.zone else _explain_missing_address(facts, entrance)
-    for rule in list_rules(ingress):
+    rules = ingress_nginx.add_aliases(facts, ingress) if ingress_nginx.may_run(entrance) else list_rules(ingress)
+    for rule in rules:
         yield Attachment(ingress, rule, entrance, _has_tls(ingress, entrance), doubt=doubt)
+        for twin in _list_twins(facts, entrance):
+            yield Attachment(ingress, rule, twin, _has_tls(ingress, twin), doubt=_TWIN)
 
 
 def _explain_missing_address(facts: FactSet, entrance: Entrance) -> Missing | None:
@@ -93,17 +109,42 @@ def _has_tls(ingress: Route, entrance: Entrance) -> bool | None:
 
 
 def _find_entrance(facts: FactSet, ingress: Route) -> Entrance:
-    class_name = "".join(ingress.parents)
+    written = "".join(ingress.parents)
+    class_name = "traefik" if not written and takes_classless(facts) else name_class(facts, written)
+    services = add_siblings(facts, find_listening(facts, ingress.addresses)) or find_controllers(facts, class_name)
     return Entrance(
         "class",
-        class_name,
+        written,
         addresses=ingress.addresses,
-        services=add_siblings(facts, find_listening(facts, ingress.addresses)) or find_controllers(facts, class_name),
+        services=services,
         could_have=lambda target: is_controller_of(class_name, target.service),
         class_name=class_name,
         scheme=ingress.scheme,
         zone="internet" if class_name == cloudflare_tunnel.INGRESS_CLASS else tailscale.find_zone(ingress),
+        aliases=list_class_aliases(facts, class_name),
+        product=name_product(_index_controllers(facts).get(written, ""), class_name, services),
     )
+
+
+@once
+def _index_controllers(facts: FactSet) -> Mapping[str, str]:
+    return {entry.name: entry.controller for entry in seen(facts.ingress_classes)}
+
+
+def _list_twins(facts: FactSet, entrance: Entrance) -> Iterator[Entrance]:
+    """Yield the other ingress-nginx that take a class. Each goes by `spec.controller`, not by the class's name."""
+    controllers = _index_controllers(facts)
+    if entrance.product == "nginx" and entrance.name in controllers:
+        for other in _list_used_entrances(facts):
+            is_elsewhere = other.name != entrance.name and set(other.services) != set(entrance.services)
+            if is_elsewhere and controllers.get(other.name) == controllers[entrance.name]:
+                yield other
+
+
+@once
+def _list_used_entrances(facts: FactSet) -> list[Entrance]:
+    samples = {(ingress.parents, ingress.addresses): ingress for ingress in seen(facts.ingresses)}
+    return [_find_entrance(facts, ingress) for ingress in samples.values()]
 
 
 def list_relays(facts: FactSet) -> Iterator[tuple[Backend, Backend]]:

@@ -203,6 +203,8 @@ _INGRESS = ROUTE | {
     "dns_targets": external_dns.TARGETS,
     "entry_points": convert(split_list, traefik.ANNOTATION.format("entrypoints"), types=[str]),
     "sign_in": ingress_nginx.SIGN_IN,
+    "host_aliases": ingress_nginx.HOST_ALIASES,
+    "redirects": ingress_nginx.REDIRECTS,
     "clients": convert(_read_ingress_clients, *_CLIENTS, types=[str] * len(_CLIENTS)),
     "class_name": "spec.ingressClassName",
     "labels": LABELS,

@@ -6,7 +6,8 @@ from dataclasses import replace
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.facts.network import Route, Service
+from kubefolio.facts.network import DeclaredTraefik, Route, Service
+from kubefolio.integrations.cloudflare_tunnel import INGRESS_CLASS
 from kubefolio.integrations.entrances import (
     WEB,
     Attachment,
@@ -28,7 +29,7 @@ _IN_FILE = Missing("Traefik's configuration isn't in its arguments, and can't be
 
 def attach_own_route(facts: FactSet, route: Route) -> Iterator[Attachment | Detachment]:
     """Yield each rule of a route at its entry points; a route that names none has all."""
-    controller = _find_controller(facts, route.class_name or "traefik")
+    controller = _find_controller(facts, name_class(facts, route.class_name) or "traefik")
     for name in route.parents or ("",):
         if name in ADMIN_ENTRY_POINTS and controller.services and not _find_ports(controller.services, name):
             yield Detachment(route, NOT_EXPOSED, is_mistake=False)
@@ -43,7 +44,41 @@ def _find_controller(facts: FactSet, class_name: str) -> Entrance:
         services=find_controllers(facts, f"traefik-{class_name}") or find_controllers(facts, "traefik"),
         could_have=lambda target: is_controller_of(class_name, target.service),
         class_name=class_name,
+        aliases=list_class_aliases(facts, class_name),
+        product="traefik",
     )
+
+
+def name_class(facts: FactSet, class_name: str) -> str:
+    """Return `traefik` for every class of the only Traefik in Git, so that they're one controller."""
+    return "traefik" if class_name in _list_own_classes(facts) else class_name
+
+
+def list_class_aliases(facts: FactSet, class_name: str) -> tuple[tuple[str, str], ...]:
+    """Return what else the owner can call the controller of a class."""
+    classes = _list_own_classes(facts)
+    return tuple(("class", name) for name in classes) if class_name in classes else ()
+
+
+@once
+def _list_own_classes(facts: FactSet) -> tuple[str, ...]:
+    if facts.deployments.was_asked:  # Git may be another cluster's too
+        return ()
+    traefiks: set[DeclaredTraefik] = set()
+    for application in seen(facts.declared_applications):
+        traefiks.update(application.network.traefiks if application.network else ())
+    if len(traefiks) > 1:
+        return ()
+    classes = traefiks.pop().classes if traefiks else ("traefik",)
+    return classes if "traefik" in classes else ()
+
+
+@once
+def takes_classless(facts: FactSet) -> bool:
+    """Return whether Git shows no other controller for an Ingress without a class."""
+    named = {"".join(ingress.parents) for ingress in seen(facts.ingresses)} - {"", "tailscale", INGRESS_CLASS}
+    own = _list_own_classes(facts)
+    return bool(own and (named or seen(facts.ingress_routes))) and named.issubset(own)
 
 
 def attach_ingress(facts: FactSet, ingress: Route, controller: Entrance) -> Iterator[Attachment]:
@@ -72,11 +107,11 @@ def _attach(
         other_ports = find_other_ports(_find_ports(services, ""), own_ports)
         entrance = replace(entrance, services=services)
     elif entry_point in ADMIN_ENTRY_POINTS or _find_ports(entrance.services, "websecure"):
-        entrance = Entrance(entrance.kind, entrance.name, class_name=entrance.class_name)
+        entrance = Entrance(entrance.kind, entrance.name, class_name=entrance.class_name, product=entrance.product)
     ports = _list_web_entry_points(facts)
     if entry_point:
         ports = frozenset({entry_point})
-        entrance = replace(entrance, aliases=(("entrypoint", entry_point),))
+        entrance = replace(entrance, aliases=(*entrance.aliases, ("entrypoint", entry_point)))
     for rule in list_rules(route):
         yield Attachment(route, rule, entrance, tls, (entry_point,), other_ports, ports)
 

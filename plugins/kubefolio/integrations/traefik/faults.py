@@ -12,7 +12,7 @@ from kubefolio.facts.routing import Middleware, RouteRule
 from kubefolio.integrations.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
 from kubefolio.integrations.traefik.instances import CRD, INGRESS, Instance, selects, watches
 from kubefolio.integrations.traefik.matchers import SYNTAXES
-from kubefolio.integrations.traefik.middlewares import OF_INGRESS, Chain, choose_reading, has_circle
+from kubefolio.integrations.traefik.middlewares import OF_INGRESS, Chain, choose_reading, find_chain, has_circle
 
 _INVALID_RULE = Missing("the route's rule isn't valid in this version of Traefik", "absent")
 _OTHER_NAMESPACE = Missing("the route refers to another namespace, and Traefik lacks allowCrossNamespace", "absent")
@@ -84,7 +84,7 @@ def _may_use_old_group(facts: FactSet, instance: Instance) -> bool:
 def _check_references(facts: FactSet, instance: Instance, route: Route, rule: RouteRule) -> Iterator[Fault]:
     provider = instance.providers[INGRESS if route.kind == "Ingress" else CRD]
     if rule.crosses_namespaces and not provider.crosses_namespaces:
-        yield Fault(_OTHER_NAMESPACE)
+        yield Fault(_OTHER_NAMESPACE, next(_list_foreign(facts, route, rule), ""))
     for target in rule.targets:
         namespace = target.backend.namespace
         service = index_services(facts).get(target.backend)
@@ -94,6 +94,17 @@ def _check_references(facts: FactSet, instance: Instance, route: Route, rule: Ro
             yield Fault(_EXTERNAL_NAME, service.name)
         elif service and _lacks_port(route, service, target.port):
             yield Fault(NO_PORT, f"{service.name}:{target.port}")
+
+
+def _list_foreign(facts: FactSet, route: Route, rule: RouteRule) -> Iterator[str]:
+    """Yield what a rule names in other namespaces."""
+    chain = find_chain(facts, route, rule.middlewares)
+    for middleware in filter(None, map(chain.get, rule.middlewares)):
+        if middleware.namespace != route.namespace:
+            yield f"Middleware {middleware.namespace}/{middleware.name}"
+    for backend in rule.backends:
+        if backend.namespace != route.namespace:
+            yield f"Service {backend.namespace}/{backend.service}"
 
 
 def _lacks_port(route: Route, service: Service, port: str) -> bool:

@@ -82,7 +82,8 @@ def has_circle(chain: Chain) -> bool:
 
 def list_guards(facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield the middlewares of a rule, with those in their chains."""
-    if "nginx" in attachment.entrance.class_name and not attachment.entrance.is_exact:
+    entrance = attachment.entrance
+    if not entrance.is_exact and ("nginx" in entrance.class_name or entrance.product not in ("", "traefik")):
         return
     if not attachment.rule.is_understood:
         yield Guard(unread=_NOT_UNDERSTOOD)

@@ -1,6 +1,6 @@
 """Who can connect to an address, a Service, an entrance or the nodes."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -10,7 +10,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations import aws_load_balancer, tailscale
+from kubefolio.integrations import aws_load_balancer, ingress_nginx, tailscale
 from kubefolio.integrations.addresses import SCHEMES, zone_of
 from kubefolio.integrations.entrances import Entrance, hop
 from kubefolio.model.selection import selects
@@ -23,6 +23,7 @@ SEVERAL_CONTROLLERS = Missing("more than one controller could serve it", "undeci
 SIDECAR = Missing("Tailscale runs in its pods, and what that serves can't be read", "undecidable")
 MASQUERADED = Missing("ServiceLB can hide the addresses of clients from its allow list", "undecidable")
 TARGET_GROUP = Missing("a TargetGroupBinding puts it behind a load balancer that can't be read", "undecidable")
+_STREAM = Missing("ingress-nginx opens its port, and the ConfigMap for that can't be read", "undecidable")
 CLOSED = Way("inside")
 _SERVICE_LB = "svccontroller.k3s.cattle.io/"
 _PRECEDENCE: tuple[Zone, ...] = ("internet", "unknown", "network", "inside")
@@ -105,9 +106,14 @@ class Ports:
             ways.append(restrict(way, service.clients if is_balanced else None))
         if service.type == "NodePort" or (is_balanced and not ways):  # a pending load balancer has node ports
             ways.append(self.of_nodes)
-        if Backend(service.namespace, service.name) in aws_load_balancer.list_bound_services(self._facts):
-            ways.insert(0, Way("unknown", reason=TARGET_GROUP))  # first, or stating the nodes would settle it
-        return widest(ways)
+        return widest([*self._list_unread_ways(service), *ways])  # first, or stating the nodes would settle them
+
+    def _list_unread_ways(self, service: Service) -> Iterator[Way]:
+        place = Backend(service.namespace, service.name)
+        if place in aws_load_balancer.list_bound_services(self._facts):
+            yield Way("unknown", reason=TARGET_GROUP)
+        if place in ingress_nginx.list_stream_targets(self._facts):
+            yield Way("unknown", reason=_STREAM)
 
     def of_entrance(self, entrance: Entrance, dns_targets: Collection[str] = ()) -> Way:
         """Return who can connect to an entrance: by its Services and addresses, else by what DNS points to."""

@@ -31,6 +31,7 @@ UNCLEAR_TARGET = Missing("a tunnel forwards its host to something that wasn't re
 UNCLEAR_HOST = Missing("its host can't be compared with the tunnel's rules", "undecidable")
 MAY_BE_FORWARDED = Missing("its address is private, but its name suggests that a router forwards a port", "undecidable")
 _MAY_MATCH = Missing("its route names no exact host, and may match one that the internet reaches", "undecidable")
+_MAY_SHARE = Missing("its controller may be the same as that of an entrance that the internet reaches", "undecidable")
 _MAY_BE_OPEN = ("internet", "unknown")
 _OUTWARD_NAME = re.compile(r"\b(external|public)\b[^/]*$")
 _WITHOUT_HOSTS = ("TCPRoute", "UDPRoute", "IngressRouteTCP", "IngressRouteUDP")
@@ -42,7 +43,7 @@ class RouteJudge:
 
     def __init__(self, facts: FactSet, wiring: Wiring, ports: Ports, statements: Statements) -> None:
         self.open_names: set[str] = set()
-        """Entries that `network` mustn't get: entrances that the internet reaches, and hosts that the owner opened."""
+        """Entries that `network` mustn't get: the entrances and hosts that the internet reaches, or may."""
         self._facts = facts
         self._wiring = wiring
         self._ports = ports
@@ -87,12 +88,16 @@ class RouteJudge:
         names = name_entrance(entrance)
         if direct.through == "nodes":
             names.append("nodes")
-        if "internet" in (direct.zone, tunnelled.zone):
-            self.open_names.update(names)
+        is_open = "internet" in (direct.zone, tunnelled.zone)
 
         tunnelled = _guard_tunnel(tunnelled, guards)
         way = widest([self._guard_port(direct, entrance, guards), tunnelled])
         stated = self._state(replace(way, through=entrance.kind), attachment, host, names, guards)
+        if is_open or stated.zone == "internet":
+            self.open_names.update(names, self._shared.list_names(attachment))
+            self.open_names.update(self._shared.list_possible_names(attachment))
+        if stated.zone == "internet":
+            self.open_names.add(host.lower())
         is_proven = tunnelled.zone == "internet" and (to_tunnel or tunnelled.hosts == (host,))
         return replace(way if is_proven else stated, through=entrance.kind, hosts=())
 
@@ -142,11 +147,14 @@ class RouteJudge:
             opened = self._guard_stated(replace(_STATED_OPEN, hops=way.hops), attachment.entrance, guards)
             changes_nothing = way.zone == "internet" or (opened.zone == "network" and way.zone != "unknown")
             return way if changes_nothing else opened
-        by_other_hosts = replace(
-            widest(self._by_stated_hosts(attachment, host, is_closed=bool(statement))), hops=way.hops
-        )
-        by_other_hosts = self._guard_stated(by_other_hosts, attachment.entrance, guards)
-        return widest([statement.apply(way) if statement else way, by_other_hosts])
+        others = list(self._by_stated_hosts(attachment, host, is_closed=bool(statement)))
+        is_named = statement is not None and statement.entry != EVERYTHING
+        if not is_named and any(map(self._statements.opens, self._shared.list_possible_names(attachment))):
+            self.open_names.update((*names, host.lower()))
+            others.append(Way("unknown", reason=_MAY_SHARE))
+        by_others = self._guard_stated(replace(widest(others), hops=way.hops), attachment.entrance, guards)
+        own = statement.apply(way) if statement else way
+        return widest([by_others, own] if own.reason == NO_ADDRESS else [own, by_others])
 
     def _guard_stated(self, way: Way, entrance: Entrance, guards: Iterable[Guard]) -> Way:
         if way.zone in _MAY_BE_OPEN and (self._wiring.tunnels.hidden or self._wiring.has_tunnel(entrance)):
@@ -158,6 +166,7 @@ class RouteJudge:
         if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or not (host or attachment.rule.backends):
             return
         own = list_ports(attachment)
+        possible = own | self._shared.list_possible_ports(attachment)
         for entry in self._statements.list_public_hosts(host):
             serving = self._shared.find_serving(entry)
             controllers = {port.controller for port in serving}
@@ -166,7 +175,7 @@ class RouteJudge:
                 yield self._statements.apply(_STATED_OPEN, (), entry)
             elif len(controllers) == 1 and own & serving and "*" in entry and not attachment.rule.has_host_pattern:
                 yield _STATED_OPEN
-            elif may_lead_anywhere or any(port.controller in controllers for port in own):
+            elif may_lead_anywhere or any(port.controller in controllers for port in possible):
                 yield Way("unknown", reason=_MAY_MATCH)
 
     def _state_by_backend(self, way: Way, attachment: Attachment) -> Way:
@@ -194,12 +203,17 @@ class RouteJudge:
                     if _fits_port(rule, attachment):
                         is_sure = self._is_sure_match(rule, attachment, host)
                         yield replace(way, hosts=(rule.host,)) if is_sure else doubt(way, _MAY_MATCH)
-                elif host and self._wiring.is_unclear(rule):
+                elif self._may_lead_to(rule, attachment.entrance, host):
                     yield way if has_record else doubt(way, UNCLEAR_TARGET)
             for rule in rules:
                 is_comparable = is_placeholder(host) == is_placeholder(rule.host)
                 if not is_comparable and self._wiring.leads_to(rule, attachment.entrance):
                     yield doubt(way, UNCLEAR_HOST)
+
+    def _may_lead_to(self, rule: TunnelRule, entrance: Entrance, host: str) -> bool:
+        if host and self._wiring.is_unclear(rule):
+            return True
+        return any(self._wiring.leads_to(rule, other) for other in self._shared.list_neighbours(entrance))
 
     def _is_sure_match(self, rule: TunnelRule, attachment: Attachment, host: str) -> bool:
         """Return whether a route gets some of a tunnel's requests. One that names their host may take them all."""

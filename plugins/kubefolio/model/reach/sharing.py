@@ -3,9 +3,10 @@
 from collections import defaultdict
 from collections.abc import Iterable
 from functools import cache
+from itertools import product
 from typing import NamedTuple
 
-from kubefolio.integrations.entrances import Attachment, Entrance
+from kubefolio.integrations.entrances import WEB, Attachment, Entrance
 from kubefolio.model.reach.statements import list_names, matches_host
 
 
@@ -23,9 +24,8 @@ def list_ports(attachment: Attachment) -> set[Port]:
 
 
 def _identify_controller(entrance: Entrance) -> object:
-    pods = {(service.namespace, service.selector or service.name) for service in entrance.services}
-    if len(pods) == 1 and not entrance.zone:
-        return pods.pop()
+    if pods := _find_pods(entrance):
+        return pods
     if entrance.is_exact:
         return entrance.hops[0]
     if entrance.name.endswith("/traefik-gateway"):  # its chart makes this one, so Git lacks it
@@ -33,6 +33,30 @@ def _identify_controller(entrance: Entrance) -> object:
     if "traefik" in entrance.class_name or entrance.kind == "entrypoint":
         return entrance.class_name
     return entrance.kind, entrance.name
+
+
+def _find_pods(entrance: Entrance) -> object:
+    """Return what tells the pods of an entrance; None unless its Services agree."""
+    pods = {(service.namespace, service.selector or service.name) for service in entrance.services}
+    return pods.pop() if len(pods) == 1 and not entrance.zone else None
+
+
+def _may_be_same(first: Entrance, second: Entrance) -> bool:
+    """Return whether two entrances may be one controller, although nothing shows it."""
+    if any(entrance.is_exact or entrance.zone for entrance in (first, second)):
+        return False
+    if (_find_pods(first) and _find_pods(second)) or _identify_controller(first) == _identify_controller(second):
+        return False
+    return _may_go_to(first, second) or _may_go_to(second, first)
+
+
+def _may_go_to(vague: Entrance, other: Entrance) -> bool:
+    """An Ingress without a class goes to the default one. Traefik's classes for IngressRoutes and the rest differ."""
+    if vague.kind == "class" and not vague.class_name:
+        return not vague.addresses and (other.kind == "class" or other.product == "traefik")
+    if vague.kind != "entrypoint" or other.kind not in ("class", "gateway") or other.product not in ("", "traefik"):
+        return False
+    return "traefik" in (vague.class_name, other.class_name) or not other.product
 
 
 def name_entrance(entrance: Entrance) -> list[str]:
@@ -47,16 +71,23 @@ def name_entrance(entrance: Entrance) -> list[str]:
     return names
 
 
+def _identify(entrance: Entrance) -> object:
+    return entrance.kind, entrance.name, entrance.addresses, _identify_controller(entrance)
+
+
 class SharedPorts:
     """The names and the hosts of each port."""
 
     def __init__(self, attachments: Iterable[Attachment]) -> None:
         self._names = defaultdict[Port, set[str]](set)
         self._by_host = defaultdict[str, set[Port]](set)
+        self._entrances: dict[object, Entrance] = {}
+        self._neighbours: dict[object, list[Entrance]] = {}
         self.find_serving = cache(self._find_serving)
         for attachment in attachments:
             entrance = attachment.entrance
             ports = list_ports(attachment)
+            self._entrances[_identify(entrance)] = entrance
             for host in attachment.rule.hosts:
                 if host and "*" not in host:
                     self._by_host[host.lower()] |= ports
@@ -68,6 +99,26 @@ class SharedPorts:
     def list_names(self, attachment: Attachment) -> set[str]:
         """Return what other routes call the ports of a rule."""
         return set().union(*(self._names.get(port, ()) for port in list_ports(attachment)))
+
+    def list_neighbours(self, entrance: Entrance) -> list[Entrance]:
+        """Return the entrances that may be the same controller."""
+        key = _identify(entrance)
+        if key not in self._neighbours:
+            self._neighbours[key] = [other for other in self._entrances.values() if _may_be_same(entrance, other)]
+        return self._neighbours[key]
+
+    def list_possible_ports(self, attachment: Attachment) -> set[Port]:
+        """Return the ports of other entrances that may serve a rule too."""
+        controllers = map(_identify_controller, self.list_neighbours(attachment.entrance))
+        return set(map(Port._make, product(controllers, attachment.ports)))
+
+    def list_possible_names(self, attachment: Attachment) -> set[str]:
+        """Return what those ports are called."""
+        names = set[str]().union(*(self._names.get(port, ()) for port in self.list_possible_ports(attachment)))
+        for other in self.list_neighbours(attachment.entrance):
+            is_at_other_port = other.kind == "entrypoint" and attachment.ports != WEB
+            names.update(() if is_at_other_port else list_names(other.kind, other.name))
+        return names
 
     def _find_serving(self, pattern: str) -> set[Port]:
         """Return the ports with a rule that names a host, or one that matches a pattern."""

@@ -72,6 +72,11 @@ class Statements:
         self._matched.update(statement.entry for statement in found)
         return max(found, key=lambda statement: _rank(statement, found), default=None)
 
+    def opens(self, name: str) -> bool:
+        """Return whether an entrance is below `internet`."""
+        statement = self._by_name.get(name)
+        return statement is not None and statement.opens
+
     def list_public_hosts(self, wildcard: str) -> list[str]:
         """Return the hosts and patterns that the internet reaches within a wildcard; all for an empty one."""
         return [entry for entry in self._internet or () if _is_host(entry) and covers(wildcard, entry)]

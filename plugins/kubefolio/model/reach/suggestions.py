@@ -30,7 +30,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
         if entrance in _list_inward_entrances(located):
             network.append(entrance)
         elif way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):
-            network += filter(is_entry, exact.hosts)
+            network += (host for host in exact.hosts if is_entry(host) and host not in _list_public_hosts(located))
         elif way.reason in _ABOUT_ENTRANCE:
             internet.append(entrance)
         elif not (_is_behind_tunnel(way) and _is_route(way)):
@@ -62,6 +62,11 @@ def _list_route_ways(located: FactSet) -> list[Way]:
     for application in seen(located.declared_applications):
         routes += application.routes
     return list(chain.from_iterable(route.ways for route in routes))
+
+
+@once
+def _list_public_hosts(located: FactSet) -> set[str]:
+    return set(chain.from_iterable(way.hosts for way in _list_route_ways(located) if way.zone == "internet"))
 
 
 @once

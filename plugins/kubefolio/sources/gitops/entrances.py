@@ -6,10 +6,12 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from kubefolio.facts.network import DeclaredForwarder, DeclaredNetwork, Service
+from kubefolio.facts.network import DeclaredForwarder, DeclaredNetwork, DeclaredTraefik, Service
 from kubefolio.facts.routing import TunnelConfiguration
 from kubefolio.facts.workloads import Owner
 from kubefolio.integrations import FORWARDERS, KINDS, cloudflare_tunnel
+from kubefolio.integrations.listeners import MERGED_CLASS
+from kubefolio.integrations.traefik.instances import INGRESS_CONTROLLER
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.images import of_objects
 from kubefolio.sources.gitops.network import Place, parse_declared, parse_object
@@ -17,6 +19,7 @@ from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, nest
 
 _KINDS = {kind.field: kind for kind in KINDS if kind.field in DeclaredNetwork.__struct_fields__}
 _NONE = (0, "0")
+_TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")
 
 
 def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> DeclaredNetwork:
@@ -27,7 +30,7 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
             if obj.kind == kind.name and obj.group in kind.groups:
                 facts[field].append(parse_object(kind, obj, place))
         facts["forwarders"] += _find_forwarders(obj, place.of(obj))
-        if obj.kind == "Gateway":
+        if obj.kind in ("Gateway", "GatewayClass"):
             facts["services"] += _find_envoy_service(obj, objects, place.of(obj))
         if obj.kind == "ConfigMap":
             facts["tunnels"] += _find_tunnels(mapping(obj.body.get("data")), place.of(obj))
@@ -38,6 +41,7 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
             facts["services"] += _find_services(chart_values, place)
         if not has_rendered_tunnel:
             facts["tunnels"] += _find_tunnels(chart_values, place)
+    facts["traefiks"] += _find_traefiks(values, place) or _find_traefik_classes(objects)
     if values and not facts["forwarders"] and all(map(_is_scaled_to_zero, values)):
         facts["forwarders"].append(DeclaredForwarder("", text(place.namespace), has_replicas=False))
     return DeclaredNetwork(**{field: tuple(dict.fromkeys(declared)) for field, declared in facts.items()})
@@ -56,16 +60,47 @@ def _is_scaled_to_zero(values: Body) -> bool:
     return all(section.get("replicas", section.get("replicaCount")) in _NONE for section in map(mapping, sections))
 
 
-def _find_envoy_service(gateway: Obj, objects: Sequence[Obj], place: Place) -> Iterator[Service]:
-    """Yield the Service that Envoy Gateway makes from the EnvoyProxy of a Gateway, or of its class."""
+def _find_traefiks(values: Sequence[Any], place: Place) -> list[DeclaredTraefik]:
+    """Return the releases of Traefik's chart, also as another chart's dependency."""
+    traefiks = []
+    for chart_values in values:
+        own = mapping(chart_values.get("traefik")) or chart_values
+        is_named = "traefik" in place.name and "ingressClass" in own
+        if is_named or any(dotted(own, path) is not None for path in _TRAEFIK_SECTIONS):
+            release = place.name if "traefik" in place.name else f"{place.name}-traefik"
+            classes = (
+                dotted(own, "ingressClass.name") or own.get("fullnameOverride") or release,
+                dotted(own, "providers.kubernetesIngress.ingressClass"),
+                dotted(own, "providers.kubernetesCRD.ingressClass") or "traefik",
+                dotted(own, "gatewayClass.name"),
+            )
+            traefiks.append(DeclaredTraefik(tuple(text(string(name)) for name in classes if string(name))))
+    return traefiks
+
+
+def _find_traefik_classes(objects: Sequence[Obj]) -> list[DeclaredTraefik]:
+    classes = (obj for obj in objects if obj.kind == "IngressClass")
+    names = (text(obj.name) for obj in classes if obj.spec.get("controller") == INGRESS_CONTROLLER)
+    return [DeclaredTraefik((name, text("traefik"))) for name in names]
+
+
+def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Iterator[Service]:
+    """Yield the Service that Envoy Gateway makes for a Gateway; with `mergeGateways`, for a whole class."""
     specs = {(obj.kind, obj.name): obj.spec for obj in objects}
-    of_class = specs.get(("GatewayClass", string(gateway.spec.get("gatewayClassName"))), {})
-    name = dotted(gateway.spec, "infrastructure.parametersRef.name") or dotted(of_class, "parametersRef.name")
-    options = mapping(dotted(specs.get(("EnvoyProxy", string(name)), {}), "provider.kubernetes.envoyService"))
-    service_name = string(options.get("name")) or f"envoy-{place.namespace}-{gateway.name}"
-    service = _parse_service(options, place._replace(name=service_name))
-    if service and (service.external_addresses or service.requested_addresses or service.on_tailnet):
-        yield replace(service, owner=Owner(text("Gateway"), text(gateway.name)))
+    is_class = owner.kind == "GatewayClass"
+    class_spec = specs.get(("GatewayClass", owner.name if is_class else string(owner.spec.get("gatewayClassName"))), {})
+    of_class = specs.get(("EnvoyProxy", string(dotted(class_spec, "parametersRef.name"))), {})
+    if is_class != (of_class.get("mergeGateways") is True):
+        return
+    own_name = string(dotted(owner.spec, "infrastructure.parametersRef.name"))
+    proxy = specs.get(("EnvoyProxy", own_name), {}) if own_name else of_class
+    options = {"type": "LoadBalancer"} | mapping(dotted(proxy, "provider.kubernetes.envoyService"))
+    usual_name = f"envoy-{owner.name}" if is_class else f"envoy-{place.namespace}-{owner.name}"
+    service = _parse_service(options, place._replace(name=string(options.get("name")) or usual_name))
+    if service and is_class:
+        yield replace(service, labels=((text(MERGED_CLASS), text(owner.name)),))
+    elif service and (service.external_addresses or service.requested_addresses or service.on_tailnet):
+        yield replace(service, owner=Owner(text("Gateway"), text(owner.name)))
 
 
 def _find_services(values: Body, place: Place) -> Iterator[Service]:
