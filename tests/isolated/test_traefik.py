@@ -18,7 +18,7 @@ from urllib3.exceptions import HTTPError
 from benchmarks.facts import read_objects
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.proxies import Cloudflared
+from kubefolio.facts.proxies import Cloudflared, Traefik
 from kubefolio.integrations.cloudflare_tunnel import parse_rules
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
@@ -162,6 +162,7 @@ def test_no_verdict_is_false_and_nine_of_ten_are_known(cluster, pods, seeds, tmp
         setup = Setup(seed, file)
         facts, arrived, anonymous = observe(cluster, setup, pods, tmp_path)
         false += compare(setup, facts, arrived, anonymous, zones)
+        false += compare_without_arguments(setup, facts, arrived)
     assert not false, "\n".join(false)
     assert zones["unknown"] <= zones.total() / 10, zones
     assert all(zones[zone] for zone in ("internet", "network", "inside")), zones
@@ -182,3 +183,15 @@ def compare(setup, facts, arrived, anonymous, zones):
         asks = all(way.sign_in for way in application.ways if way.through)
         if own and asks != own.isdisjoint(anonymous):
             yield f"{setup.instances[0]} {application.name}: sign-in is {asks}, but not in Traefik"
+
+
+def compare_without_arguments(setup, facts, arrived):
+    """Yield the verdicts that are wrong about the internet if the same configuration is in a file."""
+    deployments = tuple(replace(entry, proxy=entry.proxy and Traefik()) for entry in facts.deployments.value)
+    unread = replace(facts, deployments=replace(facts.deployments, value=deployments))
+    for owner, stated, let_in in list_owners(setup, unread, arrived):
+        for application in applications(stated):
+            expected = find_zone({request for request in arrived if request.name == application.name}, let_in)
+            is_wrong = application.zone != "unknown" and (application.zone == "internet") != (expected == "internet")
+            if is_wrong and application.name in NAMES:
+                yield f"{setup.instances[0]} {application.name}, in a file, {owner}: {application.zone}, not {expected}"

@@ -48,6 +48,8 @@ class Entrance:
     """Whether it's one port of a known controller: behind its one Service, or else on the nodes."""
     product: str = ""
     """As `name_product` calls its controller; empty if that isn't recognised."""
+    is_unread: bool = False
+    """Whether it may serve any route of its product, since the configuration can't be read."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -92,6 +92,12 @@ PATHS = {
         ingress_route(),
     ),
     "configuration in a file": ("unknown", *running("--configFile=/traefik.yml"), ingress_route()),
+    "file, and a second Service": (
+        "unknown",
+        *running("--configFile=/traefik.yml", address=HOME),
+        balancer("traefik/wan", PUBLIC, ports={"tls": 444}, selector=running()[2]["spec"]["selector"]),
+        ingress("traefik", HOME),
+    ),
     "file at the default place": ("unknown", *running(volumeMounts=[{"mountPath": "/etc/traefik"}]), ingress_route()),
     "filter in a variable": ("unknown", *running("--providers.kubernetescrd.namespaces=$(OWN)"), ingress_route()),
     "other namespaces": ("inside", *running("--providers.kubernetescrd.namespaces=blog"), ingress_route()),

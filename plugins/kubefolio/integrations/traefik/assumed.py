@@ -138,7 +138,10 @@ def list_doubts(facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield what the unknown configuration of a Traefik may put in front of a rule."""
     if attachment.entrance.is_exact:
         return
-    if not list_unread_services(facts).isdisjoint(attachment.entrance.services):
+    unread = list_unread_services(facts)
+    product = attachment.entrance.product
+    is_traefiks = product == "traefik" or (not product and attachment.route.entry_points)
+    if unread.intersection(attachment.entrance.services) or (unread and is_traefiks):
         yield Guard(unread=_IN_FILE)
     is_plain = attachment.ports == {"web"} and not attachment.tls
     if is_plain and asks_for_https(find_chain(facts, attachment.route, attachment.rule.middlewares)):

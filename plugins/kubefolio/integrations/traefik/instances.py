@@ -135,6 +135,14 @@ def list_unread_services(facts: FactSet) -> set[Service]:
     return services
 
 
+def list_unread_entrances(facts: FactSet) -> Iterator[Entrance]:
+    """Yield the Services of all Traefiks that run, once it can't be told which of them serves what."""
+    for instance in _list_all(facts) if list_unread_services(facts) else ():
+        for service in instance.services if instance.workload.desired else ():
+            name = f"{service.namespace}/{service.name}"
+            yield Entrance("service", name, services=(service,), product="traefik", is_unread=True)
+
+
 @once
 def list_instances(facts: FactSet) -> list[Instance] | None:
     """Return the Traefiks that run; None if there's no complete picture of them."""

@@ -23,6 +23,7 @@ from kubefolio.integrations.traefik.instances import (
     Instance,
     find_ports,
     list_instances,
+    list_unread_entrances,
     watches,
 )
 from kubefolio.integrations.traefik.middlewares import Chain, asks_for_https, find_chain
@@ -37,6 +38,7 @@ _Outcome = Attachment | Detachment
 
 def list_entrances(facts: FactSet) -> Iterator[Entrance]:
     """Yield the entry points, whether or not they have a route."""
+    yield from list_unread_entrances(facts)
     for instance in list_instances(facts) or ():
         for entrances in instance.entrances.values():
             yield from entrances

@@ -31,7 +31,7 @@ UNCLEAR_TARGET = Missing("a tunnel forwards its host to something that wasn't re
 UNCLEAR_HOST = Missing("its host can't be compared with the tunnel's rules", "undecidable")
 MAY_BE_FORWARDED = Missing("its address is private, but its name suggests that a router forwards a port", "undecidable")
 _MAY_MATCH = Missing("its route names no exact host, and may match one that the internet reaches", "undecidable")
-_MAY_SHARE = Missing("its controller may be the same as that of an entrance that the internet reaches", "undecidable")
+_MAY_SHARE = Missing("its controller may also serve it at an entrance that is more open", "undecidable")
 _MAY_BE_OPEN = ("internet", "unknown")
 _OUTWARD_NAME = re.compile(r"\b(external|public)\b[^/]*$")
 _WITHOUT_HOSTS = ("TCPRoute", "UDPRoute", "IngressRouteTCP", "IngressRouteUDP")
@@ -48,7 +48,7 @@ class RouteJudge:
         self._wiring = wiring
         self._ports = ports
         self._statements = statements
-        self._shared = SharedPorts(wiring.attachments)
+        self._shared = SharedPorts(wiring.attachments, wiring.entrances)
 
     def list_ways(self, attachment: Attachment) -> Iterator[Way]:
         """Yield a way for each group of hosts that fare alike."""
@@ -107,7 +107,9 @@ class RouteJudge:
             return replace(way, zone="internet")
         if way.zone == "network" and self._may_be_forwarded(entrance):
             return doubt(way, MAY_BE_FORWARDED)
-        return way
+        unread = (other for other in self._shared.list_neighbours(entrance) if other.is_unread)
+        at_most = widest([way, *map(self._ports.of_entrance, unread)])
+        return way if way.zone in ("unknown", at_most.zone) else doubt(way, _MAY_SHARE)
 
     def _may_be_forwarded(self, entrance: Entrance) -> bool:
         """Return whether an entrance is named like a public one, and neither a tunnel nor the owner explains that."""

@@ -6,7 +6,7 @@ from functools import cache
 from itertools import product
 from typing import NamedTuple
 
-from kubefolio.integrations.entrances import WEB, Attachment, Entrance
+from kubefolio.integrations.entrances import Attachment, Entrance
 from kubefolio.model.reach.statements import list_names, matches_host
 
 
@@ -41,15 +41,6 @@ def _find_pods(entrance: Entrance) -> object:
     return pods.pop() if len(pods) == 1 and not entrance.zone else None
 
 
-def _may_be_same(first: Entrance, second: Entrance) -> bool:
-    """Return whether two entrances may be one controller, although nothing shows it."""
-    if any(entrance.is_exact or entrance.zone for entrance in (first, second)):
-        return False
-    if (_find_pods(first) and _find_pods(second)) or _identify_controller(first) == _identify_controller(second):
-        return False
-    return _may_go_to(first, second) or _may_go_to(second, first)
-
-
 def _may_go_to(vague: Entrance, other: Entrance) -> bool:
     """An Ingress without a class goes to the default one. Traefik's classes for IngressRoutes and the rest differ."""
     if vague.kind == "class" and not vague.class_name:
@@ -71,17 +62,22 @@ def name_entrance(entrance: Entrance) -> list[str]:
     return names
 
 
+def _list_entry_points(entrance: Entrance) -> list[str]:
+    return [f"{kind}/{name}".lower() for kind, name in entrance.aliases if kind == "entrypoint"]
+
+
 def _identify(entrance: Entrance) -> object:
-    return entrance.kind, entrance.name, entrance.addresses, _identify_controller(entrance)
+    return entrance.kind, entrance.name, entrance.addresses, entrance.aliases, _identify_controller(entrance)
 
 
 class SharedPorts:
     """The names and the hosts of each port."""
 
-    def __init__(self, attachments: Iterable[Attachment]) -> None:
+    def __init__(self, attachments: Iterable[Attachment], entrances: Iterable[Entrance]) -> None:
         self._names = defaultdict[Port, set[str]](set)
         self._by_host = defaultdict[str, set[Port]](set)
-        self._entrances: dict[object, Entrance] = {}
+        self._entrances = {_identify(entrance): entrance for entrance in entrances if entrance.is_unread}
+        self._unread_products = {entrance.product for entrance in self._entrances.values()}
         self._neighbours: dict[object, list[Entrance]] = {}
         self.find_serving = cache(self._find_serving)
         for attachment in attachments:
@@ -101,11 +97,20 @@ class SharedPorts:
         return set().union(*(self._names.get(port, ()) for port in list_ports(attachment)))
 
     def list_neighbours(self, entrance: Entrance) -> list[Entrance]:
-        """Return the entrances that may be the same controller."""
+        """Return the entrances that may be the same controller, although nothing shows it."""
         key = _identify(entrance)
         if key not in self._neighbours:
-            self._neighbours[key] = [other for other in self._entrances.values() if _may_be_same(entrance, other)]
+            self._neighbours[key] = [other for other in self._entrances.values() if self._may_be_same(entrance, other)]
         return self._neighbours[key]
+
+    def _may_be_same(self, first: Entrance, second: Entrance) -> bool:
+        if any(entrance.is_exact or entrance.zone for entrance in (first, second)):
+            return False
+        if first.product == second.product and first.product in self._unread_products:
+            return True
+        if (_find_pods(first) and _find_pods(second)) or _identify_controller(first) == _identify_controller(second):
+            return False
+        return _may_go_to(first, second) or _may_go_to(second, first)
 
     def list_possible_ports(self, attachment: Attachment) -> set[Port]:
         """Return the ports of other entrances that may serve a rule too."""
@@ -115,9 +120,12 @@ class SharedPorts:
     def list_possible_names(self, attachment: Attachment) -> set[str]:
         """Return what those ports are called."""
         names = set[str]().union(*(self._names.get(port, ()) for port in self.list_possible_ports(attachment)))
+        is_pinned = bool(_list_entry_points(attachment.entrance))
         for other in self.list_neighbours(attachment.entrance):
-            is_at_other_port = other.kind == "entrypoint" and attachment.ports != WEB
-            names.update(() if is_at_other_port else list_names(other.kind, other.name))
+            if not (is_pinned and other.kind == "entrypoint"):
+                names.update(list_names(other.kind, other.name))
+            if not is_pinned:
+                names.update(_list_entry_points(other))
         return names
 
     def _find_serving(self, pattern: str) -> set[Port]:
