@@ -55,7 +55,7 @@ def place_applications(applications: Sequence[Application], *, has_cluster: bool
     if can_tell and len(unproven) > len(by_zone["inside"]):
         by_zone["inside"] += unproven
         by_zone["unknown"] = [application for application in by_zone["unknown"] if application.has_address]
-        names["inside"] = mark("No route or port found") if has_cluster else mark("No route in Git")
+        names["inside"] = mark("No exposure found") if has_cluster else mark("No route in Git")
     if all(application.has_address for application in by_zone["unknown"]):
         if not (by_zone["internet"] or by_zone["network"]):
             names["unknown"] = mark("With a route or port")

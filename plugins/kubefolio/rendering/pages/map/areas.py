@@ -96,7 +96,7 @@ def _group_by_entrance(entries: Sequence[Entry], *, has_cards: bool) -> Iterator
     for entry in entries:
         by_entrance[_name_entrances(entry)].append(entry)
     for name in sorted(by_entrance, key=lambda name: (not name, -len(by_entrance[name]), name)):
-        yield Group(name or tr("No route or port found"), by_entrance[name], has_cards=has_cards and bool(name))
+        yield Group(name or tr("No exposure found"), by_entrance[name], has_cards=has_cards and bool(name))
 
 
 def _name_entrances(entry: Entry) -> str:
