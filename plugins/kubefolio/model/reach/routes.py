@@ -215,7 +215,8 @@ class RouteJudge:
     def _may_lead_to(self, rule: TunnelRule, entrance: Entrance, host: str) -> bool:
         if host and self._wiring.is_unclear(rule):
             return True
-        return any(self._wiring.leads_to(rule, other) for other in self._shared.list_neighbours(entrance))
+        named = (other for other in self._shared.list_neighbours(entrance) if other.name or other.class_name)
+        return any(self._wiring.leads_to(rule, other) for other in named)  # any controller fits one without a class
 
     def _is_sure_match(self, rule: TunnelRule, attachment: Attachment, host: str) -> bool:
         """Return whether a route gets some of a tunnel's requests. One that names their host may take them all."""
