@@ -58,6 +58,14 @@ def test_workload_version_ignores_sidecars() -> None:
     assert page.view.slice.floors[0].parts[0].note == "12.2.1"
 
 
+def test_workload_named_after_none_of_its_images_has_the_version_of_its_application() -> None:
+    driver = deployment("nfs/csi-nfs-node", "sig-storage/livenessprobe:v2.19.0")
+    driver["spec"]["template"]["spec"]["containers"].append({"image": "sig-storage/nfsplugin:v4.12.0"})
+    (page,) = build_pages(World(read_objects([driver]), SITE))
+    assert page.view.slice
+    assert page.view.slice.floors[0].parts[0].note == "v4.12.0"
+
+
 def test_nearly_full_volume_is_a_warning() -> None:
     facts = read_example()
     small = tuple(msgspec.structs.replace(one, capacity_bytes=10_000) for one in facts.volume_claims.known)

@@ -127,7 +127,7 @@ def _list_running_floors(world: World, application: Application, volumes: _Volum
     doors = _list_exposing_services(application)
     room = MAX_PARTS
     for name, placements in _place_workloads(world, application).items():
-        parts = [_describe_part(world, placement, doors, volumes) for placement in placements]
+        parts = [_describe_part(world, placement, application.version, doors, volumes) for placement in placements]
         parts = [_shorten(part, application.name) for part in parts]
         parts.sort(key=lambda part: not part.is_open)
         yield Floor(name or _label_without_node(world, application), _fit(parts, room))
@@ -205,10 +205,10 @@ def _is_waiting(pod: Pod) -> bool:
     return pod.phase == "Pending" and not pod.node
 
 
-def _describe_part(world: World, placement: _Placement, doors: list[Service], volumes: _Volumes) -> Part:
+def _describe_part(world: World, placement: _Placement, version: str, doors: list[Service], volumes: _Volumes) -> Part:
     workload = placement.workload
     shares = describe_nfs_mounts(workload.nfs_mounts) if workload else ()
-    notes = [_describe_version(world, placement)]
+    notes = [_describe_version(world, placement, version)]
     if len(placement.pods) > 1:
         notes.append(trn("{count} pod", "{count} pods", len(placement.pods)))
     if workload:
@@ -225,9 +225,9 @@ def _describe_part(world: World, placement: _Placement, doors: list[Service], vo
     )
 
 
-def _describe_version(world: World, placement: _Placement) -> str:
+def _describe_version(world: World, placement: _Placement, version: str) -> str:
     """Return the tag of the main image, unless it's a commit; for an operator's pod, with the software's name."""
-    image = _find_main_image(placement)
+    image = _find_main_image(placement, version)
     if COMMIT.fullmatch(image.tag):
         return ""
     if not placement.workload and (software := software_catalogue(world.facts).by_name.get(plain(image.name))):
@@ -235,8 +235,8 @@ def _describe_version(world: World, placement: _Placement) -> str:
     return image.tag.strip()
 
 
-def _find_main_image(placement: _Placement) -> Image:
-    """Return the image that is named like the workload, since a sidecar may come first."""
+def _find_main_image(placement: _Placement, version: str) -> Image:
+    """Return the image with the name of the workload, else with this version: a sidecar may come first."""
     containers = placement.workload.containers if placement.workload else ()
     images = [parse_image(container.image) for container in containers]
     if placement.pods:
@@ -246,7 +246,8 @@ def _find_main_image(placement: _Placement) -> Image:
     for image in images:
         if image.name and image.name in placement.name:
             return image
-    return images[0] if images else parse_image("")
+    with_version = [image for image in images if version and image.tag == version]
+    return next(iter(with_version or images), parse_image(""))
 
 
 def _describe_failure(world: World, pods: list[Pod]) -> str:
