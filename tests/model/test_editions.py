@@ -97,6 +97,12 @@ def test_public_snapshot_gives_the_verdicts_and_measures_of_the_private_facts(cl
     assert summarise(decode_snapshot(saved)) == summarise_private(cluster)
 
 
+def test_stopped_controller_is_noticed_behind_an_alias():
+    controller = deployment("argocd/controller", ready=0, labels=labels(name="argocd-application-controller"))
+    facts = public(read_objects([*synced("shop", [deployment("shop/shop")]), controller]), software="alias")
+    assert "Synced" not in {application.sync for application in applications(facts)}
+
+
 def test_roles_outlast_a_second_redaction_and_name_nothing_private():
     again = public(public(read_cluster("private")), software="alias")
     assert summarise(again) == summarise_private("private")

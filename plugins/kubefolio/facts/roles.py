@@ -12,6 +12,7 @@ Role = Literal[
     "maybe-manual",
     "manual-object",
     "operator",
+    "gitops-controller",
     "network",
     "policy-agent",
     "maybe-policy-agent",

@@ -27,6 +27,7 @@ from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.base import Integration
 from kubefolio.integrations.common import ConditionWire, Kind, OwnerReference, find_condition, moment
 from kubefolio.integrations.decode import Text, Wire, constant, convert
+from kubefolio.integrations.recogniser import Recogniser
 from kubefolio.integrations.running import Delivery, HealthState
 
 AUTOMATED = "spec.syncPolicy.automated"
@@ -246,10 +247,21 @@ def _find_outdated(application: GitopsApplication, now: datetime | None) -> Miss
     return None
 
 
+def _list_controllers(facts: FactSet) -> Iterator[tuple[str, str, str]]:
+    for workload in seen(facts.stateful_sets, facts.deployments):
+        if workload.tracking.name == "argocd-application-controller":
+            yield workload.kind, workload.namespace, workload.name
+
+
+_CONTROLLERS = Recogniser("gitops-controller", _list_controllers)
+RECOGNISERS = (_CONTROLLERS,)
+
+
 def _list_stopped_namespaces(facts: FactSet) -> set[str]:
     """Return the namespaces that have an application controller, but none with a ready pod."""
+    keys = _CONTROLLERS.find(facts)
     workloads = seen(facts.stateful_sets, facts.deployments)
-    controllers = [workload for workload in workloads if workload.tracking.name == "argocd-application-controller"]
+    controllers = [workload for workload in workloads if (workload.kind, workload.namespace, workload.name) in keys]
     running = {controller.namespace for controller in controllers if controller.ready}
     return {controller.namespace for controller in controllers if controller.namespace not in running}
 
