@@ -180,6 +180,25 @@ def test_strict_mesh_counts_databases_and_not_its_own_proxies(mesh):
     assert (coverage.covered, coverage.unknown, coverage.total) == (2, 0, 4)
 
 
+@pytest.mark.parametrize(
+    ("annotation", "covered"),
+    [
+        ({"ambient.istio.io/bypass-inbound-capture": "true"}, 0),
+        ({"traffic.sidecar.istio.io/excludeInboundPorts": "15020, 9090"}, 0),
+        ({"traffic.sidecar.istio.io/includeInboundPorts": ""}, 0),
+        ({"sidecar.istio.io/interceptionMode": "NONE"}, 0),
+        ({"traffic.sidecar.istio.io/excludeInboundPorts": "15020"}, 1),
+        ({"traffic.sidecar.istio.io/includeInboundPorts": "*"}, 1),
+    ],
+    ids=str,
+)
+def test_pod_that_lets_traffic_past_its_proxy_takes_plain_text(annotation, covered):
+    spec = {"containers": [{"name": "shop"}, {"name": "istio-proxy"}]}
+    sidecar = running("Deployment", "shop/shop", spec, pod_annotations=annotation)
+    pods = shop(AMBIENT | annotation) if "ambient" in str(annotation) else sidecar
+    assert judge_encryption(read_objects([*istio(), *pods]), 1).coverage.covered == covered
+
+
 def test_mesh_with_an_unrecognised_ztunnel_is_not_known():
     facts = read_objects([*istio("example.com/our", labels={}), *shop(AMBIENT)])
     assert isinstance(attempt(lambda: judge_encryption(facts, 1)), Missing)

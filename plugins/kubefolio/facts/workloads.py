@@ -197,6 +197,8 @@ class Pod(Namespaced, frozen=True):
     """Set by `model.failure` for the public edition, which has no rules."""
     spec: Public[PodSpec | None] = None
     """None if it's the pod of a workload, and in older snapshots."""
+    bypasses_proxy: Public[bool] = False
+    """Whether an annotation lets inbound traffic past Istio's proxy."""
 
     @property
     def is_finished(self) -> bool:

@@ -166,6 +166,8 @@ def _list_memberships(facts: FactSet, workload: Workload, pods: Sequence[Pod]) -
     mode = istio.find_mode(workload)
     if mesh == "Istio ambient" and mode == "DISABLE":
         mode = "PERMISSIVE"  # ztunnel can't turn mutual TLS off
+    if mode == "STRICT" and any(pod.bypasses_proxy for pod in pods):
+        mode = "PERMISSIVE"  # no policy applies to what never reaches the proxy
     yield Membership(mesh, meshed, mode)
 
 

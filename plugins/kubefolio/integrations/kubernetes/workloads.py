@@ -54,6 +54,14 @@ PROXIES: tuple[Proxy, ...] = ("istio-proxy", "linkerd-proxy")
 """Containers that are the proxy of a mesh."""
 REDIRECTION = "metadata.annotations[ambient.istio.io/redirection]"
 """Annotation of a pod whose traffic Istio sends to the node's ztunnel."""
+_BYPASSES = (
+    "metadata.annotations[ambient.istio.io/bypass-inbound-capture]",
+    "metadata.annotations[traffic.sidecar.istio.io/excludeInboundPorts]",
+    "metadata.annotations[traffic.sidecar.istio.io/includeInboundPorts]",
+    "metadata.annotations[sidecar.istio.io/interceptionMode]",
+)
+_PROXYS_OWN_PORTS = frozenset({"", "15020", "15021", "15090"})
+"""Istio's injector can exclude these itself."""
 _NORMAL_WAITS = ("ContainerCreating", "PodInitializing")
 _STATUSES = "status.containerStatuses"
 _INIT_STATUSES = "status.initContainerStatuses"
@@ -167,6 +175,11 @@ def proxy(containers: list[str], first: list[InitContainerWire] | None, redirect
     """Return the mesh's proxy in a pod; a label alone doesn't count."""
     names = {*containers} | {entry.name for entry in first or () if entry.restart_policy == "Always"}
     return next((entry for entry in PROXIES if entry in names), "ambient" if redirection == "enabled" else "")
+
+
+def _bypasses_proxy(capture: str | None, excluded: str | None, included: str | None, mode: str | None) -> bool:
+    skipped_ports = {port.strip() for port in (excluded or "").split(",")} - _PROXYS_OWN_PORTS
+    return capture == "true" or bool(skipped_ports) or included == "" or mode == "NONE"
 
 
 class ResourcesWire(Wire):
@@ -392,6 +405,7 @@ KINDS = (
         claims="spec.volumes[].persistentVolumeClaim.claimName",
         last_stop=convert(last_stop, _STATUSES, _INIT_STATUSES),
         proxy=convert(proxy, "spec.containers[].name", "spec.initContainers", REDIRECTION),
+        bypasses_proxy=convert(_bypasses_proxy, *_BYPASSES),
         rules=scheduling.OF_POD,
         fates=constant(None),
         spec=convert(_read_own_spec, *_OWN_SPEC, types=list(_OWN_SPEC.values())),
