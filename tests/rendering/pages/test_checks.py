@@ -11,6 +11,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from benchmarks.facts import read_objects
 from kubefolio import api
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import History, State
@@ -21,13 +22,15 @@ from kubefolio.measures import load_catalogue
 from kubefolio.measures.promql import BY_ID
 from kubefolio.measures.standard.rules import RULES
 from kubefolio.pipeline.read import read_example
+from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.checks.gaps import describe_gaps
 from kubefolio.rendering.pages.checks.statements import STATEMENTS, Proof
 from kubefolio.rendering.pages.checks.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
 from tests.model import reach
-from tests.model.manifests import deployment, read_world, service
+from tests.model.manifests import deployment, read_world, service, thing
 from tests.privacy import public
 from tests.rendering.pages.rendered import pages, seen
 from tests.scenarios import SITE
@@ -53,7 +56,7 @@ def checks(site: Site, facts: FactSet = EXAMPLE) -> str:
     ("name", "state", "told"),
     [
         ("certificates", "works", "2 of 2"),
-        ("ways-in", "works", "2 more aren't checked"),
+        ("ways-in", "works", "1 more isn't checked"),
         ("replicas", "partly", "23 of 24"),
         ("backups", "partly", "11 of 24"),
         ("attackers", "written", "No count of blocks was read"),
@@ -176,6 +179,14 @@ def test_public_page_names_no_application_that_fails_a_check() -> None:
         assert "Which applications fail which check" in text
         assert "home-assistant" in text
         assert "grafana-from-gateway" in text
+
+
+def test_published_gaps_leave_out_the_policies_of_a_hidden_application() -> None:
+    spec = {"podSelector": {}, "policyTypes": ["Ingress"], "ingress": [{}]}
+    policies = [thing("networking.k8s.io/v1", "NetworkPolicy", f"{name}/all", spec) for name in ("immich", "zorg")]
+    facts = read_objects([deployment("immich/immich"), deployment("zorg/zorg"), *policies])
+    gaps = describe_gaps(World(public(facts, names=Choice(hide=("zorg",))), replace(SITE, publishes_gaps=True)))
+    assert [policy.namespace for policy in gaps.open_policies] == ["immich"]
 
 
 def test_page_says_if_there_is_no_protection() -> None:

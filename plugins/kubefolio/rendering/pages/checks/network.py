@@ -9,6 +9,7 @@ from markupsafe import Markup
 from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.base import need
 from kubefolio.measures.crowdsec import BLOCK_COUNTS
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.platform import platform
 from kubefolio.model.safeguards.network import judge_blocking, judge_default_deny, judge_encryption, judge_ways_in
 from kubefolio.rendering.components.encode import counted, fill, sentence
@@ -28,7 +29,8 @@ def find_ways_in(world: World) -> Proof | None:
     if not coverage:
         return None
     skipped = (*by_outcome.get("none", ()), *by_outcome.get("exempt", ()))
-    unchecked = sum(score.application.zone in ("internet", "network") for score in skipped)
+    exposed = [score.application for score in skipped if score.application.zone in ("internet", "network")]
+    unchecked = sum(not is_only_entrance(application.ways) for application in exposed)
     how = add_doubt(sentence("{share} exposed applications", share=link_coverage(coverage)), coverage)
     if unchecked:
         how = counted(
