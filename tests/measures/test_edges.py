@@ -9,6 +9,7 @@ from kubefolio.measures.availability.periods import merge_outages
 from kubefolio.measures.availability.wording import describe_coverage, describe_observed, qualify, qualify_budget
 from kubefolio.measures.base import Bounds, Measure, Measurement, format_bounds, format_value, take
 from kubefolio.measures.delivery import MEASURES
+from kubefolio.measures.fleet import SUMS, measure_fleet
 from tests.measures.test_delivery import at, deployed
 from tests.scenarios.moments import NOW
 
@@ -46,6 +47,14 @@ def test_bounds_of_a_share_are_rounded_outwards():
 def test_a_test_with_two_sides_must_hold_between_the_bounds_too(bounds, doubt, is_outside):
     measurement = Measurement(Measure("", "", "", len), bounds[0], (), doubt=doubt, bounds=Bounds(*bounds))
     assert measurement.decide(lambda value: value <= 1 or value >= 4, (1, 4)) is is_outside
+
+
+@pytest.mark.parametrize(("bounds", "text", "holds"), [(None, "3", True), (Bounds(1, 4), "3 or more", None)])
+def test_a_sum_over_clusters_is_as_uncertain_as_its_parts(bounds, text, holds):
+    exact = Measurement(Measure("", "", "", len), 2, ())
+    other = Measurement(exact.measure, 1, (), bounds=bounds, qualifier=text.removeprefix("3").strip())
+    total = measure_fleet({"home": dict.fromkeys(SUMS, exact), "work": dict.fromkeys(SUMS, other)})["gitops.unmanaged"]
+    assert (total.text, total.bounds, total.decide(lambda count: count <= 3)) == (text, bounds and (3, 6), holds)
 
 
 def month(*, down=0, unobserved=0, late=0):

@@ -1,12 +1,12 @@
 """Measures of several clusters: those of each one as `name/measure`, and sums."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from kubefolio.core.language import Message, tr
 from kubefolio.facts.base import Missing
 from kubefolio.measures import MEASURES
-from kubefolio.measures.base import Measurement, format_value
+from kubefolio.measures.base import Bounds, Measurement, format_value
 
 SUMS = tuple(measure.id for measure in MEASURES if measure.adds_up)
 
@@ -60,4 +60,22 @@ def _sum(parts: Mapping[str, Measurement]) -> Measurement:
         )
         return Measurement(measure, Missing(least, next(iter(unread.values())).cause), origins, note=tr(least))
     doubts = "; ".join(f"{name}: {measurement.doubt}" for name, measurement in parts.items() if measurement.doubt)
-    return Measurement(measure, value, origins, note=tr("The sum over all clusters."), doubt=doubts)
+    return Measurement(
+        measure,
+        value,
+        origins,
+        note=tr("The sum over all clusters."),
+        doubt=doubts,
+        bounds=_add_bounds(value, parts.values()),
+        qualifier=max(measurement.qualifier for measurement in parts.values()),
+    )
+
+
+def _add_bounds(total: float, parts: Iterable[Measurement]) -> Bounds | None:
+    """Return the bounds of a sum; None if all its parts are exact."""
+    low = high = total
+    for part in parts:
+        if part.bounds and isinstance(part.value, int | float):
+            low += part.bounds.low - part.value
+            high += part.bounds.high - part.value
+    return Bounds(low, high) if low < high else None
