@@ -194,3 +194,8 @@ def test_two_clusters_of_one_stage_are_two_environments(world, environment):
     facts = world(files, environment=environment)
     assert versions(facts)["web"] == {"staging": "2.0.0", "prod-east": "1.1.0", "prod-west": "1.4.0"}
     assert [(shown.name, shown.charts[0].version) for shown in facts.declared if shown.charts] == [("web", "")]
+
+
+def test_looking_for_environments_breaks_no_template_that_tests_a_value_and_its_field(world: World) -> None:
+    guards = "".join(f"{{{{ if and .Values.{name} .Values.{name}.enabled }}}}{{{{ end }}}}" for name in "abcdefghijkl")
+    assert world(PLATFORM | {"apps/templates/optional.yaml": guards}).problems == ()

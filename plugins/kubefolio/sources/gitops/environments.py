@@ -156,7 +156,7 @@ def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Buil
     """Return the values that select files or folders, as in `values-{{ … }}.yaml`, with their choices."""
     own = repo.value(posixpath.join(folder, "values.yaml"))
     templates = "".join(repo.text(path) for path in repo.tree.under(posixpath.join(folder, "templates")))
-    current = {key: dotted(own, key) for key in set(PARAMETER.findall(templates))}
+    current = {key: dotted(own, key) for key in sorted(set(PARAMETER.findall(templates)))}
     marks = {key: f"__{key}__" for key, value in current.items() if value is None or isinstance(value, str)}
     built = render(folder, [set_values([{"name": key, "value": mark} for key, mark in marks.items()])])
     named = {path for obj in built.objects for source in sources_of(obj) for path in files_of(source)}
