@@ -27,7 +27,7 @@ def loaded(page: Path) -> list[str]:
 
 def test_pages_link_to_hashed_assets(tmp_path: Path) -> None:
     write_site(tmp_path, 1)
-    finish_site(tmp_path)
+    finish_site(tmp_path / "page/..")
     for page in ("index.html", "page/index.html", "only/1/index.html", "404.html"):
         files = loaded(tmp_path / page)
         assert len(files) == 4

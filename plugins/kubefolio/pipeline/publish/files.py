@@ -7,9 +7,10 @@ The original names stay, for links from elsewhere.
 import os
 import re
 import zlib
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from functools import partial
+from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
 from urllib.parse import quote, unquote
@@ -27,7 +28,7 @@ MIN_BYTES = 1024
 
 _GZIP = 16 + zlib.MAX_WBITS
 _BARE_GZIP = b"\x1f\x8b\x08\0\0\0\0\0\x02"
-"""How `_pack` begins a gzip file: without a name, a comment or a time."""
+"""How `_compress` begins a gzip file: without a name, a comment or a time."""
 _LOADED = re.compile(
     r'(<(?:link|script|img)\b[^>]*?\s(?:href|src)=")([^":?#]+\.(?:css|js|svg|png|jpe?g|webp|avif|ico))(?=")'
 )
@@ -39,16 +40,27 @@ _INLINE = re.compile(
 
 def finish_site(site: Path, before: Path | None = None) -> None:
     """Give all assets hashed names, and compress the files with gzip and brotli that the site `before` lacks."""
-    names = dict[Path, str]()
+    site = site.resolve()
+    name_by_content = cache(partial(_link_to_hash, site))
     for page in sorted(site.rglob("*.html")):
         built = page.read_bytes().decode("utf-8", "surrogateescape")
         html = _INLINE.sub(partial(_move_script, page, site), built)
-        html = _LOADED.sub(partial(_rename, page, site, names), html)
+        html = _LOADED.sub(partial(_rename, str(page.parent), str(site), name_by_content), html)
         if html != built:
             page.write_bytes(html.encode("utf-8", "surrogateescape"))
-    files = [file for file in site.rglob("*") if file.is_file() and file.suffix != ".gz"]
+    changed = []
+    for file in [file for file in site.rglob("*") if file.is_file() and file.suffix != ".gz"]:
+        content = file.read_bytes()
+        time_s = content_time(content)
+        os.utime(file, (time_s, time_s))
+        if file.suffix not in COMPRESSED or len(content) < MIN_BYTES:
+            continue
+        if packed := before and _reuse_packed(before / file.relative_to(site), content):
+            _write_packed(file, packed)
+        else:
+            changed.append(file)
     with ThreadPoolExecutor(count_workers()) as pool:
-        list(pool.map(partial(_compress, site, before), files))
+        list(pool.map(_compress, changed))
 
 
 def _move_script(page: Path, site: Path, match: re.Match[str]) -> str:
@@ -61,42 +73,45 @@ def _move_script(page: Path, site: Path, match: re.Match[str]) -> str:
     return f'<script{match[1]} src="{root}assets/{file.name}"></script>'
 
 
-def _rename(page: Path, site: Path, names: dict[Path, str], match: re.Match[str]) -> str:
+def _rename(folder: str, site: str, name_by_content: Callable[[str], str], match: re.Match[str]) -> str:
     """Refer to an asset by its hashed name, unless it's not ours or has one already."""
     path = match[2]
-    start = site if path.startswith("/") else page.parent
-    file = Path(os.path.normpath(start / unquote(path).lstrip("/")))
-    if HASHED.search(path) or not file.is_relative_to(site) or not file.is_file():
+    start = site if path.startswith("/") else folder
+    name = "" if HASHED.search(path) else name_by_content(os.path.normpath(f"{start}/{unquote(path)}"))
+    if not name:
         return match[0]
-    if file not in names:
-        names[file] = f"{file.stem}.{sha256(file.read_bytes()).hexdigest()[:16]}{file.suffix}"
-        os.link(file, file.with_name(names[file]))
-    folder, slash, _ = path.rpartition("/")
-    return f"{match[1]}{folder}{slash}{quote(names[file])}"
+    above, slash, _ = path.rpartition("/")
+    return f"{match[1]}{above}{slash}{quote(name)}"
 
 
-def _compress(site: Path, before: Path | None, file: Path) -> None:
+def _link_to_hash(site: Path, path: str) -> str:
+    """Give a file of the site a second name with its hash, and return that; empty if there's no such file."""
+    file = Path(path)
+    if not (file.is_relative_to(site) and file.is_file()):
+        return ""
+    name = f"{file.stem}.{sha256(file.read_bytes()).hexdigest()[:16]}{file.suffix}"
+    os.link(file, file.with_name(name))
+    return name
+
+
+def _compress(file: Path) -> None:
     content = file.read_bytes()
-    forms = [file]
-    if file.suffix in COMPRESSED and len(content) >= MIN_BYTES:
-        packed = _reuse_packed(before / file.relative_to(site), content) if before else None
-        for suffix, data in (packed or _pack(file.name, content)).items():
-            if len(data) < len(content):
-                compressed = file.with_name(file.name + suffix)
-                compressed.write_bytes(data)
-                forms.append(compressed)
-    time_s = content_time(content)
-    for form in forms:
-        os.utime(form, (time_s, time_s))
-
-
-def _pack(name: str, content: bytes) -> dict[str, bytes]:
     packer = zlib.compressobj(9, zlib.DEFLATED, _GZIP)
-    quality = 11 if HASHED.search(name) else 8  # the slowest pays for what browsers keep for a year
-    return {
+    quality = 11 if HASHED.search(file.name) else 8  # the slowest pays for what browsers keep for a year
+    packed = {
         ".gz": packer.compress(content) + packer.flush(),
         ".br": brotli.compress(content, mode=brotli.MODE_TEXT, quality=quality),
     }
+    _write_packed(file, packed)
+
+
+def _write_packed(file: Path, packed: dict[str, bytes]) -> None:
+    original = file.stat()
+    for suffix, data in packed.items():
+        if len(data) < original.st_size:
+            compressed = file.with_name(file.name + suffix)
+            compressed.write_bytes(data)
+            os.utime(compressed, (original.st_mtime, original.st_mtime))
 
 
 def _reuse_packed(old: Path, content: bytes) -> dict[str, bytes] | None:
