@@ -57,7 +57,7 @@ def test_what_a_dump_lacks_is_not_known(tmp_path):
     definition = build_object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "certificates.cert-manager.io")
     facts = read_dump(tmp_path, json.dumps(as_list(SHOP, definition)).encode())
     assert facts.ingresses.value.cause == facts.certificates.value.cause == "not-dumped"
-    assert facts.http_routes.value.cause == "absent"
+    assert facts.http_routes.value.cause == facts.admin_policies.value.cause == "absent"
     assert facts.deployments.gap("shop") is None
     assert facts.deployments.gap().missing == "the dump has only some namespaces"
 

@@ -22,7 +22,12 @@ from kubefolio.sources.kubernetes.objects import Listing
 
 NO_VERSION = Missing(mark("the dump lacks the output of kubectl version"), "not-dumped")
 SOME_NAMESPACES = Missing(mark("the dump has only some namespaces"), "not-dumped")
-CUSTOM_KUBERNETES_GROUPS = ("gateway.networking.k8s.io", "snapshot.storage.k8s.io", "externaldns.k8s.io")
+CUSTOM_KUBERNETES_GROUPS = (
+    "gateway.networking.k8s.io",
+    "snapshot.storage.k8s.io",
+    "externaldns.k8s.io",
+    "policy.networking.k8s.io",
+)
 _IN_EVERY_CLUSTER = frozenset({"default", "kube-system", "kube-public", "kube-node-lease"})
 
 
