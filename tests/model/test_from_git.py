@@ -6,6 +6,7 @@ import yaml
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.declared_backups import list_declared_backups
+from kubefolio.model.dependencies import find_dependencies
 from kubefolio.model.software import our_software
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.parts import describe_total_size
@@ -14,7 +15,7 @@ from tests.model.manifests import thing
 from tests.model.programs import program, request, route, summarise
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
-from tests.sources.gitops.manifests import application, in_folder, of_chart
+from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart
 
 
 @pytest.fixture
@@ -41,6 +42,7 @@ def with_values(values):
     ("values", "hosts", "sizes"),
     [
         (f"a: {{storageSpec: {{volumeClaimTemplate: {{spec: {request(6)}}}}}}}", "", [6]),
+        ("persistence: {pvc: {storageRequest: 5Gi}}", "", [5]),
         ("a: {persistence: {size: 1Gi}}, b: {persistence: {size: 1Gi}}", "", [1, 1]),
         ("server: {dataStorage: {size: 2Gi}, persistentVolume: {size: 3Gi}}", "", [2, 3]),
         ("statefulset: {volumeClaimTemplates: [{name: data, size: 4Gi}]}", "", [4]),
@@ -232,3 +234,54 @@ def test_values_for_a_library_chart_tell_version_and_host(declare):
 @pytest.mark.parametrize(("chart", "software"), [("pihole", "pihole"), ("external-dns", "external-dns-pihole")])
 def test_a_name_that_begins_with_its_chart_is_of_that_software(chart, software):
     assert our_software().find("pihole-dns", [chart], []).id == software
+
+
+def read_files(folder, files):
+    declared = read(GitopsSettings(url=str(write(folder, files))), None).declared
+    return FactSet(declared_applications=found(*declared, source="gitops"))
+
+
+def test_a_service_that_git_lacks_gives_nobody_the_routes_of_others(tmp_path):
+    objects = {"wiki": [*program("web/wiki", "wiki:1"), route("web/wiki", wiki="outpost")]}
+    objects["all"] = [route("web/stub", stub="outpost")]
+    files = {f"{name}/all.yaml": yaml.safe_dump_all(content) for name, content in objects.items()}
+    files |= {f"flux/{name}.yaml": kustomization(name, f"./{name}") for name in objects}
+    assert summarise(applications(read_files(tmp_path, files))) == {"wiki": ("1", "wiki", [])}
+
+
+def test_a_chart_stays_in_its_destination_beside_manifests_for_another_namespace(tmp_path):
+    both = f"sources: [{{{of_chart('tailscale-operator')}}}, {{{in_folder('vpn')}}}]"
+    files = {"argo/vpn.yaml": application("vpn", "").replace("source: {}", both)}
+    files["vpn/a.yaml"] = yaml.safe_dump(route("disks/s3", s3="store-s3"))
+    files["argo/store.yaml"] = application("store", of_chart("store"), namespace="disks")
+    listed = applications(read_files(tmp_path, files))
+    assert [(one.namespace, one.name, len(one.routes)) for one in listed] == [("disks", "store", 1), ("web", "vpn", 0)]
+
+
+def test_an_application_that_runs_only_a_cache_is_that_cache(declare):
+    (listed,) = declare(tenant=program("web/redis", "redis:7.4"))
+    assert (listed.software.id, listed.version) == ("redis", "7.4")
+
+
+def test_each_cluster_uses_the_controller_in_its_own_folder(tmp_path):
+    files = {}
+    for cluster, name, version in (("attic-cluster", "notes", "37.0.0"), ("cellar-cluster", "wiki", "38.0.0")):
+        files[f"{cluster}/root.yaml"] = application("root", in_folder(f"{cluster}/apps"))
+        files[f"{cluster}/apps/traefik.yaml"] = application("traefik", of_chart("traefik", version))
+        files[f"{cluster}/apps/{name}.yaml"] = application(name, with_values("ingress: {host: a.example.org}"))
+    edges = find_dependencies(read_files(tmp_path, files)).edges
+    assert [(edge.user.name, edge.used.declared.application.file) for edge in edges] == [
+        ("notes", "attic-cluster/apps/traefik.yaml"),
+        ("wiki", "cellar-cluster/apps/traefik.yaml"),
+    ]
+
+
+@pytest.mark.parametrize(("is_default", "covered"), [("true", ["notes"]), ("false", [])])
+def test_longhorn_backs_up_a_claim_without_a_class_if_its_own_is_the_default(tmp_path, is_default, covered):
+    job = thing("longhorn.io/v1beta2", "RecurringJob", "web/daily", {"task": "backup", "groups": ["default"]})
+    values = f", helm: {{valuesObject: {{persistence: {{defaultClass: {is_default}}}}}}}"
+    sources = {"jobs": in_folder("jobs"), "longhorn": of_chart("longhorn", more=values)}
+    sources["notes"] = with_values("persistence: {size: 1Gi}")
+    files = {f"argo/{name}.yaml": application(name, source) for name, source in sources.items()}
+    facts = read_files(tmp_path, files | {"jobs/a.yaml": yaml.safe_dump(job)})
+    assert [one.name for one in applications(facts) if list_declared_backups(facts, one)] == covered

@@ -12,6 +12,7 @@ _URL = re.compile(
 )
 _SERVICE = re.compile(rf"(?<![\w.*)}}-]){_HOST}\.svc(?![\w-])")
 _ADDRESS = re.compile(rf"(?P<host>{_HOST})(?P<port>:(?:\d{{3,5}}|25|53|80))?")
+_CONNECTION_STRING = re.compile(rf"(?:^|[;\s\"'])(?i:server|host|data source)=({_HOST})(?=[;,\s])")
 _ASSIGNMENT = re.compile(r"[\s\"'-]{0,80}+(?P<key>[\w.-]{1,100})[\"']?(?:\s*=|:\s)(?P<value>.*)")
 _COMMENT = re.compile(r"(?:^|\s)(?:#|//|;\s).*")
 _TEMPLATE = re.compile(r"\{\{[^{}]{0,200}\}\}")
@@ -75,6 +76,7 @@ def _search_mapping(settings: Mapping[str, object], namespace: str, key: str) ->
 
 def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
     value = _TEMPLATE.sub("_", _COMMENT.sub("", line))
+    servers = _CONNECTION_STRING.findall(value) if "=" in value else ()
     if assignment := _ASSIGNMENT.fullmatch(value):
         key = assignment["key"].lower()
         value = assignment["value"]
@@ -86,7 +88,7 @@ def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
     elif _ISSUER_KEY.search(key) or _ISSUER_PATH.search(value):
         yield from (("issuer", host) for host in list_url_hosts(value))
     else:
-        yield from (("address", host) for host in _list_addresses(value, key))
+        yield from (("address", host) for host in (*servers, *_list_addresses(value, key)))
 
 
 def list_url_hosts(text: str) -> list[str]:

@@ -44,6 +44,8 @@ def read(request, tmp_path):
         ("DSN", "jdbc:postgresql://postgres-0.postgres.data.svc/wiki", DATABASE),
         ("CACHE", "nowhere:6379,redis:6379", CACHE),
         ("CACHE_HOST", "redis", CACHE),
+        ("DSN", "Server=postgres.data;Port=5432", DATABASE),
+        ("DSN", "user=me host=postgres.data dbname=wiki", DATABASE),
         ("OIDC_ISSUER", "https://id.example.com/realms/home", SIGN_IN),
         ("DB_HOST", "postgres", set()),  # in another namespace
         ("CACHE_DRIVER", "redis", set()),

@@ -10,6 +10,7 @@ from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository
 from tests.model.manifests import deployment
+from tests.model.programs import request
 from tests.model.reach import HOST, TRAEFIK, cluster, gateway, ingress, ingress_route, listener, route
 from tests.privacy import public
 from tests.rendering.single_cluster import render
@@ -119,6 +120,7 @@ def gateway_of(controller):
 
 
 PROXY = release("net/edge", "traefik", providers={"kubernetesGateway": {"enabled": True}})
+AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 DISKS = release("disks/disks", "longhorn")
 NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"defaultClass": True})
 
@@ -143,8 +145,15 @@ NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"def
             "cni",
         ),
         (at_gateway("net", "main"), [PROXY, gateway_of("example.org/other")], "main"),
-        (routed(persistence={"size": "1Gi"}), [DISKS, NAS], "nas"),
-        (routed(persistence={"size": "1Gi"}), [DISKS], None),
+        (routed(persistence={"size": "1Gi"}), [NAS], "nas"),
+        (routed(persistence={"size": "1Gi"}), [DISKS], "disks"),
+        (routed(persistence={"size": "1Gi"}), [DISKS, NAS], None),
+        (routed(persistence={"spec": request(1) | {"storageClassName": ""}}), [DISKS], None),
+        (
+            routed(ingress={"host": HOST, "annotations": {AUTH_URL: "http://ak-outpost-a.sso.svc:9000/auth/nginx"}}),
+            [release("sso/login", "authentik")],
+            "login",
+        ),
         (routed(persistence={"storageClass": "nfs-client"}), [DISKS, NAS], "nas"),
         (
             routed(persistence={"storageClass": "fast"}),

@@ -144,6 +144,10 @@ OVERLAYS = {
         f"resources: [base]\npatches: [{{target: {{name: web}}, patch: {SET_IMAGE}}}]",
         "",
     ),
+    "a patch that may change the name": (
+        "resources: [base]\npatches: [{target: {kind: Database}, path: t.yaml, options: {allowNameChange: true}}]",
+        "{apiVersion: acme.io/v1, kind: Database, metadata: {name: other}, spec: {size: 1}}",
+    ),
     "a merged ConfigMap": (
         "resources: [base]\nconfigMapGenerator: [{name: settings, behavior: merge, envs: [t.yaml]}]",
         "# note\nA=3\nC=4\n",

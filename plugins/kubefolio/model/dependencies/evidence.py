@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import chain
+from pathlib import PurePosixPath
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import STORAGE_DRIVERS, Connection
@@ -60,6 +61,16 @@ class Evidence:
         owners = self._owners.get(key, set())
         return next(iter(owners)) if len(owners) == 1 else None
 
+    def _find_beside(self, user: Application, *key: str) -> Application | None:
+        """Like `_find`, but of several, return the one whose file is nearest: each cluster may have a folder."""
+        if only := self._find(*key):
+            return only
+        by_nearness = defaultdict[int, list[Application]](list)
+        for owner in self._owners.get(key, ()):
+            by_nearness[len(_list_folders(user) & _list_folders(owner))].append(owner)
+        nearest = by_nearness[max(by_nearness, default=0)]
+        return nearest[0] if len(nearest) == 1 else None
+
     def _read_pod_specs(self, user: Application) -> Iterator[Dependency]:
         for workload in user.workloads:
             for connection in _recorded(workload.connections):
@@ -72,7 +83,7 @@ class Evidence:
         in_git = (_recorded(declared.application.connections) for declared in user.declarations)
         for connection in chain.from_iterable(in_git):
             namespace = connection.namespace
-            used: Target | None = self._find(_IN_GIT, namespace, connection.name)
+            used: Target | None = self._find_beside(user, _IN_GIT, namespace, connection.name)
             if used is None and connection.store:
                 service = f"{connection.name}-rw" if connection.store == "database" else connection.name
                 used = self._find("Service", namespace, service) or Resource(namespace, connection.name)
@@ -82,7 +93,7 @@ class Evidence:
     def _read_volumes(self, user: Application) -> Iterator[Dependency]:
         provisioned = (claim for claim in user.claims if claim.storage_class or not claim.volume)
         for name in sorted({claim.storage_class for claim in provisioned}):
-            used: Target | None = self._find("class", name) if self._source == "git" else None
+            used: Target | None = self._find_beside(user, "class", name) if self._source == "git" else None
             is_name = name[:1].isalnum() and "$" not in name  # Git may have a variable, or Helm's "-" for none
             if is_name:
                 used = used or self._find_driver(self._provisioners.get(name, name)) or Resource("", name)
@@ -149,6 +160,10 @@ def _list_keys(application: Application) -> Iterator[tuple[str, ...]]:
     for child in application.gitops.objects if application.gitops else ():
         if child.kind == "Gateway":
             yield child.kind, child.namespace, child.name
+
+
+def _list_folders(application: Application) -> set[PurePosixPath]:
+    return set(PurePosixPath(application.declared.application.file).parents) if application.declared else set()
 
 
 def _recorded(connections: tuple[Connection, ...] | Missing) -> tuple[Connection, ...]:

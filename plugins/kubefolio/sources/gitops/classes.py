@@ -12,7 +12,17 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.software import find_known
 from kubefolio.sources.gitops.documents import is_object
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart, dotted, mapping, nested, string
+from kubefolio.sources.gitops.repository import (
+    Body,
+    Build,
+    Obj,
+    UnrenderedChart,
+    dotted,
+    mapping,
+    mappings,
+    nested,
+    string,
+)
 
 _DEFAULT = ""
 """The name of the class that objects get if they name none."""
@@ -96,13 +106,13 @@ def _read_storage_chart(values: Body, software: str) -> Iterator[DeclaredClass]:
     if software not in STORAGE_DRIVERS.values():
         return
     usual_name = "nfs-client" if software == "nfs-subdir-external-provisioner" else ""
-    is_default = dotted(values, "persistence.defaultClass") is True
+    is_default = software == "longhorn" and dotted(values, "persistence.defaultClass") is not False
     yield from _declare("StorageClass", "" if "storageClass" in values else usual_name, is_default=is_default)
     for section in nested(values):
-        several = section.get("storageClasses")
-        for options in map(mapping, (section.get("storageClass"), *(several if isinstance(several, list) else ()))):
+        for entry in (mapping(section.get("storageClass")), *mappings(section.get("storageClasses"))):
+            options = mapping(entry.get("storageClass")) | entry
             if options and False not in (options.get("create"), options.get("enabled")):
-                is_default = True in (options.get("defaultClass"), options.get("isDefault"))
+                is_default = any(options.get(key) is True for key in ("defaultClass", "isDefault", "isDefaultClass"))
                 yield from _declare("StorageClass", string(options.get("name")) or usual_name, is_default=is_default)
 
 
@@ -146,6 +156,10 @@ class Classes:
             for class_name in {class_name for _, class_name in declarations} or {gateway}:
                 yield self._find_controllers("GatewayClass", class_name)
 
+    def list_runners(self, software: str) -> Collection[Connection]:
+        """Return the applications that install the software with this ID."""
+        return self._runners[software]
+
     def index_storage(self) -> Mapping[Connection, list[str]]:
         """Return the storage classes of each driver. The default class has an empty name."""
         by_driver = defaultdict[Connection, list[str]](list)
@@ -163,7 +177,10 @@ class Classes:
         for declarer, controller in declarations:
             runners = self._find_runners(kind, controller)
             is_own = not controller or declarer in runners or (kind != "StorageClass" and not runners)
-            controllers |= {declarer} if declarer and is_own else runners
+            found = {declarer} if declarer and is_own else runners
+            if not found and name == _DEFAULT:
+                return set()  # another default may win
+            controllers |= found
         return controllers
 
     def _find_runners(self, kind: ClassKind, controller: str) -> set[Connection]:

@@ -14,6 +14,10 @@ from kubefolio.integrations.mentions import list_services_meant
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 from kubefolio.sources.gitops.classes import Classes
 from kubefolio.sources.gitops.repository import text
+from kubefolio.sources.gitops.volume_traits import describe_default_class
+
+_OUTPOST = "ak-outpost-"
+"""What the Services begin with that authentik creates for its proxies."""
 
 
 def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[DeclaredApplication, ...]:
@@ -72,8 +76,10 @@ class _Directory:
         """Note each route for the applications that it leads to, else for the one that declares it."""
         for route in declarer.routes:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
-                for target in self._find_servers(service, declarer):
+                servers = self._find_servers(service, declarer)
+                for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))
+                for target in servers or ([_as_target(declarer)] if declarer.listed is True else []):
                     self._routes[target].append(route)
                     for host in hosts:
                         self._hosts[host].add(target)
@@ -83,9 +89,11 @@ class _Directory:
         own = {_as_target(declarer)} if declarer.listed is True else set()
         if targets := {replace(target, store="") for target in self._services[service]}:
             return targets & own or targets
+        releases = self._find_release(*service)
         may_be_own = own and not declarer.is_rendered and service[0] == _as_target(declarer).namespace
-        releases = self._releases[service] if may_be_own else self._find_release(*service)
-        return releases if len(releases) == 1 else own
+        if releases and may_be_own and not self._releases[service]:
+            return own
+        return releases if len(releases) == 1 else ()
 
     def connect(self, application: DeclaredApplication) -> DeclaredApplication:
         """Return an application with what it uses, and with its Services that routes lead to."""
@@ -94,7 +102,16 @@ class _Directory:
         connections = tuple(sorted(set(self._list_connections(application))))
         backends = tuple(sorted(self._backends[_as_target(application)]))
         storage_classes = tuple(map(text, self._storage_classes.get(_as_target(application), ())))
-        return replace(application, connections=connections, backends=backends, storage_classes=storage_classes)
+        traits = application.volume_traits
+        if "" in storage_classes:
+            traits += tuple(describe_default_class(chart.name) for chart in application.charts)
+        return replace(
+            application,
+            connections=connections,
+            backends=backends,
+            storage_classes=storage_classes,
+            volume_traits=traits,
+        )
 
     @cached_property
     def _storage_classes(self) -> Mapping[Connection, list[str]]:
@@ -117,6 +134,8 @@ class _Directory:
                 return targets
             if mention.rule != "credentials" and (releases := self._find_release(*place)):
                 return releases
+        if mention.name.startswith(_OUTPOST):
+            return self._classes.list_runners("authentik")
         return self._hosts[mention.name] if mention.rule in ("issuer", "guard") else ()
 
     def _find_release(self, namespace: str, service: str) -> Collection[Connection]:

@@ -207,8 +207,9 @@ def deliveries(objects: Iterable[Obj]) -> list[Obj]:
 
 
 def find_home(build: Build, destination: str) -> str:
-    """Return the namespace of most manifests, if none is in the destination; else, or if it's unclear, empty."""
-    namespace_counts = Counter(filter(None, (*(obj.namespace for obj in build.objects), *build.places)))
+    """Return the namespace of most manifests, if nothing is in the destination; else, or if it's unclear, empty."""
+    of_charts = [chart.namespace for chart in build.unrendered if chart.namespace == destination]
+    namespace_counts = Counter(filter(None, (*(obj.namespace for obj in build.objects), *build.places, *of_charts)))
     namespace_counts = namespace_counts or Counter(obj.name for obj in build.objects if obj.kind == "Namespace")
     is_clear = destination not in namespace_counts and (destination or len(namespace_counts) == 1)
     return namespace_counts.most_common(1)[0][0] if namespace_counts and is_clear else ""

@@ -26,6 +26,7 @@ from kubefolio.sources.gitops.repository import (
     Obj,
     Repo,
     chart,
+    dotted,
     mapping,
     mappings,
     nested,
@@ -280,6 +281,9 @@ class Kustomize:
         for item in [*mappings(spec.get("patches")), *mappings(spec.get("patchesJson6902"))]:
             for body in self.patch_documents(folder, item, build):
                 yield body, mapping(item.get("target"))
+                name = string(dotted(body, "metadata.name"))
+                if name and dotted(item, "options.allowNameChange") is True:
+                    yield [{"op": "replace", "path": "/metadata/name", "value": name}], mapping(item.get("target"))
 
     def patch_documents(self, folder: str, item: Body, build: Build) -> list[Plain]:
         path = string(item.get("path"))

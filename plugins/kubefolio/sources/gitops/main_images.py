@@ -5,7 +5,15 @@ from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name, is_store, list_prefixes
+from kubefolio.facts.kinship import (
+    GENERAL_CHARTS,
+    is_companion,
+    is_product,
+    is_same_name,
+    is_similar_name,
+    is_store,
+    list_prefixes,
+)
 from kubefolio.sources.gitops.images import pod_specs, read_image
 from kubefolio.sources.gitops.operated import find_operator, name_operated_image
 from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, ValueImage, mappings, string
@@ -149,7 +157,7 @@ def _narrow(containers: list[_Container], names: Sequence[str]) -> list[_Contain
     own = [container for container in containers if not is_companion(parse_image(container.image).name, *names)]
     if not own:  # a database may be called anything
         own = [container for container in containers if _is_among(container.workload, (*names, "main"))]
-    if not own and is_store(names[0]):
+    if not own and (is_store(names[0]) or not is_product(names[0], ())):
         own = [container for container in containers if is_store(parse_image(container.image).name)]
     similar = [container for container in own if _has_similar_image(container, names)]
     return [container for container in _prefer_main_place(similar or own, names) if container.image]

@@ -48,6 +48,13 @@ def find_volume_traits(build: Build, claims: Sequence[VolumeClaim], place: Place
     return tuple(dict.fromkeys(subject for subject in subjects if subject.traits or subject.scope in ("claim", "pod")))
 
 
+def describe_default_class(driver: str) -> VolumeTraits:
+    """Return what follows for claims without a class, if the chart of this driver creates the default one."""
+    return _describe(
+        "class", Manifest("storage.k8s.io", text("StorageClass"), text(""), text(""), {"provisioner": driver})
+    )
+
+
 def _describe(scope: Scope, manifest: Manifest, name: str = "") -> VolumeTraits:
     traits: list[Trait] = []
     for integration in _TOOLS:

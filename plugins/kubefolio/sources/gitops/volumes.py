@@ -26,6 +26,7 @@ _SIZES = (
     "storageSize",
     "storage",
     "requestedSize",
+    "storageRequest",
     "capacity",
 )
 _SIZE = re.compile(r"[\d.]+[KMGTP]i?|\$\{.*")
@@ -167,7 +168,8 @@ def _read_spec(volume: Body) -> Body:
         size = volume["size"]  # a placeholder
     classes = (string(volume.get(key)) for key in _CLASSES)
     resources = {"requests": {"storage": size}} if size else None
-    return {"resources": resources, "storageClassName": next(filter(None, classes), None)}
+    unnamed = "" if volume.get("storageClassName") == "" and "resources" in volume else None  # as in a manifest
+    return {"resources": resources, "storageClassName": next(filter(None, classes), unnamed)}
 
 
 def _name_path(path: tuple[str, ...]) -> tuple[str, ...]:
@@ -176,6 +178,8 @@ def _name_path(path: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _parse(name: str, spec: Body, place: Place) -> VolumeClaim:
+    if spec.get("storageClassName") == "":
+        spec = spec | {"storageClassName": "-"}  # Helm's word for none: without one, it would get the default
     claim: VolumeClaim
     try:
         claim = parse_declared(_KIND, {"name": name}, spec, place)
