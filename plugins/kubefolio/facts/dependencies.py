@@ -16,6 +16,7 @@ STORAGE_DRIVERS = {
     "democratic-csi": "democratic-csi",
     "longhorn": "longhorn",
     "ceph": "rook-ceph",
+    "csi.ceph": "ceph-csi",
     "openebs": "openebs",
     "local-path": "local-path-provisioner",
     "nfs.csi": "csi-driver-nfs",

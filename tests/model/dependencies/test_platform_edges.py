@@ -146,6 +146,11 @@ NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"def
         ),
         (at_gateway("net", "main"), [PROXY, gateway_of("example.org/other")], "main"),
         (routed(persistence={"size": "1Gi"}), [NAS], "nas"),
+        (
+            routed(persistence={"storageClass": "fast"}),
+            [release("disks/rbd", "ceph-csi-rbd", storageClass={"create": True, "name": "fast"})],
+            "rbd",
+        ),
         (routed(persistence={"size": "1Gi"}), [DISKS], "disks"),
         (routed(persistence={"size": "1Gi"}), [DISKS, NAS], None),
         (routed(persistence={"spec": request(1) | {"storageClassName": ""}}), [DISKS], None),
