@@ -89,7 +89,11 @@ def test_circles_and_losses_are_private_by_default():
 
 @pytest.mark.parametrize(
     ("url", "words"),
-    [(None, "Changes of"), ("http://minio.minio.svc", "Would be lost: 1 volume"), ("http://nas.lan", "Can't tell")],
+    [
+        (None, "hours of changes"),
+        ("http://minio.minio.svc", "Would be lost: 1 volume"),
+        ("http://nas.lan", "Can't tell"),
+    ],
 )
 def test_a_loss_depends_on_where_the_backup_is(url, words):
     assert words in seen(render([*shop(), *volume(), *data_mover(url)])).text
