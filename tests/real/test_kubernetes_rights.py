@@ -24,6 +24,7 @@ from tests.real.servers.kubeclient import ApiServer
 NAMESPACE = "kubefolio-rights"
 NOT_SERVED = {("metrics.k8s.io", "nodes"), ("metrics.k8s.io", "pods")}
 NOT_SERVED |= {("traefik.containo.us", kind.resource) for kind in KINDS if "traefik.containo.us" in kind.groups}
+NOT_SERVED |= {("projectcalico.org", kind.resource) for kind in KINDS if "projectcalico.org" in kind.groups}
 """A bare API server has no metrics-server, and Traefik's old group isn't asked where the new one is served."""
 NOT_READ = {"node_usage", "pod_usage"}
 
