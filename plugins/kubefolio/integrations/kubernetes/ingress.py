@@ -136,8 +136,8 @@ def _list_twins(facts: FactSet, entrance: Entrance) -> Iterator[Entrance]:
     controllers = _index_controllers(facts)
     if entrance.product == "nginx" and entrance.name in controllers:
         for other in _list_used_entrances(facts):
-            is_elsewhere = other.name != entrance.name and set(other.services) != set(entrance.services)
-            if is_elsewhere and controllers.get(other.name) == controllers[entrance.name]:
+            is_twin = other.name != entrance.name and controllers.get(other.name) == controllers[entrance.name]
+            if is_twin and set(other.services) != set(entrance.services):
                 yield other
 
 

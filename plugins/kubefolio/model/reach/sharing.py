@@ -67,7 +67,8 @@ def _list_entry_points(entrance: Entrance) -> list[str]:
 
 
 def _identify(entrance: Entrance) -> object:
-    return entrance.kind, entrance.name, entrance.addresses, entrance.aliases, _identify_controller(entrance)
+    has_address = bool(entrance.addresses)  # in a cloud, each Ingress has its own
+    return entrance.kind, entrance.name, has_address, entrance.aliases, _identify_controller(entrance)
 
 
 class SharedPorts:
@@ -104,13 +105,14 @@ class SharedPorts:
         return self._neighbours[key]
 
     def _may_be_same(self, first: Entrance, second: Entrance) -> bool:
-        if any(entrance.is_exact or entrance.zone for entrance in (first, second)):
+        if first.is_exact or second.is_exact or first.zone or second.zone:
             return False
         if first.product == second.product and first.product in self._unread_products:
             return True
-        if (_find_pods(first) and _find_pods(second)) or _identify_controller(first) == _identify_controller(second):
+        if not (_may_go_to(first, second) or _may_go_to(second, first)):
             return False
-        return _may_go_to(first, second) or _may_go_to(second, first)
+        are_both_seen = _find_pods(first) and _find_pods(second)
+        return not are_both_seen and _identify_controller(first) != _identify_controller(second)
 
     def list_possible_ports(self, attachment: Attachment) -> set[Port]:
         """Return the ports of other entrances that may serve a rule too."""
