@@ -14,6 +14,12 @@ ARGOCD = {
     "deploy/values.yaml": "values.yaml",
     "Dockerfile": "Dockerfile",
 }
+COLUMNS = {
+    "internet": ("The internet", 26),
+    "network": ("Private network", 166),
+    "unknown": ("Have an address", 26),
+    "inside": ("Inside only", 250),
+}
 KINDS = (*storage.KINDS, *longhorn.INTEGRATION.kinds, *velero.INTEGRATION.kinds, *cloudnative_pg.INTEGRATION.kinds)
 NO_OPENSHIFT = Missing("the cluster isn't OpenShift", "absent")
 OPENSHIFT = frozenset({"cluster_versions", "openshift_routes"})

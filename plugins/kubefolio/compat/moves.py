@@ -136,6 +136,9 @@ MOVED_NAMES = {
     "cli.serve": {
         "cli.port": "PORT",
     },
+    "cli.try_": {
+        "compat.constants": "COLUMNS",
+    },
     "config.environment": {
         "config.overrides": "EDITION ENGINE FROM PROMETHEUS PULL_CHARTS",
         "compat.environment": "apply_environment",
