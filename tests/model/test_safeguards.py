@@ -106,6 +106,9 @@ def test_policies_of_unread_kinds_may_isolate(objects, state):
     assert judge_default_deny(read_objects(objects), refused_packets=1).state == state
 
 
+TO_ANYONE = {"egress": [{"action": "Allow"}]}
+
+
 def calico(place="/all", action="Allow", tier=None, **rule):
     kind = "GlobalNetworkPolicy" if place.startswith("/") else "NetworkPolicy"
     return thing("crd.projectcalico.org/v1", kind, place, {"tier": tier, "ingress": [{"action": action, **rule}]})
@@ -131,6 +134,12 @@ def admin(kind, action, tier=None, peer=None, **rule):
         (calico(source={"selector": "app == 'prometheus'"}), "pass", "unknown"),
         (calico(source={"selector": "all()"}), "unknown", "unknown"),
         (calico("shop/own", source={"selector": "all()"}), "pass", "unknown"),
+        (calico(source={"namespaceSelector": "has(projectcalico.org/name)"}), "unknown", "unknown"),
+        (calico(source={"serviceAccounts": {"selector": "all()"}}), "unknown", "unknown"),
+        (calico("shop/own", source={"serviceAccounts": {"selector": "all()"}}), "pass", "unknown"),
+        (calico(source={"serviceAccounts": {"names": ["prometheus"]}}), "pass", "unknown"),
+        (calico(protocol=6, destination={"ports": [80, "http", "1:65535"], "notPorts": [22]}), "unknown", "unknown"),
+        (thing("crd.projectcalico.org/v1", "GlobalNetworkPolicy", "/untyped", TO_ANYONE), "pass", "unknown"),
         (admin("AdminNetworkPolicy", "Allow"), "unknown", "fail"),
         (admin("AdminNetworkPolicy", "Allow", ports=[{"namedPort": "metrics"}]), "pass", "fail"),
         (admin("AdminNetworkPolicy", "Allow", peer={"namespaces": {"matchLabels": {"a": "b"}}}), "pass", "fail"),
@@ -140,10 +149,17 @@ def admin(kind, action, tier=None, peer=None, **rule):
     ],
 )
 def test_policy_that_could_reverse_a_verdict_makes_it_unknown(other, with_policy, without):
-    for_egress = thing("crd.projectcalico.org/v1", "GlobalNetworkPolicy", "/out", {"egress": [{"action": "Allow"}]})
+    for_egress = thing("crd.projectcalico.org/v1", "GlobalNetworkPolicy", "/out", {"types": ["Egress"], **TO_ANYONE})
     cluster = [*cilium("quay.io/calico/node:v3"), *shop(), for_egress, other]
     assert check_shop(*cluster, policy())["network-policy"].outcome == with_policy
     assert check_shop(*cluster)["network-policy"].outcome == without
+
+
+@pytest.mark.parametrize("rule", [{}, {"ports": [{"port": 15008}]}])
+@pytest.mark.parametrize(("action", "outcome"), [("Deny", "unknown"), ("Pass", "fail")])
+def test_admin_policy_can_close_what_a_policy_allows(rule, action, outcome):
+    cluster = [*cilium(), *shop(AMBIENT), policy(rule), admin("AdminNetworkPolicy", action)]
+    assert check_shop(*cluster)["network-policy"].outcome == outcome
 
 
 @pytest.mark.parametrize("image", ["quay.io/calico/node:v3", "antrea/antrea-agent-ubuntu:v2.4.0"])
@@ -186,7 +202,11 @@ def test_strict_mesh_counts_databases_and_not_its_own_proxies(mesh):
         ({"ambient.istio.io/bypass-inbound-capture": "true"}, 0),
         ({"traffic.sidecar.istio.io/excludeInboundPorts": "15020, 9090"}, 0),
         ({"traffic.sidecar.istio.io/includeInboundPorts": ""}, 0),
+        ({"traffic.sidecar.istio.io/includeInboundPorts": "80,8080"}, 0),
         ({"sidecar.istio.io/interceptionMode": "NONE"}, 0),
+        ({"ambient.istio.io/bypass-inbound-capture": "True"}, 0),
+        (AMBIENT | {"traffic.sidecar.istio.io/excludeInboundPorts": "9090"}, 1),
+        ({"traffic.sidecar.istio.io/excludeInboundPorts": "15025", "status.sidecar.istio.io/port": "15025"}, 1),
         ({"traffic.sidecar.istio.io/excludeInboundPorts": "15020"}, 1),
         ({"traffic.sidecar.istio.io/includeInboundPorts": "*"}, 1),
     ],

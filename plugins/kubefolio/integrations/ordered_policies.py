@@ -11,7 +11,18 @@ from kubefolio.integrations.decode import Wire, constant, convert
 
 _CALICO = "crd.projectcalico.org/v1 projectcalico.org/v3"
 _ADMIN = "policy.networking.k8s.io"
-_EVERYTHING = ("", "all()")
+_EVERYTHING = (
+    "",
+    "all()",
+    "has(kubernetes.io/metadata.name)",
+    "has(projectcalico.org/name)",
+    "has(projectcalico.org/namespace)",
+)
+
+
+class _AccountsWire(Wire):
+    names: list[str] | None = None
+    selector: str = ""
 
 
 class _EntityWire(Wire):
@@ -20,7 +31,7 @@ class _EntityWire(Wire):
     nets: list[str] | None = None
     ports: list[str | int] | None = None
     services: Wire | None = None
-    service_accounts: Wire | None = None
+    service_accounts: _AccountsWire | None = None
 
 
 class _CalicoRuleWire(Wire):
@@ -33,21 +44,18 @@ class _CalicoRuleWire(Wire):
 _CalicoRules = list[_CalicoRuleWire]
 
 
-def _list_calicos_closed(
-    types: list[str] | None, ingress: _CalicoRules | None, egress: _CalicoRules | None
-) -> tuple[Direction, ...]:
-    """Return the directions that it applies to. What no rule allows there is denied."""
-    if types:
-        return _name_directions(ingress="Ingress" in types, egress="Egress" in types)
-    return _name_directions(ingress=bool(ingress) or not egress, egress=bool(egress))
+def _list_calicos_closed(types: list[str] | None) -> tuple[Direction, ...]:
+    """Return the directions that it applies to. Calico's API fills them in; without that, Felix takes both."""
+    return _name_directions(ingress=not types or "Ingress" in types, egress=not types or "Egress" in types)
 
 
 def _list_calicos_opened(
     namespace: str | None, tier: str | None, ingress: _CalicoRules | None, egress: _CalicoRules | None
 ) -> tuple[Direction, ...]:
     def opens(rule: _CalicoRuleWire, peer: _EntityWire | None) -> bool:
-        skips_others = rule.action == "Pass" and tier in (None, "default")  # Kubernetes' policies are in that tier
-        has_every_port = str(rule.protocol) in ("TCP", "6") and not (rule.destination and rule.destination.ports)
+        skips_others = rule.action == "Pass" and tier in (None, "", "default")  # the tier of Kubernetes' policies
+        ports = rule.destination.ports if rule.destination else None
+        has_every_port = str(rule.protocol) in ("TCP", "6") and (not ports or "1:65535" in ports or "0:65535" in ports)
         return (rule.action == "Allow" or skips_others) and has_every_port and _is_anyone(peer, namespace or "")
 
     return _name_directions(
@@ -59,11 +67,12 @@ def _list_calicos_opened(
 def _is_anyone(peer: _EntityWire | None, namespace: str) -> bool:
     if peer is None:
         return True
-    if peer.services or peer.service_accounts or (peer.nets and not any(net.endswith("/0") for net in peer.nets)):
+    accounts = peer.service_accounts or _AccountsWire()
+    if peer.services or accounts.names or (peer.nets and not any(net.endswith("/0") for net in peer.nets)):
         return False
-    if namespace and peer.selector and not peer.namespace_selector:
+    if namespace and (peer.selector or accounts.selector) and not peer.namespace_selector:
         return False  # then it means that namespace
-    return peer.selector in _EVERYTHING and peer.namespace_selector in _EVERYTHING
+    return all(text.strip() in _EVERYTHING for text in (peer.selector, peer.namespace_selector, accounts.selector))
 
 
 class _PodsWire(Wire):
@@ -126,7 +135,7 @@ def _name_directions(*, ingress: bool, egress: bool) -> tuple[Direction, ...]:
 
 _RULES = ("spec.ingress", "spec.egress")
 _OF_CALICO = {
-    "may_close": convert(_list_calicos_closed, "spec.types", *_RULES),
+    "may_close": convert(_list_calicos_closed, "spec.types"),
     "may_open": convert(_list_calicos_opened, "metadata.namespace", "spec.tier", *_RULES),
 }
 _CLOSED_BY_ADMIN = convert(_list_admins_closed, *_RULES)

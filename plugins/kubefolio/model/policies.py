@@ -147,10 +147,12 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
         enforced=platform(facts).enforces_policies,
     )
     if isolation.opened_by:
-        return isolation  # only a deny rule could close it again
+        _check_ordered(facts, workload.namespace, direction, is_closed=False)  # only these can close it again
+        return isolation
     could_open = any(policy.allows(direction) for policy in undecided)
     if direction == "Ingress" and isolation.closed_by and _accepts_tunnels(facts, workload):
         if for_mesh := tuple(policy for policy in selecting if policy.opens_mesh):
+            _check_ordered(facts, workload.namespace, direction, is_closed=False)
             return replace(isolation, opened_by=for_mesh, is_open_to_mesh=True)
         could_open = could_open or any(policy.opens_mesh for policy in undecided)
     could_close = not isolation.closed_by and any(direction in policy.closes for policy in undecided)
@@ -170,6 +172,10 @@ def _check_other_policies(facts: FactSet, namespace: str, direction: Direction, 
         tolerated = {*NEWER_KINDS, "not-dumped"}
     if gap := find_gap(*pick(facts, _ORDERED), namespace=namespace, tolerate=tolerated):
         raise NotReadError(gap)
+    _check_ordered(facts, namespace, direction, is_closed=is_closed)
+
+
+def _check_ordered(facts: FactSet, namespace: str, direction: Direction, *, is_closed: bool) -> None:
     by_namespace = _index_ordered(facts)
     for policy in (*by_namespace.get(namespace, ()), *by_namespace.get("", ())):
         if direction in (policy.may_open if is_closed else policy.may_close):

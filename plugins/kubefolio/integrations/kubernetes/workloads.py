@@ -55,13 +55,15 @@ PROXIES: tuple[Proxy, ...] = ("istio-proxy", "linkerd-proxy")
 REDIRECTION = "metadata.annotations[ambient.istio.io/redirection]"
 """Annotation of a pod whose traffic Istio sends to the node's ztunnel."""
 _BYPASSES = (
+    REDIRECTION,
     "metadata.annotations[ambient.istio.io/bypass-inbound-capture]",
-    "metadata.annotations[traffic.sidecar.istio.io/excludeInboundPorts]",
-    "metadata.annotations[traffic.sidecar.istio.io/includeInboundPorts]",
     "metadata.annotations[sidecar.istio.io/interceptionMode]",
+    "metadata.annotations[traffic.sidecar.istio.io/includeInboundPorts]",
+    "metadata.annotations[traffic.sidecar.istio.io/excludeInboundPorts]",
+    "metadata.annotations[status.sidecar.istio.io/port]",
 )
 _PROXYS_OWN_PORTS = frozenset({"", "15020", "15021", "15090"})
-"""Istio's injector can exclude these itself."""
+"""Istio excludes these itself, and the status port if a pod has chosen another."""
 _NORMAL_WAITS = ("ContainerCreating", "PodInitializing")
 _STATUSES = "status.containerStatuses"
 _INIT_STATUSES = "status.initContainerStatuses"
@@ -177,9 +179,13 @@ def proxy(containers: list[str], first: list[InitContainerWire] | None, redirect
     return next((entry for entry in PROXIES if entry in names), "ambient" if redirection == "enabled" else "")
 
 
-def _bypasses_proxy(capture: str | None, excluded: str | None, included: str | None, mode: str | None) -> bool:
-    skipped_ports = {port.strip() for port in (excluded or "").split(",")} - _PROXYS_OWN_PORTS
-    return capture == "true" or bool(skipped_ports) or included == "" or mode == "NONE"
+def _bypasses_proxy(redirection: str | None, bypass: str | None, *of_sidecar: str | None) -> bool:
+    """Return whether a port takes traffic past the proxy. Ambient pods and sidecars ignore each other's annotations."""
+    if redirection == "enabled":
+        return bypass in ("1", "t", "T", "true", "True", "TRUE")
+    mode, included, excluded, status_port = of_sidecar
+    skipped_ports = {port.strip() for port in (excluded or "").split(",")} - _PROXYS_OWN_PORTS - {status_port}
+    return mode == "NONE" or included not in (None, "*") or bool(skipped_ports)
 
 
 class ResourcesWire(Wire):
@@ -405,7 +411,7 @@ KINDS = (
         claims="spec.volumes[].persistentVolumeClaim.claimName",
         last_stop=convert(last_stop, _STATUSES, _INIT_STATUSES),
         proxy=convert(proxy, "spec.containers[].name", "spec.initContainers", REDIRECTION),
-        bypasses_proxy=convert(_bypasses_proxy, *_BYPASSES),
+        bypasses_proxy=convert(_bypasses_proxy, *_BYPASSES, types=[str] * len(_BYPASSES)),
         rules=scheduling.OF_POD,
         fates=constant(None),
         spec=convert(_read_own_spec, *_OWN_SPEC, types=list(_OWN_SPEC.values())),
