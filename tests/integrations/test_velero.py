@@ -82,6 +82,14 @@ def test_a_volume_that_was_not_moved_may_have_a_native_snapshot():
     assert isinstance(verdicts(facts)["shop"], NotKnown)
 
 
+def test_file_backups_do_not_show_that_nothing_was_moved():
+    """A sync from the bucket brings back a backup's PodVolumeBackups, but not its DataUploads."""
+    owners = [{"kind": "Backup", "name": "nightly"}]
+    files = thing("velero.io/v1", "PodVolumeBackup", "velero/a", status={"phase": "Completed"}, ownerReferences=owners)
+    facts = read_objects([*velero(snapshotMoveData=True), files, *volume()])
+    assert isinstance(verdicts(facts)["shop"], NotKnown)
+
+
 @pytest.mark.parametrize("pattern", ["med*", "medi?", "medi[ab]"])
 def test_aliases_leave_a_glob_undecided(pattern):
     facts = cluster({"excludedNamespaces": [pattern]})

@@ -15,14 +15,14 @@ SELECTOR = {"matchLabels": CHOSEN}
 AWS = [{"provider": "aws"}]
 
 
-def shop(storage="longhorn", pod=None, **metadata):
+def shop(storage="longhorn", pod=None, mode="ReadWriteOnce", **metadata):
     """Return a Deployment, and the claim `orders` that it mounts as `data`."""
     workload = deployment("shop/shop")
     workload["spec"]["template"]["metadata"] = pod or {}
     workload["spec"]["template"]["spec"]["volumes"] = [
         {"name": "data", "persistentVolumeClaim": {"claimName": "orders"}}
     ]
-    spec = {"storageClassName": storage, "volumeName": "disk"}
+    spec = {"storageClassName": storage, "volumeName": "disk", "accessModes": [mode]}
     return [workload, thing("v1", "PersistentVolumeClaim", "shop/orders", spec, **metadata)]
 
 
@@ -102,6 +102,9 @@ CASES = {
     "hostPath": ([*shop(), thing("v1", "PersistentVolume", "/disk", {"hostPath": {"path": "/a"}}), *files()], 0),
     "excluded": (shop(**EXCLUDED) + schedule(), 0),
     "excluded kinds": (shop() + schedule(excludedResources=["pvc", "pv"]), 0),
+    "files without claims": (shop() + files(excludedResources=["persistentvolumeclaims"]), 0),
+    "excluded namespace": ([*shop(), thing("v1", "Namespace", "/shop", **EXCLUDED), *files()], 0),
+    "another excluded namespace": ([*shop(), thing("v1", "Namespace", "/media", **EXCLUDED), *files()], 1),
     "selected pod": (shop(pod={"labels": CHOSEN}) + files(labelSelector=SELECTOR), 1),
     "files need the pod": (shop(labels=CHOSEN) + files(labelSelector=SELECTOR), 0),
     "selected claim": (shop(labels=CHOSEN) + schedule(orLabelSelectors=[SELECTOR]), 1),
@@ -120,6 +123,9 @@ CASES = {
     "group of a class": (shop("fast") + GROUP_CLASS + longhorn("planted"), 1),
     "left the default group": (shop(labels=IN_GROUP) + longhorn("default"), 0),
     "K8up's opt-out": (shop(annotations={"k8up.io/backup": "false"}) + k8up(), 0),
+    "K8up of a claim for one pod": (shop(mode="ReadWriteOncePod") + k8up(), 0),
+    "K8up of a claim for one node": (shop() + k8up(), 1),
+    "K8up's opt-in for one pod": (shop(mode="ReadWriteOncePod", annotations={"k8up.io/backup": "true"}) + k8up(), 1),
     "K8up's selector": (shop() + k8up(labelSelectors=[SELECTOR]), 0),
     "K8up's opt-in": (shop(annotations={"k8up.io/backup": "true"}) + ONLY_ANNOTATED + k8up(), 1),
     "K8up without opt-in": (shop() + ONLY_ANNOTATED + k8up(), 0),

@@ -93,7 +93,7 @@ class Trait(msgspec.Struct, frozen=True, omit_defaults=True):
     """What it refers to, if anything."""
 
 
-Scope = Literal["cluster", "class", "volume", "claim", "pod"]
+Scope = Literal["cluster", "namespace", "class", "volume", "claim", "pod"]
 
 
 class VolumeTraits(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -102,7 +102,7 @@ class VolumeTraits(msgspec.Struct, frozen=True, omit_defaults=True):
     scope: Public[Scope]
     namespace: Name[Untrusted] = Untrusted("")
     name: Name[Untrusted] = Untrusted("")
-    """Of the class, volume or claim. A pod has that of the claim that it mounts, and the default class has none."""
+    """Of the object. A pod has that of the claim that it mounts, and the default class has none."""
     traits: Public[tuple[Trait, ...]] = ()
     labels: Name[tuple[tuple[Untrusted, Untrusted], ...]] = ()
 

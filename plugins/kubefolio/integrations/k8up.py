@@ -83,9 +83,13 @@ def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
 
 
 def list_traits(manifest: Manifest) -> Iterator[Trait]:
-    """Yield whether a claim opts in or out, and whether the chart's values ask it to."""
-    if manifest.is_a("", "PersistentVolumeClaim") and "k8up.io/backup" in manifest.annotations:
-        yield _OPTED_IN if manifest.annotations["k8up.io/backup"].lower() in ("1", "t", "true") else _OPTED_OUT
+    """Yield whether a claim opts in or out, and whether its access modes or the chart's values ask it to."""
+    if manifest.is_a("", "PersistentVolumeClaim"):
+        modes = manifest.texts("accessModes")
+        if "k8up.io/backup" in manifest.annotations:
+            yield _OPTED_IN if manifest.annotations["k8up.io/backup"].lower() in ("1", "t", "true") else _OPTED_OUT
+        elif modes and "ReadWriteOnce" not in modes and "ReadWriteMany" not in modes:
+            yield _ONLY_ANNOTATED
     if manifest.is_a("", "k8up") and manifest.get("k8up.skipWithoutAnnotation"):
         yield _ONLY_ANNOTATED
 

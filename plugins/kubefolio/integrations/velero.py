@@ -69,6 +69,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     for upload in seen(facts.volume_backups, facts.data_uploads):
         if upload.phase == "Completed":
             uploads[upload.backup].add((upload.claim_namespace, upload.claim))
+    moved = {upload.backup for upload in seen(facts.data_uploads) if upload.phase == "Completed"}
     drivers = _find_drivers(facts)
     complete: set[ClaimKey] = set()
     for backup in (*list_complete(facts), *_list_latest(facts, "PartiallyFailed")):
@@ -80,7 +81,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
         else:
             yield from _list_copies(backup, dict.fromkeys(uploaded - complete, destination))
         others = {claim: drivers[claim] for claim in drivers.keys() - uploaded if includes(backup, claim[0])}
-        yield from _list_snapshots(facts, backup, others, has_uploads=bool(uploaded))
+        yield from _list_snapshots(facts, backup, others, has_uploads=backup.name in moved)
 
 
 def _list_snapshots(

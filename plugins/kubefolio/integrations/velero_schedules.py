@@ -59,7 +59,7 @@ def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
 
 
 def _list_file_methods(schedule: Manifest) -> Iterator[CopyMethod]:
-    if not _includes_resource(schedule, "pods", "Namespace"):
+    if not all(_includes_resource(schedule, resource, "Namespace") for resource in ("pods", "claims")):
         return
     obstacles = (_NO_AGENT, _NO_FILES, _EXCLUDED)
     copies_all = schedule.get("template.defaultVolumesToRestic") or schedule.get("template.defaultVolumesToFsBackup")
@@ -120,6 +120,8 @@ def list_traits(manifest: Manifest) -> Iterator[Trait]:
         case "", "PersistentVolumeClaim":
             traits = _describe_storage(manifest.text("storageClassName"))
             traits[_EXCLUDED] = manifest.labels.get(EXCLUDE_LABEL) == "true"
+        case "", "Namespace":
+            traits = {_EXCLUDED: manifest.labels.get(EXCLUDE_LABEL) == "true"}
         case "", "Pod":
             traits = _describe_mount(manifest)
     yield from filter(traits.get, traits)

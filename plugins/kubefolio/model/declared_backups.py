@@ -72,6 +72,7 @@ class _Plan:
         if not is_included(claim.namespace, backup.included, backup.excluded):
             return False
         objects = [
+            *self._objects["namespace", "", claim.namespace],
             *self._objects["class", "", claim.storage_class],
             *self._objects["volume", "", claim.volume],
             *self._objects["claim", claim.namespace, claim.name],

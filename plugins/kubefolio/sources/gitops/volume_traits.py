@@ -18,7 +18,7 @@ from kubefolio.sources.gitops.volumes import ChartVolume, list_chart_volumes
 
 _CLAIM = "PersistentVolumeClaim"
 _DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
-_BUILT_IN = frozenset({_CLAIM, "PersistentVolume", "Pod", "Deployment", "StatefulSet", "DaemonSet"})
+_BUILT_IN = frozenset({_CLAIM, "PersistentVolume", "Namespace", "Pod", "Deployment", "StatefulSet", "DaemonSet"})
 """Not Jobs: only the volumes of running pods are copied."""
 _TOOLS = tuple(integration for integration in INTEGRATIONS if integration.backup_fields)
 _ORDINAL = re.compile(r"-\d+(-wal)?$")
@@ -69,6 +69,8 @@ def _read_manifest(manifest: Manifest, claims: _Claims) -> Iterator[VolumeTraits
         yield _describe("claim", manifest, manifest.name)
     elif manifest.kind == "PersistentVolume":
         yield _describe("volume", manifest, manifest.name)
+    elif manifest.kind == "Namespace":
+        yield _describe("namespace", manifest, manifest.name)
     elif manifest.kind == "StorageClass":
         yield _describe("class", manifest, manifest.name)
         if manifest.annotations.get(_DEFAULT_CLASS) == "true":
