@@ -203,7 +203,13 @@ class _BadDaysOfAWholeSite(_BadDays):
 
 def list_own_words():
     """Return the words of the built site's styles and markup, alone and in pairs, that need an approval as a name."""
-    files = ("assets/kubefolio.css", "assets/kubefolio.js", "applications/index.html", "checks/index.html")
+    files = (
+        "assets/kubefolio.css",
+        "assets/kubefolio.js",
+        "applications/index.html",
+        "checks/index.html",
+        "architecture/index.html",
+    )
     text = re.sub(r"kf-icon--.*", "", "".join(Path("site", file).read_text() for file in files))
     words = {*re.findall(r"\b[a-z]{4,}\b", text), *re.findall(r"\b[a-z]+-[a-z0-9]+\b", text)}
     return sorted(word for word in words if NAMES.has_unknown_part(word) and not re.search("zebra|okapi|labs", word))

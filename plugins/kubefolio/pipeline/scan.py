@@ -54,7 +54,7 @@ def find_leaks(
 def _read_public_data(edition: Edition) -> Iterator[bytes]:
     """Yield all that our pages know of the clusters."""
     for cluster in edition.clusters:
-        yield repr(cluster.past).encode()
+        yield "\n".join(f"{change.name} {change.before} {change.after}" for change in cluster.past.changes).encode()
         for column in list_columns(cluster.facts):
             yield "\n".join(column.texts).encode("utf-8", "replace")
 
