@@ -264,7 +264,7 @@ class _Unattended(_BadDays):
 
         version = f"1.34.{self.day}"
         assert version in Path("site/facts.json").read_text()
-        assert "dependencies.add.grafana" in output
+        assert "unknown application 'grafana'" in output
         assert Path("site/applications", NAMES.alias_of(self.renamed)).exists()
         assert NAMES.alias_of(self.node).replace("name", "node") in Path("site/architecture/index.html").read_text()
         assert not any(self.renamed in line.get("applications", ()) for line in self.read_history())
