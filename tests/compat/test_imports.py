@@ -29,7 +29,7 @@ def advise(module, name):
     for file in sorted(PACKAGE.rglob("*.py")):
         if re.search(rf"^((def|class) {name}\b|{name}( =|:))", file.read_text("utf-8"), re.MULTILINE):
             home = ".".join(file.relative_to(PACKAGE).with_suffix("").parts).removesuffix(".__init__")
-            return f'Add to MOVED_NAMES in compat/moves.py: "{module}": {{"{home}": "{name}"}}'
+            return f'Unless it is a namesake, add to MOVED_NAMES in compat/moves.py: "{module}": {{"{home}": "{name}"}}'
     return f"{module}.{name} was released, and is nowhere now. Bring it back, in compat"
 
 
