@@ -125,7 +125,7 @@ def test_hidden_applications_are_counted_but_not_named() -> None:
     [
         *("monitoring", "cnpg-system", "kube-system", "immich", "home-assistant", "postgres-2", "argocd-repo-server"),
         *("grafana-7d9f8c6b5-x2x7z", "pvc-0426549a-0074-4a8f-a3b9-c778572dc17e"),
-        *("gmp-system", "openshift-marketplace", "local-path"),
+        *("gmp-system", "openshift-marketplace", "local-path", "websecure"),
     ],
 )
 def test_public_software_and_ordinary_words_keep_their_names(name: str) -> None:
