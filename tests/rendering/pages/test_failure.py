@@ -54,7 +54,7 @@ def test_a_closed_row_says_that_the_control_plane_stops():
 
 def test_weak_points_are_private_by_default():
     text = read(cluster(*HOMELAB), Site())
-    assert "0 applications are sure to keep running or move" in text
+    assert "No application is sure to survive every possible failure of a node." in text
     assert "attic" not in text
 
 

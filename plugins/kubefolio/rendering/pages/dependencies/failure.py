@@ -121,6 +121,8 @@ def describe_failures(world: World) -> Failures | None:
 
 
 def _count_survivors(forecast: Forecast) -> str:
+    if not forecast.survivors:
+        return tr("No application is sure to survive every possible failure of a node.")
     return trn(
         "Whichever node fails, {count} application is sure to keep running or move, with all that it needs.",
         "Whichever node fails, {count} applications are sure to keep running or move, with all that they need.",
