@@ -20,6 +20,7 @@ HUGE = 10_000
 _TIME_AIMS = {30: 110, 100: 90, LARGE: 70}
 """Targets for a build by the number of applications, as a percentage of the time of plain MkDocs."""
 OURS = "`kubefolio build`"
+FIRST = "`kubefolio build`, the first time"
 CHECK = "`kubefolio check`"
 PLAIN = "`mkdocs build` of the generated pages, without kubefolio"
 ZENSICAL = "`zensical build` of the same"
@@ -50,7 +51,9 @@ def measure_building(report: Report, applications: int, folder: Path, rounds: in
     """Measure the builds of a cluster of this size, in alternating rounds. The largest is only built by kubefolio."""
     ours = create_site(applications, folder)
     commands = {OURS: ([BIN / "kubefolio", "build"], ours)}
+    first = {}
     if applications < HUGE:
+        first[FIRST] = measure(*commands[OURS], environment_of(folder))
         plain = _create_plain_site(ours, folder)
         commands[CHECK] = ([BIN / "kubefolio", "check"], ours)
         commands[PLAIN] = ([BIN / "mkdocs", "build", "--quiet"], plain)
@@ -59,7 +62,7 @@ def measure_building(report: Report, applications: int, folder: Path, rounds: in
     for _ in range(rounds):
         for name, (command, site) in commands.items():
             runs[name].append(measure(command, site, environment_of(folder)))
-    costs = {name: middle(measured) for name, measured in runs.items()}
+    costs = first | {name: middle(measured) for name, measured in runs.items()}
     rows = [(name, cost, costs.get(PLAIN)) for name, cost in costs.items()]
     report.table(f"Building, {applications} applications", rows)
     return Built(applications, costs, folder)
