@@ -111,6 +111,8 @@ def _create_site(facts: FactSet, folder: Path) -> Path:
     """Create a site that shows its weak points."""
     folder.mkdir()
     site = create_site_about(facts, folder)
+    config = site / "mkdocs.yml"  # sites of one name would replace each other's cache
+    config.write_text(config.read_text("utf-8").replace("Benchmark", f"Benchmark {folder.name}", 1), "utf-8")
     with (site / "public.yml").open("a", encoding="utf-8") as decisions:
         decisions.write("gaps: publish\n")
     return site

@@ -47,6 +47,7 @@ _COMMON_NAME = re.compile(
 _MAX_WORDS = 12
 
 
+@lru_cache(maxsize=4096)
 def flatten(repository: str) -> str:
     """Return a repository as a mirror without folders names it: `calico-node`."""
     return _SEPARATORS.sub("-", repository)
