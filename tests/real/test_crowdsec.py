@@ -35,6 +35,7 @@ def list_samples():
     yield series("cs_lapi_decisions_ko_total", rising, cluster="quiet")
     yield series("cs_lapi_bouncer_requests_total", rising, cluster="stream", route="/v1/decisions/stream")
     yield series("cs_appsec_block_total", rising, cluster="appsec")
+    yield series("cs_appsec_reqs_total", rising, cluster="stream-and-appsec")
     yield series("fw_bouncer_dropped_packets", rising, cluster="firewall", origin="CAPI", ip_type="ipv4")
     for action in ("ban", "captcha"):
         yield series("bouncer_requests_total", rising, cluster="both", action=action, instance="envoy")
@@ -73,7 +74,7 @@ def test_daily_threat_blocking(url, cluster, measure, count, state, claim):
     assert world.verdicts[0].outcome == claim
 
 
-@pytest.mark.parametrize("cluster", ["stream", "gone"])
+@pytest.mark.parametrize("cluster", ["stream", "stream-and-appsec", "gone"])
 def test_without_a_counter_blocking_is_not_known(url, cluster):
     world = read_world(url, cluster)
     assert isinstance(world.measured["crowdsec.matches"].value, Missing)

@@ -12,6 +12,8 @@ from kubefolio.measures.queries import BLOCKS, HOUR_S
 
 _DAYS = 7
 _UNCOUNTED = Missing("Prometheus doesn't have CrowdSec's counters for all 7 days", "not-reported")
+_BANS_UNCOUNTED = Missing("only AppSec has a counter, so a bouncer's bans may go uncounted", "not-reported")
+_APPSEC = "crowdsec.appsec_blocks"
 
 
 def _count(name: str, title: str, definition: str) -> Measure:
@@ -21,8 +23,10 @@ def _count(name: str, title: str, definition: str) -> Measure:
 def _count_days(facts: FactSet) -> Value:
     """Return on how many of the last days a counter rose. A day without data isn't a day without blocks."""
     highest = defaultdict[datetime, float](float)
+    counters = set()
     for query in BLOCKS:
         for series in known_answer(facts, query).known:
+            counters.add(query.id)
             for point in series.points:
                 highest[point.at] = max(highest[point.at], point.value)
     if not highest:
@@ -32,7 +36,8 @@ def _count_days(facts: FactSet) -> Value:
     ends = [last - timedelta(days=days) for days in range(_DAYS)]
     if asked_at - last > timedelta(seconds=2 * HOUR_S) or any(end not in highest for end in ends):
         return _UNCOUNTED
-    return sum(highest[end] > 0 for end in ends)
+    days_with_blocks = sum(highest[end] > 0 for end in ends)
+    return _BANS_UNCOUNTED if days_with_blocks < _DAYS and counters == {_APPSEC} else days_with_blocks
 
 
 BLOCK_COUNTS = (
@@ -47,7 +52,7 @@ BLOCK_COUNTS = (
         "Packets that the rules of CrowdSec's firewall bouncer dropped. One attempt to connect can be several packets.",
     ),
     _count(
-        "crowdsec.appsec_blocks",
+        _APPSEC,
         "Requests rejected by AppSec, 24 hours",
         "Requests that an in-band rule of CrowdSec's AppSec interrupted. The bouncer that asked has to refuse them.",
     ),
