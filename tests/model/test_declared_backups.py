@@ -79,6 +79,7 @@ WIKI = {"persistence": {"data": SIZE, "cache": SIZE}}
 EXCLUDED = {"labels": {"velero.io/exclude-from-backup": "true"}}
 OPTED_PART = {"persistence": SIZE, "podAnnotations": {OPT_IN: "data"}}
 ONLY_ANNOTATED = chart("k8up", k8up={"skipWithoutAnnotation": True})
+ONLY_CSI = velero(agent=False, features="EnableCSI")
 CASES = {
     "no way": (shop() + velero() + schedule(), 0),
     "files by the schedule": (shop() + velero() + files(), 1),
@@ -111,6 +112,13 @@ CASES = {
     "not selected": (shop() + schedule(labelSelector=SELECTOR), 0),
     "invalid selector": (shop() + schedule(labelSelector={"matchLabels": []}), 0),
     "CSI": (shop("gp3") + velero(features="EnableCSI") + schedule(), 1),
+    "CSI needs no agent": (shop("gp3") + ONLY_CSI + schedule(), 1),
+    "the schedule's files displace CSI": (shop("gp3") + ONLY_CSI + schedule(defaultVolumesToFsBackup=True), 0),
+    "a pod's files displace CSI": (shop("gp3", pod={"annotations": {OPT_IN: "data"}}) + ONLY_CSI + schedule(), 0),
+    "the server's files displace CSI": (
+        shop("gp3") + velero(agent=False, features="EnableCSI", defaultVolumesToFsBackup=True) + schedule(),
+        0,
+    ),
     "local-path": (shop("local-path") + schedule(), 0),
     "default class without snapshots": (shop(None) + default_class("rancher.io/local-path") + schedule(), 0),
     "same disks": (shop("ceph-block") + schedule(), 0),

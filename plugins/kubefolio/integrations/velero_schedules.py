@@ -24,6 +24,7 @@ _NO_CLOUD = re.compile("ceph|topolvm|longhorn|linstor|nfs")
 _FILES_BY_DEFAULT = Trait("velero-files-by-default")
 _MOVES_BY_DEFAULT = Trait("velero-moves-by-default")
 _NO_AGENT = Trait("velero-no-node-agent")
+_FAILS_BY_DEFAULT = Trait("velero-files-by-default-without-agent")
 _NO_CSI = Trait("velero-no-csi")
 _LOCATION = Trait("velero-snapshot-location")
 # Of a volume.
@@ -62,17 +63,26 @@ def _list_file_methods(schedule: Manifest) -> Iterator[CopyMethod]:
     if not all(_includes_resource(schedule, resource, "Namespace") for resource in ("pods", "claims")):
         return
     obstacles = (_NO_AGENT, _NO_FILES, _EXCLUDED)
-    copies_all = schedule.get("template.defaultVolumesToRestic") or schedule.get("template.defaultVolumesToFsBackup")
+    copies_all = _copies_all_files(schedule)
     yield CopyMethod(() if copies_all else (_OPTED_IN,), obstacles, finds_by=("pod",))
     if copies_all is None:
         yield CopyMethod((_FILES_BY_DEFAULT,), obstacles, finds_by=("pod",))
+
+
+def _copies_all_files(schedule: Manifest) -> object:
+    """Return the schedule's choice; None if it's left to the server."""
+    return schedule.get("template.defaultVolumesToRestic") or schedule.get("template.defaultVolumesToFsBackup")
 
 
 def _list_snapshot_methods(schedule: Manifest) -> Iterator[CopyMethod]:
     """Yield a provider's snapshots, those by CSI, and the data mover, which also saves those on the same disks."""
     if schedule.get("template.snapshotVolumes") is False or not _includes_volumes(schedule):
         return
-    obstacles = (_NO_SNAPSHOTS, _EXCLUDED)
+    # A volume that's chosen for its files gets no snapshot, even if no agent can copy them.
+    obstacles = [_NO_SNAPSHOTS, _EXCLUDED, _OPTED_IN]
+    copies_all = _copies_all_files(schedule)
+    if copies_all is not False:
+        obstacles.append(_NO_AGENT if copies_all else _FAILS_BY_DEFAULT)
     yield CopyMethod((_LOCATION,), (*obstacles, _NO_PROVIDER), finds_by=("pod", "claim"))
     moves_data = schedule.get("template.snapshotMoveData")
     if not moves_data:
@@ -133,10 +143,12 @@ def _describe_chart(values: Manifest) -> dict[Trait, object]:
     providers = [location.get("provider") for location in values.parts("configuration.volumeSnapshotLocation")]
     has_provider = any(providers) or values.get("configuration.provider")
     copies_files = any(values.get(f"configuration.defaultVolumesTo{name}") for name in ("FsBackup", "Restic"))
+    has_agent = values.get("deployNodeAgent") or values.get("deployRestic")
     return {
         _FILES_BY_DEFAULT: copies_files,
+        _FAILS_BY_DEFAULT: copies_files and not has_agent,
         _MOVES_BY_DEFAULT: values.get("configuration.defaultSnapshotMoveData"),
-        _NO_AGENT: not values.get("deployNodeAgent") and not values.get("deployRestic"),
+        _NO_AGENT: not has_agent,
         _NO_CSI: "EnableCSI" not in values.text("configuration.features"),
         _LOCATION: has_provider and values.get("snapshotsEnabled") is not False,
     }
