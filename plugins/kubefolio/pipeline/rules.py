@@ -99,11 +99,12 @@ def judge_names(edition: Edition) -> Iterator[Problem]:
         yield Problem(Severity.ADVICE, f"{text}. To choose which may be public: kubefolio review")
 
 
-def judge_age(clusters: Fleet, site: Site, old_facts: str) -> Iterator[Problem]:
+def judge_age(clusters: Fleet, site: Site, old_facts: str, *, is_dump: bool = False) -> Iterator[Problem]:
     """Yield a problem if facts are older than `max_age`; `old_facts` is the option of that name."""
     if ages := describe_old_facts(clusters, site):
         severity = Severity.ERROR if old_facts == "fail" else Severity.ADVICE
-        yield Problem(severity, f"{ages}. Save a new snapshot: kubefolio snapshot")
+        step = "Save a new dump with kubectl" if is_dump else "Save a new snapshot: kubefolio snapshot"
+        yield Problem(severity, f"{ages}. {step}")
 
 
 def judge_claims(verdicts: Sequence[Verdict]) -> Iterator[Problem]:

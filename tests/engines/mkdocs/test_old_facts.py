@@ -43,6 +43,16 @@ def test_old_facts_fail_the_build_if_configured(tmp_path: Path) -> None:
     assert "kubefolio: the data is 3 days old, more than 'max_age' allows. Save a new snapshot" in done.stderr
 
 
+def test_an_old_dump_is_not_renewed_by_a_snapshot(tmp_path: Path) -> None:
+    node = "{apiVersion: v1, kind: Node, metadata: {name: cellar, creationTimestamp: '2020-01-01T00:00:00Z'}}"
+    (tmp_path / "dump.yaml").write_text(node)
+    options = {"sources": {"kubernetes": {"dump": "dump.yaml"}}, "old_facts": "fail"}
+    config = write_site(tmp_path, {}, [{"kubefolio": options}], nav=["index.md"], not_in_nav="*")
+    command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--config-file", str(config)]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert "more than 'max_age' allows. Save a new dump with kubectl" in done.stderr
+
+
 @pytest.mark.parametrize(("hours", "max_age"), [(1, "24h"), (72, "7d")])
 def test_recent_facts_give_no_warning(tmp_path: Path, hours: int, max_age: str) -> None:
     done = build_strictly(tmp_path, hours, max_age=max_age, old_facts="fail")
