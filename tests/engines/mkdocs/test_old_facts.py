@@ -44,7 +44,7 @@ def test_old_facts_fail_the_build_if_configured(tmp_path: Path) -> None:
 
 
 def test_an_old_dump_is_not_renewed_by_a_snapshot(tmp_path: Path) -> None:
-    node = "{apiVersion: v1, kind: Node, metadata: {name: cellar, creationTimestamp: '2020-01-01T00:00:00Z'}}"
+    node = "apiVersion: v1\nkind: Node\nmetadata: {name: cellar, creationTimestamp: '2020-01-01T00:00:00Z'}"
     (tmp_path / "dump.yaml").write_text(node)
     options = {"sources": {"kubernetes": {"dump": "dump.yaml"}}, "old_facts": "fail"}
     config = write_site(tmp_path, {}, [{"kubefolio": options}], nav=["index.md"], not_in_nav="*")
