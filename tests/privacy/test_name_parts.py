@@ -68,6 +68,11 @@ def test_an_image_is_the_owners_up_to_its_public_software(image, parts):
     assert decide().own_parts(image) == parts
 
 
+def test_an_image_in_a_public_snapshot_needs_no_second_review():
+    images = ("registry-t5bgs8p.example/name-283c4xs:1.0", "ghcr.io/zorg/wibble:2")
+    assert decide(own=(), images=images).list_undecided() == ("ghcr.io/zorg/wibble",)
+
+
 def test_a_workload_needs_no_approval_of_its_own_if_it_is_named_after_another():
     names = decide(own=("zorg", "monitoring"), workloads=("wibble-worker", "zorg-api-2", "wibble", "redis"))
     assert names.list_undecided() == ("zorg", "wibble")

@@ -298,7 +298,12 @@ class Names:
         """Return the owner's names that nobody has decided on."""
         if self.decisions.names.others != "ask":
             return ()
-        return tuple(name for name in self.own if not (self.is_kept_private(name) or self.is_approved(name)))
+        names = self.list_reviewable()
+        return tuple(name for name in names if not (self.is_kept_private(name) or self.is_approved(name)))
+
+    def list_reviewable(self) -> list[str]:
+        """Return the owner's names, without a public snapshot's paths of aliases: `public.yml` has the real path's."""
+        return [name for name, parts in self.own.items() if not ("/" in name and any(map(ALIAS.fullmatch, parts)))]
 
     def refer(self, name: str) -> str:
         """Return the public name of an application that the owner mentions."""

@@ -74,7 +74,7 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         for domain, inside in _sort_hosts(hosts).items()
     ]
     groups = (
-        group("names", "Your own names", sorted(names.own), decisions.names.others, "ask"),
+        group("names", "Your own names", sorted(names.list_reviewable()), decisions.names.others, "ask"),
         group("software", "Public software", software, decisions.software, "publish"),
         *sorted(domains, key=lambda domain_group: "publish" not in domain_group.answers.values()),
         group("nodes", "Nodes", collected["nodes"], decisions.nodes, "alias"),
