@@ -86,6 +86,13 @@ def test_pages_are_searched_for_private_names_that_are_no_common_words():
     assert [known.value for known in names.list_private(everything=True)] == ["frob", "quux7", "zorg-labs"]
 
 
+def test_the_owners_pages_may_name_a_part_of_a_private_application():
+    lineage = [(("media", "quux7"), ("media", "zorg-2"))]
+    names = decide(own=("zorg-2", "quux7"), names=Choice(alias=("zorg-2",)), lineage=lineage)
+    assert [known.value for known in names.list_private()] == ["zorg-2"]
+    assert [known.value for known in names.list_private(everything=True)] == ["quux7", "zorg-2"]
+
+
 @pytest.mark.parametrize(
     ("choice", "before", "shown"),
     [

@@ -13,6 +13,7 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.engines.mkdocs.assistants import to_markdown
 from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository, route
@@ -171,3 +172,10 @@ def test_diff_names_the_remaining_users_of_what_is_removed(tmp_path, monkeypatch
     (tmp_path / "b.json").write_bytes(encode_snapshot(read_objects(users)))
     output = CliRunner().invoke(main, ["diff", "a.json", "b.json", *options], catch_exceptions=False).output
     assert "This removes postgres, which 2 applications use: blog" in output
+
+
+def test_an_edge_that_a_setting_shows_keeps_its_evidence_if_the_owner_states_it_too():
+    facts = read_objects([*application("shop/wiki", DB_HOST="postgres.data"), *POSTGRES])
+    (shown,) = find_dependencies(facts).edges
+    (edge,) = find_dependencies(state_dependencies(facts, StatedDependencies(add={"wiki": ("postgres",)}))).edges
+    assert (edge.reason, set(edge.sources)) == (shown.reason, {*shown.sources, "owner"})

@@ -9,7 +9,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.model.dependencies.graph import list_components
-from kubefolio.model.dependencies.rebuild import list_circles, list_stages
+from kubefolio.model.dependencies.rebuild import list_circles, list_secret_keepers, list_stages
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.dependencies.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
@@ -67,6 +67,33 @@ def test_depends_on_is_read_from_the_cluster():
     facts = read_objects(objects)
     assert order(facts) == [["vault"], ["blog", "wiki"]]
     assert [len(circle) for circle in list_circles(facts)] == [2]
+
+
+@pytest.mark.parametrize(("deployed", "circles"), [("forgejo", [["argocd", "forgejo"]]), ("blog", [])])
+def test_a_controller_that_deploys_its_own_git_server_is_in_a_circle(deployed, circles):
+    spec = {
+        "source": {"repoURL": "http://forgejo.forgejo.svc/me/infra.git"},
+        "destination": {"name": "in-cluster", "namespace": deployed},
+    }
+    status = {"resources": [{"group": "apps", "kind": "Deployment", "namespace": deployed, "name": deployed}]}
+    unit = manifest("argoproj.io/v1alpha1", "Application", f"argocd/{deployed}", spec=spec, status=status)
+    facts = read_objects([unit, *chain(*(application(f"{name}/{name}") for name in ("argocd", "blog", "forgejo")))])
+    assert ("argocd", "forgejo", "application") in edges(facts)
+    assert [[member.name for member in circle] for circle in list_circles(facts)] == circles
+
+
+@pytest.mark.parametrize(
+    ("version", "kind", "keepers"),
+    [
+        ("bitnami.com/v1alpha1", "SealedSecret", ["sealed-secrets"]),
+        ("external-secrets.io/v1", "ExternalSecret", ["external-secrets"]),
+        ("v1", "ConfigMap", []),
+    ],
+)
+def test_git_or_the_cluster_shows_whose_key_a_rebuild_needs(version, kind, keepers, tmp_path):
+    objects = [manifest(version, kind, "shop/token")]
+    assert list(list_secret_keepers(read_repository(tmp_path, objects))) == keepers
+    assert list(list_secret_keepers(read_objects(objects))) == keepers
 
 
 def test_an_application_starts_after_the_tool_that_restores_it():

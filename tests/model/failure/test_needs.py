@@ -3,6 +3,7 @@
 import pytest
 
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.model.applications import applications
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.model.zones import state_exposure
 from kubefolio.privacy.decisions import Choice
@@ -91,6 +92,16 @@ def test_a_stated_port_may_not_need_the_tunnel():
     game[-1]["spec"]["type"] = "NodePort"
     facts = cluster(NODES, game, app("tunnel", "attic", image=TUNNEL, **PINNED))
     assert judge(state_exposure(facts, StatedExposure(internet=("service/game/game",))))["game"] == "unknown"
+
+
+def test_a_load_balancer_with_a_public_address_needs_no_tunnel():
+    game = served("game", "cellar")
+    game[-1]["spec"]["type"] = "LoadBalancer"
+    game[-1]["status"] = {"loadBalancer": {"ingress": [{"hostname": "game.eu-west-1.elb.amazonaws.com"}]}}
+    game[-1]["metadata"]["annotations"] = {"service.beta.kubernetes.io/aws-load-balancer-scheme": "internet-facing"}
+    facts = cluster(NODES, game, app("tunnel", "attic", image=TUNNEL, **PINNED))
+    assert applications(facts)[0].zone == "internet"
+    assert judge(facts)["game"] == "runs"
 
 
 def test_the_way_in_is_only_said_to_close_if_every_tunnel_is_lost():
