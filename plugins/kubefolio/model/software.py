@@ -8,7 +8,7 @@ from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
 from kubefolio.facts.kinship import RUNTIMES, is_store
-from kubefolio.facts.software import TABLE, Software, plain, read_rows
+from kubefolio.facts.software import PARTS, TABLE, Software, plain, read_rows
 
 __all__ = [
     "GENERAL",
@@ -40,6 +40,8 @@ _OF_A_STORE = re.compile(
     r"sql|postgres|^pg|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
 )
 """Names of databases, and of the helpers that run beside them."""
+_PART = re.compile(f"{PARTS.pattern}|agent|chart|cluster|configs?|controller|core|crds?|helm|manager|operator|stack")
+"""Last words of the charts and images in which a product comes."""
 
 
 def _is_store(software: Software | None) -> bool:
@@ -106,7 +108,7 @@ class SoftwareCatalogue:
             or self._find_by_chart(charts)
             or self._find_store(images)
             or self._find_by_images(name, images)
-            or self._find_by_first_words(short_name, images)
+            or self._find_by_first_words(short_name, charts, images)
         )
 
     def _find_by_name(self, name: str, charts: Sequence[str]) -> Software | None:
@@ -162,10 +164,13 @@ class SoftwareCatalogue:
         is_named = software and name.endswith(f"-{image_name}") and image_name not in RUNTIMES
         return software if software and is_named and _tells_software(image_name, software) else None
 
-    def _find_by_first_words(self, name: str, images: Sequence[str]) -> Software | None:
+    def _find_by_first_words(self, name: str, charts: Sequence[str], images: Sequence[str]) -> Software | None:
         words = re.findall(r"[a-z0-9]+", name.lower())
         if words and is_store(words[-1]):  # `notes-db` isn't Notes
             return self._find_store(words[-1:])
+        packages = (*charts, *(parse_image(image).name for image in images))
+        if plain(name) in map(plain, packages) and words and not _PART.fullmatch(words[-1]):
+            return None  # `drone-maps` with a chart of that name is a program of its own
         for count in range(len(words), 0, -1):
             beginning = "".join(words[:count])
             if len(beginning) >= MIN_LETTERS and beginning in self.by_name:
