@@ -50,6 +50,10 @@ def with_values(values):
         ("a: {enabled: false, persistence: {size: 1Gi}, ingress: {host: a.example.org}}", "", []),
         ("global: {domain: a.example.org}, server: {ingress: {enabled: true}}", "a", []),
         ("global: {domain: a.example.org}", "", []),
+        ("filer: {data: {type: persistentVolumeClaim, size: 2Gi}, logs: {type: hostPath, size: 1Gi}}", "", [2]),
+        ("persistentVolumeClaim: {jobs: {log: {size: 1Gi}}}, ingress: {enable: false, host: a.example.org}", "", [1]),
+        ("volumeClaim: {dataStorage: 5Gi}", "", [5]),
+        ("route: {main: {apiVersion: v1, hostnames: [a.example.org], parentRefs: [{name: web}]}}", "a", []),
         ("expose: {ingress: {hosts: {core: a.example.org}}}", "a", []),
         ("ingress: {hosts: [{name: a.example.org}]}", "a", []),
         (f"extraObjects: [{route('web/extra', a='notes')}]", "a", []),
@@ -217,6 +221,21 @@ def test_an_operator_s_object_is_read_by_the_fields_of_its_definition(declare, k
     assert summarise(declare(ours=[thing(*kind.split(), "web/ours", spec)])) == {"ours": summary}
 
 
+def test_kafka_has_the_volumes_of_its_node_pools(declare):
+    version = "kafka.strimzi.io/v1beta2"
+    kafka = thing(version, "Kafka", "web/events", {"kafka": {"version": "4.0.0"}})
+    pool = thing(version, "KafkaNodePool", "web/brokers", {"replicas": 3, "storage": DISK})
+    pool["metadata"]["labels"] = {"strimzi.io/cluster": "events"}
+    assert summarise(declare(events=[kafka, pool])) == {"events": ("4.0.0", "", [2, 2, 2])}
+
+
+def test_the_container_that_its_workload_is_named_after_tells_the_version(declare):
+    workload, service = program("web/team-shop-service", "acme/till:1.2")
+    containers = [{"name": "sync", "image": "acme/copy:7"}, {"name": "service", "image": "acme/till:1.2"}]
+    workload["spec"]["template"]["spec"]["containers"] = containers
+    assert [one.version for one in declare(team=[workload, service])] == ["1.2"]
+
+
 def test_a_database_is_no_part_of_another_that_it_is_named_after(declare):
     clusters = [thing("postgresql.cnpg.io/v1", "Cluster", f"data/{name}", {}) for name in ("maps-db", "maps-db-prod")]
     assert list(summarise(declare(databases=clusters))) == ["maps-db", "maps-db-prod"]
@@ -274,6 +293,19 @@ def test_each_cluster_uses_the_controller_in_its_own_folder(tmp_path):
         ("notes", "attic-cluster/apps/traefik.yaml"),
         ("wiki", "cellar-cluster/apps/traefik.yaml"),
     ]
+
+
+@pytest.mark.parametrize(("is_backed_up", "tools"), [("true", ["CloudNativePG"]), ("false", [])])
+def test_cloudnative_pg_s_chart_is_the_database_that_it_makes(tmp_path, is_backed_up, tools):
+    cluster = "{instances: 2, storage: {size: 4Gi}, walStorage: {size: 1Gi}}"
+    values = f"{{version: {{postgresql: '17'}}, cluster: {cluster}, backups: {{enabled: {is_backed_up}}}}}"
+    sources = {"main": of_chart("cluster", more=f", helm: {{valuesObject: {values}}}")}
+    sources["notes"] = with_values("existingSecret: main-cluster-app")
+    facts = read_files(tmp_path, {f"argo/{name}.yaml": application(name, source) for name, source in sources.items()})
+    (edge,) = find_dependencies(facts).edges
+    assert (edge.user.name, edge.kind, edge.used.software.id) == ("notes", "database", "postgresql")
+    assert summarise([edge.used]) == {"main": ("17", "", [4, 4])}
+    assert [backup.tool for backup in list_declared_backups(facts, edge.used)] == tools
 
 
 @pytest.mark.parametrize(("is_default", "covered"), [("true", ["notes"]), ("false", [])])

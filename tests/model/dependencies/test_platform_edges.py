@@ -119,6 +119,15 @@ def gateway_of(controller):
     ]
 
 
+def through_istio():
+    version = "networking.istio.io/v1"
+    rules = [{"route": [{"destination": {"host": "wiki"}}]}]
+    spec = {"hosts": [HOST], "gateways": ["net/main"], "http": rules}
+    return [*application("shop/wiki"), manifest(version, "VirtualService", "shop/wiki", spec=spec)]
+
+
+ISTIO_GATEWAY = manifest("networking.istio.io/v1", "Gateway", "net/main", spec={"servers": [{"hosts": ["*"]}]})
+RBD = manifest("storage.k8s.io/v1", "StorageClass", "fast", provisioner="rbd.csi.ceph.com")
 PROXY = release("net/edge", "traefik", providers={"kubernetesGateway": {"enabled": True}})
 AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 DISKS = release("disks/disks", "longhorn")
@@ -145,6 +154,23 @@ NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"def
             "cni",
         ),
         (at_gateway("net", "main"), [PROXY, gateway_of("example.org/other")], "main"),
+        (through_istio(), [[ISTIO_GATEWAY], release("net/mesh", "istiod")], "mesh"),
+        (
+            routed(url="http://cilium-gateway-main.net.svc"),
+            [gateway_of("io.cilium/gateway-controller"), release("net/cni", "cilium")],
+            "cni",
+        ),
+        (routed(url="http://prometheus-operated.ops:9090"), [release("ops/stack", "kube-prometheus-stack")], "stack"),
+        (
+            routed(url="http://alertmanager-operated.ops:9093"),
+            [release("ops/stack", "kube-prometheus-stack", alertmanager={"enabled": False})],
+            None,
+        ),
+        (
+            routed(persistence={"storageClass": "fast"}),
+            [[RBD], release("disks/rbd", "ceph-csi-rbd"), release("disks/cephfs", "ceph-csi-cephfs")],
+            "rbd",
+        ),
         (routed(persistence={"size": "1Gi"}), [NAS], "nas"),
         (
             routed(persistence={"storageClass": "fast"}),

@@ -156,6 +156,12 @@ class Classes:
             for class_name in {class_name for _, class_name in declarations} or {gateway}:
                 yield self._find_controllers("GatewayClass", class_name)
 
+    def list_proxies(self, namespace: str, service: str) -> Collection[Connection]:
+        """Return the controllers of the Gateway that a Service is named after."""
+        name = service.removeprefix("cilium-gateway-").removesuffix("-istio")
+        declarations = self._declared.get(("Gateway", f"{namespace}/{name}"), ())
+        return set().union(*(self._find_controllers("GatewayClass", class_name) for _, class_name in declarations))
+
     def list_runners(self, software: str) -> Collection[Connection]:
         """Return the applications that install the software with this ID."""
         return self._runners[software]
@@ -188,4 +194,7 @@ class Classes:
             products = [software for word, software in STORAGE_DRIVERS.items() if word in controller]
         else:
             products = [software for word in re.findall("[a-z]+", controller) for software in _PROXIES.get(word, ())]
-        return next(filter(None, (self._runners[software] for software in products)), set())
+        runners = next(filter(None, (self._runners[software] for software in products)), set[Connection]())
+        if controller.endswith(".csi.ceph.com"):  # each of its drivers is a release of its own
+            return {runner for runner in runners if controller.partition(".")[0] in runner.name} or runners
+        return runners

@@ -132,8 +132,10 @@ class _Directory:
         for place in list_services_meant(mention):
             if targets := self._services[place] or self._stores[place]:
                 return targets
-            if mention.rule != "credentials" and (releases := self._find_release(*place)):
-                return releases
+            if mention.rule == "credentials":
+                continue
+            if guessed := self._find_release(*place) or self._classes.list_proxies(*place):
+                return guessed
         if mention.name.startswith(_OUTPOST):
             return self._classes.list_runners("authentik")
         return self._hosts[mention.name] if mention.rule in ("issuer", "guard") else ()

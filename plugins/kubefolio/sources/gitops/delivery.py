@@ -34,6 +34,7 @@ from kubefolio.sources.gitops.mentions import (
     list_offers,
     list_referenced,
 )
+from kubefolio.sources.gitops.operated import expand_database_charts
 from kubefolio.sources.gitops.repository import (
     FLUX_SOURCE,
     Body,
@@ -238,6 +239,8 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
 
 def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[ConfigMapUse]]:
     spec = obj.spec
+    is_rendered = not (build.unrendered or build.unknown)
+    build = expand_database_charts(build)
     images = of_build(build)
     main = find_main_images(obj.name, build)
     variables = flux.UNKNOWN.findall(str([obj.name, spec.get("destination"), spec.get("targetNamespace")]))
@@ -270,7 +273,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         nfs_mounts=storage.count_nfs_mounts(build.objects, build.values),
         claims=tuple(dict.fromkeys(claims)),
         mounts=tuple(sorted(text(place.fill(name)) for name in mounts)),
-        is_rendered=not (build.unrendered or build.unknown),
+        is_rendered=is_rendered,
         tunnel=network.tunnel(images, build.objects, build.values, place),
         network=read_network(build.objects, build.values, place),
         sync_wave=parse_wave(string(obj.annotations.get(WAVE))),

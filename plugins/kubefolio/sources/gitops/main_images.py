@@ -170,4 +170,11 @@ def _has_similar_image(container: _Container, names: Sequence[str]) -> bool:
 def _prefer_main_place(containers: list[_Container], names: Sequence[str]) -> list[_Container]:
     main_names = (*names, *MAIN_CONTAINERS)
     containers = [container for container in containers if _is_among(container.workload, main_names)] or containers
-    return [container for container in containers if _is_among(container.name, main_names)] or containers
+    containers = [container for container in containers if _is_among(container.name, main_names)] or containers
+    led = {container.workload for container in containers if _names_its_workload(container)}
+    return [container for container in containers if container.workload not in led or _names_its_workload(container)]
+
+
+def _names_its_workload(container: _Container) -> bool:
+    """Return whether it's the one that the other containers of its pod serve: charts name both after themselves."""
+    return bool(container.name) and f"-{container.workload}".endswith(f"-{container.name}")

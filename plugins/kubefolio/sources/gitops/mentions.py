@@ -29,6 +29,12 @@ from kubefolio.sources.gitops.repository import (
 _ALIAS = re.compile(r"[\s\[{,:]\*[\w-]")
 _POSTGRES = "postgresql.cnpg.io"
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
+_OPERATED_BY_CHART = {
+    "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
+    "victoria-metrics-k8s-stack": {"vmsingle": "vmsingle-{}", "alertmanager": "vmalertmanager-{}"},
+    "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw"},
+}
+"""What the Services begin with that an operator makes for a chart, by the section of its values."""
 
 
 def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[Mention, ...]:
@@ -145,5 +151,9 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
                 yield Offer(namespace, service.format(obj.name), operated.store, obj.name)
     for chart in build.unrendered:
         namespace = place.of_chart(chart).namespace
-        for name in {chart.full_name, chart.release or chart.name.replace("-", "")}:
+        names = {chart.full_name, chart.release or chart.name.replace("-", "")}
+        for section, service in _OPERATED_BY_CHART.get(chart.name, {}).items():
+            if dotted(chart.values, f"{section}.enabled") is not False:
+                names.add(service.format(chart.full_name))
+        for name in sorted(names):
             yield Offer(namespace, name, is_prefix=True)

@@ -11,6 +11,7 @@ from kubefolio import integrations
 from kubefolio.facts.network import Backend, Route
 from kubefolio.integrations import Kind, cloudflare_tunnel
 from kubefolio.integrations.manifest import parse_manifest
+from kubefolio.sources.gitops.documents import is_object
 from kubefolio.sources.gitops.operated import find_operator, read_ingress_settings
 from kubefolio.sources.gitops.repository import (
     Body,
@@ -98,7 +99,7 @@ def _routes_in_values(values: Body, own_host: str, place: Place) -> Iterator[Rou
     if host := string(values.get("ingressHost")):
         yield _ingress(values, [host], place)
     for key, section in values.items():
-        if not isinstance(section, dict) or section.get("enabled") is False or "apiVersion" in section:
+        if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
             continue
         if _INGRESS_KEY.fullmatch(key):
             yield from _list_ingresses(section, own_host, place)
@@ -122,7 +123,7 @@ def _list_ingresses(section: Body, own_host: str, place: Place) -> list[Route]:
     by_name = [child for key, child in section.items() if key not in ("tls", "hosts")]
     for candidate in (section, *mappings(by_name)):
         hosts = _list_hosts(candidate)
-        if hosts and candidate.get("enabled", True) is True:
+        if hosts and candidate.get("enabled", candidate.get("enable", True)) is True:
             ingresses.append(_ingress(candidate, hosts, place))
     if not ingresses and own_host and section.get("enabled") is True:
         ingresses.append(_ingress(section, [own_host], place))

@@ -1,9 +1,14 @@
 """Read the objects for which an operator runs a program."""
 
+from collections.abc import Iterator
+from dataclasses import replace
+
 from kubefolio.facts.grouping.operated import OPERATED, Operated
-from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, string
+from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart, dotted, mapping, mappings, string
 
 _IMAGE_PATHS = ("imageName", "image", "dockerImage", "kubernetesConfig.image", "image.repository")
+_POSTGRES_INSTANCES = 3
+"""The default of CloudNativePG's chart."""
 
 
 def find_operator(obj: Obj) -> Operated | None:
@@ -24,6 +29,34 @@ def name_operated_image(obj: Obj) -> str:
     if "/" in version:  # Grafana's may be a whole image
         return version
     return f"{image}:{version}" if version and ":" not in image.rpartition("/")[2] else image
+
+
+def expand_database_charts(build: Build) -> Build:
+    """Return a build with the objects that CloudNativePG's chart `cluster` makes, in place of that chart."""
+    databases = [chart for chart in build.unrendered if _is_database_chart(chart)]
+    objects = [obj for chart in databases for obj in _list_database_objects(chart)]
+    others = [chart for chart in build.unrendered if not _is_database_chart(chart)]
+    return replace(build, objects=build.objects + objects, unrendered=others)
+
+
+def _is_database_chart(chart: UnrenderedChart) -> bool:
+    return chart.name == "cluster" and bool(mapping(chart.values.get("cluster")).keys() & {"instances", "storage"})
+
+
+def _list_database_objects(chart: UnrenderedChart) -> Iterator[Obj]:
+    def make(kind: str, spec: Body) -> Obj:
+        metadata = {"name": chart.full_name, "namespace": chart.values.get("namespaceOverride") or chart.namespace}
+        return Obj({"apiVersion": "postgresql.cnpg.io/v1", "kind": kind, "metadata": metadata, "spec": spec}, "", 0)
+
+    spec = {"instances": _POSTGRES_INSTANCES, "imageCatalogRef": {"major": dotted(chart.values, "version.postgresql")}}
+    spec |= mapping(chart.values["cluster"])
+    if dotted(spec, "walStorage.enabled") is not True:
+        spec["walStorage"] = None
+    backups = mapping(chart.values.get("backups"))
+    if backups.get("enabled") is True and backups.get("scheduledBackups") != []:
+        spec["backup"] = {"barmanObjectStore": {}}
+        yield make("ScheduledBackup", {"cluster": {"name": chart.full_name}})
+    yield make("Cluster", spec)
 
 
 def read_ingress_settings(obj: Obj) -> Body:

@@ -27,11 +27,13 @@ _SIZES = (
     "storage",
     "requestedSize",
     "storageRequest",
+    "dataStorage",
     "capacity",
 )
 _SIZE = re.compile(r"[\d.]+[KMGTP]i?|\$\{.*")
 _CLASSES = ("storageClassName", "storageClass", "className", "class")
-_CLAIM_TYPES = ("", "pvc", "persistentvolumeclaim", "persistent-claim", "statefulset", "sts", "dynamic")
+_CLAIM_KINDS = ("pvc", "persistentvolumeclaim", "persistent-claim")
+_CLAIM_TYPES = (*_CLAIM_KINDS, "", "statefulset", "sts", "dynamic")
 _EXISTING = ("existingClaim", "existingClaimName", "existingVolume", "useExisting", "hostPath")
 _WRAPPERS = ("spec", "pvcTemplate", "volumeClaimTemplate")
 
@@ -123,13 +125,14 @@ def _count(replicas: Plain, default: int = 1) -> int:
 def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Iterator[_Request]:
     if section.get("type") == "jbod":  # Strimzi's word for several disks
         section = {f"disk{number}": disk for number, disk in enumerate(mappings(section.get("volumes")))}
-    is_other_volume = _is_about_storage(path) and not _makes_claim(section)
+    is_volume = _is_about_storage(path) or (bool(path) and string(section.get("type")).lower() in _CLAIM_KINDS)
+    is_other_volume = is_volume and not _makes_claim(section)
     if is_other_volume or (path and section.get("enabled") is False) or is_object(section):
         return
     pods = _count(section.get("replicas") or section.get("count") or section.get("servers"), replicas)
     replicas = _count(pods * _count(section.get("volumesPerServer") or section.get("shards")))
     spec = _read_spec(section)
-    if spec["resources"] and _is_about_storage(path):
+    if spec["resources"] and is_volume:
         yield _Request(_name_path(path), spec, replicas, path, section)
         return
     inner: list[_Request] = []
@@ -151,7 +154,7 @@ def _list_children(section: Body) -> Iterator[tuple[tuple[str, ...], Body]]:
 
 def _is_about_storage(path: tuple[str, ...]) -> bool:
     """Return whether a section is a volume, or one of several by name."""
-    return any(map(_STORAGE_KEY.search, path[-2:]))
+    return any(map(_STORAGE_KEY.search, path[-2:])) or "persistentVolumeClaim" in path[-3:]
 
 
 def _makes_claim(volume: Body) -> bool:
