@@ -115,6 +115,12 @@ CASES = {
     "CSI needs no agent": (shop("gp3") + ONLY_CSI + schedule(), 1),
     "the schedule's files displace CSI": (shop("gp3") + ONLY_CSI + schedule(defaultVolumesToFsBackup=True), 0),
     "a pod's files displace CSI": (shop("gp3", pod={"annotations": {OPT_IN: "data"}}) + ONLY_CSI + schedule(), 0),
+    "opt-out keeps CSI": (
+        shop("gp3", pod={"annotations": {f"{OPT_IN}-excludes": "data"}})
+        + ONLY_CSI
+        + schedule(defaultVolumesToFsBackup=True),
+        1,
+    ),
     "the server's files displace CSI": (
         shop("gp3") + velero(agent=False, features="EnableCSI", defaultVolumesToFsBackup=True) + schedule(),
         0,

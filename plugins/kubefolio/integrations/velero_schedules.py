@@ -30,6 +30,7 @@ _LOCATION = Trait("velero-snapshot-location")
 # Of a volume.
 _EXCLUDED = Trait("velero-excluded")
 _OPTED_IN = Trait("velero-opted-in")
+_OPTED_OUT = Trait("velero-opted-out")
 _NO_FILES = Trait("velero-no-files")
 _NO_SNAPSHOTS = Trait("velero-no-snapshots")
 _NO_PROVIDER = Trait("velero-no-provider")
@@ -75,21 +76,26 @@ def _copies_all_files(schedule: Manifest) -> object:
 
 
 def _list_snapshot_methods(schedule: Manifest) -> Iterator[CopyMethod]:
-    """Yield a provider's snapshots, those by CSI, and the data mover, which also saves those on the same disks."""
+    """Yield the ways to a snapshot. A volume that's chosen for its files gets none, even if no agent can copy them."""
     if schedule.get("template.snapshotVolumes") is False or not _includes_volumes(schedule):
         return
-    # A volume that's chosen for its files gets no snapshot, even if no agent can copy them.
     obstacles = [_NO_SNAPSHOTS, _EXCLUDED, _OPTED_IN]
     copies_all = _copies_all_files(schedule)
     if copies_all is not False:
+        yield from _list_snapshot_kinds(schedule, [_OPTED_OUT], obstacles)
         obstacles.append(_NO_AGENT if copies_all else _FAILS_BY_DEFAULT)
-    yield CopyMethod((_LOCATION,), (*obstacles, _NO_PROVIDER), finds_by=("pod", "claim"))
+    yield from _list_snapshot_kinds(schedule, [], obstacles)
+
+
+def _list_snapshot_kinds(schedule: Manifest, needs: list[Trait], obstacles: list[Trait]) -> Iterator[CopyMethod]:
+    """Yield a provider's snapshots, those by CSI, and the data mover, which also saves those on the same disks."""
+    yield CopyMethod((*needs, _LOCATION), (*obstacles, _NO_PROVIDER), finds_by=("pod", "claim"))
     moves_data = schedule.get("template.snapshotMoveData")
     if not moves_data:
-        yield CopyMethod((), (*obstacles, _NO_CSI, _SAME_DISKS), finds_by=("pod", "claim"))
+        yield CopyMethod(tuple(needs), (*obstacles, _NO_CSI, _SAME_DISKS), finds_by=("pod", "claim"))
     if moves_data is not False:
-        needs = () if moves_data else (_MOVES_BY_DEFAULT,)
-        yield CopyMethod(needs, (*obstacles, _NO_CSI, _NO_AGENT), finds_by=("pod", "claim"))
+        by_server = () if moves_data else (_MOVES_BY_DEFAULT,)
+        yield CopyMethod((*needs, *by_server), (*obstacles, _NO_CSI, _NO_AGENT), finds_by=("pod", "claim"))
 
 
 def _includes_volumes(schedule: Manifest) -> bool:
@@ -181,5 +187,6 @@ def _describe_mount(pod: Manifest) -> dict[Trait, object]:
     opts_out = pod.volume and pod.volume in excluded.split(",")
     return {
         _OPTED_IN: pod.volume in included.split(",") if pod.volume else included,
+        _OPTED_OUT: opts_out,
         _NO_FILES: opts_out or pod.labels.get(EXCLUDE_LABEL) == "true",
     }
