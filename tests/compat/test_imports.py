@@ -15,8 +15,8 @@ from kubefolio.compat.moves import MOVED_MODULES
 from tests.compat.signatures import accepts, describe_parameters
 
 PACKAGE = Path(kubefolio.__file__).parent
-REORDERED = {"sources.kubernetes.kinds.workloads": ("SecurityWire", "ContainerWire")}
-"""1.1.0 released these with their fields in another order. Calls with keywords still fit."""
+REORDERED = {("1.0.0", "sources.kubernetes.kinds.workloads"): ("SecurityWire", "ContainerWire")}
+"""1.1.0 released these with their fields in another order, so only calls with keywords fit both."""
 each_release = pytest.mark.parametrize("release", ["1.0.0", "1.1.0"])
 
 
@@ -56,7 +56,8 @@ def test_every_released_call_still_fits(release):
             except AttributeError:
                 problems.append(f"{module}.{name} is gone")
                 continue
-            if not accepts(today, released) and name not in REORDERED.get(module, ()):
+            calls = f"* {released}" if name in REORDERED.get((release, module), ()) else released
+            if not accepts(today, calls):
                 problems.append(f"{module}.{name} took ({released}), and now takes ({today})")
     assert not problems, "\n".join(problems)
 

@@ -102,8 +102,13 @@ def test_cilium_policy_can_open_port_15008_too(sources, outcome):
         ([*cilium(), *shop(AMBIENT), policy({"ports": [{"port": 15008}]})], "unknown"),
     ],
 )
-def test_policies_of_unread_kinds_may_isolate(objects, state):
+def test_default_deny_follows_the_policies(objects, state):
     assert judge_default_deny(read_objects(objects), refused_packets=1).state == state
+
+
+def test_policies_of_unread_kinds_may_isolate():
+    facts = read_objects([*cilium("quay.io/calico/node:v3"), *shop()])
+    assert "policies of its own" in attempt(lambda: judge_default_deny(facts, refused_packets=1)).missing
 
 
 TO_ANYONE = {"egress": [{"action": "Allow"}]}

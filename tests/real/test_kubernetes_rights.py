@@ -25,7 +25,7 @@ NAMESPACE = "kubefolio-rights"
 NOT_SERVED = {("metrics.k8s.io", "nodes"), ("metrics.k8s.io", "pods")}
 NOT_SERVED |= {("traefik.containo.us", kind.resource) for kind in KINDS if "traefik.containo.us" in kind.groups}
 NOT_SERVED |= {("projectcalico.org", kind.resource) for kind in KINDS if "projectcalico.org" in kind.groups}
-"""A bare API server has no metrics-server, and Traefik's old group isn't asked where the new one is served."""
+"""A bare API server has no metrics-server, and of Traefik's and Calico's two groups only the first is asked."""
 NOT_READ = {"node_usage", "pod_usage"}
 
 OLDER_HERE = {"/apis/batch/v1/cronjobs"}

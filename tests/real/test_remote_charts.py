@@ -150,7 +150,7 @@ def test_all_charts_share_one_time_limit_and_the_next_run_goes_on(servers, tmp_p
     for name in "abc":
         files |= of_chart(name, servers.http)
     declared, warnings = read_applications(tmp_path, files, pull_charts=True)
-    assert (warnings, declared["a"].unknown) == ([], ())
+    assert (warnings, declared["a"].unknown, declared["fine"].unknown) == ([], (), ())
 
 
 def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(tmp_path):

@@ -50,6 +50,7 @@ def test_an_old_dump_is_not_renewed_by_a_snapshot(tmp_path: Path) -> None:
     config = write_site(tmp_path, {}, [{"kubefolio": options}], nav=["index.md"], not_in_nav="*")
     command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--config-file", str(config)]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode != 0
     assert "more than 'max_age' allows. Save a new dump with kubectl" in done.stderr
 
 

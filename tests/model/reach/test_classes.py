@@ -21,7 +21,7 @@ def blog(class_name):
 
 def repository(tmp_path, of_shop, of_blog, *others, **charts):
     """Return the facts of `shop` and `blog` with a route each, further objects, and charts with their values."""
-    files = {"argocd/all.yaml": [application(name, **charts.get(name, {})) for name in {"edge", *charts}]}
+    files = {"argocd/all.yaml": [application(name, **values) for name, values in ({"edge": {}} | charts).items()]}
     for name, own in {"shop": of_shop, "blog": of_blog}.items():
         files["argocd/all.yaml"].append(application(name))
         files[f"{name}/all.yaml"] = [deployment(f"{name}/{name}"), service(f"{name}/{name}"), own]

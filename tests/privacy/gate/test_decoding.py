@@ -47,7 +47,7 @@ def test_each_kind_of_text_in_a_png_is_read_once_and_no_pixel(add, is_packed, tm
     add(texts, "first", "other words")
     add(texts, "source", TEXT, zip=is_packed)
     file = io.BytesIO()
-    Image.effect_noise((20, 1), 50).save(file, "PNG", pnginfo=texts)
+    Image.frombytes("L", (20, 1), bytes(range(0, 200, 10))).save(file, "PNG", pnginfo=texts)
     pixels = file.getvalue().partition(b"IDAT")[2][:-16]
     blocks = read(tmp_path, file.getvalue() + b"appended")
     assert {block.inside for block in blocks if TEXT.encode() in block.data} == {"png" if is_packed else ""}
