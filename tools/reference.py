@@ -86,7 +86,8 @@ def list_rules() -> Iterator[str]:
     """Yield the page of the checks."""
     text = (
         "Every application gets these checks, unless you [change them](../how-to/standard.md). One that doesn't apply, "
-        "or whose data couldn't be read, counts as neither passed nor failed."
+        "or whose data couldn't be read, counts as neither passed nor failed. "
+        "[Special cases](protections.md#pods) include operators' pods, Calico and Istio."
     )
     yield from head("Checks", "What each check looks at, why it matters, and how to pass it.", text)
     for rule in RULES:

@@ -118,7 +118,7 @@ def _build_measures(objective: Objective, days: int) -> tuple[Measure, Measure]:
         Message("{title}: error budget left, {days} days", title=title, days=days),
         Message(
             "Error budget: the minutes of downtime left in {days} days before the target of {target}% is "
-            "missed. Below zero, it's missed.",
+            "missed. Below zero, it's missed. If some time is unobserved, this is an upper bound.",
             days=days,
             target=round(objective.target * 100, 6),
         ),
@@ -133,11 +133,12 @@ PUBLIC_SERVICES = Objective(
     "probes",
     "Public services",
     _PROBES,
-    "A failed probe counts as down. If one of several fails, that minute counts in part.",
+    "A host is down while any of its probes fails. If one of several hosts is down, that minute counts in part. "
+    "If public hosts are probed, a failure of a host with unknown exposure counts as unobserved time.",
     places="max by (instance) (probe_success) == 0",
 )
 OBJECTIVES = (
     PUBLIC_SERVICES,
-    Objective("api", "Kubernetes API", _API, "It counts as down when Prometheus can't scrape any API server."),
+    Objective("api", "Kubernetes API", _API, "It counts as down when the scrapes of all API servers fail."),
 )
 MEASURES = tuple(chain.from_iterable(objective.measures for objective in OBJECTIVES))

@@ -291,7 +291,8 @@ RULES: tuple[Rule, ...] = (
         title="Own namespace",
         why="Quotas, network policies and permissions apply to a namespace. Applications that share one share them all,"
         " and deleting the namespace deletes both.",
-        checked="No other application runs workloads in its namespaces, and it runs none in default.",
+        checked="No other application runs workloads in its namespaces, and it runs none in default, kube-public or "
+        "kube-node-lease.",
         fix="Give it a destination namespace of its own. If sharing is intended, as for the parts of a monitoring "
         "stack, exempt it and say why.",
         check=check_own_namespace,
@@ -309,8 +310,9 @@ RULES: tuple[Rule, ...] = (
         id="network-policy",
         title="Default-deny network policy",
         why="Without a policy, every pod can connect to every other. An attacker in one can reach them all.",
-        checked="A network policy of Kubernetes or Cilium selects each workload and denies by default, none allows "
-        "all traffic, and the cluster enforces policies. Pods on the host network fail: policies don't apply to them.",
+        checked="A network policy of Kubernetes or Cilium selects each workload and denies ingress by default, none "
+        "allows all ingress, and the cluster enforces policies. Pods on the host network fail: policies don't apply "
+        "to them.",
         fix="Add a policy with podSelector: {} and policyTypes: [Ingress] to the namespace, then one for each "
         "connection that you allow. Leave out empty rules (- {}): they allow everything.",
         check=check_network_policy,
@@ -320,8 +322,8 @@ RULES: tuple[Rule, ...] = (
         id="disruption-budget",
         title="Disruption budget",
         why="Draining a node for an upgrade evicts its pods. With a budget, Kubernetes waits until enough others run.",
-        checked="A PodDisruptionBudget selects each Deployment and StatefulSet with two or more replicas. A budget "
-        "can't protect a single replica; it would only block the drain.",
+        checked="A PodDisruptionBudget selects each Deployment, StatefulSet and Rollout with two or more replicas. "
+        "A budget can't protect a single replica; it would only block the drain.",
         fix="Add a PodDisruptionBudget with the workload's selector, and minAvailable or maxUnavailable.",
         check=check_disruption_budget,
         thresholds=frozenset({"min_replicas"}),
@@ -331,7 +333,8 @@ RULES: tuple[Rule, ...] = (
         title="Resource requests",
         why="The scheduler places a pod by its requests. Without them, it can land on a full node, and it's evicted "
         "first.",
-        checked="Each container requests CPU and memory. Limits and the defaults of a LimitRange count too.",
+        checked="Each container and init container requests CPU and memory. Limits, pod-level resources and the "
+        "defaults of a LimitRange count too.",
         fix="Set resources.requests for each container. Start with what it used over the last week.",
         check=lambda subject: _check_amounts(subject, {"cpu", "memory"}, "requests"),
         thresholds=frozenset({"resources"}),
@@ -341,7 +344,7 @@ RULES: tuple[Rule, ...] = (
         title="Memory limits",
         why="A container without a memory limit can use all memory of its node, and the kernel then kills others. CPU "
         "needs no limit, because requests share it fairly.",
-        checked="Each container has a memory limit, its own or that of a LimitRange.",
+        checked="Each container and init container has a memory limit: its own, its pod's or that of a LimitRange.",
         fix="Set resources.limits.memory for each container.",
         check=lambda subject: _check_amounts(subject, {"memory"}, "limits"),
         thresholds=frozenset({"resources"}),
@@ -360,8 +363,8 @@ RULES: tuple[Rule, ...] = (
         title="Health probes",
         why="Without a readiness probe, traffic reaches pods that can't answer yet. Without a liveness probe, a pod "
         "that hangs isn't restarted.",
-        checked="Each Deployment, StatefulSet and DaemonSet has a container with a readiness probe and one with a "
-        "liveness probe.",
+        checked="Each Deployment, StatefulSet, DaemonSet and Rollout has a container with a readiness probe and one "
+        "with a liveness probe. Workloads that are scaled to zero are left out.",
         fix="Add readinessProbe and livenessProbe to the container that serves. The liveness probe should check the "
         "process itself, not what it depends on.",
         check=check_probes,
@@ -372,9 +375,9 @@ RULES: tuple[Rule, ...] = (
         title="Exposed through a route",
         why="A gateway or Ingress controller handles host names, certificates and filters. A NodePort or a "
         "separate load balancer bypasses it.",
-        checked="An application that can be reached from outside has an Ingress or a route with TLS, its own or the "
-        "gateway's, and no Service of type NodePort or LoadBalancer. Gateways and Ingress controllers themselves are "
-        "left out.",
+        checked="All its Ingresses and routes use TLS, their own or the gateway's, and it has no Service of type "
+        "NodePort or LoadBalancer. Redirects, rejected routes and host ports don't count. Gateways and Ingress "
+        "controllers themselves are left out.",
         fix="Change the Service to ClusterIP, and add an Ingress with TLS, or an HTTPRoute to an HTTPS listener.",
         check=check_route,
         thresholds=frozenset({"tls"}),
@@ -383,8 +386,8 @@ RULES: tuple[Rule, ...] = (
         id="metrics",
         title="Metrics",
         why="Without metrics, you can't get alerts, or find out when a problem began.",
-        checked="A ServiceMonitor or PodMonitor selects at least one of its workloads, or the annotation "
-        "prometheus.io/scrape is set. Whether a Prometheus selects the monitor isn't checked.",
+        checked="A ServiceMonitor or PodMonitor selects at least one of its long-running workloads, or the annotation "
+        "prometheus.io/scrape is true. Whether a Prometheus selects the monitor isn't checked.",
         fix="Add a ServiceMonitor for the Service and port that serve metrics.",
         check=check_metrics,
     ),
@@ -401,7 +404,7 @@ RULES: tuple[Rule, ...] = (
         id="read-only-root",
         title="Read-only root filesystem",
         why="Attackers can't change the program, and it can't write data where it would be lost.",
-        checked="Each container sets readOnlyRootFilesystem: true.",
+        checked="Each container and init container sets readOnlyRootFilesystem: true.",
         fix="Set securityContext.readOnlyRootFilesystem: true, and mount an emptyDir where the program has to write.",
         check=lambda subject: _judge_containers(subject, lambda _, container: container.read_only_root),
     ),

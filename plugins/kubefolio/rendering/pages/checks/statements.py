@@ -55,7 +55,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "ways-in",
         "Security",
         mark("All exposed applications use TLS"),
-        mark("Every exposed application has a route with TLS, and no Service of type NodePort or LoadBalancer."),
+        mark("Every exposed application uses TLS on all routes, and has no Service of type NodePort or LoadBalancer."),
         "Works partly, with the number of applications that use TLS.",
         find_ways_in,
     ),
