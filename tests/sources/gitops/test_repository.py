@@ -155,6 +155,12 @@ def test_a_fetch_has_a_size_limit(repository: GitFolder, tmp_path: Path) -> None
         git.fetch(git.Remote(repository.root.as_uri(), ""), None, tmp_path / "x.git", timeout_s=60, max_bytes=1_000)
 
 
+def test_only_the_owner_can_open_a_fetched_repository(repository: GitFolder, tmp_path: Path) -> None:
+    repository.commit(FILES, "all")
+    git.fetch(git.Remote(repository.root.as_uri(), ""), None, tmp_path / "x.git", timeout_s=60, max_bytes=10**6)
+    assert (tmp_path / "x.git").stat().st_mode & 0o777 == 0o700
+
+
 def test_the_cache_may_be_deleted_or_damaged_at_any_time(repository: GitFolder, tmp_path: Path) -> None:
     repository.commit(FILES | {"bad.yaml": "a: [\n"}, "all")
     settings = GitopsSettings(url=str(repository.root))

@@ -174,7 +174,7 @@ def fetch(remote: Remote, ref: str | None, folder: Path, *, timeout_s: float, ma
     if remote.url.startswith("-") or (ref or "").startswith("-"):
         raise SourceError("gitops: 'url' and 'ref' can't begin with a dash", NOT_FETCHED)
     if not (folder / "HEAD").exists():
-        folder.mkdir(parents=True, exist_ok=True)
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         run(folder, ["init", "--quiet", "--bare", "--template=", "."])
     arguments = ["fetch", "--quiet", "--no-tags", "--no-recurse-submodules", "--force", remote.url]
     run_limited([*arguments, f"{ref or 'HEAD'}:refs/kubefolio/head"], folder, remote, timeout_s, max_bytes)
