@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import os
 import re
+import socket
 import stat
-import time
 from pathlib import Path
 
 import msgspec
@@ -143,10 +143,10 @@ def test_a_huge_file_is_reported_and_not_parsed(world: World) -> None:
 
 
 def test_a_slow_fetch_times_out(tmp_path: Path) -> None:
-    started = time.monotonic()
-    with pytest.raises(SourceError, match=r"longer than|failed"):
-        git.fetch(git.Remote("ssh://git@192.0.2.1/x", ""), None, tmp_path / "x.git", timeout_s=1.5, max_bytes=10**6)
-    assert time.monotonic() - started < 10
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        remote = git.Remote(f"https://127.0.0.1:{silent.getsockname()[1]}/x", "")
+        with pytest.raises(SourceError, match="longer than"):
+            git.fetch(remote, None, tmp_path / "x.git", timeout_s=0.5, max_bytes=10**6)
 
 
 def test_a_fetch_has_a_size_limit(repository: GitFolder, tmp_path: Path) -> None:
