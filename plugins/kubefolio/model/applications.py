@@ -11,6 +11,7 @@ from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.grouping.members import Bond
+from kubefolio.facts.kinship import is_collection, list_prefixes
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service, Zone
 from kubefolio.facts.repository import Chart
@@ -142,16 +143,21 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
     """Return every application, sorted by name, without those that only contain others (app-of-apps)."""
     facts = locate(facts)
     drafts = list_drafts(facts)
-    first_words = Counter(draft.name.partition("-")[0] for draft in drafts)
+    prefixes = Counter(_name_prefix(draft.name) for draft in drafts)
     namespace_teams = {str(namespace.name): namespace.team for namespace in seen(facts.namespaces)}
     finished = []
     for draft in drafts:
-        first_word = draft.name.partition("-")[0]
-        prefix = f"{first_word}-" if first_words[first_word] >= SHARED_BY else ""
+        prefix = _name_prefix(draft.name) if prefixes[_name_prefix(draft.name)] >= SHARED_BY else ""
         team = _find_team(draft) or namespace_teams.get(draft.namespace, "")
         finished.append(_finish(draft, facts, prefix, team))
     finished.sort(key=lambda application: (application.name, application.namespace, application.key))
     return tuple(finished)
+
+
+def _name_prefix(name: str) -> str:
+    """Return a name's first word, or all those that only name a group, as in `my-apps-`."""
+    groups = filter(is_collection, list_prefixes(name)[1:])
+    return next(groups, name.partition("-")[0]) + "-"
 
 
 def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application:

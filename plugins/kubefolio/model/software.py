@@ -42,6 +42,8 @@ _OF_A_STORE = re.compile(
 """Names of databases, and of the helpers that run beside them."""
 _PART = re.compile(f"{PARTS.pattern}|agent|chart|cluster|configs?|controller|core|crds?|helm|manager|operator|stack")
 """Last words of the charts and images in which a product comes."""
+_ABOUT = frozenset({"alerts", "backup", "backups", "dashboards", "monitoring", "observability", "rules", "secrets"})
+"""Words for what's kept beside a product, and isn't that product."""
 
 
 def _is_store(software: Software | None) -> bool:
@@ -169,8 +171,11 @@ class SoftwareCatalogue:
         if words and is_store(words[-1]):  # `notes-db` isn't Notes
             return self._find_store(words[-1:])
         packages = (*charts, *(parse_image(image).name for image in images))
-        if plain(name) in map(plain, packages) and words and not _PART.fullmatch(words[-1]):
+        has_own_package = any(plain(package).startswith(plain(name)) for package in packages)
+        if has_own_package and words and not _PART.fullmatch(words[-1]):
             return None  # `drone-maps` with a chart of that name is a program of its own
+        if not packages and _ABOUT.intersection(words[1:]):
+            return None  # `velero-monitoring` only watches Velero
         for count in range(len(words), 0, -1):
             beginning = "".join(words[:count])
             if len(beginning) >= MIN_LETTERS and beginning in self.by_name:
