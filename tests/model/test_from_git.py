@@ -52,6 +52,7 @@ def with_values(values):
         ("global: {domain: a.example.org}", "", []),
         ("filer: {data: {type: persistentVolumeClaim, size: 2Gi}, logs: {type: hostPath, size: 1Gi}}", "", [2]),
         ("persistentVolumeClaim: {jobs: {log: {size: 1Gi}}}, ingress: {enable: false, host: a.example.org}", "", [1]),
+        ("ingress: {enabled: true, rulesOverride: [{host: a.example.org}]}", "a", []),
         ("volumeClaim: {dataStorage: 5Gi}", "", [5]),
         ("route: {main: {apiVersion: v1, hostnames: [a.example.org], parentRefs: [{name: web}]}}", "a", []),
         ("expose: {ingress: {hosts: {core: a.example.org}}}", "a", []),
@@ -219,6 +220,12 @@ DISK = {"type": "persistent-claim", "size": "2Gi"}
 )
 def test_an_operator_s_object_is_read_by_the_fields_of_its_definition(declare, kind, spec, summary):
     assert summarise(declare(ours=[thing(*kind.split(), "web/ours", spec)])) == {"ours": summary}
+
+
+def test_a_shared_prefix_of_two_words_does_not_hide_the_software(declare):
+    names = ["immich", "mailpit", "one", "two"]
+    listed = declare(**{f"my-apps-{name}": program(f"{name}/main", "acme/build:1") for name in names})
+    assert [one.software and one.software.id for one in listed] == ["immich", "mailpit", None, None]
 
 
 def test_kafka_has_the_volumes_of_its_node_pools(declare):

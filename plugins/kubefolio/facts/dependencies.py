@@ -28,6 +28,7 @@ STORAGE_DRIVERS = {
     "linstor": "piraeus",
     "ebs.csi": "aws-ebs-csi-driver",
     "efs.csi": "aws-efs-csi-driver",
+    "kadalu": "kadalu",
     "hetzner": "hcloud-csi",
 }
 """IDs in the catalogue, by a part of the provisioner's name."""

@@ -111,6 +111,20 @@ def test_sign_in_in_front_of_a_route_is_private_by_default(tmp_path, target, exp
     assert len(edges(public(facts, gaps="publish"))) == len(expected)
 
 
+def test_a_middleware_counts_only_for_the_service_of_its_rule(tmp_path):
+    forward = {"forwardAuth": {"address": "http://keycloak.auth.svc/verify"}}
+    rules = [
+        {"match": "Host(`a.example.com`)", "services": [{"name": "wiki"}], "middlewares": [{"name": "sso"}]},
+        {"match": "Host(`b.example.com`)", "services": [{"name": "blog"}]},
+    ]
+    routes = [
+        manifest("traefik.io/v1alpha1", "IngressRoute", "shop/routes", spec={"routes": rules}),
+        manifest("traefik.io/v1alpha1", "Middleware", "shop/sso", spec=forward),
+    ]
+    facts = read_repository(tmp_path, application("shop/wiki"), application("shop/blog"), routes, KEYCLOAK)
+    assert {edge for edge in edges(facts) if edge[2] == "sign-in"} == SIGN_IN
+
+
 @pytest.mark.parametrize("name", ["sso", "secured"])
 def test_a_middleware_counts_for_the_routes_that_name_it_or_its_chain(tmp_path, name):
     forward = {"forwardAuth": {"address": "http://keycloak.auth.svc/verify"}}

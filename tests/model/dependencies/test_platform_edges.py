@@ -160,6 +160,8 @@ NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"def
             [gateway_of("io.cilium/gateway-controller"), release("net/cni", "cilium")],
             "cni",
         ),
+        (routed(endpoint="minio.s3.svc:80"), [release("s3/buckets", "tenant")], "buckets"),
+        (routed(persistence={"storageClass": "kadalu.pool"}), [release("disks/gluster", "kadalu")], "gluster"),
         (routed(url="http://prometheus-operated.ops:9090"), [release("ops/stack", "kube-prometheus-stack")], "stack"),
         (
             routed(url="http://alertmanager-operated.ops:9093"),

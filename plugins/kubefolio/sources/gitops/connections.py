@@ -39,6 +39,12 @@ def _as_target(application: DeclaredApplication) -> Connection:
     return Connection(application.runs_in or application.namespace, application.name, "address")
 
 
+def _narrow(route: Route, service: tuple[str, str]) -> Route:
+    """Return a route without the rules that lead only to other Services."""
+    rules = (rule for rule in route.rules if not rule.backends or Backend(*map(text, service)) in rule.backends)
+    return replace(route, rules=tuple(rules))
+
+
 class _Directory:
     """What the applications of one cluster offer."""
 
@@ -80,7 +86,7 @@ class _Directory:
                 for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))
                 for target in servers or ([_as_target(declarer)] if declarer.listed is True else []):
-                    self._routes[target].append(route)
+                    self._routes[target].append(_narrow(route, service))
                     for host in hosts:
                         self._hosts[host].add(target)
 

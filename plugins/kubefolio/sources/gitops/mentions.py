@@ -32,6 +32,7 @@ _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 _OPERATED_BY_CHART = {
     "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
     "victoria-metrics-k8s-stack": {"vmsingle": "vmsingle-{}", "alertmanager": "vmalertmanager-{}"},
+    "tenant": {"tenant": "minio"},
     "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw"},
 }
 """What the Services begin with that an operator makes for a chart, by the section of its values."""

@@ -134,7 +134,7 @@ def _list_hosts(values: Body) -> list[str]:
     entries = [values.get(key) for key in ("host", "hostname", "hostName", "domain", "fqdn")]
     for key in ("hosts", "extraHosts"):
         entries += [*sequence(values.get(key)), *mapping(values.get(key)).values()]
-    entries += [rule.get("host") for rule in mappings(values.get("rules"))]
+    entries += [rule.get("host") for rule in mappings(values.get("rulesOverride") or values.get("rules"))]
     hosts = (entry.get("host") or entry.get("name") if isinstance(entry, dict) else entry for entry in entries)
     return [host for host in hosts if host and isinstance(host, str)]
 
