@@ -1,7 +1,9 @@
 """Run the `helm` on the PATH, without the user's cluster, plugins, repositories and credentials."""
 
+import math
 import os
 import shutil
+import signal
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -29,8 +31,18 @@ class HelmTimeoutError(HelmError):
     """Helm was ended at its time limit."""
 
 
-def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float, max_bytes: int = MAX_MEMORY_BYTES) -> str:
-    """Run Helm in a temporary folder and return its output, or raise HelmError."""
+class HelmCpuError(HelmError):
+    """Helm used up its CPU time."""
+
+
+def run_helm(
+    arguments: Sequence[str],
+    folder: Path,
+    timeout_s: float,
+    max_bytes: int = MAX_MEMORY_BYTES,
+    max_cpu_s: float | None = None,
+) -> str:
+    """Run Helm in a temporary folder and return its output, or raise HelmError. Memory and CPU are limited on Linux."""
     program = shutil.which("helm")
     if program is None:
         raise HelmError(NOT_INSTALLED)
@@ -46,13 +58,15 @@ def run_helm(arguments: Sequence[str], folder: Path, timeout_s: float, max_bytes
             stderr=stderr,
             start_new_session=True,
         )
-    _limit_resources(process.pid, max_bytes)
+    _limit_resources(process.pid, max_bytes, max_cpu_s)
     try:
         process.wait(timeout_s)
     except subprocess.TimeoutExpired:
         kill_tree(process)
         process.wait()
         raise HelmTimeoutError(f"helm {arguments[0]} took longer than {timeout_s:g} s (chart_timeout_s)") from None
+    if sys.platform == "linux" and max_cpu_s and process.returncode == -signal.SIGKILL:
+        raise HelmCpuError(f"helm {arguments[0]} was killed")
     if process.returncode:
         error = _read_error(errors)
         if error.startswith("fatal error") and "memory" in error:  # from Go's runtime
@@ -69,13 +83,16 @@ def _build_environment(folder: Path) -> dict[str, str]:
     return environment | {"KUBECONFIG": os.devnull, "HELM_NO_PLUGINS": "1", "GOMAXPROCS": str(count_workers())}
 
 
-def _limit_resources(pid: int, max_bytes: int) -> None:
+def _limit_resources(pid: int, max_bytes: int, max_cpu_s: float | None) -> None:
     if sys.platform == "linux":
         import resource  # noqa: PLC0415 - other systems can't limit another process
 
         with suppress(OSError):  # it has ended already, or has lower limits
             resource.prlimit(pid, resource.RLIMIT_DATA, (max_bytes, max_bytes))
             resource.prlimit(pid, resource.RLIMIT_FSIZE, (MAX_FILE_BYTES, MAX_FILE_BYTES))
+            if max_cpu_s:
+                seconds = math.ceil(max_cpu_s)
+                resource.prlimit(pid, resource.RLIMIT_CPU, (seconds, seconds))
 
 
 def _read_error(file: Path) -> str:

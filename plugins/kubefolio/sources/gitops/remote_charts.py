@@ -8,6 +8,7 @@ import hashlib
 import math
 import re
 import shutil
+import sys
 import tempfile
 import time
 from collections.abc import Callable, Collection, Iterator
@@ -26,7 +27,14 @@ from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.budget import MAX_RENDER_S, spend
 from kubefolio.sources.gitops.documents import ParsedFile, Plain
-from kubefolio.sources.gitops.helm_program import MAX_MEMORY_BYTES, NOT_INSTALLED, HelmError, HelmTimeoutError, run_helm
+from kubefolio.sources.gitops.helm_program import (
+    MAX_MEMORY_BYTES,
+    NOT_INSTALLED,
+    HelmCpuError,
+    HelmError,
+    HelmTimeoutError,
+    run_helm,
+)
 
 CACHE_FORMAT = 1
 MAX_PARALLEL = 4
@@ -222,10 +230,14 @@ class RemoteCharts:
 
     def _run(self, arguments: list[str], folder: Path, shared: _SharedTime, max_bytes: int) -> str:
         share_s = shared.find_share_s()
+        limits_cpu = shared is self._rendering and sys.platform == "linux"  # a throttled pod takes longer for the same
+        timeout_s = self._timeout_s if limits_cpu else min(share_s, self._timeout_s)
         try:
-            return run_helm(arguments, folder, min(share_s, self._timeout_s), max_bytes)
+            return run_helm(arguments, folder, timeout_s, max_bytes, share_s if limits_cpu else None)
+        except HelmCpuError as error:
+            raise _OutOfTimeError(shared.describe()) from error
         except HelmTimeoutError as error:
-            if share_s < self._timeout_s:
+            if timeout_s < self._timeout_s:
                 raise _OutOfTimeError(shared.describe()) from error
             raise
 
