@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import gc
+
 import msgspec
 import pytest
 
@@ -46,6 +48,19 @@ def test_redacting_twice_changes_nothing(name: str) -> None:
 @pytest.mark.parametrize("name", BUILDERS)
 def test_same_facts_and_key_give_the_same_edition(name: str) -> None:
     assert encode_snapshot(public(BUILDERS[name]())) == encode_snapshot(public(BUILDERS[name]()))
+
+
+def test_private_facts_are_freed_without_the_garbage_collector() -> None:
+    def count_private() -> int:
+        return sum(type(kept) is FactSet and kept.edition == "private" for kept in gc.get_objects())
+
+    gc.disable()
+    try:
+        before = count_private()
+        public(BUILDERS["healthy"]())
+        assert count_private() == before
+    finally:
+        gc.enable()
 
 
 def everything(*, skips_private: bool = False) -> tuple[FactSet, dict[str, list[str]]]:
