@@ -22,14 +22,18 @@ _COMMENT = re.compile(r"# (?<![^\n ]# ).*")
 @cache
 def read_our_text() -> str:
     """Return all that we or the theme can write on a page without a cluster."""
-    texts = [f"{row.what} {row.que}" for row in read_rows()]
+    return "\n".join(read_our_texts())
+
+
+def read_our_texts() -> Iterator[str]:
+    """Yield the same in parts, which takes less memory."""
+    yield from (f"{row.what} {row.que}" for row in read_rows())
     for path in _list_our_files():
         text = path.read_text("utf-8", "replace")
-        texts.append(_COMMENT.sub("", _DOCSTRING.sub("\n", f"\n{text}")) if path.suffix == ".py" else text)
+        yield _COMMENT.sub("", _DOCSTRING.sub("\n", f"\n{text}")) if path.suffix == ".py" else text
     for language in list_languages():
-        texts.extend(get_month_names(locale=language).values())
-        texts.extend(get_day_names(locale=language).values())
-    return "\n".join(texts)
+        yield from get_month_names(locale=language).values()
+        yield from get_day_names(locale=language).values()
 
 
 def read_assets() -> Iterator[bytes]:

@@ -7,6 +7,7 @@ is searched for if it has a word that can only have come from this name.
 import re
 from collections.abc import Collection, Iterable, Iterator
 from functools import cache
+from itertools import chain
 
 from kubefolio.core.cache import keep_results
 from kubefolio.core.files import package_path
@@ -14,7 +15,7 @@ from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_group
-from kubefolio.privacy.shipped import read_our_text
+from kubefolio.privacy.shipped import read_our_text, read_our_texts
 
 _HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:io|com|org|dev|sh|net|app))")
 _SIGNS_TO_SPACES = bytes(byte if chr(byte).isalnum() or not chr(byte).isascii() else ord(" ") for byte in range(256))
@@ -93,7 +94,9 @@ def _is_plain_label(label: str, names: Names) -> bool:
 
 def _split_words(texts: Iterable[str]) -> frozenset[str]:
     """Return the words of texts. Most come many times, so a quicker and coarser split goes first."""
-    pieces = set("\n".join(texts).encode(errors="replace").translate(_SIGNS_TO_SPACES).split())
+    pieces: set[bytes] = set()
+    for text in texts:
+        pieces.update(text.encode(errors="replace").translate(_SIGNS_TO_SPACES).split())
     return frozenset(WORD.findall(b" ".join(pieces).decode().lower()))
 
 
@@ -106,4 +109,4 @@ def list_our_words() -> frozenset[str]:
 
 def _split_our_words() -> frozenset[str]:
     lists = [package_path(f"assets/{name}").read_text("utf-8") for name in ("names.txt", "software.tsv")]
-    return _split_words((read_our_text(), *lists))
+    return _split_words(chain(read_our_texts(), lists))
