@@ -24,7 +24,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.compat.sites import run
 from tests.model.programs import program, summarise
-from tests.privacy import public
+from tests.privacy import public, redactor
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 from tests.scenarios.objects import found
@@ -148,6 +148,12 @@ def test_a_hidden_part_hides_no_namesake(corrected, other):
     assert len(World(facts).hidden) == 2
     pages = "".join(str(file.content) for file in render(facts, SITE) if file.path.endswith((".md", ".json")))
     assert set(re.findall(r"\b(?:1\.2[45]|zoo|quokka)\b", html.unescape(pages))) == {"1.25"}
+
+
+@pytest.mark.parametrize(("other", "recalled"), [("gitea", "gitea"), ("gitea-mirror", "")])
+def test_the_history_names_a_hidden_part_only_if_another_application_has_that_name(corrected, other, recalled):
+    private = corrected(units=UNITS | {other: program(f"web/{other}", "gitea/gitea:1.25")})
+    assert redactor(private, names=Choice(hide=("zoo",), others="publish")).recall("gitea") == recalled
 
 
 def test_parts_of_an_aliased_application_have_aliases(corrected):

@@ -142,6 +142,11 @@ def test_name_of_a_node_is_found_behind_dashes_in_owners_and_in_metrics() -> Non
     assert "samwise" not in encode_snapshot(public(msgspec.structs.replace(facts, pods=FactSet().pods))).decode()
 
 
+def test_a_harmless_text_with_a_line_break_is_kept() -> None:
+    text = "fix: restart the pod\n\nIt used 95% of its memory & crashed at 03:00."
+    assert redactor(scenario("healthy")).texts.text(text) == text
+
+
 def test_published_node_names_are_not_replaced() -> None:
     facts = msgspec.structs.replace(FactSet(), nodes=found(node("talos-7")))
     assert public(facts, nodes="publish").nodes.known[0].name == "talos-7"
