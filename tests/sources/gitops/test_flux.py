@@ -120,6 +120,15 @@ def test_variables_are_substituted_and_unknown_ones_reported(world: World) -> No
     assert "a variable is set outside of the repository: HIDDEN" in found["b"].unknown
 
 
+def test_an_object_whose_name_is_an_unset_variable_is_not_deployed(world: World) -> None:
+    files = {
+        "k.yaml": kustomization("apps", "./apps", "  postBuild: {substitute: {SET: a}}\n"),
+        "apps/a.yaml": release("'${SET}'"),
+        "apps/b.yaml": release("'${UNSET}'"),
+    }
+    assert [one.name for one in world(files).declared if one.kind == "HelmRelease"] == ["a"]
+
+
 def test_a_suspended_release_is_still_deployed(world: World) -> None:
     facts = world({"apps/a.yaml": release("a", more="  suspend: true\n")})
     assert [one.name for one in facts.declared] == ["a"]

@@ -183,7 +183,8 @@ class Flux:
             variables |= {key: string(value) for key, value in data.items()}
             complete = complete and (bool(data) or (source is None and _may_be_absent(item)))
         variables |= {key: string(value) for key, value in mapping(post.get("substitute")).items()}
-        build.objects = [substituted(item, variables, complete=complete) for item in build.objects]
+        filled = (substituted(item, variables, complete=complete) for item in build.objects)
+        build.objects = [item for item in filled if item.name]  # an unset variable can leave it without one
         return build
 
     def release(self, obj: Obj) -> Build:
