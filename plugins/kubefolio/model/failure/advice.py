@@ -14,8 +14,8 @@ from kubefolio.integrations.longhorn_placement import DRIVER
 from kubefolio.model.applications import Application
 from kubefolio.model.failure import remedies
 from kubefolio.model.failure.fates import PodOutcomes, find_pod_outcomes, group_nodes, index_cluster
-from kubefolio.model.failure.losses import Loss, find_losses, find_needs, forecast_failures
-from kubefolio.model.failure.needs import Needs
+from kubefolio.model.failure.losses import Loss, find_losses, find_needs, find_operators, forecast_failures
+from kubefolio.model.failure.needs import Needs, Provider
 from kubefolio.model.failure.remedies import FOR_LACK_OF_ROOM, Applied
 from kubefolio.model.failure.replicas import DOWN, group_replicas
 from kubefolio.model.failure.volumes import find_claims, locate_replicas
@@ -83,11 +83,12 @@ def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
     losses = forecast_failures(facts).nodes
     by_node, _ = find_pod_outcomes(facts)
     current = best = Prospect(facts, find_needs(facts), by_node, losses)
+    operators = find_operators(facts)
     pods = len(facts.pods.known)
     steps: list[Step] = []
     useful = 0
     for _ in range(_limit_steps(facts)):
-        trials = list(_try_changes(current, max(_PODS_PER_STEP // pods, 1)))
+        trials = list(_try_changes(current, operators, max(_PODS_PER_STEP // pods, 1)))
         if not trials:
             break
         remedy, following = min(trials, key=lambda trial: trial[1].harm)
@@ -103,7 +104,7 @@ def _limit_steps(facts: FactSet) -> int:
     return min(max(_PODS_IN_ALL // len(facts.pods.known), _MIN_STEPS), _MAX_STEPS)
 
 
-def _try_changes(before: Prospect, limit: int) -> Iterator[tuple[Remedy, Prospect]]:
+def _try_changes(before: Prospect, operators: Provider, limit: int) -> Iterator[tuple[Remedy, Prospect]]:
     """Yield the changes that help, or that remove one of several obstacles."""
     proposals = sorted(_propose(before), key=lambda proposal: -proposal[0])
     changes = (make() for _, make in proposals[: limit + _MAX_STEPS])
@@ -111,7 +112,7 @@ def _try_changes(before: Prospect, limit: int) -> Iterator[tuple[Remedy, Prospec
         facts = applied.facts
         nodes = group_nodes(facts)
         outcomes = index_cluster(facts).fail_each(nodes)
-        after = Prospect(facts, before.needs, outcomes, find_losses(facts, before.needs, nodes, outcomes))
+        after = Prospect(facts, before.needs, outcomes, find_losses(facts, before.needs, operators, nodes, outcomes))
         forget_results(facts)
         if after.harm < before.harm or (after.harm == before.harm and before.obstacles - after.obstacles):
             yield applied.remedy, after

@@ -167,6 +167,12 @@ _OPERATORS = Recogniser("database-operator", _list_database_operators)
 RECOGNISERS = (_OPERATORS,)
 
 
+def find_operators(facts: FactSet) -> Provider:
+    """Return the running workloads that can promote a database's replica."""
+    running = _OPERATORS.find(facts).intersection(find_needs(facts).owners)
+    return Provider("database", tuple(sorted(running)))
+
+
 @once
 def forecast_failures(facts: FactSet) -> Forecast:
     """Return what each failure would do; raise NotReadError if that can't be worked out."""
@@ -177,14 +183,15 @@ def forecast_failures(facts: FactSet) -> Forecast:
     needs = find_needs(facts)
     if not needs.running:
         raise NotReadError(NOTHING_RUNS, facts.pods.origin)
-    nodes = find_losses(facts, needs, group_nodes(facts), by_node)
-    zones = find_losses(facts, needs, group_zones(facts.nodes.known), by_zone)
+    operators = find_operators(facts)
+    nodes = find_losses(facts, needs, operators, group_nodes(facts), by_node)
+    zones = find_losses(facts, needs, operators, group_zones(facts.nodes.known), by_zone)
     forecast = Forecast(needs.running, nodes, zones, needs.direct, _count_survivors(nodes.values(), needs))
     return _add_recorded(forecast, facts.forecast) if facts.forecast else forecast
 
 
 def find_losses(
-    facts: FactSet, needs: Needs, failures: Mapping[str, Sequence[Node]], outcomes: PodOutcomes
+    facts: FactSet, needs: Needs, operators: Provider, failures: Mapping[str, Sequence[Node]], outcomes: PodOutcomes
 ) -> Mapping[str, Loss]:
     """Return what the failure of each group of nodes does to applications, given what it does to pods."""
     if not failures:
@@ -193,7 +200,7 @@ def find_losses(
     for key, replicas in group_replicas(facts).items():
         losses.add(key, replicas)
     losses.add_storage()
-    losses.add_failovers()
+    losses.add_failovers(operators)
     gather_users = cache(partial(_gather_with_users, needs))  # failures share their users of storage
     for loss in losses.by_name.values():
         _follow_needs(loss, needs, gather_users(loss.storage_users))
@@ -341,12 +348,11 @@ class _Losses:
                     users.add(application)
         return frozenset(users)
 
-    def add_failovers(self) -> None:
+    def add_failovers(self, operators: Provider) -> None:
         """Note what waits for an operator. Only CloudNativePG is modelled, and any lost instance may be the primary."""
-        operators = sorted(_OPERATORS.find(self._facts).intersection(self._needs.owners))
         for loss, key, pod in self._failovers:
-            outcome = _judge_provider(Provider("database", tuple(operators)), loss)
-            can_promote = loss.stops_control_plane is False and operators and outcome in ("runs", "moves")
+            outcome = _judge_provider(operators, loss)
+            can_promote = loss.stops_control_plane is False and operators.workloads and outcome in ("runs", "moves")
             if not can_promote or not is_of_database(self._facts, pod):
                 self._note(loss, key, _UP_TO_OPERATOR)
             elif outcome == "moves":
