@@ -6,6 +6,7 @@ import io
 import re
 import zipfile
 from base64 import urlsafe_b64encode
+from functools import cache
 from hashlib import sha256
 from importlib import metadata
 from pathlib import Path
@@ -18,6 +19,7 @@ CHART = "vendor/kubefolio"
 _PACKED = re.compile(r"kubefolio/|[^/]+\.dist-info/(METADATA|WHEEL|entry_points|licenses)")
 
 
+@cache
 def pack_wheel() -> tuple[str, bytes]:
     """Return path and content of a wheel built from the installed kubefolio, without network access."""
     version = metadata.version("kubefolio")
