@@ -16,6 +16,7 @@ from kubefolio.facts.grouping.corrections import StatedApplications
 from kubefolio.facts.history import History
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.applications import applications
+from kubefolio.pipeline.name_filter import ALL_NAMES
 from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.pipeline.states import take_state
@@ -81,7 +82,7 @@ def corrected(request, tmp_path):
                 GitopsSettings(url=str(write(tmp_path, list_files(units)))), None, splits=stated.splits
             ).declared
             facts = replace(facts, declared_applications=found(*declared, source="gitops"))
-        return state_applications(facts, stated, warn)
+        return state_applications(facts, stated, warn, ALL_NAMES)
 
     return correct
 

@@ -32,7 +32,7 @@ from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_redactor, write_aliases
 from kubefolio.pipeline.history import read_example_history, read_history
-from kubefolio.pipeline.read import collect, read_example
+from kubefolio.pipeline.read import choose_name_filter, collect, read_example
 from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.pipeline.states import take_state
@@ -124,7 +124,8 @@ class Side(NamedTuple):
 def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
     facts = state_applications(facts, settings.applications)
     facts = state_exposure(facts, settings.exposure)
-    return state_dependencies(facts, settings.dependencies, may_be_old=True)
+    name_filter = choose_name_filter(settings, facts, ignore)
+    return state_dependencies(facts, settings.dependencies, may_be_old=True, name_filter=name_filter)
 
 
 def _read_both(settings: Settings, *names: str | None) -> list[Side]:

@@ -20,7 +20,7 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import Catalogue
 from kubefolio.measures.standard.score import Scorer
 from kubefolio.pipeline.callbacks import Warn
-from kubefolio.pipeline.discretion import Discretion
+from kubefolio.pipeline.name_filter import NameFilter
 from kubefolio.pipeline.options import PrivacyOptions, PublishingOptions
 from kubefolio.pipeline.statements import add_statements
 from kubefolio.privacy.aliases import ALIAS, EXAMPLE_KEY, has_key, read_key, read_table, table_path, write_table
@@ -92,7 +92,7 @@ class Edition:
 
 def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Edition:
     """Return the public edition of a single cluster's facts, and write the owner's table of aliases."""
-    facts = add_statements(facts, settings, warn=warn, discretion=be_discreet(settings, facts, warn))
+    facts = add_statements(facts, settings, warn=warn, name_filter=make_name_filter(settings, facts, warn))
     redactor = make_redactor(settings, (facts,), warn)
     public = redactor.redact(facts)
     write_aliases(settings, redactor, warn)
@@ -100,10 +100,10 @@ def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Edit
     return Edition((Cluster("", public),), names=redactor.names, recall=redactor.recall)
 
 
-def be_discreet(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Discretion:
+def make_name_filter(settings: PublishingOptions, facts: FactSet, warn: Warn) -> NameFilter:
     """Return what keeps the private names of these facts out of messages about the owner's statements."""
     divided = msgspec.structs.replace(facts, splits=settings.applications.splits)
-    return Discretion(lambda: make_redactor(settings, (divided,), warn).names)
+    return NameFilter(lambda: make_redactor(settings, (divided,), warn).names)
 
 
 def refuse_unapproved(public: FactSet, names: Names) -> None:

@@ -25,10 +25,9 @@ from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
-from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
 from kubefolio.pipeline.edition import (
     Edition,
-    be_discreet,
+    make_name_filter,
     make_redactor,
     write_aliases,
 )
@@ -49,6 +48,7 @@ from kubefolio.pipeline.last_data import complete_from_last_data
 from kubefolio.pipeline.live import read_sources
 from kubefolio.pipeline.losses import lists_nothing, refuse_worse_site
 from kubefolio.pipeline.memory import recall_uptime
+from kubefolio.pipeline.name_filter import ALL_NAMES, NameFilter
 from kubefolio.pipeline.options import CollectingOptions
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.rules import judge_sources, list_blockers
@@ -170,8 +170,9 @@ def is_worth_recording(facts: FactSet) -> bool:
     return facts.edition == "public" and not (facts.example or is_unread or is_old)
 
 
-def _choose_discretion(settings: Settings, facts: FactSet, warn: Warn) -> Discretion:
-    return be_discreet(settings, facts, warn) if settings.edition == "public" else OUTSPOKEN
+def choose_name_filter(settings: Settings, facts: FactSet, warn: Warn) -> NameFilter:
+    """Return what keeps the names that this edition hides out of messages."""
+    return make_name_filter(settings, facts, warn) if settings.edition == "public" else ALL_NAMES
 
 
 def _read_cluster(
@@ -204,9 +205,9 @@ def _read_cluster(
         facts = read_example()
 
     state = partial(add_statements, stated=own, is_unattended=policy.stays_online)
-    facts = state(facts, warn=warn, discretion=_choose_discretion(own, facts, warn))
+    facts = state(facts, warn=warn, name_filter=choose_name_filter(own, facts, warn))
     if fallback:
-        fallback = state(fallback, may_be_old=True, discretion=_choose_discretion(own, fallback, warn))
+        fallback = state(fallback, may_be_old=True, name_filter=choose_name_filter(own, fallback, warn))
     read = _Unredacted(Cluster(name, facts, read_duration(own.max_age), own.sources.is_live), fallback)
     if name:
         try:

@@ -11,14 +11,14 @@ from kubefolio.facts.grouping.corrections import Correction, StatedApplications
 from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application, applications
 from kubefolio.pipeline.callbacks import Fault, Warn, ignore
-from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
+from kubefolio.pipeline.name_filter import NO_NAMES, NameFilter
 from kubefolio.privacy.aliases import ALIAS
 
 _Place = tuple[str, str]
 
 
 def state_applications(
-    facts: FactSet, stated: StatedApplications, warn: Warn = ignore, discretion: Discretion = OUTSPOKEN
+    facts: FactSet, stated: StatedApplications, warn: Warn = ignore, name_filter: NameFilter = NO_NAMES
 ) -> FactSet:
     """Return the facts with the owner's corrections. A public snapshot keeps those whose names have aliases."""
     if stated == StatedApplications():
@@ -29,7 +29,7 @@ def state_applications(
         return replace(facts, splits=stated.splits)
     aliased = [correction for correction in facts.corrections if ALIAS.search(repr(correction))]
     may_be_aliased = aliased or any(ALIAS.search("/".join(_place(application))) for application in known)
-    corrector = _Corrector(known, ignore, OUTSPOKEN) if may_be_aliased else _Corrector(known, warn, discretion)
+    corrector = _Corrector(known, ignore, NO_NAMES) if may_be_aliased else _Corrector(known, warn, name_filter)
     for name, parts in stated.split.items():
         corrector.check_split(name, parts)
     for name, new_name in stated.rename.items():
@@ -49,11 +49,11 @@ def _place(application: Application) -> _Place:
 class _Corrector:
     """Collects corrections, and warns of those that can't apply."""
 
-    def __init__(self, known: Sequence[Application], warn: Warn, discretion: Discretion) -> None:
+    def __init__(self, known: Sequence[Application], warn: Warn, name_filter: NameFilter) -> None:
         self.corrections: dict[_Place, Correction] = {}
         self._known = known
         self._send = warn
-        self._discretion = discretion
+        self._name_filter = name_filter
         self._named = defaultdict[str, list[Application]](list)
         self._successors = defaultdict[str, list[Application]](list)
         self._merged_into: dict[Application, Application] = {}
@@ -63,19 +63,21 @@ class _Corrector:
             for name in application.former_names:
                 self._successors[name].append(application)
 
-    def _find(self, name: str, where: str) -> Application | None:
+    def _find(self, name: str, option: str, key: str = "") -> Application | None:
         matches = self._named.get(name) or self._successors.get(name, [])
         if len(matches) == 1:
             return self._merged_into.get(matches[0], matches[0])
-        self._warn(where, self._discretion.explain_places(name, map(_place, matches), map(_place, self._known)))
+        self._warn(option, key, self._name_filter.explain_places(name, map(_place, matches), map(_place, self._known)))
         return None
 
-    def _warn(self, where: str, problem: str) -> None:
-        self._send(Fault(f"applications.{self._discretion.mask(where)}: {problem}"))
+    def _warn(self, option: str, key: str, problem: str) -> None:
+        self._send(Fault(f"applications.{self._name_filter.locate(option, key)}: {problem}"))
 
     def _explain_part(self, whole: Application, kind: str, written: str, known: Iterable[str], source: str) -> str:
-        is_public = all(self._discretion.may_say("/".join(_place(part))) for part in (whole, *self._list_merged(whole)))
-        return self._discretion.explain_unknown(kind, written, known if is_public else (), source)
+        is_public = all(
+            self._name_filter.may_say("/".join(_place(part))) for part in (whole, *self._list_merged(whole))
+        )
+        return self._name_filter.explain_unknown(kind, written, known if is_public else (), source)
 
     def _change(self, application: Application, **fields: object) -> None:
         place = _place(application)
@@ -93,7 +95,7 @@ class _Corrector:
             names = names or [parse_image(image).name for image in whole.images]
             for part in lacking:
                 others = (other for other in names if other != part)
-                self._warn(f"split.{name}", self._explain_part(whole, "workload", part, others, "its manifest"))
+                self._warn("split", name, self._explain_part(whole, "workload", part, others, "its manifest"))
 
     def rename(self, name: str, new_name: str) -> None:
         """Rename an application. Other entries may use either name."""
@@ -101,9 +103,7 @@ class _Corrector:
         if application is None or application.name == new_name:
             return
         if any(other.namespace == application.namespace for other in self._named.get(new_name, ())):
-            self._warn(
-                f"rename.{name}", f"another application is called '{self._discretion.mask(new_name)}'. Use merge"
-            )
+            self._warn("rename", name, f"another application is called '{self._name_filter.mask(new_name)}'. Use merge")
             return
         self._change(application, name=new_name)
         self._named[new_name].append(application)
@@ -112,7 +112,7 @@ class _Corrector:
         """Make other applications, with what was merged into them, a part of one."""
         whole = self._find(name, "merge")
         for other_name in others:
-            other = self._find(other_name, f"merge.{name}")
+            other = self._find(other_name, "merge", name)
             if whole and other and other is not whole:
                 self._merged_into |= dict.fromkeys((other, *self._list_merged(other)), whole)
                 self.corrections.pop(_place(other), None)
@@ -130,6 +130,4 @@ class _Corrector:
             if f"/{repository}".endswith(f"/{parse_image(wanted).repository}"):
                 self._change(application, image=image)
                 return
-        self._warn(
-            f"version.{name}", self._explain_part(application, "image", wanted, images, "the application's page")
-        )
+        self._warn("version", name, self._explain_part(application, "image", wanted, images, "the application's page"))

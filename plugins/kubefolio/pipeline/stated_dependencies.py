@@ -16,7 +16,7 @@ from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Target, find_dependencies
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Warn
-from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
+from kubefolio.pipeline.name_filter import NO_NAMES, NameFilter
 from kubefolio.privacy.aliases import ALIAS
 
 _Place = tuple[Untrusted, Untrusted]
@@ -28,7 +28,7 @@ def state_dependencies(
     *,
     may_be_old: bool = False,
     warn: Warn | None = None,
-    discretion: Discretion = OUTSPOKEN,
+    name_filter: NameFilter = NO_NAMES,
 ) -> FactSet:
     """Return the facts with the owner's edges. A public snapshot keeps those whose names have aliases.
 
@@ -44,14 +44,14 @@ def state_dependencies(
         return facts
     has_aliases = any(ALIAS.search(f"{application.namespace}/{application.name}") for application in known)
     is_complete = not (may_be_old or has_aliases or _lacks_applications(facts))
-    users = _Names(known, discretion, is_complete=is_complete)
-    targets = _Names((*known, *find_dependencies(bare).targets), discretion, is_complete=is_complete)
+    users = _Names(known, name_filter, is_complete=is_complete)
+    targets = _Names((*known, *find_dependencies(bare).targets), name_filter, is_complete=is_complete)
 
     edges = [edge for edge in facts.stated_edges if ALIAS.search("/".join((*edge.user, *edge.used)))]
     for action, user_name, used_name in _list_entries(stated):
         try:
             using = users.find(user_name, f"dependencies.{action}")
-            used = targets.find(used_name, f"dependencies.{action}.{user_name}")
+            used = targets.find(used_name, f"dependencies.{action}", user_name)
         except SettingsError as error:
             if warn is None:
                 raise
@@ -75,8 +75,8 @@ def _list_entries(stated: StatedDependencies) -> Iterator[tuple[str, str, str]]:
 class _Names:
     """Applications by `name` and by `namespace/name`."""
 
-    def __init__(self, targets: Iterable[Target], discretion: Discretion, *, is_complete: bool) -> None:
-        self._discretion = discretion
+    def __init__(self, targets: Iterable[Target], name_filter: NameFilter, *, is_complete: bool) -> None:
+        self._name_filter = name_filter
         self._is_complete = is_complete
         self._places = defaultdict[str, set[_Place]](set)
         self._successors = defaultdict[str, set[_Place]](set)
@@ -88,12 +88,12 @@ class _Names:
                 self._successors[name].add(place)
                 self._successors[f"{namespace}/{name}"].add(place)
 
-    def find(self, name: str, where: str) -> list[_Place]:
+    def find(self, name: str, option: str, key: str = "") -> list[_Place]:
         """Return namespace and name: of each successor for a former name, of none if it may be one that's unseen."""
         places = sorted(self._places.get(name, ()))
         found = places or sorted(self._successors.get(name, ()))
         if len(places) > 1 or (not found and self._is_complete):
             known = set[_Place]().union(*self._places.values())
-            problem = self._discretion.explain_places(name, places, known)
-            raise SettingsError(f"{self._discretion.mask(where)}: {problem}")
+            problem = self._name_filter.explain_places(name, places, known)
+            raise SettingsError(f"{self._name_filter.locate(option, key)}: {problem}")
         return found

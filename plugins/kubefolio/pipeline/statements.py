@@ -6,7 +6,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.model.stated_backups import state_backups
 from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.callbacks import Warn, ignore
-from kubefolio.pipeline.discretion import OUTSPOKEN, Discretion
+from kubefolio.pipeline.name_filter import NO_NAMES, NameFilter
 from kubefolio.pipeline.options import Statements
 from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.stated_dependencies import state_dependencies
@@ -19,12 +19,12 @@ def add_statements(
     may_be_old: bool = False,
     warn: Warn = ignore,
     is_unattended: bool = False,
-    discretion: Discretion = OUTSPOKEN,
+    name_filter: NameFilter = NO_NAMES,
 ) -> FactSet:
     """Return the facts with all statements. Old facts may lack what those name; unattended, that only warns."""
-    facts = state_applications(facts, stated.applications, warn, discretion)
+    facts = state_applications(facts, stated.applications, warn, name_filter)
     facts = state_exposure(facts, stated.exposure)
     facts = state_backups(facts, stated.backups)
     return state_dependencies(
-        facts, stated.dependencies, may_be_old=may_be_old, warn=warn if is_unattended else None, discretion=discretion
+        facts, stated.dependencies, may_be_old=may_be_old, warn=warn if is_unattended else None, name_filter=name_filter
     )

@@ -14,6 +14,7 @@ from kubefolio.engines.mkdocs.assistants import to_markdown
 from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.dependencies import find_dependencies
+from kubefolio.pipeline.name_filter import ALL_NAMES
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository, route
@@ -174,7 +175,7 @@ def test_the_owner_adds_and_removes_edges(read):
 def test_an_unclear_name_is_an_error_with_a_suggestion(name, error):
     facts = read_objects(chain(WIKI, application("data/redis"), *OTHERS))
     with pytest.raises(SettingsError, match=error):
-        state_dependencies(facts, StatedDependencies(add={"wiki": (name,)}))
+        state_dependencies(facts, StatedDependencies(add={"wiki": (name,)}), name_filter=ALL_NAMES)
 
 
 @pytest.mark.parametrize("options", [[], ["-o", "markdown"]])
@@ -193,3 +194,20 @@ def test_an_edge_that_a_setting_shows_keeps_its_evidence_if_the_owner_states_it_
     (shown,) = find_dependencies(facts).edges
     (edge,) = find_dependencies(state_dependencies(facts, StatedDependencies(add={"wiki": ("postgres",)}))).edges
     assert (edge.reason, set(edge.sources)) == (shown.reason, {*shown.sources, "owner"})
+
+
+def test_an_unclear_name_gives_no_namespace_away_by_default():
+    facts = read_objects(chain(WIKI, application("zorg/redis"), *OTHERS))
+    with pytest.raises(SettingsError, match=r"Write one of them as NAMESPACE/NAME$"):
+        state_dependencies(facts, StatedDependencies(add={"wiki": ("redis",)}))
+
+
+@pytest.mark.parametrize(("edition", "choices"), [("public", "one of them as"), ("private", "add/redis or zorg/redis")])
+def test_diff_only_lists_private_namespaces_in_the_private_edition(tmp_path, monkeypatch, edition, choices):
+    facts = read_objects(chain(application("zorg/redis"), application("add/redis")))
+    options = {"edition": edition, "dependencies": {"add": {"redis": ["redis"]}}}
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "mkdocs.yml").write_text(json.dumps({"site_name": "Lab", "plugins": [{"kubefolio": options}]}))
+    (tmp_path / "a.json").write_bytes(encode_snapshot(facts))
+    output = " ".join(CliRunner().invoke(main, ["diff", "a.json", "a.json"], catch_exceptions=False).output.split())
+    assert f"dependencies.add: 'redis' stands for several applications. Write {choices}" in output

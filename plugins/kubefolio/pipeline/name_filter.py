@@ -7,19 +7,24 @@ from kubefolio.core.spelling import suggest
 from kubefolio.privacy.names import Names
 
 
-class Discretion:
-    """Words the mistakes. Without the owner's decisions, every name may be said."""
+class NameFilter:
+    """Words the mistakes. Without the owner's decisions, it repeats what they wrote, and adds no name."""
 
-    def __init__(self, find_names: Callable[[], Names] | None = None) -> None:
+    def __init__(self, find_names: Callable[[], Names] | None = None, *, shows_all: bool = False) -> None:
         self._find_names = find_names and cache(find_names)  # only a mistake is worth the time
+        self._shows_all = shows_all
 
     def may_say(self, name: str) -> bool:
-        """Return whether the public site shows a name, or a path of names, as it is."""
-        return self._find_names is None or self._find_names().show(name) == name
+        """Return whether the site shows a name, or a path of names, as it is."""
+        return self._find_names().show(name) == name if self._find_names else self._shows_all
 
     def mask(self, written: str) -> str:
         """Return what the owner wrote, with aliases for private names."""
         return self._find_names().mask(written) if self._find_names else written
+
+    def locate(self, option: str, key: str) -> str:
+        """Return the path of an option's entry. An alias in the option's own name would give its name away."""
+        return f"{option}.{self.mask(key)}" if key else option
 
     def explain_unknown(self, kind: str, written: str, known: Iterable[str], source: str) -> str:
         """Return the text for a name that matches nothing. `source` is where the owner finds the right one."""
@@ -38,4 +43,6 @@ class Discretion:
         return self.explain_unknown("application", written, names, "the Applications page")
 
 
-OUTSPOKEN = Discretion()
+NO_NAMES = NameFilter()
+ALL_NAMES = NameFilter(shows_all=True)
+"""For the private edition."""
