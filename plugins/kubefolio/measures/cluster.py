@@ -15,7 +15,7 @@ from kubefolio.measures.base import Measure, Unit, Value, share
 from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
-from kubefolio.model.system_namespaces import spell_system
+from kubefolio.model.system_namespaces import name_of_system_namespace
 
 FINISHED = frozenset({"Succeeded", "Failed"})
 """These pods don't use resources any more."""
@@ -82,7 +82,11 @@ def _controller(id_: str, name: str) -> Measure:
 
 def _age(facts: FactSet) -> Value:
     now = facts.observed_at
-    born = [namespace.created_at for namespace in facts.namespaces.known if namespace.name == spell_system(facts)]
+    born = [
+        namespace.created_at
+        for namespace in facts.namespaces.known
+        if namespace.name == name_of_system_namespace(facts)
+    ]
     ages_in_days = [(now - created_at).total_seconds() / 86400 for created_at in born if created_at and now]
     return ages_in_days[0] if ages_in_days else Missing("the namespace kube-system doesn't say", "not-reported")
 

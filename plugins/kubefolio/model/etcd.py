@@ -2,7 +2,7 @@
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod
-from kubefolio.model.system_namespaces import spell_system
+from kubefolio.model.system_namespaces import name_of_system_namespace
 
 ONE_ON_EACH = "Talos"
 """Talos runs etcd on each control-plane node, but not as a pod."""
@@ -10,7 +10,7 @@ ONE_ON_EACH = "Talos"
 
 def etcd_pods(facts: FactSet) -> tuple[Pod, ...]:
     """Return the static pods of etcd."""
-    system = spell_system(facts)
+    system = name_of_system_namespace(facts)
     return tuple(pod for pod in facts.pods.known if pod.component == "etcd" and pod.namespace == system)
 
 

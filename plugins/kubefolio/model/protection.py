@@ -20,7 +20,7 @@ from kubefolio.model.mesh import Encryption, Meshes
 from kubefolio.model.pod_groups import list_running_pods
 from kubefolio.model.policies import UNDECIDED, Isolation, Policy, judge_isolation, list_policies
 from kubefolio.model.selection import selects
-from kubefolio.model.system_namespaces import spell_default
+from kubefolio.model.system_namespaces import name_of_default_namespace
 
 __all__ = ["NO_OPERATOR", "UNDECIDED", "Direction", "Encryption", "Isolation", "Policy", "Protection", "list_policies"]
 
@@ -62,7 +62,7 @@ class Protection:
         """Return whether its pods get the token of their service account."""
         if workload.automount_token is not None:
             return workload.automount_token
-        name = workload.service_account or spell_default(self._facts)
+        name = workload.service_account or name_of_default_namespace(self._facts)
         accounts = self._list("service_accounts", workload.namespace)
         return all(account.automount is not False for account in accounts if account.name == name)
 

@@ -28,13 +28,13 @@ def is_of_platform(facts: FactSet, namespace: str) -> bool:
     return bool(PLATFORM.fullmatch(namespace)) or ("Namespace", "", namespace) in _OF_PLATFORM.find(facts)
 
 
-def spell_system(facts: FactSet) -> str:
+def name_of_system_namespace(facts: FactSet) -> str:
     """Return `kube-system`, or its alias."""
     _, _, name = min(_SYSTEM.find(facts))
     return name
 
 
-def spell_default(facts: FactSet) -> str:
+def name_of_default_namespace(facts: FactSet) -> str:
     """Return `default`, or its alias. Service accounts of that name get the same one."""
     _, _, name = min(_DEFAULT.find(facts))
     return name

@@ -16,7 +16,7 @@ from kubefolio.measures.standard.settings import Thresholds
 from kubefolio.model.applications import Application
 from kubefolio.model.pod_groups import list_pod_groups
 from kubefolio.model.protection import Protection
-from kubefolio.model.system_namespaces import spell_default
+from kubefolio.model.system_namespaces import name_of_default_namespace
 
 Outcome = Literal["pass", "fail", "exempt", "unknown", "none"]
 """unknown: it needs something that wasn't read; none: there's nothing to check."""
@@ -125,7 +125,7 @@ def check_own_namespace(subject: Subject) -> Finding:
         for namespace, names in others.items()
         if names
     ]
-    for_nobody = places & {*SYSTEM, spell_default(subject.context.facts)}
+    for_nobody = places & {*SYSTEM, name_of_default_namespace(subject.context.facts)}
     system = [tr("{namespace} isn't part of an application", namespace=namespace) for namespace in sorted(for_nobody)]
     return judge([*shared, *system], places, NO_WORKLOAD)
 
@@ -139,7 +139,7 @@ def _shorten(names: Iterable[str]) -> str:
 
 
 def check_service_account(subject: Subject) -> Finding:
-    default = spell_default(subject.context.facts)
+    default = name_of_default_namespace(subject.context.facts)
     shared = (workload for workload in subject.workloads if workload.service_account in ("", default))
     failing = (str(workload.name) for workload in shared if subject.context.protection.mounts_token(workload))
     return judge(failing, subject.workloads, NO_WORKLOAD)

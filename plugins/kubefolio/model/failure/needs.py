@@ -18,7 +18,7 @@ from kubefolio.model.failure.replicas import Replicas, recognise_by_pods
 from kubefolio.model.failure.software import is_cluster_dns, is_tunnel
 from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.selection import index_selected
-from kubefolio.model.system_namespaces import spell_system
+from kubefolio.model.system_namespaces import name_of_system_namespace
 
 _PROXIES = ("gateway", "class", "entrypoint", "router")
 _RESOLVERS = recognise_by_pods("dns", is_cluster_dns)
@@ -95,7 +95,9 @@ class _Providers:
         for workload in workloads:
             if workload.owner and workload.owner.kind == "Gateway":
                 self._behind["Gateway", workload.namespace, workload.owner.name].append(key_of(workload))
-        resolvers = [key for key in self._behind["Service", spell_system(facts), "kube-dns"] if key in replicas]
+        resolvers = [
+            key for key in self._behind["Service", name_of_system_namespace(facts), "kube-dns"] if key in replicas
+        ]
         resolvers = resolvers or [key for key in replicas if key in _RESOLVERS.find(facts)]
         self._dns = Provider("dns", tuple(resolvers))
         tunnels = _TUNNELS.find(facts)
