@@ -25,6 +25,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.pipeline.read import read_example
+from tests.model.manifests import deployment
 from tests.real.servers.ports import free_port
 from tests.scenarios import scenario
 from tests.scenarios.objects import U, found
@@ -131,7 +132,7 @@ def test_without_a_cluster_only_declared_hosts_are_shown(capsys: pytest.CaptureF
     show_exposure(applications(FactSet(declared_applications=found(*both))))
     said = capsys.readouterr().out
     assert "2 applications. 1 has a route or an open port." in said
-    assert re.search(" 1 With a route or port +1 No route in Git", said)
+    assert re.search(" 1 Route or open port +1 No route in Git", said)
 
 
 def test_serve_shows_the_private_edition_of_this_folder(folder: Path) -> None:
@@ -171,3 +172,15 @@ def test_a_damaged_dump_is_named_with_its_line(folder: Path) -> None:
     result = CliRunner().invoke(main, ["try", "dump.yaml"])
     assert result.exit_code != 0
     assert "dump.yaml:2: it isn't valid YAML" in result.stderr
+
+
+def test_an_old_dump_is_not_renewed_by_a_snapshot(folder: Path, capfd: pytest.CaptureFixture[str]) -> None:
+    old = deployment("shop/shop")
+    old["metadata"]["creationTimestamp"] = "2020-01-01T00:00:00Z"
+    dump = folder.parent / "dump.yaml"
+    dump.write_text(yaml.safe_dump(old))
+    os.utime(dump, (1e9, 1e9))
+    with running(folder, "try", str(dump)):
+        assert "Save a new dump with kubectl" in capfd.readouterr().err
+    said = CliRunner().invoke(main, ["doctor", "--from", str(dump)]).output
+    assert "Save a new dump with kubectl" in " ".join(said.split())

@@ -294,13 +294,11 @@ class Content:
 
     def check_data(self) -> None:
         """Report failed sources, old facts and undecided names."""
-        kubernetes = self.settings.sources.kubernetes
-        is_dump = bool(kubernetes and kubernetes.dump)
         self.report(
             [
                 *rules.judge_sources(self.edition),
                 *rules.judge_names(self.edition),
-                *rules.judge_age(self.edition.clusters, self.site, self.settings.old_facts, is_dump=is_dump),
+                *rules.judge_age(self.edition.clusters, self.site, self.settings.old_facts),
             ]
         )
 

@@ -17,7 +17,7 @@ from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.pipeline.policy import Policy
 from kubefolio.privacy.gate import SHOWN, Report, summarise
-from kubefolio.rendering.components.notice import Site, describe_old_facts
+from kubefolio.rendering.components.notice import Site, describe_old_facts, has_old_dump
 
 
 class Severity(IntEnum):
@@ -99,11 +99,15 @@ def judge_names(edition: Edition) -> Iterator[Problem]:
         yield Problem(Severity.ADVICE, f"{text}. To choose which may be public: kubefolio review")
 
 
-def judge_age(clusters: Fleet, site: Site, old_facts: str, *, is_dump: bool = False) -> Iterator[Problem]:
+def judge_age(clusters: Fleet, site: Site, old_facts: str) -> Iterator[Problem]:
     """Yield a problem if facts are older than `max_age`; `old_facts` is the option of that name."""
     if ages := describe_old_facts(clusters, site):
         severity = Severity.ERROR if old_facts == "fail" else Severity.ADVICE
-        step = "Save a new dump with kubectl" if is_dump else "Save a new snapshot: kubefolio snapshot"
+        step = (
+            "Save a new dump with kubectl"
+            if has_old_dump(clusters, site)
+            else "Save a new snapshot: kubefolio snapshot"
+        )
         yield Problem(severity, f"{ages}. {step}")
 
 

@@ -205,3 +205,8 @@ def describe_old_facts(clusters: Fleet, site: Site) -> str:
             prefix = f"{cluster.name}: " if cluster.name else ""
             warnings.append(f"{prefix}the data is {age} old, more than 'max_age' allows")
     return "; ".join(warnings)
+
+
+def has_old_dump(clusters: Fleet, site: Site) -> bool:
+    """Return whether old facts are from kubectl's output, which a new snapshot wouldn't renew."""
+    return any(cluster.facts.version.origin.from_dump and describe_old_facts((cluster,), site) for cluster in clusters)

@@ -57,7 +57,7 @@ def read_dump(
     saved = min(contents.last_seen or now, datetime.fromtimestamp(int(modified), UTC))  # a copy of a file looks new
     readings = {kind.field: dump.read(kind, saved) for kind in kinds}
     version = (contents.version,) if contents.version else NO_VERSION
-    return {"version": Reading(version, Origin("kubernetes", "/version", saved)), **readings}
+    return {"version": Reading(version, Origin("kubernetes", "/version", saved, from_dump=True)), **readings}
 
 
 class _Dump:
