@@ -23,6 +23,7 @@ from kubefolio.facts.factset import FactSet, readings
 from kubefolio.measures import CATALOGUE, title_of
 from kubefolio.measures.gitops import OBJECT_RULE, RULE
 from kubefolio.measures.standard.rules import RULES
+from kubefolio.model.kinds import KIND_NAMES
 from kubefolio.model.stack import LAYERS
 
 PACKAGE = LOCALE.parent
@@ -81,7 +82,7 @@ def tables() -> Iterator[str]:
         yield from (rule.title, rule.checked, rule.fix)
     yield from (RULE, OBJECT_RULE, *LAYERS)
     for field, reading in readings(FactSet()):
-        yield field.replace("_", " ")
+        yield "" if field in KIND_NAMES else field.replace("_", " ")
         yield reading.value.missing if isinstance(reading.value, Missing) else ""
 
 

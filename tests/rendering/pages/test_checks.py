@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -13,6 +14,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio import api
+from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import History, State
 from kubefolio.facts.metrics import Point, QueryResult, Series
@@ -26,9 +28,11 @@ from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.gaps import describe_gaps
+from kubefolio.rendering.pages.checks.network import find_ways_in
 from kubefolio.rendering.pages.checks.statements import STATEMENTS, Proof
 from kubefolio.rendering.pages.checks.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
+from tests.comparisons import CASES
 from tests.model import reach
 from tests.model.manifests import deployment, read_world, service, thing
 from tests.privacy import public
@@ -56,7 +60,7 @@ def checks(site: Site, facts: FactSet = EXAMPLE) -> str:
     ("name", "state", "told"),
     [
         ("certificates", "works", "2 of 2"),
-        ("ways-in", "works", "1 more isn't checked"),
+        ("ways-in", "partly", "3 with host ports, not checked"),
         ("replicas", "partly", "23 of 24"),
         ("backups", "partly", "11 of 24"),
         ("attackers", "written", "No count of blocks was read"),
@@ -201,7 +205,7 @@ def test_page_lists_unread_resources() -> None:
 
 def test_repository_alone_has_no_checks() -> None:
     facts = msgspec.structs.replace(FactSet(), declared_applications=EXAMPLE.declared_applications)
-    assert "Checks need a cluster" in checks(SITE, facts)
+    assert "Checks: No cluster is connected" in checks(SITE, facts)
 
 
 def test_page_renders_with_all_checks_off(tmp_path: Path) -> None:
@@ -218,5 +222,79 @@ def test_tls_is_not_seen_to_work_for_all_while_one_route_is_unknown() -> None:
     facts = reach.cluster(reach.gateway(), reach.route(), *blog)
     text = checks(Site(edition="private"), facts)
     assert "Works partly" in text
-    assert "1 of 2 exposed applications. Can't tell for 1" in text
+    assert "1 of 2 exposed applications; TLS can't be seen for 1" in text
     assert "Close direct ports" not in text
+
+
+HOST_NETWORK = deployment("agent/agent")
+HOST_NETWORK["spec"]["template"]["spec"]["hostNetwork"] = True
+
+
+@pytest.mark.parametrize(
+    ("others", "state", "told"),
+    [
+        ([], "works", "1 of 1 exposed applications"),
+        ([reach.TUNNEL], "partly", "1 of 3 applications that are or may be exposed; exposure isn't known for 2"),
+        ([HOST_NETWORK], "partly", "1 of 2 exposed applications; 1 with host ports, not checked"),
+    ],
+)
+def test_tls_only_works_for_all_if_no_other_application_may_be_exposed(others, state, told) -> None:
+    facts = reach.cluster(reach.gateway(), reach.route(), deployment("blog/blog"), service("blog/blog"), *others)
+    proof = find_ways_in(World(facts, SITE))
+    assert (proof.state, proof.how.striptags()) == (state, told)
+
+
+def test_an_exemption_does_not_give_an_application_tls(tmp_path: Path) -> None:
+    standard = tmp_path / "standard.yml"
+    standard.write_text("exemptions:\n  - {applications: [blog], rules: [route], reason: A game server}\n")
+    facts = reach.cluster(
+        reach.gateway(), reach.route(), deployment("blog/blog"), reach.balancer("blog/blog", reach.HOME)
+    )
+    tls = api.judge_protections(facts, load_catalogue(None, str(standard)))["ways-in"]
+    assert (tls.state, tls.covered, tls.total) == ("partly", 1, 2)
+
+
+@pytest.mark.comparison
+def test_tls_is_not_verified_behind_a_tunnel_whose_rules_are_unknown() -> None:
+    facts = read_objects(json.loads((CASES / "stack.json").read_bytes())["items"])
+    tls = api.judge_protections(facts)["ways-in"]
+    assert (tls.state, tls.covered, tls.unknown, tls.lacking) == ("partly", 2, 11, 0)
+
+
+def works_in_full() -> FactSet:
+    """Return the example with only those volumes that have all their replicas and a backup."""
+    storage = World(EXAMPLE, SITE).storage
+    claims = [claim for claim in EXAMPLE.volume_claims.known if storage.of(claim).last_backup]
+    volumes = {volume.name: volume for volume in EXAMPLE.longhorn_volumes.known if volume.robustness == "healthy"}
+    claim = next(claim for claim in claims if claim.volume in volumes)
+    return msgspec.structs.replace(EXAMPLE, volume_claims=found(claim), longhorn_volumes=found(volumes[claim.volume]))
+
+
+@pytest.mark.parametrize(
+    ("name", "field"),
+    [
+        ("certificates", "certificates"),
+        ("sealed-secrets", "sealed_secrets"),
+        ("replicas", "volume_claims"),
+        ("backups", "volume_claims"),
+    ],
+)
+def test_a_part_of_a_list_does_not_verify_a_protection(name: str, field: str) -> None:
+    facts = works_in_full()
+    assert api.judge_protections(facts)[name].state == "works"
+    reading = getattr(facts, field)
+    reason = Missing("only some namespaces may be read", "forbidden")
+    origin = msgspec.structs.replace(reading.origin, partial=Partial(reason, (U("shop"),)))
+    coverage = api.judge_protections(msgspec.structs.replace(facts, **{field: Reading(reading.value, origin)}))[name]
+    assert (coverage.state, coverage.gap) == ("partly", reason)
+
+
+def test_sealed_secrets_prove_nothing_about_a_repository_that_was_not_read() -> None:
+    text = checks(SITE, msgspec.structs.replace(EXAMPLE, documents=FactSet().documents))
+    assert "decrypted in the cluster. There may be more: no GitOps repository is connected" in text
+
+
+def test_a_check_says_for_how_many_it_has_no_result() -> None:
+    scraped = deployment("blog/blog")
+    scraped["spec"]["template"]["metadata"]["annotations"] = {"prometheus.io/scrape": "true"}
+    assert "Metrics1 of 1Can't tell for 1 more" in checks(SITE, reach.cluster(scraped))

@@ -1,9 +1,13 @@
 """How much a protection covers, and the state that follows from it."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Literal
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 
 Found = Literal["works", "partly", "written", "unknown", "absent"]
 """written: set up, but not seen to work; absent: known not to be there, though recommended."""
@@ -21,6 +25,8 @@ class Coverage:
     tools: tuple[str, ...] = ()
     at: datetime | None = None
     """The time that matters, such as that of the last backup or the next renewal."""
+    gap: Missing | None = None
+    """Why the total may be too small, if only that keeps it from working."""
 
     @property
     def lacking(self) -> int:
@@ -51,3 +57,10 @@ def judge_coverage(
     else:
         state = "absent"
     return Coverage(state, covered, total, unknown, tuple(sorted(set(tools) - {""}, key=str.lower)), at)
+
+
+def require_complete_look(coverage: Coverage, facts: FactSet, fields: Iterable[str]) -> Coverage:
+    """Return the verdict on a total of these kinds. It only works partly if more of them may exist than were read."""
+    if coverage.state == "works" and (gap := find_gap(*pick(facts, fields), tolerate=NEWER_KINDS)):
+        return replace(coverage, state="partly", gap=gap)
+    return coverage

@@ -1,15 +1,17 @@
 """Whether traffic into the cluster and between its pods is protected."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import starmap
 
 from kubefolio.facts.base import Missing, NotReadError, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import known, seen
 from kubefolio.model.applications import Application, applications
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.platform import platform
 from kubefolio.model.pod_groups import list_all_pod_groups, list_pod_groups, list_running_pods
 from kubefolio.model.protection import Protection
@@ -25,6 +27,15 @@ _ROUTERS = {
 
 
 @dataclass(frozen=True)
+class TlsCoverage:
+    """How many of the applications that are or may be exposed use TLS."""
+
+    coverage: Coverage
+    doubts: Mapping[str, int]
+    """The unknown ones, by what stands in the way: `exposure`, `host-ports`, `tls` or `exempt`."""
+
+
+@dataclass(frozen=True)
 class MeshCoverage:
     """How many running pods require mutual TLS."""
 
@@ -33,14 +44,34 @@ class MeshCoverage:
     """False if only labels ask for the mesh."""
 
 
-def judge_ways_in(facts: FactSet, passed: int, failed: int, undecided: Iterable[Application]) -> Coverage | None:
-    """Return how many exposed applications are only reached through TLS, from the results of their checks."""
-    if not passed and not failed:
+def judge_ways_in(facts: FactSet, outcomes: Mapping[Application, str]) -> TlsCoverage | None:
+    """Return how many exposed applications are only reached through TLS, from the outcomes of the check `route`."""
+    if not {"pass", "fail"} & {*outcomes.values()}:
         known(*pick(facts, _ROUTERS))  # raises if it only seems that nothing is exposed
         return None
+    answers = Counter(filter(None, starmap(_judge_tls, outcomes.items())))
+    total = answers.total()
+    passed = answers.pop("pass", 0)
+    del answers["fail"]
     routers = [name for field, name in _ROUTERS.items() if seen(getattr(facts, field))]
-    unknown = sum(application.zone != "inside" for application in undecided)
-    return judge_coverage(passed, passed + failed + unknown, unknown=unknown, tools=routers, is_set_up=False)
+    return TlsCoverage(judge_coverage(passed, total, unknown=answers.total(), tools=routers, is_set_up=False), answers)
+
+
+def _judge_tls(application: Application, outcome: str) -> str:
+    """Return `pass`, `fail` or a doubt; empty if the application isn't exposed, or only as a gateway for others."""
+    if outcome == "fail":
+        return outcome
+    if application.zone == "inside":
+        return outcome if outcome == "pass" else ""
+    if outcome == "exempt":
+        return outcome
+    if any(way.through == "nodes" and not way.is_entrance for way in application.ways):
+        return "host-ports"
+    if outcome == "pass":
+        return outcome
+    if is_only_entrance(application.ways):
+        return ""
+    return "tls" if application.has_address else "exposure"
 
 
 def judge_blocking(counts: Sequence[int], *, is_installed: bool) -> Coverage | None:

@@ -6,10 +6,9 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from kubefolio.core.language import format_number, tr, tr_known
+from kubefolio.core.language import format_number, mark, tr, tr_known
 from kubefolio.facts.base import need
 from kubefolio.measures.crowdsec import BLOCK_COUNTS
-from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.platform import platform
 from kubefolio.model.safeguards.network import judge_blocking, judge_default_deny, judge_encryption, judge_ways_in
 from kubefolio.rendering.components.encode import counted, fill, sentence
@@ -17,28 +16,30 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
 from kubefolio.rendering.pages.parts import Note
 
+_DOUBTS = {
+    "exposure": mark("exposure isn't known for {count}"),
+    "tls": mark("TLS can't be seen for {count}"),
+    "host-ports": mark("{count} with host ports, not checked"),
+    "exempt": mark("{count} exempt from the check"),
+}
+
 
 def find_ways_in(world: World) -> Proof | None:
     """Return how many exposed applications are only reached through TLS."""
     scorecard = need(world.scorecard)
     if "route" in scorecard.standard.off or scorecard.standard.of("route").tls is False:
         return None
-    by_outcome = scorecard.outcomes("route")
-    undecided = [score.application for score in by_outcome.get("unknown", ())]
-    coverage = judge_ways_in(world.facts, len(by_outcome.get("pass", ())), len(by_outcome.get("fail", ())), undecided)
-    if not coverage:
+    outcomes = {score.application: score.findings["route"].outcome for score in scorecard.scores}
+    tls = judge_ways_in(world.facts, outcomes)
+    if not tls:
         return None
-    skipped = (*by_outcome.get("none", ()), *by_outcome.get("exempt", ()))
-    exposed = [score.application for score in skipped if score.application.zone in ("internet", "network")]
-    unchecked = sum(not is_only_entrance(application.ways) for application in exposed)
-    how = add_doubt(sentence("{share} exposed applications", share=link_coverage(coverage)), coverage)
-    if unchecked:
-        how = counted(
-            "{evidence}. {count} more isn't checked: it's exempt or exposed without a route, as by a host port",
-            "{evidence}. {count} more aren't checked: they're exempt or exposed without a route, as by a host port",
-            unchecked,
-            evidence=how,
-        )
+    coverage = tls.coverage
+    if "exposure" in tls.doubts:
+        share = sentence("{share} applications that are or may be exposed", share=link_coverage(coverage))
+    else:
+        share = sentence("{share} exposed applications", share=link_coverage(coverage))
+    doubts = [sentence(text, count=tls.doubts[doubt]) for doubt, text in _DOUBTS.items() if doubt in tls.doubts]
+    how = Markup("; ").join([share, *doubts])
     step = Note(
         sentence("Close direct ports"),
         counted(

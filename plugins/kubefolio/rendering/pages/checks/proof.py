@@ -52,6 +52,8 @@ class Statement:
     """What the page says if it's only configured; for the manual."""
     find: Callable[[World], Proof | None]
     """Checks the cluster; None if the protection doesn't apply."""
+    counts: tuple[str, ...] = ()
+    """The fields of the facts whose objects it must all cover."""
 
 
 def read_count(world: World, measure: str) -> int | None:

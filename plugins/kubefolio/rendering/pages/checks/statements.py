@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kubefolio.core.language import mark
+from kubefolio.core.language import mark, tr_known
 from kubefolio.facts.base import Missing, NotReadError
+from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS
+from kubefolio.model.safeguards.coverage import require_complete_look
+from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.backups import find_backups, find_restores
 from kubefolio.rendering.pages.checks.credentials import (
@@ -34,6 +37,7 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("cert-manager reports the certificate as ready, and it hasn't expired."),
         "Not verified: a certificate was asked for, and none was issued.",
         find_certificates,
+        ("certificates",),
     ),
     Statement(
         "sealed-secrets",
@@ -42,6 +46,7 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("Secrets in Git are encrypted with SOPS, Flux decrypts with it, or each SealedSecret was decrypted."),
         "Not verified: SealedSecrets exist, but none was decrypted. Works partly: Git also has other Secrets.",
         find_encrypted_secrets,
+        ("sealed_secrets", "documents"),
     ),
     Statement(
         "external-secrets",
@@ -50,14 +55,16 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("The operator fetched each ExternalSecret from its store."),
         "Not verified: ExternalSecrets exist, but none was fetched.",
         find_external_secrets,
+        ("external_secrets",),
     ),
     Statement(
         "ways-in",
         "Security",
         mark("All exposed applications use TLS"),
         mark("Every exposed application uses TLS on all routes, and has no Service of type NodePort or LoadBalancer."),
-        "Works partly, with the number of applications that use TLS.",
+        "Works partly, with the number that use TLS, and that have host ports, an exemption or unknown exposure.",
         find_ways_in,
+        (*WORKLOAD_FIELDS, *ROUTE_FIELDS, "services"),
     ),
     Statement(
         "attackers",
@@ -77,6 +84,7 @@ STATEMENTS: tuple[Statement, ...] = (
             "enforces policies."
         ),
         find_isolation,
+        (*WORKLOAD_FIELDS, "pods"),
     ),
     Statement(
         "mesh",
@@ -88,6 +96,7 @@ STATEMENTS: tuple[Statement, ...] = (
             "mode, a ztunnel must run on their node. A label alone doesn't count."
         ),
         find_encryption,
+        ("pods",),
     ),
     Statement(
         "replicas",
@@ -96,6 +105,7 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("Longhorn has all replicas of the volume on at least two nodes, or Ceph has all those of its pool."),
         "Works partly, with the number of volumes that have all their copies. Other storage isn't known.",
         find_replicas,
+        ("volume_claims",),
     ),
     Statement(
         "backups",
@@ -104,6 +114,7 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("A completed backup that includes the volume. A snapshot on the same disks doesn't count."),
         "Not verified: a schedule exists, but no completed backup.",
         find_backups,
+        ("volume_claims",),
     ),
     Statement(
         "restores",
@@ -120,6 +131,7 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("Without one of them, the healthy etcd members are still a majority."),
         "Not verified: three members or more, but too few are healthy. Works partly: only one API server is ready.",
         find_quorum,
+        ("nodes",),
     ),
 )
 
@@ -133,4 +145,12 @@ def try_statements(world: World) -> Iterable[tuple[Statement, Proof | Missing]]:
             yield statement, error.missing
         else:
             if proof:
-                yield statement, proof
+                yield statement, _doubt_total(world, statement, proof)
+
+
+def _doubt_total(world: World, statement: Statement, proof: Proof) -> Proof:
+    coverage = proof.coverage and require_complete_look(proof.coverage, world.facts, statement.counts)
+    if not coverage or not coverage.gap:
+        return proof
+    reason = tr_known(coverage.gap.missing)
+    return Proof.of(coverage, sentence("{evidence}. There may be more: {reason}", evidence=proof.how, reason=reason))

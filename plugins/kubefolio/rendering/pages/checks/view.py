@@ -47,6 +47,8 @@ class Check:
     passed: int
     counted: int
     trend: str = ""
+    unknown: int = 0
+    """Applications without a result, which aren't counted."""
 
     @property
     def percent(self) -> int:
@@ -101,7 +103,7 @@ def _build_view(world: World) -> ChecksView:
     scorer = world.site.catalogue.scorer
     checks = _list_checks(world)
     return ChecksView(
-        heading=_summarise(shown.values()) if world.has_cluster else tr("Checks need a cluster"),
+        heading=_summarise(shown.values()) if world.has_cluster else tr("No cluster is connected"),
         has_cluster=world.has_cluster,
         as_of=world.observed_at,
         rows=[_describe_protection(world, statement, proof) for statement, proof in shown.items()],
@@ -180,7 +182,8 @@ def _list_checks(world: World) -> tuple[Check, ...]:
         failed = len(outcomes.get("fail", ()))
         if passed or failed:
             trend = world.trends.find(world.measured[f"scorecard.{rule.id.replace('-', '_')}"])
-            checks.append(Check(rule, passed, passed + failed, trend[0] if trend else ""))
+            unknown = len(outcomes.get("unknown", ()))
+            checks.append(Check(rule, passed, passed + failed, trend[0] if trend else "", unknown))
     return tuple(sorted(checks, key=lambda check: -check.passed / check.counted))
 
 

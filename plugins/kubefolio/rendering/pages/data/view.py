@@ -17,6 +17,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.problems import list_problems
 from kubefolio.facts.repository import DocumentProblem
+from kubefolio.model.kinds import KIND_NAMES
 from kubefolio.rendering.components.links import DATA
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import File, Page, World
@@ -110,7 +111,7 @@ def _describe_source(facts: FactSet, source: str) -> Source:
     rows = []
     not_installed = []
     for field, reading in by_field.items():
-        name = tr_known(field.replace("_", " "))
+        name = KIND_NAMES.get(field) or tr_known(field.replace("_", " "))
         if _is_missing(reading, "absent"):
             not_installed.append(name)
         else:
