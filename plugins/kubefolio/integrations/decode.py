@@ -82,12 +82,25 @@ class _Field:
     def read_all(self, wires: Sequence[Any], changes: Mapping[str, list[int]]) -> list[Any]:
         """Return the field of each object. Neighbours with equal inputs, like replicas, share one value."""
         borders = {0, len(wires)}.union(*(changes[name] for name in self.inputs))
+        read = self._read_once() if len(self.inputs) > 1 else self.read
         if len(borders) > len(wires):
-            return list(map(self.read, wires))
+            return list(map(read, wires))
         values: list[Any] = []
         for start, end in pairwise(sorted(borders)):
-            values += [self.read(wires[start])] * (end - start)
+            values += [read(wires[start])] * (end - start)
         return values
+
+    def _read_once(self) -> Callable[[Any], Any]:
+        """Return a `read` that also shares a value among objects that aren't neighbours."""
+        values = dict[bytes, Any]()
+
+        def read(wire: object) -> object:
+            key = msgspec.json.encode(self._find_inputs(wire))
+            if key not in values:
+                values[key] = self.read(wire)
+            return values[key]
+
+        return read
 
 
 class Shape:

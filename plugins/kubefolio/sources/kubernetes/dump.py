@@ -43,6 +43,7 @@ def read_dump(
     with open_dump(path, contents.allowance) as files:
         for file in files:
             contents.add_file(file)
+    contents.parse_waiting()
     parts = list(chain.from_iterable(contents.parts.values()))
     if not any(part.objects for part in parts):
         step = "Save some: kubectl get nodes,all,ingresses,pvc -A -o yaml"
@@ -147,11 +148,10 @@ class _Dump:
 
 
 def _join(kind: Kind, parts: Sequence[Part]) -> Listing:
-    objects = {key: listing for part in parts for key, listing in part.objects.items()}
+    objects = {key: parsed for part in parts for key, parsed in part.objects.items()}
     joined = Listing(kind)
     for key in sorted(objects):
-        joined.facts += objects[key].facts
-        joined.skipped += objects[key].skipped
+        joined.add_parsed(objects[key])
     return joined
 
 

@@ -72,10 +72,19 @@ class _Counted(msgspec.Struct, gc=False):
     """Stands for an object, in as little memory as possible."""
 
 
+class _Size(msgspec.Struct, gc=False):
+    items: list[_Counted | None] | None = None
+
+
 class _Header(msgspec.Struct, rename="camel"):
     api_version: str | None = None
     kind: str | None = None
-    items: msgspec.Raw = msgspec.Raw()
+    items: list[msgspec.Raw] | msgspec.UnsetType | None = msgspec.UNSET
+
+
+_SIZES = msgspec.json.Decoder(_Size)
+_HEADERS = msgspec.json.Decoder(_Header)
+_DOCUMENTS = msgspec.json.Decoder(msgspec.Raw)
 
 
 def read_text(stream: IO[bytes], allowance: Allowance) -> bytearray:
@@ -105,7 +114,8 @@ def list_batches(name: str, text: bytearray, allowance: Allowance) -> list[Batch
             first = _FIRST_CHARACTER.match(text, start, end)
             if first and first[1] in (b"{", b"["):
                 allowance.spend(sum(text.count(sign, start, end) for sign in b",{["), "values in JSON")
-                batches += _split_json(memoryview(text)[start:end], allowance, is_array=first[1] == b"[")
+                span = memoryview(text)[start:end]
+                batches += [_split_array(span, allowance)] if first[1] == b"[" else _split_documents(span, allowance)
             elif first:
                 allowance.spend(end - start, "bytes of YAML")
                 batches += _YamlReader(CParser(bytes(memoryview(text)[start:end])), allowance).list_batches()
@@ -155,23 +165,22 @@ def _list_spans_between_logs(name: str, text: bytearray, allowance: Allowance) -
     yield position, len(text)
 
 
-def _split_json(text: memoryview, allowance: Allowance, *, is_array: bool) -> Iterator[Batch]:
-    if is_array:
-        yield Batch(_split_array(text, allowance))
-        return
-    allowance.spend(len(msgspec.json.Decoder(_Counted).decode_lines(text)), "objects and files")
-    for document in msgspec.json.Decoder(msgspec.Raw).decode_lines(text):  # also several outputs, one after another
-        header = msgspec.json.decode(document, type=_Header)
-        if header.items:
-            yield _build_list(_split_array(header.items, allowance), header.api_version, header.kind)
+def _split_array(text: memoryview, allowance: Allowance) -> Batch:
+    allowance.spend(len(msgspec.json.decode(text, type=list[_Counted | None])), "objects and files")
+    return Batch(msgspec.json.decode(text, type=list[msgspec.Raw]))
+
+
+def _split_documents(text: memoryview, allowance: Allowance) -> Iterator[Batch]:
+    """Yield one output of kubectl, or several after one another."""
+    allowance.spend(sum(1 + len(size.items or ()) for size in _SIZES.decode_lines(text)), "objects and files")
+    headers = _HEADERS.decode_lines(text)
+    has_single_objects = any(header.items is msgspec.UNSET for header in headers)
+    documents = _DOCUMENTS.decode_lines(text) if has_single_objects else []
+    for position, header in enumerate(headers):
+        if header.items is msgspec.UNSET:
+            yield Batch([documents[position]])
         else:
-            yield Batch([document])
-
-
-def _split_array(text: memoryview | msgspec.Raw, allowance: Allowance) -> list[msgspec.Raw]:
-    count = len(msgspec.json.Decoder(list[_Counted | None] | None).decode(text) or ())
-    allowance.spend(count, "objects and files")
-    return msgspec.json.decode(text, type=list[msgspec.Raw]) if count else []
+            yield _build_list(header.items or [], header.api_version, header.kind)
 
 
 def _build_list(items: list[msgspec.Raw], api_version: object, kind: object) -> Batch:

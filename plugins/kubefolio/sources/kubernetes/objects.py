@@ -1,6 +1,7 @@
 """Decode the pages of a list. An object that doesn't fit its schema is skipped and named."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any, Generic, TypeVar
 
@@ -73,11 +74,29 @@ class Listing:
 
     def add_object(self, item: bytes | msgspec.Raw) -> None:
         """Add one object that has a name."""
-        shape = self.kind.shape
-        try:
-            self.facts.append(shape.parse(msgspec.json.decode(item, type=shape.wire)))
-        except UNREADABLE as error:
-            metadata = msgspec.json.decode(item, type=_NamedObject).metadata
-            place = FIELD_IN_ERROR.search(str(error))
-            path = place[1] if place else ""
-            self.skipped.append(SkippedObject(Untrusted(metadata.namespace), Untrusted(metadata.name), path))
+        self.add_parsed(_parse_object(self.kind, item))
+
+    def add_parsed(self, parsed: object) -> None:
+        """Add a result of `parse_objects`."""
+        if isinstance(parsed, SkippedObject):
+            self.skipped.append(parsed)
+        else:
+            self.facts.append(parsed)
+
+
+def parse_objects(kind: Kind, items: Sequence[bytes]) -> list[object]:
+    """Return the fact of each object, or a SkippedObject. All have a name."""
+    try:
+        return kind.shape.parse_all([msgspec.json.decode(item, type=kind.shape.wire) for item in items])
+    except UNREADABLE:
+        return [_parse_object(kind, item) for item in items]
+
+
+def _parse_object(kind: Kind, item: bytes | msgspec.Raw) -> object:
+    try:
+        return kind.shape.parse(msgspec.json.decode(item, type=kind.shape.wire))
+    except UNREADABLE as error:
+        metadata = msgspec.json.decode(item, type=_NamedObject).metadata
+        place = FIELD_IN_ERROR.search(str(error))
+        path = place[1] if place else ""
+        return SkippedObject(Untrusted(metadata.namespace), Untrusted(metadata.name), path)
