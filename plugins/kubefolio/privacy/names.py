@@ -202,7 +202,7 @@ class Names:
         """Names that always get an alias."""
         self._known = public | self.refused
         self._refused_words = frozenset(word for key in self.refused for word in key.split("-"))
-        self._is_made_of_known = remember_recent(lambda key: bool(self._cut(key)))
+        self._cut = remember_recent(self._cut_key)
         self._hidden = self._list_keys(self.is_hidden)
         aliases.kinds.update(dict.fromkeys(self._hidden, "hidden"))
 
@@ -455,7 +455,7 @@ class Names:
         parts = _split_name(key, lambda part: is_word(part) or bool(_COUNTER.fullmatch(part)))
         return any(map(is_word, parts))
 
-    def _cut(self, key: str) -> tuple[str, ...]:
+    def _cut_key(self, key: str) -> tuple[str, ...]:
         """Split any text's key into known and common parts; empty if there are others."""
         return _split_name(key, lambda part: part in self._known or self._says_nothing(part))
 
@@ -501,9 +501,9 @@ class Names:
     def _is_explained(self, key: str) -> bool:
         """Return whether a name has only known and common parts. The pods of a workload share the work for its stem."""
         stem, _, suffix = key.rpartition("-")
-        if stem and self._says_nothing(suffix) and self._is_made_of_known(stem):
+        if stem and self._says_nothing(suffix) and self._cut(stem):
             return True
-        return self._is_made_of_known(key)
+        return bool(self._cut(key))
 
     def _show_slug(self, slug: str) -> str:
         """Replace the private parts of a name; all of it, if a part is neither known nor common."""
@@ -552,6 +552,8 @@ def _split_name(key: str, is_part: Callable[[str], bool]) -> tuple[str, ...]:
 
 def _replace_slugs(text: str, replace: Callable[[str], str]) -> str:
     """Replace each name in a text; aliases and kinds stay."""
+    if _KEY.fullmatch(text) and not ALIAS.search(text):  # most texts are one name
+        return replace(text)
     parts = _KEPT.split(text)
     parts[::2] = [_SLUG.sub(lambda slug: replace(slug[0]), part) for part in parts[::2]]
     return "".join(parts)

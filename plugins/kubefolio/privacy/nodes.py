@@ -32,7 +32,7 @@ class NodeWords:
 
     def replace(self, text: str) -> str:
         """Return a text with the node's alias for each of them."""
-        if not self._find:
+        if not self._find or not self._find(text.encode("utf-8", "surrogatepass").lower()):
             return text
         parts = _ALIASES.split(text)
         parts[::2] = map(self._replace_words, parts[::2])
