@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import filterfalse
 
 
 @dataclass(frozen=True)
@@ -66,18 +67,19 @@ def list_origins(image: str) -> tuple[str, ...]:
     return tuple(origins)
 
 
-@lru_cache(maxsize=16384)
 def is_image_of(image: str, *repositories: str) -> bool:
     """Return whether an image is one of upstream's, such as `cilium/cilium`, under any registry, mirror or variant.
 
     An image can be given any name, so False means "not recognised". Alone, it never supports a negative verdict.
     """
-    origins = list_origins(image)
-    for repository in repositories:
-        name = flatten(repository.rpartition("/")[2])
-        if flatten(repository) in origins or (name in origins and not _COMMON_NAME.fullmatch(name)):
-            return True
-    return False
+    return not _list_spellings(repositories).isdisjoint(list_origins(image))
+
+
+@lru_cache(maxsize=1024)
+def _list_spellings(repositories: tuple[str, ...]) -> frozenset[str]:
+    """Return the origins that tell these repositories."""
+    names = (flatten(repository.rpartition("/")[2]) for repository in repositories)
+    return frozenset((*map(flatten, repositories), *filterfalse(_COMMON_NAME.fullmatch, names)))
 
 
 _ADDRESS = re.compile(r"[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*(?P<path>[^?#]*)", re.DOTALL)

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -156,7 +157,13 @@ def _list_images(workload: Workload) -> list[str]:
     return [container.image for container in workload.all_containers]
 
 
-def _recognise(images: list[str], charts: list[str]) -> Iterator[Forwarder]:
-    for forwarder in FORWARDERS:
-        if any(map(forwarder.is_in, images)) or any(chart in forwarder.charts for chart in charts):
-            yield forwarder
+def _recognise(images: list[str], charts: list[str]) -> list[Forwarder]:
+    in_images = [forwarder for image in images for forwarder in _recognise_image(image)]
+    if not (in_images or charts):
+        return []
+    return [each for each in FORWARDERS if each in in_images or any(chart in each.charts for chart in charts)]
+
+
+@lru_cache(maxsize=16_384)
+def _recognise_image(image: str) -> tuple[Forwarder, ...]:
+    return tuple(forwarder for forwarder in FORWARDERS if forwarder.is_in(image))
