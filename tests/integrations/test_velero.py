@@ -121,3 +121,13 @@ def test_a_restore_without_volumes_is_filtered(switch, value):
 def test_a_schedule_declares_a_backup_only_if_it_includes_volumes(template, count):
     schedule = Manifest("velero.io", "Schedule", "velero", "nightly", {"template": template})
     assert len(list(declare_backups(schedule))) == count
+
+
+@pytest.mark.parametrize(
+    "message", ["volume was empty so no data was upload", "volume was empty so no snapshot was taken"]
+)
+def test_an_upload_that_skipped_an_empty_volume_is_no_backup(message):
+    backup, upload, location = data_mover()
+    upload["status"]["message"] = message
+    (verdict,) = verdicts(read_objects([*volume(), backup, upload, location])).values()
+    assert "found the volume empty" in verdict.reason.missing

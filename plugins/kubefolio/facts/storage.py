@@ -148,7 +148,7 @@ class Backup(Namespaced, frozen=True):
     """Whether labels or a volume policy choose among the volumes of its namespaces."""
 
 
-class VolumeBackup(Namespaced, frozen=True):
+class VolumeBackup(Namespaced, frozen=True, omit_defaults=True):
     """A PodVolumeBackup or DataUpload of Velero: the files of one volume in one backup."""
 
     backup: Name[Untrusted]
@@ -156,6 +156,8 @@ class VolumeBackup(Namespaced, frozen=True):
     claim: Name[Untrusted]
     phase: Public[Untrusted]
     completed_at: Public[datetime | None]
+    found_empty: Public[bool] = False
+    """Whether it completed without saving anything."""
 
 
 class Restore(Namespaced, frozen=True):

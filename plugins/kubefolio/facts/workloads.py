@@ -70,6 +70,7 @@ class Container(msgspec.Struct, frozen=True):
     privileged: Public[bool]
     run_as_user: Public[int | None] = None
     host_ports: Public[tuple[int, ...] | Missing] = NOT_RECORDED
+    """Without those on the node's loopback address."""
     is_sidecar: Public[bool] = False
     """Whether it's an init container that keeps running."""
 

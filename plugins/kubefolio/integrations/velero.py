@@ -36,6 +36,7 @@ from kubefolio.integrations.velero_schedules import declare_backups, list_traits
 VELERO = "velero.io/v1"
 CLOUDS = frozenset({"aws", "azure", "gcp"})
 UNNAMED = Missing("Velero doesn't say which volumes a backup holds", "not-reported")
+_EMPTY = Missing("Velero found the volume empty, and saved nothing in its last backup", "not-reported")
 
 
 def includes(backup: Backup, namespace: str) -> bool:
@@ -66,9 +67,11 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     What a partly failed backup saved counts for claims that no completed one has uploaded.
     """
     uploads: dict[str, set[ClaimKey]] = defaultdict(set)
+    skipped: dict[str, set[ClaimKey]] = defaultdict(set)
     for upload in seen(facts.volume_backups, facts.data_uploads):
         if upload.phase == "Completed":
-            uploads[upload.backup].add((upload.claim_namespace, upload.claim))
+            by_backup = skipped if upload.found_empty else uploads
+            by_backup[upload.backup].add((upload.claim_namespace, upload.claim))
     moved = {upload.backup for upload in seen(facts.data_uploads) if upload.phase == "Completed"}
     drivers = _find_drivers(facts)
     complete: set[ClaimKey] = set()
@@ -80,7 +83,9 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             yield from _list_copies(backup, dict.fromkeys(uploaded, destination))
         else:
             yield from _list_copies(backup, dict.fromkeys(uploaded - complete, destination))
-        others = {claim: drivers[claim] for claim in drivers.keys() - uploaded if includes(backup, claim[0])}
+        empty = skipped[backup.name]
+        yield from (BackupDoubt(_EMPTY, *claim) for claim in sorted(empty))
+        others = {claim: drivers[claim] for claim in drivers.keys() - uploaded - empty if includes(backup, claim[0])}
         yield from _list_snapshots(facts, backup, others, has_uploads=backup.name in moved)
 
 
@@ -248,6 +253,12 @@ def _name_backup(owners: list[OwnerReference] | None, labels: dict[str, str] | N
     return next(names, (labels or {}).get("velero.io/backup-name", ""))
 
 
+def _found_empty(message: str | None) -> bool:
+    """Return whether an upload was skipped. Restic does that; today's Kopia uploader saves an empty folder."""
+    return (message or "").startswith("volume was empty")
+
+
+_FOUND_EMPTY = convert(_found_empty, "status.message")
 BACKUP_NAME = convert(_name_backup, "metadata.ownerReferences", LABELS)
 
 INTEGRATION = Integration(
@@ -313,6 +324,7 @@ INTEGRATION = Integration(
             backup=BACKUP_NAME,
             claim_namespace="spec.pod.namespace",
             claim="metadata.annotations[velero.io/pvc-name]",
+            found_empty=_FOUND_EMPTY,
         ),
         Kind(
             "data_uploads",
@@ -320,6 +332,7 @@ INTEGRATION = Integration(
             backup=BACKUP_NAME,
             claim_namespace="spec.sourceNamespace",
             claim="spec.sourcePVC",
+            found_empty=_FOUND_EMPTY,
         ),
         Kind(
             "restores",

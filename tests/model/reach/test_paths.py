@@ -130,6 +130,7 @@ PATHS = {
     "private route beside an unknown one": ("unknown", ingress(address=HOME), ingress_route()),
     "host network": ("network", agent(hostNetwork=True)),
     "host port": ("network", agent(containers=[{"ports": [{"hostPort": 53}]}])),
+    "host port on loopback": ("inside", agent(containers=[{"ports": [{"hostPort": 53, "hostIP": "127.0.0.1"}]}])),
     "Tailscale Ingress": ("network", ingress("tailscale", "")),
     "Tailscale Service": ("network", own_balancer(loadBalancerClass="tailscale")),
     "Funnel": ("internet", ingress("tailscale", "", {"tailscale.com/funnel": "true"})),

@@ -5,6 +5,8 @@ Only the names of the fields are kept, never their values.
 
 from collections.abc import Iterator, Sequence
 
+import msgspec
+
 from kubefolio.integrations.decode import Conversion, Wire, convert
 
 DEFAULT_CAPABILITIES = frozenset(
@@ -116,6 +118,7 @@ class LifecycleWire(Wire):
 
 class HostPortWire(Wire):
     host_port: int | None = 0
+    host_ip: str | None = msgspec.field(name="hostIP", default=None)
     container_port: int | None = None
     name: str | None = None
     protocol: str | None = None
@@ -135,6 +138,12 @@ class ConfinementWire(Wire):
     def host_ports(self) -> tuple[int, ...]:
         """Return the ports that it opens on its node."""
         return tuple(sorted({port.host_port for port in self.ports or () if port.host_port}))
+
+    @property
+    def reachable_host_ports(self) -> tuple[int, ...]:
+        """Return those that other machines can connect to."""
+        ports = (port for port in self.ports or () if port.host_ip not in ("127.0.0.1", "::1"))
+        return tuple(sorted({port.host_port for port in ports if port.host_port}))
 
 
 Containers = Sequence[ConfinementWire] | None

@@ -232,7 +232,7 @@ def _container(wire: ContainerWire, own: SecurityWire, pod: UserWire) -> Contain
         is_sidecar=wire.restart_policy == "Always",
         privileged=bool(own.privileged),
         run_as_user=pod.run_as_user if own.run_as_user is None else own.run_as_user,
-        host_ports=wire.host_ports,
+        host_ports=wire.reachable_host_ports,
     )
 
 
