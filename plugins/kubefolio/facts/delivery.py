@@ -97,6 +97,11 @@ class GitopsApplication(msgspec.Struct, frozen=True):
         return self.destination_cluster == IN_CLUSTER
 
     @property
+    def has_chart_revisions(self) -> bool:
+        """Return whether its revisions begin with a chart's version, which isn't that of the software."""
+        return self.kind == "HelmRelease" or bool(self.sources and self.sources[0].chart)
+
+    @property
     def is_parent(self) -> bool:
         """Return whether it only contains other applications (app-of-apps)."""
         kinds = {child.kind for child in self.objects}

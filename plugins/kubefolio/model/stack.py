@@ -52,13 +52,13 @@ def recognise_stack(facts: FactSet) -> tuple[Recognised, ...]:
 
 
 def list_unread(facts: FactSet) -> tuple[str, ...]:
-    """Return the resources that detection needs and that couldn't be read, each with the reason."""
-    lines = []
+    """Return the resources that detection needs and that couldn't be read, each with its first reason."""
+    lines: dict[str, str] = {}
     for field, name in INPUTS.items():
         value = getattr(facts, field).value
         if isinstance(value, Missing) and value.cause != "absent":
-            lines.append(tr("{what}: {reason}", what=tr(name), reason=tr_known(value.missing)))
-    return tuple(dict.fromkeys(lines))
+            lines.setdefault(name, tr("{what}: {reason}", what=tr(name), reason=tr_known(value.missing)))
+    return tuple(lines.values())
 
 
 def _from_nodes(facts: FactSet) -> Iterator[Recognised]:

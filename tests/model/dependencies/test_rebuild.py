@@ -16,7 +16,7 @@ from kubefolio.rendering.pages.layout import render_page
 from tests.model.backup_objects import data_mover, shop, volume
 from tests.model.dependencies.worlds import application, edges, kustomization, manifest, read_repository
 from tests.rendering.pages.rendered import seen
-from tests.scenarios import SITE
+from tests.scenarios import SITE, without
 
 
 def order(facts):
@@ -151,3 +151,8 @@ def test_steps_with_the_same_title_are_numbered():
     assert "Data, part 1 postgres" in text
     assert "Data, part 2 mariadb" in text
     assert "Network and delivery cilium" in text
+
+
+def test_nothing_is_installed_by_hand_while_argo_cd_is_unread():
+    world = World(without(read_objects(shop()), "argocd_applications"), replace(SITE, edition="private"))
+    assert "Install by hand" not in render_page(build_pages(world)[0], world).content

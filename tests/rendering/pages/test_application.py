@@ -180,3 +180,11 @@ def test_page_stays_small() -> None:
     world = World(read_example(), SITE)
     sizes = {page.title: len(gzip.compress(render_page(page, world).content.encode())) for page in build_pages(world)}
     assert max(sizes.values()) < 10_000, max(sizes.items(), key=lambda pair: pair[1])
+
+
+def test_a_finished_job_has_no_pod_on_an_unknown_node() -> None:
+    template = deployment("shop/shop")["spec"]
+    job = thing("batch/v1", "Job", "shop/shop", template, status={"succeeded": 1})
+    stopped = thing("apps/v1", "Deployment", "shop/shop", template | {"replicas": 0})
+    (page,) = build_pages(World(read_objects([stopped, job]), SITE))
+    assert [floor.name for floor in page.view.slice.floors] == ["No pod now"]

@@ -17,6 +17,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.delivery.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
+from tests.model.manifests import thing
 from tests.model.running import argo_application, workload
 from tests.privacy import public
 from tests.rendering.pages.rendered import pages, seen
@@ -136,3 +137,11 @@ def test_a_controller_without_a_ready_pod_compares_nothing(namespace, ready, is_
 def test_a_hidden_application_is_not_listed_as_stale():
     stale = with_("argocd_applications", "vaultwarden", compared_at=SITE.now - timedelta(days=30))
     assert "Not compared" not in show(public(stale, names=Choice(hide=("vaultwarden",))))
+
+
+def test_a_charts_version_is_not_taken_for_that_of_the_software() -> None:
+    sources = [{"chart": "shop", "targetRevision": "41.3.0"}, {"ref": "values"}]
+    history = [{"revisions": ["41.3.0", "ab" * 20], "deployedAt": "2026-09-20T10:00:00Z"}]
+    spec = {"sources": sources, "destination": {"name": "in-cluster", "namespace": "shop"}}
+    shop = thing("argoproj.io/v1alpha1", "Application", "argocd/shop", spec, status={"history": history})
+    assert "chart 41.3.0" in show(read_objects([shop]))

@@ -190,3 +190,11 @@ def test_without_zones_the_map_groups_by_entrance() -> None:
     assert re.findall(r'class="sky"><b>1</b> <span>(.*?)<', html) == ["Route or open port", "No exposure found"]
     assert "<h4>Traefik websecure</h4>" in html
     assert "Colours show" not in html
+
+
+def test_unknown_health_is_not_counted_as_bad() -> None:
+    facts = read_objects([deployment("shop/shop", ready=0), deployment("blog/blog")])
+    unread = missing("no permission", "forbidden")
+    text = take_apart(draw(msgspec.structs.replace(facts, daemon_sets=unread, pods=unread))).text
+    assert "The health of 1 isn't known." in text
+    assert "0 of 2 healthy" not in text

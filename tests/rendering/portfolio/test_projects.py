@@ -12,6 +12,7 @@ from kubefolio.config.settings import choose_texts
 from kubefolio.core.errors import KubefolioError, PageError
 from kubefolio.facts.base import Missing
 from kubefolio.measures import CATALOGUE
+from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.home import count_goals, list_apps, list_goals
@@ -21,7 +22,7 @@ from kubefolio.rendering.portfolio.profile import (
     parse_profile,
     read_objectives,
 )
-from kubefolio.rendering.portfolio.projects import Project, parse_project, read_status
+from kubefolio.rendering.portfolio.projects import Part, Project, Status, parse_project, read_status
 from tests.scenarios import SITE, scenario
 
 
@@ -177,3 +178,8 @@ def test_expired_availability_is_hidden_and_reported() -> None:
     says, available = profile.problems(date(2027, 3, 2))
     assert "says: has 46 characters. Shorten it to 45" in says
     assert "available: ended on 2027-03-01" in available
+
+
+def test_a_project_whose_health_is_unknown_is_not_called_unhealthy() -> None:
+    unknown = State("Not known", "quiet")
+    assert Status((Part("web", "", unknown, ""), Part("db", "", unknown, ""))).state == unknown

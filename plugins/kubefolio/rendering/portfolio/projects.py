@@ -136,6 +136,9 @@ class Status:
             return self.parts
         if not self.parts:
             return Missing("none of the project's applications is in the cluster", "absent")
+        first = self.parts[0].health
+        if first.tone == "quiet" and all(part.health == first for part in self.parts):
+            return first  # "0 of 2 healthy" would be a verdict on what's unknown or stopped
         good = sum(part.health.tone == "good" for part in self.parts)
         tones = {part.health.tone for part in self.parts}
         tone = next(tone for tone in ("bad", "warn", "quiet", "good") if tone in tones)

@@ -115,8 +115,9 @@ def list_changes(world: World, application: Application) -> list[RecentChange]:
         else:
             add(newest.started_at, tr("Started a new pod"))
     if application.gitops:
+        what = tr("Deployed the chart") if application.gitops.has_chart_revisions else tr("Deployed")
         for deployment in application.gitops.history:
-            add(deployment.at, tr("Deployed"), short_revision(deployment.revision))
+            add(deployment.at, what, short_revision(deployment.revision))
     for commit in list_commits(application)[:MAX_COMMITS]:
         add(commit.committed_at, commit.subject or tr("Changed in Git"), commit.id[:7])
     changes.sort(key=lambda change: change.at, reverse=True)
@@ -170,10 +171,9 @@ def _list_controller_details(gitops: GitopsApplication) -> Iterator[Detail]:
 
 def describe_source(source: ApplicationSource) -> str:
     """Return the folder of a source, with its repository if that is known."""
-    path = source.path or "/"
-    if not source.repository:
-        return path
-    return tr("{path} from {repository}", path=path, repository=source.repository)
+    if not (source.path and source.repository):
+        return source.path or source.repository or "/"
+    return tr("{path} from {repository}", path=source.path, repository=source.repository)
 
 
 def short_revision(revision: str) -> str:

@@ -196,7 +196,7 @@ def _label_without_node(world: World, application: Application) -> str:
         return tr("Pods were not read")
     if any(map(_is_waiting, application.pods)):
         return tr("Not on a node")
-    if not application.pods and any(workload.ready for workload in application.workloads):
+    if not application.pods and any(workload.ready for workload in application.workloads if "Job" not in workload.kind):
         return tr("Node not known")
     return tr("No pod now")
 

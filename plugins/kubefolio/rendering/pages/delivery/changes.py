@@ -84,7 +84,10 @@ def _list_deployments(world: World) -> Iterator[_Event]:
         if application.gitops and application.gitops.history:
             last = application.gitops.history[-1]
             if last.at:
-                yield _Event(last.at, application.name, shorten(last.revision))
+                note = shorten(last.revision)
+                if note and application.gitops.has_chart_revisions:
+                    note = tr("chart {version}", version=note)
+                yield _Event(last.at, application.name, note)
 
 
 def _list_workload_changes(world: World) -> Iterator[_Event]:

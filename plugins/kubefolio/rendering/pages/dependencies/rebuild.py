@@ -9,6 +9,8 @@ from dataclasses import dataclass, replace
 from markupsafe import Markup
 
 from kubefolio.core.language import mark, tr, trn
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
+from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.model.applications import Application
 from kubefolio.model.declared_backups import list_declared_backups
 from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_circles, list_secret_keepers, list_stages
@@ -79,6 +81,8 @@ def plan_rebuild(world: World) -> Rebuild | None:
 
     with_gaps = list(world.application_pages) if world.site.shows_gaps else []
     by_hand = [application for application in with_gaps if not (application.gitops or application.declared)]
+    if find_gap(*pick(world.facts, APPLICATION_FIELDS), tolerate=NEWER_KINDS):
+        by_hand = []  # a controller whose objects weren't read may deploy them
     with_data = [application for application in with_gaps if application.claims]
     circles = list(filter(world.hidden.isdisjoint, list_circles(world.facts))) if with_gaps else []
     data = list_data(world, with_data)

@@ -36,7 +36,7 @@ class MapView:
 
     count: int
     healthy: str
-    """Number of healthy applications; empty if only Git is known."""
+    """Number of healthy applications; empty if only Git is known, or if 0 might be wrong."""
     on_internet: int
     of_unknown_zone: int
     as_of: datetime | None
@@ -54,6 +54,7 @@ class MapView:
     with_address: int = 0
     open_gateways: int = 0
     """Those that the internet reaches; `on_internet` doesn't count them."""
+    of_unknown_health: int = 0
 
 
 def draw_map(world: World, page: str) -> Markup:
@@ -84,9 +85,11 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
     doors = find_doors(applications)
     entries = EntryBuilder(world, page, doors).build(by_namespace=by_namespace)
     nodes = world.facts.nodes.value
+    has_health = health.keys() != {""}
     return MapView(
         count=len(applications),
-        healthy=format_number(health["Healthy"]) if health.keys() - {"", "Unknown"} else "",
+        healthy=format_number(health["Healthy"]) if has_health and (health["Healthy"] or not health["Unknown"]) else "",
+        of_unknown_health=health["Unknown"],
         on_internet=zones["internet"] - open_gateways,
         open_gateways=open_gateways,
         of_unknown_zone=zones["unknown"],
