@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.storage import LonghornSetting
+from kubefolio.facts.storage import LonghornNode, LonghornSetting
 from kubefolio.integrations.common import Kind
 from kubefolio.integrations.decode import Text, convert
 from kubefolio.integrations.placement import VolumePlace, VolumeRelease
@@ -67,17 +67,26 @@ def release_all(facts: FactSet) -> FactSet:
 
 def add_replicas(facts: FactSet, volumes: Collection[str]) -> FactSet:
     """Return the facts as they'd be with another replica of each volume, on a second node with disk space for it."""
-    usable = [node for node in seen(facts.longhorn_nodes) if node.ready is True and node.schedulable]
-    free = {node.name: min(node.available_bytes, node.capacity_bytes - node.scheduled_bytes) for node in usable}
+    nodes = {node.name: node for node in seen(facts.longhorn_nodes)}
     sizes = {volume.name: volume.capacity_bytes for volume in seen(facts.volumes)}
     replicas = list(seen(facts.longhorn_replicas))
     originals = {replica.volume: replica for replica in replicas if replica.healthy and replica.volume in volumes}
     holders = {place.volume: place.replica_nodes for place in list_volume_places(facts)}
     for volume, original in originals.items():
         size = sizes.get(volume)
-        others = [node for node in free if node not in holders[volume]]
-        node = max(others, key=free.__getitem__, default=Text(""))
-        if node and isinstance(size, int) and size <= free[node]:
-            free[node] -= size
-            replicas.append(replace(original, node=node))
-    return replace(facts, longhorn_replicas=replace(facts.longhorn_replicas, value=tuple(replicas)))
+        usable = [node for node in nodes.values() if node.ready is True and node.schedulable]
+        node = max((node for node in usable if node.name not in holders[volume]), key=_measure_free, default=None)
+        if node and isinstance(size, int) and size <= _measure_free(node):
+            nodes[node.name] = replace(
+                node, available_bytes=node.available_bytes - size, scheduled_bytes=node.scheduled_bytes + size
+            )
+            replicas.append(replace(original, node=node.name))
+    return replace(
+        facts,
+        longhorn_nodes=replace(facts.longhorn_nodes, value=tuple(nodes.values())),
+        longhorn_replicas=replace(facts.longhorn_replicas, value=tuple(replicas)),
+    )
+
+
+def _measure_free(node: LonghornNode) -> int:
+    return min(node.available_bytes, node.capacity_bytes - node.scheduled_bytes)

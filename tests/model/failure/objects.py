@@ -50,10 +50,30 @@ def stored_app(name, place, driver, *, mode="ReadWriteOnce", replicas=(), **opti
     return objects
 
 
-def avoiding(name, key=HOST):
+def avoiding(name, key=HOST, **options):
     """Return an anti-affinity to the pods of an application."""
-    term = {"labelSelector": {"matchLabels": {"app": name}}, "topologyKey": key, "namespaces": [name]}
-    return {"podAntiAffinity": {REQUIRED: [term]}}
+    return {"podAntiAffinity": {REQUIRED: [_select(name, key) | options]}}
+
+
+def joining(*names, key=HOST):
+    """Return an affinity with a term for each application."""
+    return {"podAffinity": {REQUIRED: [_select(name, key) for name in names]}}
+
+
+def _select(name, key):
+    return {"labelSelector": {"matchLabels": {"app": name}}, "topologyKey": key, "namespaces": [name]}
+
+
+def requesting(host_port=None, **requests):
+    """Return the containers of a pod."""
+    return [{"name": "main", "resources": {"requests": requests}, "ports": [{"hostPort": host_port}]}]
+
+
+def with_pod(objects, **changes):
+    """Change the `metadata`, `spec` or `status` of an application's first pod."""
+    for part, fields in changes.items():
+        objects[1][part] = objects[1][part] | fields
+    return objects
 
 
 def served(name, *nodes, uses=(), **options):
@@ -68,6 +88,15 @@ def coredns(*nodes, **options):
     objects = app("coredns", *nodes, image="registry.k8s.io/coredns/coredns:v1.12.4", **options)
     for item in objects:
         item["metadata"]["namespace"] = "kube-system"
+    return objects
+
+
+def part_of(name, *applications):
+    """Return the workloads of these applications as one, in a namespace of that name."""
+    objects = list(chain(*applications))
+    for item in objects:
+        item["metadata"]["namespace"] = name
+        item["metadata"].setdefault("labels", {})["app.kubernetes.io/instance"] = name
     return objects
 
 

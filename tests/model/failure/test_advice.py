@@ -1,6 +1,7 @@
 """What would help. `tests/real/test_node_failure.py` has the real scheduler judge it."""
 
 import pytest
+from msgspec.structs import replace
 
 from examples.homelab.record import SNAPSHOT
 from kubefolio.facts.failure import Toll
@@ -9,12 +10,13 @@ from kubefolio.model.failure.advice import advise
 from kubefolio.model.failure.remedies import add_members, add_replica
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
-from tests.model.failure.objects import app, cluster, coredns, node, stored_app
-from tests.model.failure.test_forecast import WITH_ETCD
+from tests.model.failure.objects import app, cluster, coredns, node, part_of, requesting, served, stored_app
+from tests.model.failure.test_forecast import SERVER, TWO_NODES, WITH_ETCD
 from tests.model.failure.test_storage_and_operators import EACH, LONGHORN, NODES, operated
 from tests.model.manifests import thing
-from tests.model.running import conditions
+from tests.model.running import conditions, owned_by
 from tests.privacy import public, redactor
+from tests.real.random_clusters import GPU
 from tests.rendering.pages.test_failure import read
 
 ONE_SERVER = node("attic", labels=WITH_ETCD) + node("cellar")
@@ -76,6 +78,9 @@ def test_room_is_the_least_that_suffices():
     [
         (app("web", "attic", image="traefik:v3"), [("replica", "cellar")]),
         (app("web", "attic", image="traefik:v3", memory="9Gi", nodeName="attic"), []),
+        (app("web", "attic", containers=[{"name": "a", "image": "traefik:v3"}, {"name": "b", "image": "own"}]), []),
+        (app("web", "attic", "attic", image="traefik:v3"), [("spread", "cellar")]),
+        (operated(app("web", "attic", "attic"), "StrimziPodSet"), []),
         (app("web", "attic"), []),
         (stored_app("web", "attic", "ebs.csi.aws.com", image="traefik:v3"), []),
         (app("web", "attic", "attic"), [("spread", "cellar")]),
@@ -90,7 +95,8 @@ def test_a_replica_is_only_advised_where_it_is_known_to_work(objects, changes):
 def test_replicas_on_one_read_write_once_volume_stay_together(mode, changes):
     _, _, *storage = stored_app("web", "attic", "nfs.csi.k8s.io", mode=mode)
     web = app("web", "attic", "attic", volumes=[{"persistentVolumeClaim": {"claimName": "data"}}])
-    assert list_changes(ONE_SERVER, web, storage) == changes
+    _, _, *unrelated = stored_app("other", "attic", "nfs.csi.k8s.io")
+    assert list_changes(ONE_SERVER, web, storage, unrelated) == changes
 
 
 def test_members_of_a_quorum_each_get_a_node():
@@ -124,10 +130,10 @@ def test_a_list_that_is_cut_says_so():
 
 def test_room_is_added_to_the_roomiest_node_in_whole_cores():
     web = app("web", "attic")
-    web[1]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "5500m"
+    web[1]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "6001m"
     nodes = node("attic", cpu="8") + node("cellar", cpu="4") + node("shed", cpu="4", memory="16Gi")
     (step,) = advise(cluster(nodes, web)).steps
-    assert (step.remedy.nodes, step.remedy.memory_bytes, step.remedy.cpu_cores) == (("shed",), 0, 2)
+    assert (step.remedy.nodes, step.remedy.memory_bytes, step.remedy.cpu_cores) == (("shed",), 0, 3)
 
 
 @pytest.mark.parametrize(
@@ -148,3 +154,51 @@ def test_a_replica_leaves_room_for_the_pods_that_wait_for_a_node():
         facts = cluster(ONE_SERVER, app("web", "attic", memory=size), waiting)
         applied = add_replica(facts, next(pod for pod in facts.pods.known if pod.node))
         assert (applied and applied.remedy.nodes) == place
+
+
+def test_the_worst_failure_is_helped_first():
+    pinned = app("clock", "attic", nodeName="attic") + app("radio", "attic", nodeName="attic")
+    stored = [stored_app(name, "cellar", LONGHORN, replicas=EACH) for name in ("ledger", "wiki")]
+    advice = advise(cluster(NODES, pinned, app("db", "attic", "attic", kind="StatefulSet"), *stored))
+    assert [(step.remedy.kind, step.node) for step in advice.steps] == [("spread", "attic"), ("release", "cellar")]
+    assert advice.worst == Toll(down=2)
+
+
+def test_a_change_is_not_advised_if_another_obstacle_remains():
+    web = stored_app("web", "attic", LONGHORN, replicas=["attic"], tolerations=[{"operator": "Exists"}])
+    assert list_changes(NODES, disk("shed", 2**30), web) == []
+
+
+def test_a_volume_replica_is_only_advised_for_the_volumes_that_fit():
+    stored = [stored_app(name, "cellar", LONGHORN, replicas=["attic"]) for name in ("films", "wiki")]
+    steps = advise(cluster(NODES, disk("shed", 2**30), *stored)).steps
+    assert [len(step.remedy.pods) for step in steps if step.remedy.kind == "volume-replica"] == [1]
+
+
+def test_a_control_plane_is_worth_keeping_and_its_new_nodes_get_etcds_pod():
+    etcd = part_of("kube-system", app("etcd", "attic"))[1]
+    etcd["metadata"] |= {"ownerReferences": owned_by("Node/attic"), "labels": {"component": "etcd"}}
+    (step,) = advise(cluster(node("attic", labels=SERVER), NODES[1:], [etcd], app("web", "cellar", "shed"))).steps
+    assert (step.remedy.nodes, step.node, step.keeps) == (("cellar", "shed"), "attic", ("control-plane",))
+
+
+def test_a_step_names_the_failure_whose_doubt_it_ends():
+    rivals = [app(name, "attic", memory="5Gi") for name in ("db", "web")]
+    unclear = [app(name, "cellar", memory="0", schedulerName="volcano") for name in ("batch", "model")]
+    (step,) = advise(cluster(TWO_NODES, *rivals, *unclear)).steps
+    assert (step.node, step.before, step.after) == ("attic", Toll(unknown=2), Toll(moves=2))
+
+
+def test_room_brings_no_device():
+    (cellar,) = node("cellar")
+    cellar["status"]["allocatable"][GPU] = "0"
+    assert list_changes(node("attic"), [cellar], app("web", "attic", containers=requesting(**{GPU: "1"}))) == []
+
+
+def test_in_a_large_cluster_changes_are_ordered_by_the_applications_that_they_concern():
+    crowded = [served(name, "attic", "attic", kind="StatefulSet", memory="0") for name in ("diary", "ledger")]
+    users = served("web", "cellar", "shed", uses=["ledger"]) + served("api", "cellar", "shed", uses=["diary", "ledger"])
+    facts = cluster(NODES, coredns("attic"), *crowded, users, app("job", "gone", kind="Job"))
+    many = replace(facts.pods, value=facts.pods.known + facts.pods.known[-1:] * 2_000)
+    steps = advise(replace(facts, pods=many)).steps
+    assert [step.remedy.pods[0].namespace for step in steps] == ["ledger", "diary", "kube-system"]
