@@ -37,6 +37,6 @@ class ControlPlane:
             return "control-plane" if self._is_etcd_known else "quorum"
         size = self._zone_sizes[lost[0].zone]
         down = self._down_already[lost[0].zone] + len(lost)
-        if max(_UNHEALTHY_NODES, size * _UNHEALTHY_SHARE) <= down < size:
+        if _UNHEALTHY_NODES <= down < size and down / size >= _UNHEALTHY_SHARE:
             return "disruption"
         return None
