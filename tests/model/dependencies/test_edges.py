@@ -5,22 +5,27 @@ from functools import partial
 from itertools import chain
 
 import pytest
+import yaml
 from click.testing import CliRunner
+from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.cli import main
 from kubefolio.core.errors import SettingsError
 from kubefolio.engines.mkdocs.assistants import to_markdown
-from kubefolio.facts.dependencies import StatedDependencies
+from kubefolio.facts.dependencies import Connection, StatedDependencies
+from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.model.dependencies import find_dependencies
+from kubefolio.model.dependencies import Resource, find_dependencies
 from kubefolio.pipeline.name_filter import ALL_NAMES
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
-from tests.model.dependencies.worlds import application, edges, manifest, read_repository, route
+from tests.model.dependencies.worlds import application, edges, kustomization, manifest, read_repository, route
+from tests.model.running import owned_by
 from tests.privacy import public
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
+from tests.scenarios.objects import found
 
 POSTGRES = application("data/postgres")
 KEYCLOAK = [*application("auth/keycloak"), route("auth/keycloak", "id.example.com")]
@@ -211,3 +216,43 @@ def test_diff_only_lists_private_namespaces_in_the_private_edition(tmp_path, mon
     (tmp_path / "a.json").write_bytes(encode_snapshot(facts))
     output = " ".join(CliRunner().invoke(main, ["diff", "a.json", "a.json"], catch_exceptions=False).output.split())
     assert f"dependencies.add: 'redis' stands for several applications. Write {choices}" in output
+
+
+@pytest.mark.parametrize(("owner", "used"), [("Cluster/db", [Resource("data", "db")]), ("Gateway/db", []), ("", [])])
+def test_a_service_without_an_application_only_counts_if_it_is_a_stores(owner, used):
+    service = manifest("v1", "Service", "data/db-rw")
+    service["metadata"]["ownerReferences"] = owned_by(owner)
+    facts = read_objects([*application("shop/wiki", DB_HOST="db-rw.data"), service])
+    assert [edge.used for edge in find_dependencies(facts).edges] == used
+
+
+def test_a_stated_name_that_an_aliased_snapshot_lacks_is_skipped():
+    facts = public(read_objects([*application("data/redis"), *POSTGRES, *application("shop/smithers")]))
+    stated = StatedDependencies(add={"redis": ("burns",), "burns": ("postgres",)})
+    assert edges(state_dependencies(facts, stated)) == set()
+
+
+def test_with_a_folder_for_each_cluster_an_application_uses_the_namesake_in_its_own(tmp_path):
+    for folder in ("home", "work"):
+        for name, objects in {"wiki": WIKI, "postgres": POSTGRES}.items():
+            step = kustomization(name)
+            step["spec"]["path"] = f"./{folder}/{name}"
+            (tmp_path / folder / name).mkdir(parents=True)
+            (tmp_path / folder / name / "all.yaml").write_text(yaml.safe_dump_all(objects))
+            (tmp_path / folder / f"{name}.yaml").write_text(yaml.safe_dump(step))
+    ends = [(edge.user, edge.used) for edge in find_dependencies(read_repository(tmp_path)).edges]
+    files = sorted([end.declared.application.file for end in pair] for pair in ends)
+    assert files == [["home/wiki.yaml", "home/postgres.yaml"], ["work/wiki.yaml", "work/postgres.yaml"]]
+
+
+@pytest.mark.parametrize(("store", "used"), [("database", "db-rw"), ("cache", "db")])
+def test_a_store_that_git_names_is_the_application_with_its_service_or_else_itself(store, used):
+    connections = (Connection("data", "db", "address", store),)
+    wiki = DeclaredApplication(
+        name="wiki", namespace="shop", engine="argocd", kind="Application", connections=connections
+    )
+    spec = {"destination": {"name": "in-cluster", "namespace": "shop"}}
+    facts = read_objects(
+        [manifest("argoproj.io/v1alpha1", "Application", "argocd/wiki", spec=spec), *application("data/db-rw")]
+    )
+    assert edges(replace(facts, declared_applications=found(wiki, source="gitops"))) == {("wiki", used, store)}

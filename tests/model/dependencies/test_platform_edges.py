@@ -17,6 +17,15 @@ from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 
 LONGHORN = application("longhorn-system/longhorn")
+EDGE = manifest(
+    "argoproj.io/v1alpha1",
+    "Application",
+    "argocd/edge",
+    spec={"destination": {"name": "in-cluster", "namespace": "edge"}},
+    status={
+        "resources": [{"group": "gateway.networking.k8s.io", "kind": "Gateway", "namespace": "edge", "name": "main"}]
+    },
+)
 
 
 def wiki(storage_class, **variables):
@@ -47,7 +56,7 @@ def test_a_volume_leads_to_the_application_of_its_driver_or_else_to_its_class(na
 
 
 @pytest.mark.parametrize(
-    ("name", "used"), [("longhorn-ssd", ["longhorn"]), ("fast", ["fast"]), ("${CLASS}", []), ("-", []), ("", [])]
+    ("name", "used"), [("longhorn-ssd", ["longhorn"]), ("x-fast", ["x-fast"]), ("${CLASS}", []), ("-", []), ("", [])]
 )
 def test_in_git_the_name_of_the_class_tells_the_driver(tmp_path, name, used):
     assert edges(read_repository(tmp_path, wiki(name), LONGHORN)) == {("wiki", target, "storage") for target in used}
@@ -61,6 +70,9 @@ def test_in_git_the_name_of_the_class_tells_the_driver(tmp_path, name, used):
         ([gateway()], []),
         ([ingress()], ["nginx"]),
         ([deployment("traefik/traefik"), TRAEFIK, ingress_route()], ["traefik"]),
+        ([ingress_route()], ["traefik"]),
+        ([deployment("edge/edge", "traefik:v3"), ingress("traefik")], ["edge"]),
+        ([gateway(), route(), EDGE], ["edge"]),
     ],
 )
 def test_an_application_uses_the_gateway_that_accepts_its_route(objects, used):

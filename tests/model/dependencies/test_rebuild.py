@@ -6,14 +6,17 @@ from graphlib import CycleError, TopologicalSorter
 from itertools import chain
 
 import pytest
+import yaml
 
 from benchmarks.facts import read_objects
 from kubefolio.model.dependencies.graph import list_components
 from kubefolio.model.dependencies.rebuild import list_circles, list_secret_keepers, list_stages
+from kubefolio.model.dependencies.start import index_awaited
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.dependencies.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
 from tests.model.backup_objects import data_mover, shop, volume
+from tests.model.dependencies.test_platform_edges import release
 from tests.model.dependencies.worlds import application, edges, kustomization, manifest, read_repository
 from tests.rendering.pages.rendered import seen
 from tests.scenarios import SITE, without
@@ -21,6 +24,12 @@ from tests.scenarios import SITE, without
 
 def order(facts):
     return [[member.name for member in stage.applications] for stage in list_stages(facts)]
+
+
+def awaited(facts):
+    return {
+        waiting.name: [other.name for other in others] for waiting, others in index_awaited(facts).items() if others
+    }
 
 
 def render(objects, edition="private"):
@@ -55,6 +64,7 @@ def test_depends_on_orders_through_a_step_without_applications_and_is_no_use(tmp
     settings = [manifest("v1", "ConfigMap", "shop/settings")]
     parts = (application("shop/blog"), settings, application("shop/vault"))
     facts = read_repository(tmp_path, *parts, blog=["settings"], settings=["vault"])
+    assert awaited(facts) == {"blog": ["vault"]}
     assert order(facts) == [["vault"], ["blog"]]
     assert edges(facts) == set()
 
@@ -156,3 +166,80 @@ def test_steps_with_the_same_title_are_numbered():
 def test_nothing_is_installed_by_hand_while_argo_cd_is_unread():
     world = World(without(read_objects(shop()), "argocd_applications"), replace(SITE, edition="private"))
     assert "Install by hand" not in render_page(build_pages(world)[0], world).content
+
+
+POSTGRES = application("data/postgres")
+KEYCLOAK = application("auth/keycloak", DB_HOST="postgres.data")
+FOR_PEOPLE = application("media/jellyfin") + application("shop/wiki")
+
+
+@pytest.mark.parametrize(
+    ("objects", "stages"),
+    [
+        (POSTGRES + KEYCLOAK, [["postgres"], ["keycloak"]]),
+        (POSTGRES + FOR_PEOPLE, [["postgres"], ["jellyfin", "wiki"]]),
+        (POSTGRES + KEYCLOAK + FOR_PEOPLE, [["postgres"], ["jellyfin", "keycloak", "wiki"]]),
+        (
+            POSTGRES
+            + application("data/pgbouncer", DB_HOST="postgres.data")
+            + application("auth/keycloak", DB_HOST="pgbouncer.data")
+            + FOR_PEOPLE,
+            [["postgres"], ["pgbouncer"], ["jellyfin", "keycloak", "wiki"]],
+        ),
+        (application("ops/loki") + application("ops/grafana", URL="http://loki"), [["grafana", "loki"]]),
+    ],
+)
+def test_the_platform_starts_as_early_as_its_stores_allow_and_applications_for_people_last(objects, stages):
+    assert order(read_objects(objects)) == stages
+
+
+def test_sync_waves_order_the_start_and_none_is_wave_0(tmp_path):
+    def in_wave(name, wave):
+        source = {"repoURL": "https://charts.example.com", "chart": name, "targetRevision": "1.0.0"}
+        spec = {"source": source, "destination": {"name": "in-cluster", "namespace": name}}
+        unit = manifest("argoproj.io/v1alpha1", "Application", f"argocd/{name}", spec=spec)
+        unit["metadata"]["annotations"] = {"argocd.argoproj.io/sync-wave": wave} if wave else {}
+        return unit
+
+    units = [in_wave("wiki", "-1"), in_wave("shop", None), in_wave("blog", "1")]
+    (tmp_path / "units.yaml").write_text(yaml.safe_dump_all(units))
+    assert order(read_repository(tmp_path)) == [["wiki"], ["shop"], ["blog"]]
+    assert order(read_objects(units + application("diary/diary"))) == [["wiki"], ["diary", "shop"], ["blog"]]
+
+
+def test_a_release_waits_for_what_its_kustomization_depends_on(tmp_path):
+    (blog,), vault = release("shop/blog", "blog"), application("shop/vault")
+    both = [blog, *release("shop/wiki", "wiki")]
+    assert awaited(read_repository(tmp_path, both, vault, blog=["vault"])) == {"blog": ["vault"], "wiki": ["vault"]}
+    steps = [
+        kustomization("apps", "vault") | applying("shop_blog_helm.toolkit.fluxcd.io_HelmRelease"),
+        kustomization("vault") | applying("shop_vault_apps_Deployment"),
+    ]
+    assert awaited(read_objects([*steps, blog, *vault])) == {"blog": ["vault"]}
+
+
+def applying(entry):
+    return {"status": {"inventory": {"entries": [{"id": entry}]}}}
+
+
+def test_kustomizations_of_the_same_name_are_told_apart_by_their_namespace(tmp_path):
+    for name, needs in {"blog": [{"name": "vault", "namespace": "flux-system"}], "wiki": []}.items():
+        step = kustomization(name)
+        step["metadata"] = {"name": "app", "namespace": name}
+        step["spec"] |= {"targetNamespace": name, "dependsOn": needs, "path": f"./{name}"}
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "all.yaml").write_text(yaml.safe_dump_all(release(f"{name}/{name}", name)))
+        (tmp_path / f"{name}.yaml").write_text(yaml.safe_dump(step))
+    assert awaited(read_repository(tmp_path, application("shop/vault"))) == {"blog": ["vault"]}
+
+
+@pytest.mark.parametrize(("decryption", "keepers"), [({"provider": "sops"}, ["sops"]), (None, [])])
+def test_a_rebuild_needs_the_key_with_which_flux_decrypts(decryption, keepers):
+    step = kustomization("apps")
+    step["spec"]["decryption"] = decryption
+    assert list(list_secret_keepers(read_objects([step]))) == keepers
+
+
+def test_a_rebuild_needs_the_key_of_encrypted_files(tmp_path):
+    secret = manifest("v1", "Secret", "shop/token", data={"token": "ENC[AES256_GCM,data:x]"}, sops={"mac": "ENC[x]"})
+    assert list(list_secret_keepers(read_repository(tmp_path, [secret]))) == ["sops"]

@@ -7,13 +7,15 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.facts.base import NOT_RECORDED, Missing
-from kubefolio.facts.scheduling import Shortage
+from kubefolio.facts.failure import Toll
+from kubefolio.facts.scheduling import Fate, Shortage
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures.base import take
 from kubefolio.measures.failure import MEASURES
 from kubefolio.model.failure.fates import find_fates
-from kubefolio.model.failure.losses import forecast_failures
-from tests.model.failure.objects import app, avoiding, cluster, node, spread_among, stored_app
+from kubefolio.model.failure.losses import Loss, forecast_failures
+from kubefolio.model.failure.replicas import Replicas
+from tests.model.failure.objects import app, avoiding, cluster, node, part_of, spread_among, stored_app
 from tests.privacy import public, redactor
 from tests.real.random_clusters import HOST, ZONE
 
@@ -233,3 +235,37 @@ def test_two_pods_surely_move_to_two_nodes_that_each_take_one():
     nodes = node("attic") + node("cellar", memory="3Gi") + node("shed", memory="3Gi")
     apps = app("web", "attic", memory="3Gi") + app("db", "attic", memory="3Gi")
     assert predict(nodes, apps) == {"web": "moves", "db": "moves"}
+
+
+@pytest.mark.parametrize(
+    ("lost", "reason"),
+    [
+        (["stateful", "moves"], "moves"),
+        (["stateful", "order"], "order"),
+        (["stateful", "moves", "moves"], "moves"),
+        (["stateful", "stateful", "moves"], "majority"),
+        (["data", "stateful", "data"], "stateful"),
+    ],
+)
+def test_three_members_fare_like_the_second_best(lost, reason):
+    members = Replicas([None] * 3, needed=2, quorum_rule="majority")
+    assert members.combine(list(map(Fate, lost))).reason == reason
+
+
+def test_an_application_fares_like_its_worst_workload():
+    parts = part_of("shop", app("api", "attic"), app("db", "attic", kind="StatefulSet"), app("web", "attic"))
+    assert predict(TWO_NODES, parts) == {"shop": "stateful"}
+
+
+def test_what_a_failure_does_not_reach_keeps_running():
+    loss = Loss("attic", [], stops_control_plane=False, recorded=Toll(down=1, affected=2, unknown=3, moves=4))
+    assert loss.count_outcomes(15) == {"down": 1, "affected": 2, "unknown": 3, "moves": 4, "runs": 5}
+
+
+@pytest.mark.parametrize(
+    ("other", "zones"),
+    [(node("shed", labels={ZONE: "garden"}), 2), (node("shed", labels={ZONE: "garden"}, ready="False"), 0), ([], 0)],
+)
+def test_zones_are_only_judged_if_several_have_a_node_that_is_up(other, zones):
+    facts = cluster(node("attic", labels={ZONE: "house"}), node("cellar"), other, app("web", "attic"))
+    assert len(forecast_failures(facts).zones) == zones

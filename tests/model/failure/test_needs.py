@@ -1,18 +1,28 @@
 """Running isn't working: an application is affected if what it needs stays down."""
 
 import pytest
+from msgspec.structs import replace
 
+from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.network import DeclaredNetwork
+from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.routing import TunnelConfiguration
+from kubefolio.integrations.cloudflare_tunnel import parse_rules
 from kubefolio.model.applications import applications
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.model.zones import state_exposure
+from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
-from tests.model.failure.objects import app, cluster, coredns, node, served
+from tests.model.failure.objects import app, cluster, coredns, node, part_of, served, stored_app
 from tests.model.failure.test_forecast import measure
 from tests.model.manifests import thing
+from tests.model.reach import HOME, PUBLIC, gateway, listener, route
+from tests.model.running import owned_by
 from tests.privacy import public, redactor
 from tests.real.random_clusters import HOST
 from tests.rendering.pages.test_failure import read
+from tests.scenarios.objects import found
 
 NODES = node("attic") + node("cellar") + node("shed")
 PINNED = {"nodeSelector": {HOST: "attic"}}
@@ -68,16 +78,17 @@ def test_the_internet_needs_the_tunnel_wherever_its_rules_are(second, outcome):
 @pytest.mark.parametrize(("options", "outcome"), [(PINNED, "affected"), ({"schedulerName": "volcano"}, "unknown")])
 def test_a_loss_reaches_users_of_users_also_in_a_circle(options, outcome):
     users = served("api", "attic", uses=["ledger", "web"]) + served("web", "cellar", uses=["api"])
-    facts = cluster(NODES, served("ledger", "attic", **options), users, app("clock", "cellar"))
+    facts = cluster(NODES, served("ledger", "attic", **options), users, app("abacus", "cellar"))
     outcomes = judge(facts)
-    assert [outcomes[name] for name in ("api", "web", "clock")] == [outcome, outcome, "runs"]
+    assert [outcomes[name] for name in ("api", "web", "abacus")] == [outcome, outcome, "runs"]
     assert forecast_failures(facts).survivors == 1
 
 
-def test_an_application_works_without_the_receiver_of_its_logs():
+def test_an_application_works_without_the_receiver_of_its_logs_unless_the_owner_says_otherwise():
     users = served("web", "cellar", uses=["loki"]) + served("grafana", "cellar", uses=["loki"])
-    outcomes = judge(cluster(NODES, served("loki", "attic", **PINNED), users))
-    assert outcomes == {"loki": "down", "grafana": "affected", "web": "runs"}
+    facts = cluster(NODES, served("loki", "attic", **PINNED), users, app("shop", "cellar"))
+    outcomes = judge(state_dependencies(facts, StatedDependencies(add={"shop": ("loki",)})))
+    assert outcomes == {"loki": "down", "grafana": "affected", "web": "runs", "shop": "affected"}
 
 
 def test_public_totals_include_the_users_of_a_hidden_application():
@@ -108,3 +119,63 @@ def test_the_way_in_is_only_said_to_close_if_every_tunnel_is_lost():
     first = app("tunnel", "attic", image=TUNNEL)
     assert "until the tunnel has moved" in read(behind_traefik("shed", first))
     assert "until the tunnel" not in read(behind_traefik("shed", first, app("other", "shed", image=TUNNEL)))
+
+
+KUBE_DNS = [thing("v1", "Service", "kube-system/kube-dns", {"selector": {"app": "unbound"}})]
+
+
+@pytest.mark.parametrize(
+    ("resolver", "outcome"),
+    [
+        (part_of("kube-system", app("unbound", "attic", **PINNED)) + KUBE_DNS, "affected"),
+        (part_of("kube-system", app("unbound", "attic", **PINNED)), "runs"),
+        (app("home-dns", "attic", image="coredns/coredns:1.12.4", **PINNED), "runs"),
+    ],
+)
+def test_the_clusters_dns_is_what_its_service_selects_or_coredns_in_kube_system(resolver, outcome):
+    assert judge(cluster(NODES, resolver, app("web", "cellar")))["web"] == outcome
+
+
+@pytest.mark.parametrize(("on_host", "outcome"), [(True, "runs"), (False, "affected")])
+def test_only_an_application_that_is_wholly_on_the_host_network_needs_no_dns(on_host, outcome):
+    shop = part_of("shop", app("agent", "cellar", hostNetwork=True), app("web", "cellar", hostNetwork=on_host))
+    assert judge(cluster(NODES, coredns("attic", **PINNED), shop)) == {"shop": outcome}
+
+
+def test_a_volume_with_replicas_elsewhere_works_without_a_part_of_its_driver():
+    web = stored_app("web", "cellar", "driver.longhorn.io", replicas=["cellar", "shed"])
+    web[2]["spec"]["storageClassName"] = "longhorn"
+    assert judge(cluster(NODES, app("longhorn", "attic", **PINNED), web)) == {"longhorn": "down", "web": "runs"}
+
+
+@pytest.mark.parametrize(("scope", "outcome"), [("All", "affected"), ("Same", "runs")])
+def test_a_route_needs_the_proxy_of_the_gateway_that_accepts_it(scope, outcome):
+    proxy = part_of("edge", app("proxy", "attic", **PINNED))
+    proxy[0]["metadata"]["ownerReferences"] = owned_by("Gateway/main")
+    facts = cluster(NODES, proxy, [gateway(listener(scope=scope)), route()], served("shop", "cellar"))
+    assert judge(facts)["shop"] == outcome
+
+
+@pytest.mark.parametrize(("address", "outcome"), [(PUBLIC, "runs"), (HOME, "unknown")])
+def test_a_gateway_may_need_the_tunnel_unless_its_service_has_a_public_address(address, outcome):
+    proxy = part_of("edge", served("proxy", "shed"))
+    proxy[-1]["spec"] |= {"type": "LoadBalancer", "ports": [{"port": 443}]}
+    proxy[-1]["status"] = {"loadBalancer": {"ingress": [{"ip": address}]}}
+    proxy[-1]["metadata"]["ownerReferences"] = owned_by("Gateway/main")
+    tunnel = app("tunnel", "attic", image=TUNNEL, **PINNED)
+    facts = cluster(NODES, proxy, [gateway(address=address), route()], served("shop", "cellar"), tunnel)
+    assert judge(facts)["shop"] == outcome
+
+
+@pytest.mark.parametrize(
+    ("name", "other_namespace", "outcome"),
+    [("first", "edge", "affected"), ("settings", "lab", "affected"), ("settings", "edge", "unknown")],
+)
+def test_a_tunnels_rules_belong_to_the_connector_of_their_name_or_else_their_namespace(name, other_namespace, outcome):
+    lost = part_of("edge", app("first", "attic", image=TUNNEL, **PINNED))
+    other = part_of(other_namespace, app("second", "shed", image=TUNNEL))
+    rules = parse_rules({"ingress": [{"hostname": "shop.example.com", "service": "http://shop.shop.svc"}]}, "edge")
+    network = DeclaredNetwork(tunnels=(TunnelConfiguration("edge", name, rules),))
+    declared = DeclaredApplication(name=name, namespace="edge", engine="argocd", kind="Application", network=network)
+    facts = cluster(NODES, lost, other, served("shop", "cellar"))
+    assert judge(replace(facts, declared_applications=found(declared, source="gitops")))["shop"] == outcome

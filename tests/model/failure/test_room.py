@@ -93,11 +93,26 @@ def test_a_pod_is_only_sure_of_a_node_if_no_placement_of_the_others_shuts_it_out
         ([4, 4], [2, 3, 3], False),
         ([2], [2, 3], True),
         ([1], [2], False),
+        ([1] + [4] * 17, [2] + [2.1] * 16, True),
+        ([1] + [4] * 17, [2] + [2.1] * 17, False),
     ],
 )
 def test_counting_settles_a_contest_without_trying_placements(free, sizes, is_sure):
     scheduler, pods = plan(free, sizes)
     assert Contest(scheduler.nodes, scheduler.room, pods).is_sure(pods[0], pods[0].candidates) is is_sure
+
+
+@pytest.mark.parametrize(("nodes", "rivals", "is_tried"), [(4, 10, True), (5, 1, False), (1, 11, False)])
+def test_too_many_placements_to_try_leave_a_doubt(nodes, rivals, is_tried):
+    scheduler, (own, huge) = plan([2] * nodes, [1, 3])
+    packing = Packing(scheduler.room, own.demand, [(huge.demand, own.candidates)] * rivals, 0)
+    assert packing.may_shut_out(own.candidates) is not is_tried
+
+
+def test_a_rival_is_placed_once():
+    scheduler, (own, rival) = plan([4], [2, 1])
+    packing = Packing(scheduler.room, own.demand, [(rival.demand, rival.candidates)] * 2, 0)
+    assert not packing.may_shut_out(own.candidates)
 
 
 POD = cluster(app("web", "attic")).pods.known[0]
