@@ -14,7 +14,7 @@ from kubefolio.model.selection import index_pods
 def list_running_images(draft: Draft, facts: FactSet) -> tuple[RunningImage, ...]:
     """Return the images of its workloads' main containers; without workloads, those of its pods."""
     images: list[RunningImage] = []
-    for workload in sorted(draft.workloads, key=_is_idle):
+    for workload in sorted(draft.workloads, key=_rank):
         images.extend(_list_of_workload(workload, index_pods(facts).get(key_of(workload), ())))
     if images:
         return tuple(images)
@@ -24,8 +24,9 @@ def list_running_images(draft: Draft, facts: FactSet) -> tuple[RunningImage, ...
     return tuple(images)
 
 
-def _is_idle(workload: Workload) -> bool:
-    return workload.kind == "Job" or not workload.desired
+def _rank(workload: Workload) -> tuple[bool, bool]:
+    """Sort what runs first, and Jobs last: they keep the image that they once ran."""
+    return (workload.kind == "Job", not workload.desired)
 
 
 def _list_of_workload(workload: Workload, pods: Sequence[Pod]) -> Iterator[RunningImage]:

@@ -1,0 +1,98 @@
+"""Which of an application's images and labels gives its version, also during an update."""
+
+import pytest
+
+from kubefolio.model.version import NO_VERSION, Version
+from tests.model.manifests import labels
+from tests.model.running import LATER, OF_RELEASE, argo_application, judge, pod, release, workload
+
+NEXT = workload(image="acme/shop:2.0")
+UPDATING = Version("1.0", "acme/shop:1.0", coming="2.0")
+UPDATED = Version("2.0", "acme/shop:2.0")
+NOT_READY = {"conditions": []}
+
+
+def with_images(*images, **fields):
+    holder = pod(**fields)
+    holder["spec"]["containers"] = [{"name": f"c{at}", "image": image} for at, image in enumerate(images)]
+    return holder
+
+
+@pytest.mark.parametrize(
+    ("pods", "expected"),
+    [
+        ([], UPDATED),
+        ([pod()], UPDATING),
+        ([pod(status=NOT_READY)], UPDATING),
+        ([pod(image="acme/shop:2.0"), pod(name="old")], UPDATING),
+        ([pod(image="acme/shop:2.0"), pod(name="old", status=NOT_READY)], UPDATED),
+        ([pod(deletionTimestamp=LATER)], UPDATED),
+        ([pod(status={"phase": "Failed"})], UPDATED),
+        ([pod("ContainerCreating")], Version("2.0", "acme/shop:2.0", is_pending=True)),
+        ([pod(image="acme/store:1.0")], Version("1.0", "acme/store:1.0", coming="2.0")),
+        ([with_images("istio/proxyv2:1.30", "acme/shop:1.0")], UPDATING),
+        ([with_images("istio/proxyv2:1.30", "acme/store:1.0")], UPDATED),
+        ([with_images("acme/shop:1.0", "acme/shop:2.0")], UPDATED),
+    ],
+)
+def test_the_old_version_counts_while_a_pod_serves_it(pods, expected):
+    assert judge(NEXT, *pods).version_verdict.value == expected
+
+
+def running(*images, version=""):
+    marks = OF_RELEASE | labels(version=version)
+    return [workload(name=f"part{at}", image=image, labels=marks) for at, image in enumerate(images)]
+
+
+@pytest.mark.parametrize(
+    ("objects", "version"),
+    [
+        (running("acme/tool:7", "acme/shop-api:1.0"), "1.0"),
+        (running("acme/shop-plugin:7", "acme/shop:1.0"), "1.0"),
+        (running("acme/tool:7", "acme/hop:1.0"), ""),
+        (running("acme/tool:7", "acme/tool:7"), "7"),
+        (running("acme/shop:latest", "acme/shop:1.0"), "1.0"),
+        (running("acme/shop:latest", "acme/shop:edge"), "latest"),
+        (running("acme/shop:4f2a1bc"), ""),
+        (running("acme/tool:7", "acme/till:8", version="3.0"), "3.0"),
+        ([workload(name="a", image="acme/shop:0.9", spec={"replicas": 0}), workload()], "1.0"),
+        ([workload("Job", image="acme/shop:0.9"), workload("CronJob", spec={"jobTemplate": workload()})], "1.0"),
+        ([workload("Job", image="acme/shop:0.9"), workload("Rollout")], "1.0"),
+    ],
+)
+def test_the_image_that_is_named_after_it_gives_the_version(objects, version):
+    assert judge(release(), *objects).version == version
+
+
+def test_labels_and_the_chart_are_ahead_of_pods_that_were_not_replaced():
+    chart = release(status={"history": [{"status": "deployed", "appVersion": "2.0"}]})
+    updated = workload(image="acme/shop:bbbbbbb", labels=OF_RELEASE | labels(version="2.0"))
+    assert judge(chart, updated, pod(image="acme/shop:aaaaaaa")).version_verdict == NO_VERSION
+
+
+@pytest.mark.parametrize(("label", "kind"), [("2.0", "Deployment"), ("", "HelmRelease")])
+def test_a_version_without_a_tag_has_what_names_it_as_evidence(label, kind):
+    chart = release(status={"history": [{"status": "deployed", "appVersion": "2.0"}]})
+    verdict = judge(chart, *running("acme/shop:main", version=label)).version_verdict
+    assert (verdict.value.number, [each.kind for each in verdict.evidence]) == ("2.0", [kind])
+
+
+def test_without_workloads_a_ready_pod_gives_the_version():
+    waiting = pod("ContainerCreating", name="a", owner="", image="acme/shop:2.0", labels=OF_RELEASE)
+    assert judge(release(), waiting, pod(owner="", labels=OF_RELEASE)).version == "1.0"
+    assert judge(release(), waiting).version_verdict.value.is_pending
+
+
+def test_images_include_those_of_an_operators_pods_unless_they_have_finished():
+    cache = pod(name="cache", owner="Cache/fast", image="redis:8", labels=OF_RELEASE)
+    ended = pod(name="ended", owner="Cache/fast", image="redis:7", labels=OF_RELEASE, status={"phase": "Failed"})
+    application = judge(release(), workload(), pod(image="mirror.example/acme/shop:1.0"), cache, ended)
+    assert application.images == ("acme/shop:1.0", "redis:8")
+
+
+@pytest.mark.parametrize(("last", "versions"), [(["1.4.2", "2.0.1"], ["1.4.2", "2.0.1"]), (["1.4.2"], ["1.x", "1.x"])])
+def test_each_chart_has_its_version_of_the_last_deployment(last, versions):
+    sources = [{"chart": name, "targetRevision": "1.x"} for name in ("shop", "till")]
+    history = [{"id": 1, "revisions": ["1.0.0", "1.0.0"]}, {"id": 2, "revisions": last}]
+    application = judge(argo_application(sources=sources, status={"history": history}))
+    assert [chart.version for chart in application.charts] == versions
