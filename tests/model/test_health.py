@@ -30,6 +30,7 @@ from tests.scenarios import SITE, without
 DOWN = workload(ready=0)
 CRASHING = pod("CrashLoopBackOff")
 FAILED = conditions("Failed", "True")
+SUCCEEDED = {"phase": "Succeeded", "conditions": []}
 EVICTED = pod(name="shop-2", status={"phase": "Failed", "reason": "Evicted", "conditions": []})
 INIT_CRASH = {
     "initContainerStatuses": [
@@ -44,6 +45,7 @@ STUCK = [
     pod(),
     pod("ImagePullBackOff", name="shop-2", image="acme/shop:2.0"),
 ]
+TRACKED = {"argocd.argoproj.io/tracking-id": "shop:batch/CronJob:shop/shop"}
 CASES = {
     "Flux is ready, the pod isn't": ("crashing", [release(), DOWN, CRASHING]),
     "Argo CD is out of date": ("crashing", [argo_application(), DOWN, CRASHING]),
@@ -84,6 +86,25 @@ CASES = {
     "an unknown operator's pod": ("crashing", [release(), workload(), pod("CrashLoopBackOff", owner="Cache/fast")]),
     "a bare pod of the release": ("crashing", [release(), pod("CrashLoopBackOff", owner="", labels=OF_RELEASE)]),
     "a bare pod behind a Service": ("healthy", [service("shop/shop"), pod(owner="", labels={"app": "shop"})]),
+    "a finished bare pod": ("run-failed", [release(), pod(owner="", labels=OF_RELEASE, status={"phase": "Failed"})]),
+    "a finished pod beside a workload": (
+        "healthy",
+        [release(), workload(), pod(owner="", labels=OF_RELEASE, status={"phase": "Failed"})],
+    ),
+    "another Job": (
+        "run-failed",
+        [
+            release(),
+            workload("Job", "migrate-41", status=FAILED),
+            workload("Job", "seed-42", status={"succeeded": 1}, creationTimestamp=LATER),
+        ],
+    ),
+    "only Argo CD knows": ("healthy", [argo_application()]),
+    "Argo CD is healthy, a CronJob waits": (
+        "scheduled",
+        [argo_application(), workload("CronJob", annotations=TRACKED)],
+    ),
+    "new, without pods yet": ("starting", [workload(ready=0, creationTimestamp=JUST_NOW)]),
     "a pod for debugging": ("healthy", [workload(), pod("CrashLoopBackOff", owner="")]),
 }
 
@@ -200,3 +221,31 @@ def test_private_values_in_the_evidence_stay_private():
     published = encode_snapshot(edition).decode() + "".join(file.content for file in render(edition, SITE))
     assert "is down" in published
     assert [value for value in ("quokka", "10.9.8.7", "attic") if value in published] == []
+
+
+def test_a_run_counts_only_for_its_own_cron_job():
+    verdict = judge(release(), workload("CronJob"), FAILED_RUN, workload("CronJob", "other")).health_verdict
+    assert verdict.evidence == (Reference("CronJob", "shop", "shop"),)
+    assert len(verdict.value.parts) == 2
+
+
+@pytest.mark.parametrize(
+    ("forbidden", "objects", "health"),
+    [
+        (["stateful_sets"], [workload(), pod()], "Healthy"),
+        (["stateful_sets"], [workload(), pod(owner="StatefulSet/db", status={"conditions": []})], "Degraded"),
+        (["stateful_sets"], [workload(), pod(owner="Job/seed", status=SUCCEEDED)], "Healthy"),
+        (["stateful_sets"], [workload(), pod("CrashLoopBackOff", owner="")], "Unknown"),
+        (["stateful_sets", "pods"], [workload()], "Unknown"),
+        (["stateful_sets", "pods"], [DOWN], "Degraded"),
+    ],
+)
+def test_pods_stand_in_for_unread_workloads_and_a_failure_needs_no_complete_look(forbidden, objects, health):
+    (application,) = applications(without(read_objects([release(), *objects]), *forbidden))
+    assert application.health == health
+
+
+@pytest.mark.parametrize("forbidden", ["pods", "deployments"])
+def test_nothing_is_said_to_run_only_after_a_complete_look(forbidden):
+    facts = without(read_objects([release("Unknown", suspend=True)]), forbidden)
+    assert applications(facts)[0].health_verdict.reason.cause == "forbidden"

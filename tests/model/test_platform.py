@@ -130,3 +130,36 @@ def test_network_policies_need_a_cni_that_enforces_them(
     objects: list[dict[str, Any]], *, enforces: bool | None
 ) -> None:
     assert platform(read_objects(objects)).enforces_policies is enforces
+
+
+def agent(image: str, place: str = "tools/agent", ready: int = 1, **spec: Any) -> dict[str, Any]:
+    containers = [{"image": image, "securityContext": spec.pop("context", None)}, {"image": "metallb/speaker:v0.15"}]
+    template = {"metadata": {"labels": spec.pop("labels", {})}, "spec": {"containers": containers, **spec}}
+    return thing("apps/v1", "DaemonSet", place, {"template": template}, status={"numberReady": ready})
+
+
+@pytest.mark.parametrize(
+    ("beside", "enforces"),
+    [
+        (agent("acme/agent:1"), False),
+        (agent("acme/agent:1", hostNetwork=True), None),
+        (agent("acme/agent:1", context={"privileged": True}), None),
+        (agent("acme/agent:1", "kube-system/agent"), None),
+        (agent("python:3", hostNetwork=True), None),
+        (agent("nginx:1", hostNetwork=True), None),
+        (agent("prometheus/node-exporter:v1", hostNetwork=True), False),
+        (agent("quay.io/cilium/cilium:v1.18.0", ready=0), False),
+        (agent("acme/agent:1", labels={"k8s-app": "canal"}), True),
+        (agent("acme/agent@sha256:0a", "openshift-sdn/sdn"), True),
+    ],
+)
+def test_an_unknown_agent_that_reaches_the_node_may_enforce_policies(
+    beside: dict[str, Any], *, enforces: bool | None
+) -> None:
+    assert platform(read_objects([AZURE, beside])).enforces_policies is enforces
+
+
+def test_flannel_without_a_pod_may_be_that_of_k3s_which_enforces_policies() -> None:
+    marked = thing("v1", "Node", "/pi", annotations={"flannel.alpha.coreos.com/backend-type": "vxlan"})
+    assert platform(read_objects([marked])).enforces_policies is None
+    assert platform(read_objects([marked, daemon("flannel", "flannel/flannel:v0.27.4")])).enforces_policies is False

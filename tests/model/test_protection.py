@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, NotReadError, attempt
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
@@ -15,6 +16,7 @@ from kubefolio.facts.security import CiliumPolicy, CiliumRule, PeerAuthenticatio
 from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.facts.workloads import DisruptionBudget, Workload
 from kubefolio.model.protection import UNDECIDED, Encryption, Isolation, Protection
+from tests.model.manifests import thing
 from tests.scenarios import scenario, without
 from tests.scenarios.objects import U, found, owned_by, pod, workload
 
@@ -274,3 +276,44 @@ def test_budget_without_a_selector_protects_nobody() -> None:
     every = DisruptionBudget(U("shop"), U("b"), ())
     seen = Protection(with_(disruption_budgets=found(none, every))).budgets(WEB)
     assert [one.name for one in seen] == ["b"]
+
+
+def test_only_a_workloads_own_service_account_keeps_its_token_away() -> None:
+    accounts = found(ServiceAccount(U("shop"), U("default"), None), ServiceAccount(U("shop"), U("web"), False))
+    protection = Protection(with_(service_accounts=accounts))
+    assert protection.mounts_token(WEB)
+    assert not protection.mounts_token(msgspec.structs.replace(WEB, service_account=U("web")))
+
+
+def test_a_limit_range_has_defaults_for_requests_and_for_limits() -> None:
+    limits = [{"type": "Container", "defaultRequest": {"cpu": "1", "memory": "1Gi"}, "default": {"memory": "1Gi"}}]
+    protection = Protection(read_objects([thing("v1", "LimitRange", "shop/usual", {"limits": limits})]))
+    assert protection.defaults("shop", "requests") == {"cpu", "memory"}
+    assert protection.defaults("shop", "limits") == {"memory"}
+
+
+def monitor(kind: str, namespace: str = "shop", app: str = "web", **namespaces: Any) -> dict[str, Any]:
+    spec = {"selector": {"matchLabels": {"app": app}}, "namespaceSelector": namespaces}
+    return thing("monitoring.coreos.com/v1", kind, f"{namespace}/{app}", spec)
+
+
+@pytest.mark.parametrize("kind", ["PodMonitor", "ServiceMonitor"])
+@pytest.mark.parametrize(
+    ("fields", "is_scraped"),
+    [
+        ({}, True),
+        ({"app": "db"}, False),
+        ({"namespace": "metrics"}, False),
+        ({"namespace": "metrics", "any": True}, True),
+        ({"namespace": "metrics", "matchNames": ["shop"]}, True),
+    ],
+    ids=str,
+)
+def test_a_monitor_looks_in_its_own_namespace_unless_it_names_others(
+    kind: str, fields: dict[str, Any], *, is_scraped: bool
+) -> None:
+    services = [
+        thing("v1", "Service", f"shop/{app}", {"selector": {"app": app}}, labels={"app": app}) for app in ("web", "db")
+    ]
+    others = [monitor(each, app="other") for each in ("PodMonitor", "ServiceMonitor")]
+    assert Protection(read_objects([*services, *others, monitor(kind, **fields)])).is_scraped(WEB) is is_scraped
