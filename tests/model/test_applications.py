@@ -12,6 +12,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.software import Software
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import Application, applications
 from tests.model.manifests import deployment, labels, read_world, service, thing
@@ -313,3 +314,27 @@ def test_a_stranger_with_a_service_is_no_part_of_the_release_beside_it(namespace
 def test_one_tool_is_no_part_of_another_whose_namespace_it_uses() -> None:
     seen = find(*(make(f"kafka/{name}") for name in ("kafka", "prometheus") for make in (deployment, service)))
     assert list(seen) == ["kafka", "prometheus"]
+
+
+@pytest.mark.parametrize(("others", "software"), [(3, "immich"), (2, None)])
+def test_a_first_word_that_four_names_share_is_the_owners_prefix(others: int, software: str | None) -> None:
+    names = ["acme-immich", *(f"acme-tool{number}" for number in range(others))]
+    seen = find(*(deployment(f"{name}/main") for name in names))
+    assert getattr(seen["acme-immich"].software, "id", None) == software
+
+
+def test_an_icon_is_found_by_the_software_else_by_the_name() -> None:
+    software = (Software("wiki", name="Our wiki", icon="bookstack"), Software("shop", name="Our shop"))
+    facts = read_objects(deployment(f"{name}/main") for name in ("shop", "till", "wiki"))
+    products = [one.product for one in applications(msgspec.structs.replace(facts, software=software))]
+    assert products == ["Our shop", "till", "bookstack"]
+
+
+def test_an_application_without_a_team_has_that_of_its_namespace() -> None:
+    namespace = thing("v1", "Namespace", "/shop", labels={"team": "sales"})
+    assert find(namespace, deployment("shop/shop"))["shop"].team == "sales"
+    assert find(namespace, deployment("shop/shop", labels={"team": "web"}))["shop"].team == "web"
+
+
+def test_a_key_has_the_deployer_and_the_namespace() -> None:
+    assert find(deployment("shop/web", annotations=HELM))["shop"].key == ("Helm", "shop", "shop")

@@ -157,3 +157,9 @@ def test_an_early_barman_plugin_shows_its_backup():
 def test_an_invalid_database_backup_is_a_failure():
     facts = read_objects(volume() + database_backup("plugin", "invalid backup definition"))
     assert Storage(facts).backups.failure_of(facts.volume_claims.known[0]).ended_at.day == 20
+
+
+def test_a_statement_is_about_the_claims_that_it_names_today():
+    before = state_backups(read_objects(volume()), StatedBackups(backed_up=("shop",), off_cluster=("shop",)))
+    (claim,) = state_backups(before, StatedBackups(backed_up=("media",), off_cluster=("media",))).volume_claims.known
+    assert (claim.stated_backup, claim.stated_off_cluster) == (False, False)

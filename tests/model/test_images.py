@@ -2,9 +2,13 @@
 
 import pytest
 
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.model.applications import applications
 from kubefolio.model.version import NO_VERSION, Version
 from tests.model.manifests import labels
 from tests.model.running import LATER, OF_RELEASE, argo_application, judge, pod, release, workload
+from tests.scenarios.objects import found
 
 NEXT = workload(image="acme/shop:2.0")
 UPDATING = Version("1.0", "acme/shop:1.0", coming="2.0")
@@ -96,3 +100,31 @@ def test_each_chart_has_its_version_of_the_last_deployment(last, versions):
     history = [{"id": 1, "revisions": ["1.0.0", "1.0.0"]}, {"id": 2, "revisions": last}]
     application = judge(argo_application(sources=sources, status={"history": history}))
     assert [chart.version for chart in application.charts] == versions
+
+
+@pytest.mark.parametrize(
+    ("name", "tag", "images", "version"),
+    [
+        ("shop", "2.0", ["acme/shop:1.0"], "2.0"),
+        ("shop", "4f2a1bc", ["acme/shop:1.0"], "1.0"),
+        ("shop", "", ["acme/shop:4f2a1bc"], ""),
+        ("shop", "", ["acme/till:1.0", "acme/books:1.0"], "1.0"),
+        ("shop", "", ["acme/till:1.0", "acme/books:2.0"], ""),
+        ("shop", "", ["acme/till:1.0", "python:3.13"], "1.0"),
+        ("nginx", "", ["nginx:1.29"], "1.29"),
+        ("jellyfin", "", ["jellyfin/jellyfin:10.11.0", "acme/tool:2.0"], "10.11.0"),
+    ],
+)
+def test_in_git_the_main_images_must_agree(name, tag, images, version):
+    usual = {"namespace": "shop", "engine": "flux", "kind": "HelmRelease"}
+    declared = DeclaredApplication(name=name, main_tag=tag, main_images=tuple(images), **usual)
+    assert applications(FactSet(declared_applications=found(declared)))[0].version == version
+
+
+def test_a_version_runs_as_soon_as_one_of_its_workloads_has_started():
+    waiting = [workload(name="worker"), pod("ContainerCreating", name="worker-1", owner="ReplicaSet/worker-5d8")]
+    assert judge(release(), workload(), pod(), *waiting).version == "1.0"
+
+
+def test_without_workloads_the_controller_names_the_images():
+    assert judge(argo_application(status={"summary": {"images": ["acme/shop:1.0"]}})).version == "1.0"

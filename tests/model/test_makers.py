@@ -140,6 +140,12 @@ def test_label_of_flux_does_not_vouch_for_what_its_inventory_lacks(ready, verdic
     assert judge(unit, deployment("shop/web", labels=marks), deployment("shop/web-copy", labels=marks)) == verdict
 
 
+def test_workload_in_the_inventory_of_flux_is_managed():
+    status = {"inventory": {"entries": [{"id": "shop_web_apps_Deployment"}]}, **conditions("Ready", "True")}
+    unit = thing("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "flux-system/shop", status=status)
+    assert judge(unit, deployment("shop/web")) == "not counted"
+
+
 def test_operators_work_belongs_to_the_one_in_its_own_namespace():
     other = synced("aardvark", [deployment("aardvark/backup", "velero/velero:v1.18.1")])
     failed = velero()
@@ -180,3 +186,25 @@ def test_upstreams_charts_are_all_gitops_until_something_is_applied_by_hand():
     share = measure_all(read_objects(objects))["gitops.share"]
     assert (share.value, share.bounds) == (1, None)
     assert measure_all(read_objects([*objects, deployment("longhorn-system/debug")]))["gitops.share"].value < 1
+
+
+@pytest.mark.parametrize(
+    ("in_git", "verdict"),
+    [
+        (thing("example.com/v1", "Gadget", "sandbox/other"), "not counted"),
+        (thing("example.com/v1", "Kafka", "/web"), "not counted"),
+        (thing("v1", "ConfigMap", "sandbox/other"), "not known"),
+        (thing("rbac.authorization.k8s.io/v1", "Role", "sandbox/other"), "not known"),
+    ],
+)
+def test_git_may_be_behind_an_operators_work_if_it_has_the_owner_or_a_custom_resource_beside_it(in_git, verdict):
+    assert judge(*synced("more", [in_git]), deployment("sandbox/web", ownerReferences=owned_by("Kafka/web"))) == verdict
+
+
+def test_what_kubernetes_or_a_helm_chart_in_git_creates_is_not_orphaned():
+    in_git = [thing("apps/v1", "StatefulSet", "shop/db"), thing("helm.cattle.io/v1", "HelmChart", "kube-system/web")]
+    claims = [thing("v1", "PersistentVolumeClaim", f"shop/{name}") for name in ("data-db-0", "data-db-old", "db-0")]
+    services = [service("default/kubernetes"), thing("v1", "Service", "shop/web", annotations=OF_HELM)]
+    budget = thing("policy/v1", "PodDisruptionBudget", "shop/budget")
+    orphans = list_orphans(read_objects([*synced("shop", in_git), *claims, *services, budget]))
+    assert {orphan.name for orphan in orphans} == {"data-db-old", "db-0", "budget"}

@@ -3,8 +3,10 @@
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.base import Missing, attempt
 from kubefolio.model.protection import Protection
 from tests.model.manifests import deployment, thing
+from tests.model.upstream import AMBIENT, pod, pod_spec, policy, shop
 
 EVERY_NAMESPACE = {"matchExpressions": [{"key": "k8s:io.kubernetes.pod.namespace", "operator": "Exists"}]}
 ALL = {"fromEntities": ["all"]}
@@ -62,3 +64,34 @@ def test_istio_picks_the_mode(policies, mode):
     namespace = thing("v1", "Namespace", "/shop", labels={"istio-injection": "enabled"})
     facts = read_objects([namespace, deployment("shop/shop"), *policies])
     assert Protection(facts).encryption(facts.deployments.known[0]).mode == mode
+
+
+MESH_PORT = {"ports": [{"port": 15008}]}
+IN_MESH = pod("media/wiki", "", pod_spec("acme/wiki:1"), annotations=AMBIENT)
+OUTSIDE_MESH = pod("shop/shop-2", "ReplicaSet/shop-5d8f7c9b6d", pod_spec("example.com/shop:1.0"))
+OF_BLUE_TEAM = {"matchLabels": {"io.cilium.k8s.namespace.labels.team": "blue"}}
+MAY_OPEN_MESH = cilium(ALL | {"toPorts": [{"ports": [{"port": "15008"}]}]}, namespace="")
+MAY_OPEN_MESH["spec"]["endpointSelector"] = OF_BLUE_TEAM
+
+
+@pytest.mark.parametrize(
+    ("objects", "expected"),
+    [
+        ([*shop(AMBIENT), OUTSIDE_MESH, policy(MESH_PORT)], "open to the mesh"),
+        ([*shop(AMBIENT), policy({"ports": [{"port": 80}]})], "closed"),
+        ([*shop(), policy(MESH_PORT)], "closed"),
+        ([*shop(), IN_MESH, policy(MESH_PORT)], "closed"),
+        ([*shop(AMBIENT), policy(), MAY_OPEN_MESH], "not known"),
+        ([*shop(AMBIENT), policy()], "closed"),
+    ],
+)
+def test_the_port_of_the_ambient_mesh_only_opens_pods_in_that_mesh(objects, expected):
+    facts = read_objects(objects)
+    isolation = attempt(lambda: Protection(facts).isolation(facts.deployments.known[0], "Ingress"))
+    if isinstance(isolation, Missing):
+        assert expected == "not known"
+    else:
+        assert (isolation.is_closed, isolation.is_open_to_mesh) == (
+            expected == "closed",
+            expected == "open to the mesh",
+        )

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import msgspec
 
-from kubefolio.model.stack import LAYERS, recognise_stack
+from kubefolio.model.stack import LAYERS, list_unread, recognise_stack
 from tests.model.manifests import read_world
-from tests.scenarios import scenario
+from tests.scenarios import scenario, without
 from tests.scenarios.objects import crd, found, workload
 
 
@@ -32,3 +32,8 @@ def test_stack_of_a_managed_cluster_names_its_distribution() -> None:
 
 def test_without_facts_no_software_is_detected() -> None:
     assert recognise_stack(scenario("missing")) == ()
+
+
+def test_a_kind_that_is_not_installed_is_not_unread() -> None:
+    facts = without(without(scenario("empty"), "rollouts", cause="absent"), "nodes")
+    assert list_unread(facts) == ("nodes: the test took it away",)

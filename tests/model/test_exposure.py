@@ -1,0 +1,41 @@
+"""Which ways count for an application, and when a look is complete enough for its zone."""
+
+import pytest
+
+from benchmarks.facts import read_objects
+from kubefolio.model.applications import applications
+from kubefolio.model.exposure import ELSEWHERE
+from kubefolio.model.verdict import NotKnown
+from tests.model.manifests import deployment, service
+from tests.model.running import argo_application, judge
+from tests.scenarios import without
+
+
+def balanced(name, address):
+    status = {"loadBalancer": {"ingress": [{"ip": address}]}}
+    return service(f"shop/{name}", "shop", type="LoadBalancer") | {"status": status}
+
+
+SHOP = deployment("shop/shop")
+OUTSIDE = balanced("outside", "34.78.101.7")
+AT_HOME = balanced("home", "192.168.1.5")
+
+
+def test_only_the_widest_ways_are_the_evidence():
+    verdict = judge(SHOP, AT_HOME, OUTSIDE).exposure
+    assert (verdict.value, [each.name for each in verdict.evidence]) == ("internet", ["outside"])
+
+
+@pytest.mark.parametrize(("door", "zone"), [(OUTSIDE, "internet"), (AT_HOME, "unknown")])
+def test_anything_less_than_the_internet_needs_a_complete_look(door, zone):
+    assert applications(without(read_objects([SHOP, door]), "ingresses"))[0].zone == zone
+
+
+def test_what_runs_in_another_cluster_has_no_zone():
+    assert judge(argo_application(destination={"name": "edge"})).exposure == NotKnown(ELSEWHERE)
+
+
+def test_a_service_inside_the_cluster_is_no_address():
+    inside, reachable = judge(SHOP, service("shop/shop")), judge(SHOP, service("shop/shop"), AT_HOME)
+    assert (inside.has_address, reachable.has_address) == (False, True)
+    assert [each.name for each in reachable.exposed] == ["home"]
