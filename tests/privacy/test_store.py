@@ -88,3 +88,22 @@ def test_key_in_a_published_folder_is_refused(name: str, path: str, tmp_path: Pa
     settings = AliasSettings(**{name: str(tmp_path / path)})
     with pytest.raises(SettingsError, match=rf"aliases\.{name}: .* which is published. Choose another path"):
         refuse_published(settings, (tmp_path / "site", tmp_path / "docs"))
+
+
+def test_a_key_of_sixteen_characters_is_enough(monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", "0123456789abcdef")
+    assert key_of(AliasSettings()) == (b"0123456789abcdef", [])
+
+
+def test_the_key_is_in_a_private_folder_of_the_home(tmp_path, monkeypatch):
+    monkeypatch.delenv("XDG_DATA_HOME")
+    monkeypatch.setenv("HOME", str(tmp_path))
+    key, _ = key_of(AliasSettings())
+    assert (tmp_path / ".local/share/kubefolio/alias-key").read_bytes().strip() == key
+    assert mode(tmp_path / ".local/share/kubefolio") == 0o700
+
+
+def test_the_table_is_sorted_and_readable(tmp_path):
+    path = tmp_path / "a" / "b" / "aliases.json"
+    write_table({"node-b": "josé", "host-a": "nas.lan"}, path)
+    assert path.read_text("utf-8") == '{\n  "host-a": "nas.lan",\n  "node-b": "josé"\n}\n'

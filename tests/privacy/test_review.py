@@ -1,0 +1,125 @@
+"""What `review` asks, and what its answers become in `public.yml`."""
+
+import pytest
+from msgspec.structs import asdict, replace
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
+from kubefolio.privacy.names import in_repository
+from kubefolio.privacy.review import list_groups, make_decisions
+from tests.model.manifests import deployment, thing
+from tests.model.reach import HOME, PUBLIC, cluster, ingress
+from tests.privacy import redactor
+from tests.scenarios.objects import found
+
+ALIAS_OF = redactor().names.alias_of
+FACTS = cluster(
+    *(thing("v1", "Namespace", f"/{name}") for name in ("zorg", "zorg-labs", "immich", "grafana")),
+    thing("v1", "Node", "/two"),
+    deployment("zorg/zorg", "hub.quux.dev/zorg/wibble:1"),
+    ingress(address=PUBLIC, hosts={"www.zorg.dev": "shop"}),
+    ingress("lan", HOME, place="shop/lan", hosts={"nas.zorg.dev": "shop", "a.b.wob.dev": "shop"}),
+)
+
+
+def review(answers=(), **before):
+    """Return the decisions after these answers, and the suggestions for all other names."""
+    names = redactor(FACTS, **before).names
+    groups = list_groups(names, [FACTS])
+    for group in groups:
+        for name in group.answers.keys() & dict(answers):
+            group.decide(answers[name], [name])
+    return make_decisions(groups, names)
+
+
+def test_a_domain_is_suggested_if_the_internet_reaches_it_and_comes_first():
+    groups = list_groups(redactor(FACTS).names, [FACTS])
+    assert [(group.title, group.answers) for group in groups if group.kind == "domains"] == [
+        ("*.zorg.dev", {"nas.zorg.dev": "publish", "www.zorg.dev": "publish"}),
+        ("*.b.wob.dev", {"a.b.wob.dev": "alias"}),
+        ("*.quux.dev", {"hub.quux.dev": "alias"}),
+    ]
+    own, software = groups[:2]
+    assert {"immich", "grafana"} <= software.answers.keys()
+    assert "zorg" in own.answers.keys() - software.answers.keys()
+
+
+@pytest.mark.parametrize(
+    ("host", "titles"),
+    [
+        ("zorg.dev", ["*.zorg.dev"]),
+        ("*.lab.zorg.dev", ["*.lab.zorg.dev"]),
+        ("zorg.co.uk", ["*.zorg.co.uk"]),
+        ("zorg.duckdns.org", ["*.zorg.duckdns.org"]),
+        ("github.com", []),
+        ("192.168.7.7", []),
+        ("nas", []),
+    ],
+)
+def test_nobody_is_asked_about_a_domain_that_is_not_their_own(host, titles):
+    groups = list_groups(redactor(cluster(ingress(hosts={host: "shop"}))).names)
+    assert [group.title for group in groups if group.kind == "domains"] == titles
+
+
+@pytest.mark.parametrize(
+    ("answers", "before", "published"),
+    [
+        ({}, (), ("zorg.dev",)),
+        ({"nas.zorg.dev": "alias"}, (), ("www.zorg.dev",)),
+        ({"nas.zorg.dev": "alias"}, ("zorg.dev", "gone.dev"), ("gone.dev", "www.zorg.dev")),
+    ],
+)
+def test_a_domain_is_published_only_if_all_its_hosts_are(answers, before, published):
+    assert review(answers, domains=Choice(before)).domains == Choice(published, others="alias")
+
+
+@pytest.mark.parametrize(
+    ("answers", "before", "published"),
+    [
+        ({"zorg": "publish"}, ("gone",), ("gone", "zorg")),
+        ({}, ("zorg*",), ("zorg*",)),
+        ({"zorg-labs": "hide"}, ("zorg*", "gone*"), ("gone*", "zorg")),
+        ({"zorg": "alias"}, ("zorg",), ()),
+        ({"hub.quux.dev/zorg/wibble": "publish"}, (), ("*/zorg/wibble",)),
+        ({"hub.quux.dev/zorg/wibble": "publish", "hub.quux.dev": "publish"}, (), ("hub.quux.dev/zorg/wibble",)),
+    ],
+)
+def test_a_pattern_stays_until_it_would_publish_a_refused_name(answers, before, published):
+    assert review(answers, names=Choice(before)).names.publish == published
+
+
+def test_a_private_name_that_is_gone_stays_private():
+    before = Choice(alias=(ALIAS_OF("gone"), ALIAS_OF("zorg")))
+    after = review({"zorg": "hide"}, names=before).names
+    assert (after.alias, after.hide) == ((ALIAS_OF("gone"),), (ALIAS_OF("zorg"),))
+
+
+@pytest.mark.parametrize(
+    ("answers", "nodes", "published"),
+    [({}, "alias", ()), ({"one": "publish"}, "alias", ("one",)), ({"one": "publish", "two": "publish"}, "publish", ())],
+)
+def test_one_answer_for_all_of_a_kind_is_written_once(answers, nodes, published):
+    decisions = review(answers, commits="publish")
+    assert (decisions.nodes, decisions.names.publish, decisions.commits) == (nodes, published, "publish")
+
+
+def test_one_piece_of_public_software_can_be_kept_private():
+    decisions = review({"immich": "alias"})
+    assert (decisions.software, decisions.names.alias) == ("publish", (ALIAS_OF("immich"),))
+    assert review(**asdict(decisions)) == decisions
+
+
+def test_the_file_of_decisions_is_for_people_to_read(tmp_path):
+    decisions = Decisions(text=("josé@zorg.dev",))
+    write_decisions(decisions, tmp_path)
+    assert read_decisions(tmp_path) == decisions
+    assert "josé" in (tmp_path / "public.yml").read_text("utf-8")
+    assert (tmp_path / "public.yml").stat().st_mode & 0o777 == 0o644
+
+
+def test_a_public_repository_publishes_only_its_own_names():
+    declared = DeclaredApplication(name="wob", namespace="apps", engine="argocd", kind="Application")
+    names = in_repository([replace(FACTS, declared_applications=found(declared, source="gitops")), FactSet()])
+    assert "wob" in names
+    assert "zorg" not in names
