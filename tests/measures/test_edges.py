@@ -1,9 +1,12 @@
 """Numbers at the edges: of a format, of a window, and of the hour after a deployment."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 import pytest
+from msgspec.structs import replace
 
+from kubefolio.facts.base import Missing
+from kubefolio.facts.repository import ApplicationHistory, Commit, History
 from kubefolio.measures.availability import OBJECTIVES, Day, Outage, Window
 from kubefolio.measures.availability.periods import merge_outages
 from kubefolio.measures.availability.wording import describe_coverage, describe_observed, qualify, qualify_budget
@@ -12,6 +15,7 @@ from kubefolio.measures.delivery import MEASURES
 from kubefolio.measures.fleet import SUMS, measure_fleet
 from tests.measures.test_delivery import at, deployed
 from tests.scenarios.moments import NOW
+from tests.scenarios.objects import found
 
 MONTH = 30 * 1440
 
@@ -116,3 +120,20 @@ def test_an_outage_at_ten_past_three_follows_the_deployments_of_that_hour(time, 
 def test_deployments_count_for_thirty_days():
     oldest = deployed().observed_at - timedelta(days=30)
     assert measure("deployments", oldest, oldest + timedelta(seconds=1)) == 1
+
+
+@pytest.mark.parametrize(
+    ("deployments", "commit", "minutes"),
+    [
+        (["10-01", "11-10"], "11-10", 0),
+        (["11-08", "11-10"], "11-09", 1440),
+        (["11-08", "11-10"], "11-08", None),  # Argo CD may have forgotten an earlier deployment
+        (["10-01", "10-03", "11-10"], "10-02", None),
+    ],
+)
+def test_lead_time_runs_from_a_commit_to_its_first_deployment_in_the_window(deployments, commit, minutes):
+    *times, committed_at = (datetime.fromisoformat(f"2026-{day}T00:00Z") for day in (*deployments, commit))
+    history = ApplicationHistory("shop", "argocd", "Application", None, (Commit("", committed_at, ""),))
+    facts = replace(deployed(*times), history=found(History((history,))))
+    value = take(next(one for one in MEASURES if one.id == "delivery.lead_time"), facts).value
+    assert (None if isinstance(value, Missing) else value) == minutes

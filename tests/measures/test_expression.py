@@ -13,6 +13,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.measures import load_catalogue, measure_all
 from kubefolio.measures.base import Unit, Value
 from kubefolio.measures.expression import build_compute, parse_expression
+from tests.privacy import public
+from tests.privacy.test_names import namespaces
 from tests.scenarios import scenario, without
 from tests.scenarios.objects import found, node, workload
 
@@ -164,3 +166,12 @@ def test_mistake_in_the_file_has_its_line(tmp_path: Path, old: str, new: str, li
 def test_workloads_are_counted() -> None:
     facts = msgspec.structs.replace(scenario("healthy"), deployments=found(workload("Deployment", "a", "b", desired=5)))
     assert value_of("sum(deployments[].desired)", facts=facts) == 5
+
+
+@pytest.mark.parametrize(
+    ("condition", "count"),
+    [("name == 'monitoring'", 1), ("'zorg' == name", None), ("phase == 'Gone'", 0), ("name == `7`", 0)],
+)
+def test_a_name_that_may_be_behind_an_alias_is_not_counted_as_absent(condition, count):
+    value = value_of(f"length(namespaces[?{condition}])", facts=public(namespaces("zorg", "monitoring")))
+    assert (None if isinstance(value, Missing) else value) == count

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
 from kubefolio.facts.network import Backend, Gateway, GatewayListener, Monitor, NetworkPolicy, Route, Service
@@ -287,3 +288,40 @@ def test_unread_resources_never_make_a_failed_check_pass() -> None:
             for field, _ in readings(facts):
                 if field not in (*APPLICATION_FIELDS, *WORKLOAD_FIELDS):
                     assert judge(rule.id, without(facts, field)).outcome != "pass", (rule.id, field)
+
+
+PLAIN, SECURE, DETACHED = Way("network", "gateway", tls=False), Way("network", "gateway", tls=True), Way("inside")
+
+
+@pytest.mark.parametrize(
+    ("changes", "outcome"),
+    [
+        ({"ways": (PLAIN, SECURE, DETACHED)}, "pass"),
+        ({"ways": (PLAIN, DETACHED)}, "fail"),
+        ({"ways": (DETACHED,)}, "none"),
+        ({"ways": (PLAIN,), "backends": ()}, "none"),
+        ({"ways": (PLAIN,), "backends": (), "kind": "Ingress"}, "fail"),
+        ({"kind": "Ingress"}, "fail"),
+        ({"kind": "Ingress", "ways": (Way("network", "class"),)}, "unknown"),
+    ],
+)
+def test_only_a_route_that_serves_requests_needs_tls(changes, outcome):
+    route = msgspec.structs.replace(ROUTE, **changes)
+    objects = (*OBJECTS, managed(route.kind, "shop", "web"))
+    field = "ingresses" if route.kind == "Ingress" else "http_routes"
+    assert judge("route", world(objects=objects, edition="public", **{field: found(route)})).outcome == outcome
+
+
+def test_one_bad_container_fails_but_one_probe_is_enough():
+    lax = msgspec.structs.replace(container("nginx:1"), read_only_root=False, liveness_probe=False)
+    mixed = world(deployment(containers=(container("nginx:1"), lax)))
+    assert [judge(rule, mixed).outcome for rule in ("read-only-root", "probes")] == ["fail", "pass"]
+    assert judge("probes", world(deployment(containers=(lax,)))).outcome == "fail"
+
+
+@pytest.mark.parametrize(("others", "names"), [("abc", "a, b, c"), ("abcd", "a, b, c and 1 more")])
+def test_three_neighbours_are_named(others, names):
+    neighbours = [workload("Deployment", "shop", name, "nginx:1") for name in others]
+    owners = [application(name, (managed("Deployment", "shop", name, "apps"),)) for name in ("web", *others)]
+    facts = world(argocd_applications=found(*owners), deployments=found(deployment(), *neighbours))
+    assert judge("own-namespace", facts).detail == f"shop (with {names})"

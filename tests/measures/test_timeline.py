@@ -1,0 +1,116 @@
+"""Windows, days and outages from the minutes of an objective."""
+
+from datetime import timedelta
+
+import pytest
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.metrics import Point, QueryResult, Series
+from kubefolio.facts.uptime import HostUptime, Span, Uptime, minute_of
+from kubefolio.measures import CATALOGUE
+from kubefolio.measures.availability import OBJECTIVES, Objective, list_days, list_outages, read_window
+from kubefolio.measures.availability.objective import measure_hosts
+from kubefolio.measures.availability.summaries import RecordedQueries
+from kubefolio.measures.base import Measurement
+from tests.measures import test_availability as older
+from tests.scenarios.moments import NOW
+from tests.scenarios.objects import found
+
+PROBES, API = OBJECTIVES
+NOON = NOW.replace(hour=12, minute=0, second=0)
+END = minute_of(NOON)
+DAY = 1440
+
+
+def spans(*rows):
+    """Return spans from minutes before noon."""
+    return tuple(Span(END - start, END - end, share) for start, end, share in rows)
+
+
+def observed(*rows, hosts=(), **fields):
+    probed = tuple(HostUptime(host, "", spans(*own)) for host, own in dict(hosts).items())
+    uptime = Uptime(NOON, spans(*rows), hosts=probed, **fields)
+    result = QueryResult(PROBES.uptime.id, PROBES.promql, (Series((), ()),), 0, 0, (), uptime=uptime)
+    return replace(FactSet(), queries=found(result, source="prometheus"))
+
+
+def test_a_window_has_only_its_own_minutes():
+    facts = observed((40 * DAY, 30 * DAY - 432, 0), (30 * DAY - 432, 0, 1))
+    month, quarter = (read_window(facts, PROBES, days) for days in (30, 90))
+    assert (month.share, month.measured_min, month.first) == (0.99, 30 * DAY, NOON - timedelta(days=30))
+    assert (quarter.measured_min, quarter.first) == (40 * DAY, NOON - timedelta(days=40))
+
+
+@pytest.mark.parametrize("facts", [observed(), observed((40 * DAY, 30 * DAY, 1))])
+def test_a_window_without_minutes_has_no_value(facts):
+    assert isinstance(attempt(lambda: read_window(facts, PROBES, 30)), Missing)
+
+
+def test_today_ends_now_and_each_day_has_its_share():
+    *_, before, yesterday, today = list_days(observed((1440, 720, 0.5), (720, 0, 1)), PROBES)
+    assert (today.date, today.minutes, today.measured_min, today.share) == (NOON.date(), 720, 720, 1)
+    assert (yesterday.minutes, yesterday.measured_min, yesterday.share) == (DAY, 720, 0.5)
+    assert before.share is None
+
+
+def test_an_outage_names_its_hosts_and_a_gap_needs_six_minutes():
+    hosts = {"a": [(100, 95, 1), (95, 90, 0)], "b": [(100, 90, 1), (20, 10, 0)], "": [(100, 90, 0)]}
+    facts = observed((200, 150, 1), (144, 100, 1), (100, 90, 0.5), (90, 50, 1), (45, 0, 1), hosts=hosts)
+    outages = [(END - minute_of(each.start), each.down_min, each.places) for each in list_outages(facts, PROBES)]
+    assert outages == [(150, 0, ()), (100, 5, ("a",))]
+
+
+def test_an_application_is_down_while_one_of_its_hosts_is():
+    hosts = {"a": [(100, 90, 0), (90, 0, 1)], "b": [(100, 20, 1), (20, 0, 0)], "other": [(100, 0, 0)]}
+    assert measure_hosts(observed((100, 0, 1), hosts=hosts), PROBES, ["a", "b"], 30).value == 0.7
+    assert isinstance(measure_hosts(older.facts(), PROBES, ["a"], 30).value, Missing)
+
+
+@pytest.mark.parametrize(
+    ("clusters", "title"),
+    [
+        ([observed((9, 0, 1), is_public=True), FactSet()], "Public services"),
+        ([observed((9, 0, 1), is_public=True), observed((9, 0, 1))], "Monitored services"),
+    ],
+)
+def test_services_are_called_public_only_if_they_are_known_to_be(clusters, title):
+    assert [objective.title for objective in CATALOGUE.labelled_for(clusters).objectives] == [title, API.title]
+
+
+@pytest.mark.parametrize(("share", "is_met"), [(0.999, True), (0.99899, False)])
+def test_a_target_is_met_from_its_own_value_on(share, is_met):
+    objective = Objective("shop", "", "", "", 99.9 / 100)
+    assert objective.is_met(Measurement(objective.measures[0], share, ())) is is_met
+
+
+def test_a_query_says_whether_it_goes_silent_with_the_cluster():
+    objectives = (PROBES, API, Objective("shop", "", "up", ""))
+    assert [objective.uptime.watches for objective in objectives] == ["probes", "cluster", "other"]
+
+
+def test_the_queries_of_older_snapshots_are_spelt_as_they_were_recorded():
+    queries = RecordedQueries(PROBES)
+    assert queries.minutes(30).promql == "count_over_time((avg(probe_success))[2591999s:1m])"
+    assert (queries.each_day.window_s, queries.each_day.aligned) == (88 * 86400, True)
+    assert dict(queries.by_minute.days) == {"probes.days": 1, "probes.days.measured": 1435}
+
+
+@pytest.mark.parametrize(("share", "is_read"), [(0, True), (1.5, False), (-0.5, False)])
+def test_an_older_window_is_a_share_or_nothing(share, is_read):
+    window = attempt(lambda: older.window(share, DAY, NOW - timedelta(days=1)))
+    assert isinstance(window, Missing) is not is_read
+
+
+def test_an_older_outage_names_the_addresses_that_were_down_in_it():
+    queries = RecordedQueries(PROBES)
+    at = older.at
+    runs = older.minutes((at(0, 1), at(0, 59), 1), (at(1), at(1, 9), 0), (at(1, 10), NOW - timedelta(minutes=6), 1))
+    [by_minute] = older.facts((queries.by_minute, runs)).queries.known
+    down = {"first": [at(1), at(2)], "last": [at(1, 9)], "after": [at(1, 10)]}
+    series = [Series((("instance", name),), tuple(Point(time, 0) for time in times)) for name, times in down.items()]
+    failed = QueryResult(queries.failed.id, queries.failed.promql, tuple(series), 0, 0, ())
+    outage, gap = list_outages(replace(FactSet(), queries=found(by_minute, failed)), PROBES)
+    assert (outage.down_min, outage.places) == (10, ("first", "last"))
+    assert (gap.end, gap.places) == (NOW.replace(second=0) + timedelta(minutes=1), ())
