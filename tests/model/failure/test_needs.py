@@ -179,3 +179,9 @@ def test_a_tunnels_rules_belong_to_the_connector_of_their_name_or_else_their_nam
     declared = DeclaredApplication(name=name, namespace="edge", engine="argocd", kind="Application", network=network)
     facts = cluster(NODES, lost, other, served("shop", "cellar"))
     assert judge(replace(facts, declared_applications=found(declared, source="gitops")))["shop"] == outcome
+
+
+def test_what_all_affected_applications_lack_is_said_once():
+    text = read(cluster(NODES, coredns("attic", **PINNED), app("web", "cellar"), app("wiki", "cellar")))
+    assert "Each needs DNS." in text
+    assert "(needs DNS)" not in text

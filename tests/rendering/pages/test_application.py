@@ -188,3 +188,8 @@ def test_a_finished_job_has_no_pod_on_an_unknown_node() -> None:
     stopped = thing("apps/v1", "Deployment", "shop/shop", template | {"replicas": 0})
     (page,) = build_pages(World(read_objects([stopped, job]), SITE))
     assert [floor.name for floor in page.view.slice.floors] == ["No pod now"]
+
+
+def test_a_commit_in_a_tag_is_cut_to_seven_characters() -> None:
+    (page,) = build_pages(World(read_objects([deployment("shop/shop", f"example/shop:v1.2-{'ab' * 20}")]), SITE))
+    assert page.view.slice.floors[0].parts[0].note == "v1.2-abababa"

@@ -9,6 +9,7 @@ import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Change
 from kubefolio.pipeline.read import read_example
@@ -17,7 +18,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.delivery.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
-from tests.model.manifests import thing
+from tests.model.manifests import deployment, thing
 from tests.model.running import argo_application, workload
 from tests.privacy import public
 from tests.rendering.pages.rendered import pages, seen
@@ -145,3 +146,12 @@ def test_a_charts_version_is_not_taken_for_that_of_the_software() -> None:
     spec = {"sources": sources, "destination": {"name": "in-cluster", "namespace": "shop"}}
     shop = thing("argoproj.io/v1alpha1", "Application", "argocd/shop", spec, status={"history": history})
     assert "chart 41.3.0" in show(read_objects([shop]))
+
+
+def test_a_part_of_the_workloads_does_not_show_that_git_manages_all() -> None:
+    facts = read_objects([argo_application(), deployment("shop/shop")])
+    assert "Git manages all workloads" in show(facts)
+    partial = Partial(Missing("only some namespaces may be read", "forbidden"), (U("shop"),))
+    origin = msgspec.structs.replace(facts.deployments.origin, partial=partial)
+    text = show(msgspec.structs.replace(facts, deployments=Reading(facts.deployments.value, origin)))
+    assert "None was found, but there may be more workloads: only some namespaces may be read." in text

@@ -131,7 +131,7 @@ def test_unread_routes_do_not_mean_internal() -> None:
     facts = msgspec.structs.replace(large(6), http_routes=unread, services=unread, nodes=unread, volume_claims=unread)
     text = take_apart(draw(facts)).text
     assert "Who can reach them is unknown." in text
-    assert "Routes were not read" in text
+    assert "Not known: routes were not read" in text
     assert "Nodes were not read." in text
     assert "Volumes were not read." in text
     assert "None is open" not in text

@@ -17,6 +17,7 @@ from kubefolio.model.software import plain, software_catalogue
 from kubefolio.model.version import COMMIT
 from kubefolio.model.workload_health import list_nodes_down
 from kubefolio.rendering.components.condition import REASONS
+from kubefolio.rendering.pages.application.delivery import short_revision
 from kubefolio.rendering.pages.application.storage import Volume, count_nfs_mounts, describe_nfs_mounts, describe_volume
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_more, join_known
@@ -232,7 +233,7 @@ def _describe_version(world: World, placement: _Placement, version: str) -> str:
         return ""
     if not placement.workload and (software := software_catalogue(world.facts).by_name.get(plain(image.name))):
         return f"{software.name} {image.tag}".strip()
-    return image.tag.strip()
+    return image.tag and short_revision(image.tag)
 
 
 def _find_main_image(placement: _Placement, version: str) -> Image:

@@ -13,7 +13,8 @@ from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.merge import gitops_applications, seen
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
+from kubefolio.facts.merge import WORKLOAD_FIELDS, gitops_applications, seen
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
@@ -58,6 +59,8 @@ class Unmanaged:
 
     lines: list[Line]
     managed_share: str
+    gap: str = ""
+    """Why there may be more workloads than were read."""
 
 
 @dataclass(frozen=True)
@@ -162,7 +165,9 @@ def describe_unmanaged(facts: FactSet) -> Unmanaged | None:
         lines[MAX_DIFFERENCES:] = [Line(Markup(), tr("and {count} more", count=more), "")]
     managed = len(ownership.owned)
     whole = managed + len(ownership.unmanaged) + len(ownership.undecided)
-    return Unmanaged(lines, tr("{count} of {whole}", count=format_number(managed), whole=format_number(whole)))
+    share = tr("{count} of {whole}", count=format_number(managed), whole=format_number(whole))
+    gap = find_gap(*pick(facts, WORKLOAD_FIELDS), tolerate=NEWER_KINDS)
+    return Unmanaged(lines, share, tr_known(gap.missing) if gap else "")
 
 
 def _place(workload: Workload) -> str:

@@ -220,7 +220,16 @@ class _Writer:
                     explanation = tr(EXPLANATIONS[reason]) if reason in EXPLANATIONS else ""
                     yield self._name(tr(TITLES.get(reason, words)), explanation, by_reason[reason], limit)
             if users := by_need.get(outcome):
-                yield self._name(tr(words), "", users, limit)
+                yield self._name_users(tr(words), users, limit)
+
+    def _name_users(self, title: str, needs: Mapping[Application, str], limit: int) -> Cause:
+        """Return the applications that would lack something. What several all lack is said once."""
+        first, *others = needs.values()
+        if first and set(others) == {first}:
+            return self._name(
+                title, tr("Each {needs_something}.", needs_something=first), dict.fromkeys(needs, ""), limit
+            )
+        return self._name(title, "", needs, limit)
 
     def _name_need(self, application: Application, loss: Loss) -> str:
         """Return what an application would lack; empty if that's hidden."""

@@ -87,7 +87,7 @@ def _name_area(world: World, zone: Zone, place: Place | None, doors: Doors) -> s
     if place and place.name != NAMES[zone]:
         return tr_known(place.name)
     if zone == "unknown" and not doors[zone] and missing_routes(world.facts):
-        return tr("Routes were not read")
+        return tr("Not known: routes were not read")
     return name_zone(world.site, zone)
 
 
