@@ -131,3 +131,15 @@ def test_only_the_owners_email_address_may_be_published(tmp_path: Path, caplog: 
     with pytest.raises(Abort):
         build_site(write_site(tmp_path, {"index.md": "# Bob: bob@smith.dev\n"}, plugins))
     assert "email: a mailbox" in caplog.text
+
+
+def test_the_home_pages_map_has_anchors_and_a_copy_in_markdown(tmp_path: Path) -> None:
+    config = write(tmp_path, home="runs")
+    config.write_text(config.read_text("utf-8") + "validation: {anchors: warn}\nstrict: true\n", "utf-8")
+    (tmp_path / "docs/about.md").write_text("# About\n\n[Loki](index.md#app-loki)\n")
+    site = build_site(config)
+    assert ' id="app-loki"' in (site / "index.html").read_text("utf-8")
+    drawing, _, rest = (site / "index.md").read_text("utf-8").partition("## What runs here")
+    assert "(applications/loki/)" in drawing
+    assert "- Runs as: " in drawing
+    assert "[See the map](architecture/)" in rest

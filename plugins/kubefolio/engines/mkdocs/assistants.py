@@ -11,11 +11,14 @@ from mkdocs.structure.pages import Page
 from kubefolio.core.cache import Results, keep_results
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage
+from kubefolio.engines.mkdocs.home_map import split_at_map
 from kubefolio.engines.mkdocs.theme import language_of
 from kubefolio.rendering.portfolio.seo import LLMS
 
 _NEEDS_PARSER = re.compile(r'kf-prose|<pre\b|<ol class="kf-deps')
 """A note, a README, a block of code, or the steps of a rebuild."""
+_MAP = "\N{OBJECT REPLACEMENT CHARACTER}map"
+"""Stands for the map while the rest of its page is converted."""
 _ROW = re.compile(r"<tr\b.*?</tr>", re.DOTALL)
 _CELL = re.compile(r"<t[hd]\b[^>]*>(.*?)</t[hd]>", re.DOTALL)
 _TAG = re.compile(r"<[^>]*>")
@@ -77,7 +80,11 @@ def _copy_page(page: Page, results: Results) -> str:
     content = page.content or ""
     if isinstance(page, GeneratedPage) and not _NEEDS_PARSER.search(content):
         return _convert_generated(content) + "\n"
-    return results.recall(to_markdown, content)
+    before, drawing, after = split_at_map(content)
+    if not drawing:
+        return results.recall(to_markdown, content)
+    around_map = results.recall(to_markdown, f"{before}<p>{_MAP}</p>{after}")
+    return around_map.replace(_MAP, _convert_generated(drawing), 1)
 
 
 def _convert_generated(text: str) -> str:

@@ -66,7 +66,7 @@ class GeneratedPage(Page):
             _, _, main = self._sections[0]
             self.content = "\n".join((main, *notes))
             self.toc = get_toc([])
-            self.present_anchor_ids = set(_ID.findall(self.content))
+            self.present_anchor_ids = find_ids(self.content)
             return
         used: set[str] = set()
         parts = []
@@ -98,6 +98,11 @@ class GeneratedPage(Page):
 
 class ListedPage(GeneratedPage):
     """A generated page that another one lists, and the owner's navigation doesn't. There may be thousands."""
+
+
+def find_ids(text: str) -> set[str]:
+    """Return the anchors in the HTML of our own templates."""
+    return set(_ID.findall(text))
 
 
 def _find_words(text: str) -> str:

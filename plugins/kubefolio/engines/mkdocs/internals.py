@@ -9,16 +9,18 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
 from functools import partialmethod, wraps
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from jinja2 import Environment, FileSystemLoader
 from mkdocs.config.config_options import Hooks, Plugins
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort
-from mkdocs.livereload import LiveReloadServer
 from mkdocs.plugins import PluginCollection
 from mkdocs.structure.nav import Navigation, _add_previous_and_next_links, _get_by_type
 from mkdocs.structure.pages import Page
+
+if TYPE_CHECKING:
+    from mkdocs.livereload import LiveReloadServer
 
 
 @contextmanager
@@ -46,6 +48,8 @@ def replace_builder(server: LiveReloadServer, builder: Callable[[], None]) -> No
 @contextmanager
 def use_listener(listener: socket.socket | None) -> Iterator[None]:
     """Let the server take over a socket that listens already; MkDocs would bind its own only after the build."""
+    from mkdocs.livereload import LiveReloadServer  # noqa: PLC0415  # only previews need it
+
     server_class: Any = LiveReloadServer
     bind = server_class.server_bind
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from jinja2 import Environment
@@ -19,7 +19,6 @@ from mkdocs.config import load_config
 from mkdocs.config.base import Config
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import ConfigurationError, PluginError
-from mkdocs.livereload import LiveReloadServer
 from mkdocs.plugins import BasePlugin, event_priority
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation
@@ -35,6 +34,9 @@ from kubefolio.engines.mkdocs.old_plugins import replace_old_plugins
 from kubefolio.engines.mkdocs.plugin import KubefolioPlugin
 from kubefolio.engines.mkdocs.theme import language_of
 from kubefolio.pipeline.content import translate_titles
+
+if TYPE_CHECKING:
+    from mkdocs.livereload import LiveReloadServer
 
 log = open_log(__name__)
 

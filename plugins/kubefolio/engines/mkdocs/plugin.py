@@ -12,7 +12,6 @@ from markupsafe import Markup
 from mkdocs.config.base import Config, ConfigErrors, ConfigWarnings
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort, ConfigurationError, PluginError
-from mkdocs.livereload import LiveReloadServer
 from mkdocs.plugins import BasePlugin, event_priority
 from mkdocs.structure.files import Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
@@ -25,11 +24,11 @@ from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.core.progress import report_progress
 from kubefolio.core.terminal import plain
-from kubefolio.engines.mkdocs import internals
+from kubefolio.engines.mkdocs import home_map, internals
 from kubefolio.engines.mkdocs.assistants import add_markdown
 from kubefolio.engines.mkdocs.enter_key import EnterKey
 from kubefolio.engines.mkdocs.files import generate_file
-from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, take_notes
+from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, find_ids, take_notes
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.navigation import arrange, find_listing, tidy_section
 from kubefolio.engines.mkdocs.problems import log_problem, stop_on_error
@@ -53,6 +52,9 @@ from kubefolio.rendering.look import SCRIPT, STYLESHEET
 from kubefolio.rendering.markdown_extension import folder_of
 from kubefolio.rendering.pages.base import Document
 from kubefolio.rendering.portfolio.seo import build_head, draw_cards
+
+if TYPE_CHECKING:
+    from mkdocs.livereload import LiveReloadServer
 
 log = open_log(__name__)
 
@@ -98,8 +100,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             self._check_gate(config)
             self.content.check_data()
         config.nav = upgrade_nav(config.nav, Path(config.docs_dir), self.content.moved)
-        if markdown_extension.__name__ not in config.markdown_extensions:
-            config.markdown_extensions.append(markdown_extension.__name__)
+        for extension in (markdown_extension, home_map):
+            if extension.__name__ not in config.markdown_extensions:
+                config.markdown_extensions.append(extension.__name__)
         config.mdx_configs[markdown_extension.__name__] = {"prose": self.content.prose}
         self._add_look(config)
         if "i18n" not in config.plugins:  # it copies the theme for each language
@@ -236,6 +239,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             html = self.content.prose.render("", folder_of(page.file.url), page.file.src_uri, in_parts=True)
         if self.content.prose.errors:
             raise PluginError("; ".join(self.content.prose.errors))
+        _, drawing, _ = home_map.split_at_map(html)
+        if drawing and page.present_anchor_ids is not None:  # MkDocs didn't see them
+            page.present_anchor_ids |= find_ids(drawing)
         return html
 
     @event_priority(50)  # before the search plugin, which would parse the page

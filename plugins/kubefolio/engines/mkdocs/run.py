@@ -12,7 +12,6 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from mkdocs.commands.build import build
-from mkdocs.commands.serve import serve
 from mkdocs.config import load_config
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort
@@ -105,6 +104,8 @@ def list_mistakes(config_file: Path) -> tuple[str, ...]:
 
 def serve_site(config_file: Path, address: str, on_log: OnLog, listener: socket.socket | None = None) -> None:
     """Serve a site until Ctrl-C. `listener` is a socket that already holds the address."""
+    from mkdocs.commands.serve import serve  # noqa: PLC0415  # slow to import
+
     with _forward_log(on_log, config_file), use_listener(listener), suppress(Abort):  # the log says why
         with _name_failed_plugin():
             serve(_locate_yaml(config_file), dev_addr=address, strict=False)
