@@ -277,3 +277,11 @@ def test_missing_engine_names_an_installer_that_this_environment_has(folder: Pat
     said = run("build", "--engine", "properdocs").stderr
     installer = "pip" if find_spec("pip") else "uv pip"
     assert f"ProperDocs isn't installed. Type: {installer} install properdocs" in said
+
+
+def test_a_build_imports_neither_a_server_nor_worker_processes() -> None:
+    code = (
+        "import sys, kubefolio.cli.build, kubefolio.engines.mkdocs.run\n"
+        "print({'mkdocs.livereload', 'watchdog', 'multiprocessing'} & set(sys.modules))"
+    )
+    assert subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout == "set()\n"

@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import groupby
 from urllib.parse import urlsplit
-from xml.sax.saxutils import escape
 
 from markupsafe import Markup
 
@@ -178,7 +177,7 @@ def _feed_entry(entry: FeedEntry) -> Iterator[str]:
 def _text(text: str) -> str:
     """Return text for XML, without characters that XML doesn't allow."""
     allowed = (char for char in text if char in "\t\n" or " " <= char <= "\ud7ff" or "\ue000" <= char <= "\ufffd")
-    return escape("".join(allowed), {'"': "&quot;"})
+    return html.escape("".join(allowed), quote=False).replace('"', "&quot;")
 
 
 LLMS = "llms.txt"
