@@ -39,7 +39,7 @@ def read_cached(path: Path) -> bytes | None:
 def write_cached(path: Path, data: bytes) -> None:
     """Write a file that only its owner can read, or nothing if that fails."""
     with suppress(OSError):
-        write_whole(path, _seal(path, data) + data)
+        write_whole(path, _seal(path, data) + data, is_durable=False)  # the seal shows what a crash damaged
 
 
 def _is_foreign(status: os.stat_result) -> bool:
@@ -63,8 +63,8 @@ def _identify_program() -> bytes:
         with suppress(OSError):
             parts += (path.name for path in Path(folder).glob("*.dist-info"))
     for file in list_package_files():
-        status = file.stat()
-        parts.append(f"{file.name} {status.st_size} {status.st_mtime_ns}")
+        status = os.stat(file)  # noqa: PTH116  # three times as fast
+        parts.append(f"{file.rpartition('/')[2]} {status.st_size} {status.st_mtime_ns}")
     return sha256(os.fsencode("\n".join(sorted(set(parts))))).digest()
 
 

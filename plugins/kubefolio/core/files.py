@@ -8,10 +8,12 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+_PACKAGE = Path(__file__).parents[1]
 
-def write_whole(path: Path, data: bytes, *, mode: int = 0o600) -> None:
-    """Replace a file atomically: readers see the old or the new content, even after a crash."""
-    with _write_beside(path, data, mode) as temporary:
+
+def write_whole(path: Path, data: bytes, *, mode: int = 0o600, is_durable: bool = True) -> None:
+    """Replace a file atomically: readers see the old or the new content; if it's durable, even after a crash."""
+    with _write_beside(path, data, mode, is_durable=is_durable) as temporary:
         temporary.replace(path)
 
 
@@ -26,7 +28,7 @@ def create_whole(path: Path, data: bytes, *, mode: int = 0o600) -> None:
 
 
 @contextmanager
-def _write_beside(path: Path, data: bytes, mode: int) -> Iterator[Path]:
+def _write_beside(path: Path, data: bytes, mode: int, *, is_durable: bool = True) -> Iterator[Path]:
     """Yield a temporary file with this content, in the folder of `path`."""
     path.parent.mkdir(parents=True, exist_ok=True)
     handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.")
@@ -35,8 +37,9 @@ def _write_beside(path: Path, data: bytes, mode: int) -> Iterator[Path]:
         with os.fdopen(handle, "wb") as file:
             temporary.chmod(mode)
             file.write(data)
-            file.flush()
-            os.fsync(handle)
+            if is_durable:
+                file.flush()
+                os.fsync(handle)
         yield temporary
     finally:
         temporary.unlink(missing_ok=True)
@@ -44,15 +47,15 @@ def _write_beside(path: Path, data: bytes, mode: int) -> Iterator[Path]:
 
 def package_path(relative: str = "") -> Path:
     """Return the path of a file or folder that comes with the package."""
-    return Path(__file__).parents[1] / relative
+    return _PACKAGE / relative
 
 
-def list_package_files() -> Iterator[Path]:
+def list_package_files() -> Iterator[str]:
     """Yield the files that come with the package, without what Python compiles from them."""
     for folder, folders, names in os.walk(package_path()):
         if "__pycache__" in folders:
             folders.remove("__pycache__")
-        yield from map(Path(folder).joinpath, names)
+        yield from (f"{folder}/{name}" for name in names)
 
 
 def find_asset(installed: str, checked_out: str) -> Path:

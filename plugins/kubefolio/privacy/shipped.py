@@ -47,7 +47,7 @@ def read_assets() -> Iterator[bytes]:
 
 
 def _list_our_files() -> Iterator[Path]:
-    for path in list_package_files():
+    for path in map(Path, list_package_files()):
         if path.suffix in (".py", ".j2", ".html", ".xml", ".css", ".js", ".po"):
             yield path
     for templates in _list_theme_folders():
