@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import MutableMapping
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 from jinja2 import FileSystemLoader, StrictUndefined
 from jinja2.bccache import Bucket, BytecodeCache
@@ -31,6 +33,12 @@ class CompiledTemplates(BytecodeCache):
         write_cached(self._folder / bucket.key, bucket.bytecode_to_string())
 
 
+class _Environment(ImmutableSandboxedEnvironment):
+    def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
+        """Return a copy for a template: Jinja's live view is slow to read, and each rendering and import reads it."""
+        return {**self.globals, **(d or {})}
+
+
 @cache
 def environment(folder: Path) -> ImmutableSandboxedEnvironment:
     """Return the Jinja environment for a folder of templates.
@@ -38,7 +46,7 @@ def environment(folder: Path) -> ImmutableSandboxedEnvironment:
     `is missing` tests for a value that couldn't be read, and `why` returns its reason. `_` and `_n` are `tr` and `trn`
     for sentences of the template, which may have HTML; `say` is `tr_known`; `aged` prints a time and its age.
     """
-    sandbox = ImmutableSandboxedEnvironment(
+    sandbox = _Environment(
         loader=FileSystemLoader(folder),
         bytecode_cache=CompiledTemplates(),
         auto_reload=False,  # installed files don't change while it runs
