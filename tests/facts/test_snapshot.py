@@ -151,3 +151,13 @@ def test_file_instead_of_a_folder_is_one_error_and_stays(tmp_path: Path) -> None
     with pytest.raises(SnapshotError, match=r"can't be written"):
         write_snapshot(FactSet(), tmp_path / "data" / "snapshot.json")
     assert (tmp_path / "data").read_text() == "mine"
+
+
+def test_replicas_share_their_equal_parts_in_memory() -> None:
+    facts = scenario("healthy")
+    pod = facts.pods.known[0]
+    replicas = (pod, msgspec.structs.replace(pod, name=f"{pod.name}-2", restarts=7))
+    saved = msgspec.structs.replace(facts, pods=Reading(replicas, facts.pods.origin))
+    first, second = decode_snapshot(encode_snapshot(saved)).pods.known
+    assert (first, second) == replicas
+    assert first.node is second.node
