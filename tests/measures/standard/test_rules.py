@@ -319,7 +319,9 @@ def test_one_bad_container_fails_but_one_probe_is_enough():
     assert judge("probes", world(deployment(containers=(lax,)))).outcome == "fail"
 
 
-@pytest.mark.parametrize(("others", "names"), [("abc", "a, b, c"), ("abcd", "a, b, c and 1 more")])
+@pytest.mark.parametrize(
+    ("others", "names"), [("abc", "a, b, c"), ("abcd", "a, b, c and 1 more"), ("axyz", "a, x, y and 1 more")]
+)
 def test_three_neighbours_are_named(others, names):
     neighbours = [workload("Deployment", "shop", name, "nginx:1") for name in others]
     owners = [application(name, (managed("Deployment", "shop", name, "apps"),)) for name in ("web", *others)]

@@ -51,6 +51,11 @@ class Context:
     """Applications by namespace."""
 
     @cached_property
+    def first_tenants(self) -> Mapping[str, frozenset[str]]:
+        """The first four of each namespace by name: enough to show three besides any one."""
+        return {namespace: frozenset(sorted(names)[:4]) for namespace, names in self.tenants.items()}
+
+    @cached_property
     def listeners(self) -> Mapping[str, tuple[str, ...]]:
         """Protocols of each Gateway's listeners, by `namespace/name`."""
         gateways = self.facts.gateways.if_installed
@@ -116,24 +121,28 @@ def _judge_containers(subject: Subject, is_good: Callable[[Workload, Container],
 
 def check_own_namespace(subject: Subject) -> Finding:
     places = {str(workload.namespace) for workload in subject.workloads}
-    others = {
-        namespace: subject.context.tenants.get(namespace, frozenset()) - {str(subject.application.name)}
-        for namespace in sorted(places)
-    }
     shared = [
-        tr("{namespace} (with {names})", namespace=namespace, names=_shorten(names))
-        for namespace, names in others.items()
-        if names
+        tr("{namespace} (with {names})", namespace=namespace, names=names)
+        for namespace in sorted(places)
+        if (names := _name_neighbours(subject, namespace))
     ]
     for_nobody = places & {*SYSTEM, name_of_default_namespace(subject.context.facts)}
     system = [tr("{namespace} isn't part of an application", namespace=namespace) for namespace in sorted(for_nobody)]
     return judge([*shared, *system], places, NO_WORKLOAD)
 
 
-def _shorten(names: Iterable[str]) -> str:
-    """Return up to three names, and how many more there are."""
+def _name_neighbours(subject: Subject, namespace: str) -> str:
+    """Return the other applications in a namespace, which may have thousands."""
+    own = subject.application.name
+    tenants = subject.context.tenants.get(namespace, frozenset())
+    first = subject.context.first_tenants.get(namespace, frozenset())
+    return _shorten(first - {own}, total=len(tenants) - (own in tenants))
+
+
+def _shorten(names: Iterable[str], total: int = 0) -> str:
+    """Return up to three names, and how many more there are; of a `total`, if these are only the first."""
     distinct = sorted(set(names))
-    rest = len(distinct) - 3
+    rest = (total or len(distinct)) - 3
     shown = ", ".join(distinct[:3])
     return tr("{names} and {count} more", names=shown, count=rest) if rest > 0 else shown
 

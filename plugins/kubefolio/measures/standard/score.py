@@ -90,9 +90,12 @@ def _check(
 ) -> Mapping[str, Finding]:
     """Run all checks; an exemption replaces a failure."""
     findings = {}
+    usual = Subject(application, context, Thresholds())  # shared, since it finds the workloads once
+    changed = dict(standard.thresholds)
     for rule in rules:
+        subject = replace(usual, thresholds=changed[rule.id]) if rule.id in changed else usual
         try:
-            finding = rule.check(Subject(application, context, standard.of(rule.id)))
+            finding = rule.check(subject)
         except NotReadError as error:
             finding = Finding("unknown", error.missing.missing, error.missing.cause)
         exemptions = (standard.exemption(name, rule.id) for name in (application.name, *application.former_names))
