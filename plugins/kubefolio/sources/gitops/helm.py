@@ -30,6 +30,7 @@ from kubefolio.sources.gitops.repository import (
     Obj,
     Repo,
     UnrenderedChart,
+    ValueImage,
     dotted,
     mapping,
     mappings,
@@ -156,7 +157,7 @@ class Helm:
         build = Build(charts=[archive.chart])
         manifests = self._find_rendered({"": archive}, {}, values.known, release, build)
         if manifests is None:
-            _add_unrendered(build, posixpath.basename(archive.chart.name), values.known)
+            self._add_unrendered(build, posixpath.basename(archive.chart.name), values.known)
             _set_release(build, release, place[0])
             build.objects = embedded_objects(archive.chart.name, build.values, *place)
         else:
@@ -164,6 +165,12 @@ class Helm:
         if values.certain is not None:
             forget_tags(build, values.certain)
         return build
+
+    def _add_unrendered(self, build: Build, name: str, values: Body, alias: str = "") -> None:
+        spend_on_values(values)
+        build.values.append(values)
+        images = self.repo.cache.results.recall(_list_images, values)
+        build.unrendered.append(UnrenderedChart(name, images, values, alias=alias))
 
     def _find_rendered(
         self, archives: dict[str, Archive], files: dict[str, bytes], values: Body, release: Release, build: Build
@@ -194,7 +201,7 @@ class Helm:
         build.add(printed)
         lacks_templates = not (build.charts or any(name.endswith(YAML) for name in library.defined))
         if printed.unknown or (lacks_templates and not printed.objects):  # they're in a library that we don't have
-            _add_unrendered(build, name, under(self.repo.value(posixpath.join(folder, "values.yaml")), values))
+            self._add_unrendered(build, name, under(self.repo.value(posixpath.join(folder, "values.yaml")), values))
         _set_release(build, release, posixpath.join(folder, "values.yaml"))
         return build
 
@@ -255,7 +262,7 @@ class Helm:
                 _import_values(item, part, values)
             elif not string(item.get("repository")).startswith("file:") and item.get("repository"):
                 build.charts.append(remote_chart(item.get("name"), item.get("version"), item.get("repository")))
-                _add_unrendered(build, string(item.get("name")), inner, key)
+                self._add_unrendered(build, string(item.get("name")), inner, key)
                 file = posixpath.join(folder, "values.yaml")
                 build.objects += embedded_objects(string(item.get("name")), [inner], file, 1)
         return chart
@@ -393,10 +400,8 @@ def _import_values(dependency: Body, part: Chart, values: Body) -> None:
         values.update(merged(imported, values))
 
 
-def _add_unrendered(build: Build, name: str, values: Body, alias: str = "") -> None:
-    spend_on_values(values)
-    build.values.append(values)
-    build.unrendered.append(UnrenderedChart(name, tuple(find_in_values(values)), values, alias=alias))
+def _list_images(values: Body) -> tuple[ValueImage, ...]:
+    return tuple(find_in_values(values))
 
 
 def _set_release(build: Build, release: Release, file: str) -> None:
