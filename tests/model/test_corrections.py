@@ -10,6 +10,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.model.applications import applications
 from tests.model.manifests import deployment, thing
 from tests.model.upstream import synced
+from tests.privacy import public
 from tests.scenarios.objects import found
 
 MERGE = (Correction(("shop", "shop"), merged=(("shop", "cache"),)),)
@@ -59,3 +60,9 @@ def test_one_chart_that_was_not_rendered_may_add_more_to_the_whole(is_rendered):
     declared = found(shop, replace(shop, name="cache", is_rendered=is_rendered))
     (whole,) = applications(FactSet(declared_applications=declared, corrections=MERGE))
     assert whole.may_have_more is not is_rendered
+
+
+def test_the_public_edition_keeps_a_split_of_names_that_have_aliases():
+    objects = synced("shop", [deployment("shop/shop-till"), deployment("shop/shop-ledger")])
+    facts = public(replace(read_objects(objects), splits=(Split("shop", ("ledger",)),)))
+    assert [len(one.workloads) for one in applications(facts)] == [1, 1]

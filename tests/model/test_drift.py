@@ -85,3 +85,14 @@ def test_an_application_that_argo_cd_fails_to_compare_is_listed(sync, count):
     errors = [{"type": "ComparisonError"}] * count
     application = argo_application(status={"sync": {"status": sync}, "conditions": errors})
     assert len(list_uncompared(read_objects([application]))) == count
+
+
+def test_one_unseen_image_among_several_is_enough():
+    both = workload()
+    both["spec"]["template"]["spec"]["containers"].append({"name": "cache", "image": "redis:8"})
+    assert judge(argo_application(status={"summary": {"images": ["acme/shop:0.9", "redis:8"]}}), both).sync == "Unknown"
+
+
+def test_pods_that_lag_behind_a_synced_template_differ_from_git():
+    comparison = judge(argo_application(), workload(image="acme/shop:2.0"), pod()).git_verdict.value
+    assert comparison == Comparison(is_same=False, by_controller=False, mismatches=(OLDER,))

@@ -3,11 +3,13 @@
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.exposure import Way
 from kubefolio.model.applications import applications
-from kubefolio.model.exposure import ELSEWHERE
+from kubefolio.model.exposure import ELSEWHERE, is_only_entrance
 from kubefolio.model.verdict import NotKnown
 from tests.model.manifests import deployment, service
 from tests.model.running import argo_application, judge
+from tests.model.upstream import pod_spec, running, synced
 from tests.scenarios import without
 
 
@@ -39,3 +41,23 @@ def test_a_service_inside_the_cluster_is_no_address():
     inside, reachable = judge(SHOP, service("shop/shop")), judge(SHOP, service("shop/shop"), AT_HOME)
     assert (inside.has_address, reachable.has_address) == (False, True)
     assert [each.name for each in reachable.exposed] == ["home"]
+
+
+@pytest.mark.parametrize(("own", "expected"), [("inside", True), ("internet", False)])
+def test_a_gateway_may_have_its_zone_only_for_others(own, expected):
+    assert is_only_entrance([Way("internet", "service", is_entrance=True), Way(own, "gateway")]) is expected
+
+
+def test_a_port_of_unread_nodes_has_their_reason():
+    spec = {"containers": [{"image": "acme/shop:1", "ports": [{"containerPort": 80, "hostPort": 80}]}]}
+    facts = without(read_objects(running("DaemonSet", "shop/shop", spec)), "nodes")
+    assert applications(facts)[0].exposure.reason == facts.nodes.value
+
+
+@pytest.mark.parametrize(("image", "zone"), [("fosrl/newt:1.5.0", "unknown"), ("redis:8", "inside")])
+def test_a_tunnel_needs_no_service_to_reach_its_own_application(image, zone):
+    beside = running("Deployment", "shop/beside", pod_spec(image))
+    found = applications(
+        read_objects([*synced("shop", [SHOP, *beside]), deployment("wiki/wiki"), service("wiki/wiki")])
+    )
+    assert found[0].zone == zone

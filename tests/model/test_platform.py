@@ -163,3 +163,11 @@ def test_flannel_without_a_pod_may_be_that_of_k3s_which_enforces_policies() -> N
     marked = thing("v1", "Node", "/pi", annotations={"flannel.alpha.coreos.com/backend-type": "vxlan"})
     assert platform(read_objects([marked])).enforces_policies is None
     assert platform(read_objects([marked, daemon("flannel", "flannel/flannel:v0.27.4")])).enforces_policies is False
+
+
+def test_openshift_names_its_network_by_the_daemon_set() -> None:
+    assert platform(read_objects([agent("acme/agent@sha256:0a", "openshift-sdn/sdn")])).network == "OpenShift SDN"
+
+
+def test_one_server_among_the_nodes_shows_that_the_control_plane_is_not_managed() -> None:
+    assert not of(node("a", "control-plane"), node("b", **MARKS["Amazon EKS"])).is_managed

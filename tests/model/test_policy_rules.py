@@ -6,7 +6,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.model.protection import Protection
 from tests.model.manifests import deployment, thing
-from tests.model.upstream import AMBIENT, pod, pod_spec, policy, shop
+from tests.model.upstream import AMBIENT, istio, pod, pod_spec, policy, running, shop
 
 EVERY_NAMESPACE = {"matchExpressions": [{"key": "k8s:io.kubernetes.pod.namespace", "operator": "Exists"}]}
 ALL = {"fromEntities": ["all"]}
@@ -95,3 +95,13 @@ def test_the_port_of_the_ambient_mesh_only_opens_pods_in_that_mesh(objects, expe
             expected == "closed",
             expected == "open to the mesh",
         )
+
+
+@pytest.mark.parametrize(
+    ("others", "is_required"), [([], True), (running("Deployment", "shop/till", pod_spec("till")), False)]
+)
+def test_mutual_tls_is_required_only_if_all_running_workloads_require_it(others, is_required):
+    facts = read_objects([*istio(), *shop(AMBIENT), deployment("shop/stopped"), *others])
+    own = [workload for workload in facts.deployments.known if workload.namespace == "shop"]
+    assert Protection(facts).requires_encryption(own) is is_required
+    assert not Protection(facts).requires_encryption([])

@@ -7,9 +7,10 @@ import pytest
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.base import Missing
 from kubefolio.integrations.evidence import BackupCopy
+from kubefolio.model.backups import list_unarchived_databases
 from kubefolio.model.storage import Storage, Stored
 from kubefolio.model.verdict import NotKnown, Shown, Stated
-from tests.model.backup_objects import LATER, NIGHT, volume
+from tests.model.backup_objects import CNPG, LATER, NIGHT, barman, volume
 from tests.model.manifests import thing
 from tests.scenarios.objects import NOT_STATED, claim
 
@@ -65,3 +66,8 @@ def test_a_failure_counts_until_a_later_run_of_that_namespace_completes(runs, of
         of_claim,
         of_cluster,
     )
+
+
+def test_databases_without_an_archive_are_named_by_namespace():
+    facts = read_objects([*barman(""), thing(CNPG, "Cluster", "shop/plain"), thing(CNPG, "Cluster", "media/other")])
+    assert list_unarchived_databases(facts, "shop") == ["plain"]

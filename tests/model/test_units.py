@@ -136,3 +136,11 @@ def part(name, *object_names):
 def test_an_object_is_in_the_first_part_in_git_that_has_it_unless_another_has_its_name(parts, expected):
     facts = read_objects(unit(JELLYFIN, SONARR, claim("media/disk")))
     assert list_members(replace(facts, declared_applications=found(*parts))) == expected
+
+
+@pytest.mark.parametrize("kind", ["postgresql.cnpg.io/v1 Cluster", "example.com/v1 Widget"])
+def test_an_object_for_which_an_operator_runs_a_program_is_a_part_of_its_own(kind):
+    version, kind = kind.split()
+    made = deployment("data/ledger-0", ownerReferences=owned_by(f"{kind}/ledger"))
+    members = list_members(read_objects([*unit(JELLYFIN, SONARR, thing(version, kind, "data/ledger")), made]))
+    assert sorted(members.values()) == [["jellyfin"], ["ledger-0"], ["sonarr"]]
