@@ -100,3 +100,14 @@ def test_a_route_belongs_to_what_it_leads_to_else_to_what_applies_it():
     routes = synced("routes", [route("shop/a", a="shop"), route("shop/b", b="nothing")])
     found = find(*routes, *synced("shop", served("shop/shop")))
     assert {name: [each.name for each in one.routes] for name, one in found.items()} == {"routes": ["b"], "shop": ["a"]}
+
+
+@pytest.mark.parametrize(
+    ("selector", "count"),
+    [({"app": "shop"}, 1), ({"app": "shop", "tier": "back"}, 0), ({"rollouts-pod-template-hash": "5d8"}, 0)],
+)
+def test_a_service_selects_a_workload_by_all_its_labels(selector, count):
+    other = deployment("shop/till", labels=labels(name="till"))
+    other["spec"]["template"]["metadata"]["labels"] = {"tier": "back"}
+    found = find(deployment("shop/shop", annotations=HELM), other, service("shop/front", selector=selector))
+    assert len(found["shop"].services) == count

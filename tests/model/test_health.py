@@ -39,6 +39,7 @@ INIT_CRASH = {
 }
 JUST_DIED = {"conditions": [], "containerStatuses": [{"state": {"terminated": {"reason": "Error", "exitCode": 1}}}]}
 DEAD_NODE = thing("v1", "Node", "/attic", status=conditions("Ready", "Unknown"))
+UNDER_PRESSURE = {"conditions": [{"type": name, "status": "Unknown"} for name in ("MemoryPressure", "Ready")]}
 FAILED_RUN = workload("Job", "shop-291", status=FAILED, ownerReferences=owned_by("CronJob/shop"))
 STUCK = [
     workload(image="acme/shop:2.0", status=conditions("Progressing", "False", "ProgressDeadlineExceeded")),
@@ -61,6 +62,8 @@ CASES = {
     "never started": ("unavailable", [DOWN, pod("ContainerCreating")]),
     "no room": ("unschedulable", [DOWN, pod(status=conditions("PodScheduled", "False", "Unschedulable"))]),
     "dead node": ("node-down", [workload(), pod(), DEAD_NODE]),
+    "dead node with other conditions": ("node-down", [workload(), pod(), DEAD_NODE | {"status": UNDER_PRESSURE}]),
+    "node that is ready": ("healthy", [workload(), pod(), DEAD_NODE | {"status": conditions("Ready", "True")}]),
     "replaced on another node": ("healthy", [workload(), pod(deletionTimestamp=LATER), DEAD_NODE]),
     "evicted": ("healthy", [workload(), pod(), EVICTED]),
     "scaled to zero": ("stopped", [argo_application(), workload(ready=0, spec={"replicas": 0})]),
@@ -247,5 +250,5 @@ def test_pods_stand_in_for_unread_workloads_and_a_failure_needs_no_complete_look
 
 @pytest.mark.parametrize("forbidden", ["pods", "deployments"])
 def test_nothing_is_said_to_run_only_after_a_complete_look(forbidden):
-    facts = without(read_objects([release("Unknown", suspend=True)]), forbidden)
+    facts = without(read_objects([argo_application("Unknown")]), forbidden)
     assert applications(facts)[0].health_verdict.reason.cause == "forbidden"

@@ -71,6 +71,8 @@ def judge(*objects):
         ("kube-system/svclb-web", {"labels": {"svccontroller.k3s.cattle.io/svcname": "web"}}, "not counted"),
         ("shop/web", {"labels": labels(managed_by="widget-operator")}, "not counted"),
         ("shop/web", {"ownerReferences": [{"kind": "Widget", "name": "web"}]}, "not counted"),
+        ("shop/web", {"labels": labels(managed_by="EKS")}, "not counted"),
+        ("shop/web", {"labels": labels(managed_by="EKS"), "managedFields": APPLIED}, "manual"),
         ("sandbox/web", {"ownerReferences": owned_by("Widget/web")}, "not known"),
         ("shop/web", {"labels": labels(managed_by="gadgets")}, "not known"),
         ("shop/web", {"labels": labels(managed_by="velero")}, "not known"),
@@ -106,6 +108,7 @@ def test_a_sealed_secret_in_git_does_not_vouch_for_its_namespace():
         ("k0s", "kube-vip", {"labels": OF_K0S}, "not known"),
         ("GKE", "l7-default-backend", {"labels": OF_ADD_ON_MANAGER}, "not counted"),
         ("GKE", "debug", {}, "manual"),
+        ("EKS", "ebs-csi", {"labels": labels(managed_by="EKS"), "managedFields": APPLIED}, "not counted"),
         ("EKS", "aws-node", {"managedFields": APPLIED}, "not counted"),
         ("EKS", "aws-node", released("aws-vpc-cni"), "manual"),
     ],
@@ -208,3 +211,14 @@ def test_what_kubernetes_or_a_helm_chart_in_git_creates_is_not_orphaned():
     budget = thing("policy/v1", "PodDisruptionBudget", "shop/budget")
     orphans = list_orphans(read_objects([*synced("shop", in_git), *claims, *services, budget]))
     assert {orphan.name for orphan in orphans} == {"data-db-old", "db-0", "budget"}
+
+
+@pytest.mark.parametrize(("metadata", "verdict"), [({}, "not counted"), ({"managedFields": APPLIED}, "manual")])
+def test_a_namespace_of_the_distribution_does_not_cover_what_somebody_applied(metadata, verdict):
+    assert judge(node(kubelet=KUBELETS["GKE"]), deployment("gmp-system/collector", **metadata)) == verdict
+
+
+@pytest.mark.parametrize(("maker", "count"), [("herder", 1), ("terraform", 2)])
+def test_a_workload_joins_the_neighbour_that_manages_it_unless_that_is_an_installer(maker, count):
+    made = [deployment("default/web", labels=labels(managed_by=maker)), service("default/web")]
+    assert len(applications(read_objects([*synced("tool", [deployment(f"default/{maker}")]), *made]))) == count

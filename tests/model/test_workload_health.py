@@ -61,6 +61,7 @@ def test_a_pod_has_ten_minutes_to_start(fields, state, explains):
         (2, 1, "done", [READY, WAITS], "starting"),
         (2, 1, "done", [READY], "unavailable"),
         (2, 1, "unreported", [READY, READY], "healthy"),
+        (2, 1, "done", [READY, READY], "unavailable"),
         (2, 2, "unreported", [READY], "healthy"),
         (1, 1, "done", [READY, LOST | {"is_terminating": True}, FAILED], "healthy"),
         (2, 1, "done", [READY, LOST | {"is_terminating": True}], "node-down"),
@@ -84,6 +85,7 @@ def job(name="run", progress="updating", **fields):
     ("fields", "pods", "state", "culprit"),
     [
         ({"progress": "failed"}, [FAILED | {"started_at": NEW}, FAILED], "run-failed", "run-0"),
+        ({"progress": "failed"}, [FAILED, WAITS | {"started_at": None}], "run-failed", "run-0"),
         ({"progress": "failed"}, [READY], "run-failed", None),
         ({"progress": "done"}, [FAILED], "completed", None),
         ({"ready": 1}, [FAILED], "completed", None),
