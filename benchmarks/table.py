@@ -66,8 +66,9 @@ class Report:
         self.say("\n".join(written) + "\n")
 
     def hold(self, *lines: Line) -> None:
-        """Add targets."""
+        """Add and print targets."""
         self.lines.extend(lines)
+        print(*(line.row for line in lines), sep="\n", end="\n\n", flush=True)
 
     def markdown(self, *, rounds: int) -> str:
         """Return all of it, the lines first."""
