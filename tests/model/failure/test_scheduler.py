@@ -22,9 +22,10 @@ from tests.model.failure.test_forecast import LONGHORN, TWO_NODES, predict
 from tests.model.running import LONG_AGO
 from tests.real.random_clusters import GPU, HOST, REQUIRED, ZONE
 
-HOUSE = node("attic", labels={ZONE: "house"}) + node("cellar", labels={ZONE: "house"})
+CELLAR = node("cellar", labels={ZONE: "house"})
+HOUSE = CELLAR + node("attic", labels={ZONE: "house"})
 SHED = node("shed", labels={ZONE: "garden"})
-GARDEN = SHED + node("hut", labels={ZONE: "garden"})
+OUTSIDE = SHED + node("hut", labels={ZONE: "garden"}) + node("van", labels={ZONE: "road"}, cordoned=True)
 TEAM = {"key": "team", "value": "a", "effect": "NoSchedule"}
 ENDING = {"deletionTimestamp": LONG_AGO}
 
@@ -93,7 +94,7 @@ def test_nothing_replaces_a_bare_pod_or_one_that_is_being_deleted(metadata):
 def test_a_volume_is_only_mounted_where_its_node_affinity_allows(zone, reason):
     stored = stored_app("web", "attic", "nfs.csi.k8s.io")
     stored[-1]["spec"]["nodeAffinity"] = {"required": {"nodeSelectorTerms": [requiring(ZONE, zone)]}}
-    assert find_fate(node("attic", labels={ZONE: zone}), HOUSE[1:], stored).reason == reason
+    assert find_fate(node("attic", labels={ZONE: zone}), CELLAR, stored).reason == reason
 
 
 @pytest.mark.parametrize(
@@ -132,14 +133,15 @@ def test_anti_affinity_counts_the_pods_that_its_term_selects(term, reason):
 @pytest.mark.parametrize(
     ("objects", "reason"),
     [
-        (web(affinity=avoiding("web")), "moves"),
+        (web(affinity=avoiding("web")) + app("db", *["attic"] * 11, memory="0"), "moves"),
+        (app("web", "attic", "attic", affinity=avoiding("web")) + SHED, "moves"),
         (web(affinity=avoiding("web", ZONE)), "anti-affinity"),  # the lost pod still counts
         (web(affinity=avoiding("web", ZONE)) + SHED, "moves"),
         (released("web", affinity=avoiding("web", ZONE)), "order"),
         (web(affinity=avoiding("db")) + app("db", ""), "order"),
         (web(affinity=avoiding("db")) + app("db", "") + SHED, "moves"),
         (web(affinity=avoiding("db")) + app("db", "", "") + SHED, "order"),
-        (web(affinity=avoiding("db", ZONE)) + app("db", "") + app("full", "cellar", memory="8Gi") + GARDEN, "order"),
+        (web(affinity=avoiding("db", ZONE)) + app("db", "") + app("full", "cellar", memory="8Gi") + OUTSIDE, "order"),
     ],
 )
 def test_each_pod_that_must_be_avoided_closes_one_domain(objects, reason):
@@ -199,6 +201,7 @@ EVICTS = {"web": "moves", "db": "eviction"}
     ("objects", "reasons"),
     [
         (URGENT + LOW, EVICTS),
+        (app("web", "attic", "attic", memory="4Gi", priority=9) + LOW, EVICTS),
         (URGENT + LOW + SHED, {"web": "moves"}),
         (web(memory="6Gi", priority=9, preemptionPolicy="Never") + LOW, {"web": "room"}),
         (URGENT + app("db", "cellar", memory="3Gi", priority=9) + app("blog", "cellar"), {"web": "room"}),

@@ -70,7 +70,8 @@ class Affinities:
         for term, holders in avoiding.items():
             selected = self._select(term)
             self._keep_away(holders, self._form_party(term, selected))
-            self._keep_away(selected, self._form_party(term, holders))
+            if selected != holders:  # replicas that avoid each other are one party
+                self._keep_away(selected, self._form_party(term, holders))
         for term, holders in joining.items():
             party = self._form_party(term, self._select(term))
             for pod in holders:
