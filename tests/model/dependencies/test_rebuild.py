@@ -215,11 +215,15 @@ def test_a_release_waits_for_what_its_kustomization_depends_on(tmp_path):
         kustomization("apps", "vault") | applying("shop_blog_helm.toolkit.fluxcd.io_HelmRelease"),
         kustomization("vault") | applying("shop_vault_apps_Deployment"),
     ]
-    assert awaited(read_objects([*steps, blog, *vault])) == {"blog": ["vault"]}
+    root = kustomization("root") | applying(
+        "flux-system_root_kustomize.toolkit.fluxcd.io_Kustomization",
+        "flux-system_apps_kustomize.toolkit.fluxcd.io_Kustomization",
+    )
+    assert awaited(read_objects([root, *steps, blog, *vault])) == {"blog": ["vault"]}
 
 
-def applying(entry):
-    return {"status": {"inventory": {"entries": [{"id": entry}]}}}
+def applying(*entries):
+    return {"status": {"inventory": {"entries": [{"id": entry} for entry in entries]}}}
 
 
 def test_kustomizations_of_the_same_name_are_told_apart_by_their_namespace(tmp_path):
@@ -243,3 +247,11 @@ def test_a_rebuild_needs_the_key_with_which_flux_decrypts(decryption, keepers):
 def test_a_rebuild_needs_the_key_of_encrypted_files(tmp_path):
     secret = manifest("v1", "Secret", "shop/token", data={"token": "ENC[AES256_GCM,data:x]"}, sops={"mac": "ENC[x]"})
     assert list(list_secret_keepers(read_repository(tmp_path, [secret]))) == ["sops"]
+
+
+def test_in_git_a_database_of_an_operator_starts_before_its_user(tmp_path):
+    database = [manifest("postgresql.cnpg.io/v1", "Cluster", "data/db")]
+    assert order(read_repository(tmp_path, application("shop/wiki", DB_HOST="db-rw.data"), database)) == [
+        ["db"],
+        ["wiki"],
+    ]

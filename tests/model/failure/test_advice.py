@@ -59,6 +59,7 @@ def test_advice_is_only_public_with_the_other_weak_points():
     assert not any(name in stored for name in (b"films", b"cellar", b"ledger"))
     assert "No fix found for 1 application" in read(decode_snapshot(stored))
     assert advise(public(decode_snapshot(stored))) is None
+    assert advise(public(decode_snapshot(stored), gaps="publish")).steps
 
 
 @pytest.mark.parametrize(("size", "changes"), [(2**30, [("volume-replica",), ("release",)]), (2**29, [])])

@@ -215,6 +215,7 @@ def test_the_public_edition_has_the_same_predictions_and_no_rules():
         app("smith", "attic", nodeSelector=rack),
         app("jones", "attic", nodeSelector={HOST: "attic"}),
         stored_app("miller", "shed", LONGHORN, replicas=["attic"]),
+        app("waiting", ""),
     )
     facts = cluster(*parts)
     texts = redactor(facts).texts
@@ -269,3 +270,9 @@ def test_what_a_failure_does_not_reach_keeps_running():
 def test_zones_are_only_judged_if_several_have_a_node_that_is_up(other, zones):
     facts = cluster(node("attic", labels={ZONE: "house"}), node("cellar"), other, app("web", "attic"))
     assert len(forecast_failures(facts).zones) == zones
+
+
+def test_a_sidecar_does_not_hide_software_with_a_quorum():
+    containers = [{"name": "main", "image": "zookeeper:3.9"}, {"name": "metrics", "image": "example/exporter:1"}]
+    members = app("db", "attic", "cellar", kind="StatefulSet", containers=containers)
+    assert predict(TWO_NODES, members) == {"db": "majority"}

@@ -164,7 +164,7 @@ def test_a_gateway_may_need_the_tunnel_unless_its_service_has_a_public_address(a
     proxy[-1]["metadata"]["ownerReferences"] = owned_by("Gateway/main")
     tunnel = app("tunnel", "attic", image=TUNNEL, **PINNED)
     facts = cluster(NODES, proxy, [gateway(address=address), route()], served("shop", "cellar"), tunnel)
-    assert judge(facts)["shop"] == outcome
+    assert judge(facts) == {"edge": "runs", "shop": outcome, "tunnel": "down"}
 
 
 @pytest.mark.parametrize(

@@ -156,7 +156,7 @@ def test_a_shared_longhorn_volume_needs_its_share_manager(client, server, outcom
         (app("cloudnative-pg", "shed"), "runs"),
         (app("cloudnative-pg", "attic"), "moves"),
         (app("cloudnative-pg", "attic", nodeSelector={HOST: "attic"}), "unknown"),
-        ([], "unknown"),
+        (app("blog", "shed"), "unknown"),
     ],
 )
 def test_postgres_only_fails_over_with_its_operator(operator, outcome):
@@ -184,9 +184,17 @@ def test_what_an_unknown_operator_does_about_a_lost_pod_is_open(objects, outcome
     assert judge(NODES, app("cloudnative-pg", "shed"), objects) == outcome
 
 
-def test_a_share_may_be_served_by_a_pod():
-    server = thing("v1", "Service", "nfs/nfs", {"selector": {"app": "nfs"}, "ports": [{"port": 2049}]})
-    assert judge(NODES, app("nfs", "attic"), [server], stored_app("web", "cellar", "nfs.csi.k8s.io")) == "unknown"
+@pytest.mark.parametrize(("port", "outcome"), [(2049, "unknown"), (80, "runs")])
+def test_a_share_may_be_served_by_a_pod(port, outcome):
+    server = thing("v1", "Service", "nfs/nfs", {"selector": {"app": "nfs"}, "ports": [{"port": 111}, {"port": port}]})
+    assert judge(NODES, app("nfs", "attic"), [server], stored_app("web", "cellar", "nfs.csi.k8s.io")) == outcome
+
+
+def test_a_volume_that_is_bound_to_a_node_only_needs_that_one():
+    web = stored_app("web", "cellar", "disk.example.com")
+    terms = [{"matchExpressions": [{"key": HOST, "operator": "In", "values": ["cellar"]}]}]
+    web[-1]["spec"]["nodeAffinity"] = {"required": {"nodeSelectorTerms": terms}}
+    assert judge(NODES, web) == "runs"
 
 
 @pytest.mark.parametrize(
