@@ -1,13 +1,17 @@
 """Which of an application's images and labels gives its version, also during an update."""
 
 import pytest
+from msgspec.structs import replace
 
+from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.grouping.corrections import Correction
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.model.applications import applications
 from kubefolio.model.version import NO_VERSION, Version
 from tests.model.manifests import labels
 from tests.model.running import LATER, OF_RELEASE, argo_application, judge, pod, release, workload
+from tests.scenarios import without
 from tests.scenarios.objects import found
 
 NEXT = workload(image="acme/shop:2.0")
@@ -128,3 +132,21 @@ def test_a_version_runs_as_soon_as_one_of_its_workloads_has_started():
 
 def test_without_workloads_the_controller_names_the_images():
     assert judge(argo_application(status={"summary": {"images": ["acme/shop:1.0"]}})).version == "1.0"
+
+
+def test_a_version_says_what_was_not_read():
+    (application,) = applications(without(read_objects([argo_application(), workload()]), "stateful_sets"))
+    assert application.version_verdict.value.unread.cause == "forbidden"
+
+
+def test_labels_are_ahead_while_one_of_several_workloads_lags():
+    marks = OF_RELEASE | labels(version="2.0")
+    cache = workload(name="cache", image="acme/cache:main", labels=marks)
+    updated = workload(image="acme/shop:bbbbbbb", labels=marks)
+    assert judge(release(), cache, updated, pod(image="acme/shop:aaaaaaa")).version == ""
+
+
+def test_the_owner_chooses_the_image_that_gives_the_version():
+    facts = read_objects([release(), *running("acme/shop:1.0", "acme/books:2.0")])
+    stated = replace(facts, corrections=(Correction(("shop", "shop"), image="acme/books"),))
+    assert applications(stated)[0].version == "2.0"
