@@ -49,6 +49,8 @@ EXPRESSIONS = (
     "list (addf 1 0.5) (subf 2 0.5) (mulf 3 0.5) (divf 3 2)",
     '.Capabilities.APIVersions.Has "route.openshift.io/v1"',
     ".Chart.AppVersion",
+    "0644",
+    '.Files.Lines "missing" | len',
 )
 
 
@@ -93,6 +95,23 @@ CHARTS = {
         "charts/db/Chart.yaml": WEB.replace("web", "db"),
         "charts/db/values.yaml": "exports: {data: {port: 1}}\na: {kept: child, added: child}",
         "templates/c.yaml": print_values("{{ .Subcharts.db.Chart.Name }}"),
+    },
+    "dependencies that print nothing": {
+        "Chart.yaml": WEB
+        + "dependencies: [{name: db, version: 1.0.0, condition: db.enabled}, {name: lib, version: 1.0.0}]",
+        "charts/db-1.0.0/Chart.yaml": WEB.replace("web", "db"),
+        "charts/db-1.0.0/values.yaml": "enabled: false",
+        "charts/db-1.0.0/templates/c.yaml": CONFIG.replace("NAME", "db"),
+        "charts/lib/Chart.yaml": WEB.replace("web", "lib") + "type: library",
+        "charts/lib/templates/c.yaml": CONFIG.replace("NAME", "lib"),
+        "templates/c.yaml": CONFIG.replace("NAME", "c"),
+    },
+    "a method as an argument, and a template that's defined twice": {
+        "files/a.conf": "name={{ .Release.Name }}",
+        "templates/_a.tpl": '{{ define "name" }}a{{ end }}',
+        "templates/_b.tpl": '{{ define "name" }}b{{ end }}',
+        "templates/c.yaml": CONFIG.replace("NAME", '{{ include "name" . }}')
+        + 'data: {{ tpl (.Files.Glob "files/*").AsConfig . | nindent 2 }}',
     },
 }
 

@@ -6,6 +6,7 @@ import os
 import re
 import socket
 import stat
+import time
 from pathlib import Path
 
 import msgspec
@@ -83,6 +84,7 @@ def test_credentials_are_in_no_message_and_no_command_line() -> None:
         ("Host key verification failed.", "its server's key or certificate is not trusted"),
         ("fatal: couldn't find remote ref nope", "it has no such branch, tag or commit"),
         ("fatal: repository 'https://h/x/' not found", "there is none at its address"),
+        ("fatal: repository 'https://h/certificates/' not found", "there is none at its address"),
         ("ssh: connect to host h port 22: Connection timed out", "its server did not answer"),
         ("fatal: what nobody foresaw of h", ""),
     ],
@@ -232,3 +234,20 @@ def test_file_names_with_special_characters_are_read(repository: GitFolder) -> N
     repository.commit({'ü "q"\n.yaml': application("a", of_chart("c"))}, "odd")
     for ref in (None, "main"):
         assert [a.name for a in read(GitopsSettings(url=str(repository.root), ref=ref), None).declared] == ["a"]
+
+
+def test_a_folder_that_became_a_link_to_a_neighbour_with_a_longer_name_is_not_read(repository: GitFolder) -> None:
+    repository.commit({"a.yaml": application("a", of_chart("c")), "more/b.yaml": application("b", of_chart("c"))}, "a")
+    neighbour = (repository.root / "more").rename(f"{repository.root}-private")
+    (repository.root / "more").symlink_to(neighbour)
+    assert [one.name for one in read(GitopsSettings(url=str(repository.root)), None).declared] == ["a"]
+
+
+def test_a_pause_between_two_files_is_no_time_out(repository: GitFolder, monkeypatch: pytest.MonkeyPatch) -> None:
+    repository.commit({"a": "text"}, "a")
+    monkeypatch.setattr(git, "TIMEOUT_S", 0.05)
+    blobs = git.Blobs(repository.root)
+    time.sleep(0.1)
+    monkeypatch.undo()
+    assert blobs.read(repository.git("rev-parse", "HEAD:a")) == b"text"
+    blobs.close()

@@ -96,7 +96,10 @@ def join(folder: str, path: str) -> str | None:
 def commit_tree(repository: Path, commit: str, blobs: git.Blobs) -> Tree:
     listing = git.run(repository, ["ls-tree", "-r", "-z", "--full-tree", commit])
     by_mode: dict[str, dict[str, str]] = {"": {}, LINK: {}, SUBMODULE: {}}
-    for entry in filter(None, listing.split(b"\0")[:MAX_ENTRIES]):
+    if listing.count(b"\0") > MAX_ENTRIES:
+        detail = f"gitops: the commit has more than {MAX_ENTRIES} files. Choose a smaller repository"
+        raise SourceError(detail, f"{NOT_READ}: it has too many files")
+    for entry in filter(None, listing.split(b"\0")):
         head, _, name = entry.partition(b"\t")
         mode, _, blob = head.decode().split()
         by_mode.get(mode, by_mode[""])[name.decode(errors="replace")] = blob
@@ -113,7 +116,7 @@ def folder_tree(root: Path, names: Iterable[str] | None) -> Tree:
 
     @cache
     def is_inside(folder: str) -> bool:
-        return os.path.realpath(f"{base}/{folder}").startswith((base, f"{base.rstrip('/')}/"))
+        return Path(os.path.realpath(f"{base}/{folder}")).is_relative_to(base)
 
     def read(path: str, _: str) -> bytes:
         try:

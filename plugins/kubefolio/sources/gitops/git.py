@@ -3,6 +3,7 @@
 import base64
 import contextlib
 import hashlib
+import math
 import os
 import re
 import shutil
@@ -50,7 +51,7 @@ def find_error_line(stderr: bytes, authorization: str = "") -> str:
 
 def explain_fetch(stderr: bytes) -> str:
     """Return why a fetch failed, without hosts, paths and names."""
-    text = stderr.decode(errors="replace").lower()
+    text = re.sub(r"'\S*[:/]\S*'", "", stderr.decode(errors="replace").lower())  # its URL may have any word
     why = next((why for why, signs in SIGNS if re.search(signs, text)), "")
     return Message("the repository could not be fetched: {reason}", reason=why) if why else NOT_FETCHED
 
@@ -223,11 +224,24 @@ class Blobs:
     def __init__(self, repository: Path) -> None:
         command = [program(), "-C", str(repository), "cat-file", "--batch"]
         self.process = subprocess.Popen(command, env=environment(), stdin=PIPE, stdout=PIPE, stderr=DEVNULL)  # noqa: S603 - as above
-        self.timer = threading.Timer(TIMEOUT_S, self.process.kill)
-        self.timer.daemon = True
-        self.timer.start()
+        self._deadline = math.inf
+        self._closed = threading.Event()
+        threading.Thread(target=self._end_if_stuck, daemon=True).start()
+
+    def _end_if_stuck(self) -> None:
+        while not self._closed.wait(TIMEOUT_S / 10):
+            if time.monotonic() > self._deadline:
+                self.process.kill()
 
     def read(self, blob_id: str) -> bytes:
+        """Return a blob. Only the wait for Git is limited: much time may pass between two reads."""
+        self._deadline = time.monotonic() + TIMEOUT_S
+        try:
+            return self._ask(blob_id)
+        finally:
+            self._deadline = math.inf
+
+    def _ask(self, blob_id: str) -> bytes:
         stdin = self.process.stdin
         stdout = self.process.stdout
         assert stdin is not None  # noqa: S101 - opened as pipes above
@@ -248,7 +262,7 @@ class Blobs:
         return data
 
     def close(self) -> None:
-        self.timer.cancel()
+        self._closed.set()
         self.process.kill()
         self.process.communicate()
 

@@ -444,7 +444,7 @@ def command(words: list[Word]) -> Command:
     """Build a function call; the previous command's value is its last argument."""
     head, *rest = words
     name = _without_must(head) if isinstance(head, str) else ""
-    arguments = [command([word]) if isinstance(word, str) else _with_last(word) for word in rest]
+    arguments = [command([word]) if isinstance(word, str) else _as_argument(word) for word in rest]
     work = len(words) * WORK_PER_STEP
 
     def run_it(run: Run, dot: Plain, scope: Scope, last: list[Plain]) -> Plain:
@@ -491,8 +491,14 @@ def _call(name: str, function: Callable[..., Plain], values: list[Plain]) -> Pla
     return result
 
 
-def _with_last(value: Value) -> Command:
-    return lambda run, dot, scope, _: value(run, dot, scope)
+def _as_argument(word: Value) -> Command:
+    """Return an operand's value; a method such as `.AsConfig` is called."""
+
+    def evaluate(run: Run, dot: Plain, scope: Scope, _: list[Plain]) -> Plain:
+        value = word(run, dot, scope)
+        return _call("", value, []) if callable(value) else value
+
+    return evaluate
 
 
 def number(text: str) -> int | float:
@@ -500,6 +506,6 @@ def number(text: str) -> int | float:
     with suppress(ValueError):
         return int(digits, 0)
     try:
-        return int(digits) if digits.lstrip("+-").isdigit() else float(digits)
+        return int(digits, 8) if digits.lstrip("+-").isdigit() else float(digits)
     except ValueError:
         raise GoTemplateError("invalid number") from None

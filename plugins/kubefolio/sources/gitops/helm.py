@@ -249,13 +249,14 @@ class Helm:
             self.repo.problem(folder, 0, "limit", f"more than {MAX_RENDERED} charts. The rest is left out")
             return chart
         for item in self.dependencies(folder):
-            if is_disabled(item, values):
-                continue
             key = string(item.get("alias")) or string(item.get("name"))
+            local = self.local_chart(folder, item)
+            its_defaults = {} if local is None else self.repo.value(posixpath.join(local, "values.yaml"))
+            if is_disabled(item, merged({key: its_defaults}, values)):
+                continue
             shared = mapping(values.get("global"))
             own = merged(mapping(defaults.get(key)), mapping(overrides.get(key)))  # with nulls, for its defaults
             inner = own | {"global": merged(mapping(own.get("global")), shared)}
-            local = self.local_chart(folder, item)
             if local is not None and path.count("/charts/") < MAX_DEPTH:
                 chart.parts.append(part := self.load(local, f"{path}/charts/{key}", [inner], build))
                 values[key] = part.values
@@ -274,15 +275,22 @@ class Helm:
         locked = mappings(self.repo.value(posixpath.join(folder, "Chart.lock")).get("dependencies"))
         declared = [_with_locked_version(item, locked) for item in declared]
         names = {string(item.get("name")) for item in declared}
-        inner = (posixpath.split(chart) for chart in sorted(self.repo.charts))
+        return declared + [{"name": name} for name in self._index_vendored(folder) if name not in names]
+
+    def _index_vendored(self, folder: str) -> dict[str, str]:
+        """Return the folders in a chart's `charts`, by the name in their Chart.yaml."""
         home = posixpath.join(folder, "charts")
-        return declared + [{"name": name} for parent, name in inner if parent == home and name not in names]
+        if home not in self.repo.tree.folders:
+            return {}
+        inner = sorted(chart for chart in self.repo.charts if posixpath.dirname(chart) == home)
+        return {string(self.metadata(chart).get("name")) or posixpath.basename(chart): chart for chart in inner}
 
     def local_chart(self, folder: str, item: Body) -> str | None:
         repository = string(item.get("repository"))
-        name = string(item.get("name"))
-        path = repository.removeprefix("file://") if repository.startswith("file://") else f"charts/{name}"
-        return chart_folder if (chart_folder := join(folder, path)) in self.repo.charts else None
+        if not repository.startswith("file://"):
+            return self._index_vendored(folder).get(string(item.get("name")))
+        chart_folder = join(folder, repository.removeprefix("file://"))
+        return chart_folder if chart_folder in self.repo.charts else None
 
     def templates(self, chart: Chart) -> list[tuple[str, str]]:
         rules = globs.ignore_rules(self.repo.text(posixpath.join(chart.folder, ".helmignore")))
@@ -291,10 +299,10 @@ class Helm:
         return [(path, f"{chart.path}/{name}") for path, name in names if not globs.ignored(name, rules)]
 
     def learn(self, chart: Chart, library: Library, build: Build) -> None:
-        """Parse all templates; a chart's named templates override those of its dependencies."""
+        """Parse all templates. Of two with one name, the chart's wins over a dependency's, then the first file's."""
         for part in chart.parts:
             self.learn(part, library, build)
-        for path, name in self.templates(chart):
+        for path, name in reversed(self.templates(chart)):
             try:
                 library.defined[name] = library.parse(self._read_template(path))
             except GoTemplateError as error:
@@ -304,6 +312,8 @@ class Helm:
         """Render all templates in Helm's order, the deepest and last first: each sees what others did to the values."""
         pending = {}
         for part, context in _with_parts(chart, self.context(chart, release)):
+            if context["Chart"].get("Type") == "library":
+                continue
             for path, name in self.templates(part):
                 is_manifest = path.endswith(TEMPLATES) and not posixpath.basename(path).startswith("_")
                 if is_manifest and name in library.defined:
@@ -447,7 +457,7 @@ class Files(dict[str, str]):
     def methods(self) -> Body:
         return {
             "Get": self.read, "GetBytes": self.read, "Glob": self.glob,
-            "Lines": lambda name: self.read(name).removesuffix("\n").split("\n"),
+            "Lines": lambda name: text.removesuffix("\n").split("\n") if (text := self.read(name)) else [],
             "AsConfig": lambda: self.as_data(str), "AsSecrets": lambda: self.as_data(FUNCTIONS["b64enc"]),
         }  # fmt: skip
 

@@ -87,12 +87,12 @@ def _limit_resources(pid: int, max_bytes: int, max_cpu_s: float | None) -> None:
     if sys.platform == "linux":
         import resource  # noqa: PLC0415 - other systems can't limit another process
 
-        with suppress(OSError):  # it has ended already, or has lower limits
-            resource.prlimit(pid, resource.RLIMIT_DATA, (max_bytes, max_bytes))
-            resource.prlimit(pid, resource.RLIMIT_FSIZE, (MAX_FILE_BYTES, MAX_FILE_BYTES))
-            if max_cpu_s:
-                seconds = math.ceil(max_cpu_s)
-                resource.prlimit(pid, resource.RLIMIT_CPU, (seconds, seconds))
+        limits = {resource.RLIMIT_DATA: max_bytes, resource.RLIMIT_FSIZE: MAX_FILE_BYTES}
+        if max_cpu_s:
+            limits[resource.RLIMIT_CPU] = math.ceil(max_cpu_s)
+        for kind, limit in limits.items():
+            with suppress(OSError):  # it has ended already, or has a lower limit
+                resource.prlimit(pid, kind, (limit, limit))
 
 
 def _read_error(file: Path) -> str:
