@@ -3,8 +3,9 @@
 import pytest
 
 from kubefolio.model.applications import applications
-from kubefolio.model.declared_backups import count_covered_claims
+from kubefolio.model.declared_backups import count_covered_claims, list_declared_backups
 from tests.model.backup_objects import CNPG
+from tests.model.dependencies import worlds
 from tests.model.manifests import deployment, thing
 from tests.privacy import public
 from tests.sources.gitops.test_storage import VOLSYNC, draw, read_repository
@@ -137,6 +138,21 @@ CASES = {
     "group of a class": (shop("fast") + GROUP_CLASS + longhorn("planted"), 1),
     "left the default group": (shop(labels=IN_GROUP) + longhorn("default"), 0),
     "K8up's opt-out": (shop(annotations={"k8up.io/backup": "false"}) + k8up(), 0),
+    "a selected claim's snapshot": (shop(labels=CHOSEN) + schedule(labelSelector=SELECTOR), 1),
+    "no snapshot where files are meant": (
+        shop(labels=CHOSEN) + schedule(labelSelector=SELECTOR, defaultVolumesToFsBackup=True),
+        0,
+    ),
+    "no snapshot where the server means files": (
+        shop(labels=CHOSEN)
+        + velero(features="EnableCSI", defaultVolumesToFsBackup=True)
+        + schedule(labelSelector=SELECTOR),
+        0,
+    ),
+    "snapshot of what no pod mounts": (
+        [deployment("shop/shop"), shop()[1], *schedule(defaultVolumesToFsBackup=True)],
+        1,
+    ),
     "K8up of a claim for one pod": (shop(mode="ReadWriteOncePod") + k8up(), 0),
     "K8up of a claim for one node": (shop() + k8up(), 1),
     "K8up's opt-in for one pod": (shop(mode="ReadWriteOncePod", annotations={"k8up.io/backup": "true"}) + k8up(), 1),
@@ -145,6 +161,13 @@ CASES = {
     "K8up without opt-in": (shop() + ONLY_ANNOTATED + k8up(), 0),
     "source": ([*shop(), thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "orders"})], 1),
     "misspelt source": ([*shop(), thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "order"})], 0),
+    "source of Grafana's operator": (
+        [
+            thing("grafana.integreatly.org/v1beta1", "Grafana", "shop/shop", {"persistentVolumeClaim": {"spec": SIZE}}),
+            thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "shop-pvc"}),
+        ],
+        1,
+    ),
     "database": (shop() + database(backup={"barmanObjectStore": {}}), 2),
     "database without a store": (shop() + database(), 0),
 }
@@ -162,3 +185,44 @@ def test_both_editions_count_the_covered_volumes(objects, count, tmp_path):
 def test_the_page_says_that_only_some_volumes_are_covered(tmp_path):
     facts = read_repository(tmp_path, CASES["database"][0])
     assert draw(facts).copy.note == "A backup is declared: CloudNativePG (2 of 3 volumes)"
+
+
+def list_tools(facts):
+    backups = {application.name: list_declared_backups(facts, application) for application in applications(facts)}
+    return {name: [backup.tool for backup in declared] for name, declared in backups.items() if declared}
+
+
+@pytest.mark.parametrize(("namespace", "tools"), [("shop", {"shop": ["VolSync"]}), ("other", {"copier": ["VolSync"]})])
+def test_a_backup_belongs_to_the_claim_that_it_names_whoever_declares_it(namespace, tools, tmp_path):
+    source = thing(VOLSYNC, "ReplicationSource", f"{namespace}/nightly", {"sourcePVC": "orders"})
+    facts = worlds.read_repository(tmp_path, shop(), [deployment(f"{namespace}/copier"), source])
+    assert list_tools(facts) == tools
+    assert list(list_tools(public(facts)).values()) == [["VolSync"]]
+
+
+def job(command, **spec):
+    """Return a CronJob that mounts two scripts."""
+    pod = {"containers": [{"name": "job", "command": ["sh", "-c", command]}], "volumes": [{"configMap": {"name": "a"}}]}
+    scripts = {"data": {"save.sh": "mysqldump orders > /a", "tidy.sh": "# after mysqldump ran\nrm /a"}}
+    return [
+        thing(
+            "batch/v1", "CronJob", "shop/shop-backup", {"jobTemplate": {"spec": {"template": {"spec": pod}}}, **spec}
+        ),
+        thing("v1", "ConfigMap", "shop/a") | scripts,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("objects", "tools"),
+    [
+        (shop() + job("pg_dump orders | gzip"), {"shop": ["pg_dump"]}),
+        (shop() + job("/scripts/save.sh"), {"shop": ["mysqldump"]}),
+        (shop() + job("/scripts/tidy.sh"), {}),
+        (shop() + job("pg_dump orders", suspend=True), {}),
+        (job("pg_dump -h elsewhere"), {}),
+    ],
+)
+def test_a_cron_job_is_a_backup_if_it_runs_a_dump(objects, tools, tmp_path):
+    facts = read_repository(tmp_path, objects)
+    assert list_tools(facts) == tools
+    assert not any(count_covered_claims(facts, application) for application in applications(facts))

@@ -135,6 +135,8 @@ class DeclaredBackup(msgspec.Struct, frozen=True, omit_defaults=True):
     """Limits it to what one of them selects."""
     methods: Public[tuple[CopyMethod, ...]] = ()
     """One of them must work. Empty if there are no conditions, or none were recorded."""
+    namespace: Name[Untrusted] = Untrusted("")
+    """Of `claims` and `database`; empty if it wasn't recorded."""
 
 
 class StatedBackups(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

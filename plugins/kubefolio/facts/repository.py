@@ -168,6 +168,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """Empty once its source has looked them up."""
     storage_classes: Name[tuple[Untrusted, ...]] = ()
     """Those whose driver it is, whoever declares them. The default class has an empty name."""
+    server: Private[str] = ""
+    """The address of a `remote` destination. Empty once its source has looked up the connections."""
 
     @property
     def cluster(self) -> object:

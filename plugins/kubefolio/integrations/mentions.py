@@ -8,7 +8,8 @@ from kubefolio.facts.dependencies import Mention, Rule
 
 _HOST = r"[a-z0-9][a-z0-9.-]{0,252}"
 _URL = re.compile(
-    r"(?P<tls>https)?://(?:[^\s,\"']{0,256}@)?(?P<host>[\w${}.-]{1,253})(?P<port>:\d+)?(?=[/?\s\"',;)]|$)",
+    r"(?:(?P<tls>https)|(?P<bucket>s3a?|gc?s|b2|azure|azblob))?"
+    r"://(?:[^\s,\"']{0,256}@)?(?P<host>[\w${}.-]{1,253})(?P<port>:\d+)?(?=[/?\s\"',;)]|$)",
 )
 _SERVICE = re.compile(rf"(?<![\w.*)}}-]){_HOST}\.svc(?![\w-])")
 _ADDRESS = re.compile(rf"(?P<host>{_HOST})(?P<port>:(?:\d{{3,5}}|25|53|80))?")
@@ -101,7 +102,8 @@ def _list_addresses(value: str, key: str) -> Iterator[str]:
         yield from _SERVICE.findall(value)
     for url in _URL.finditer(value):
         is_website = url["tls"] and not url["port"] and "." in url["host"]  # `ollama.ai` isn't in the namespace `ai`
-        if not is_website:
+        is_bucket = url["bucket"] and not url["port"]
+        if not (is_website or is_bucket):
             yield url["host"]
     for item in value.split(","):
         address = _ADDRESS.fullmatch(item.strip(" \"'"))

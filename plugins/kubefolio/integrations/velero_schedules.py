@@ -29,6 +29,7 @@ _NO_CSI = Trait("velero-no-csi")
 _LOCATION = Trait("velero-snapshot-location")
 # Of a volume.
 _EXCLUDED = Trait("velero-excluded")
+_MOUNTED = Trait("velero-mounted")
 _OPTED_IN = Trait("velero-opted-in")
 _OPTED_OUT = Trait("velero-opted-out")
 _NO_FILES = Trait("velero-no-files")
@@ -76,14 +77,16 @@ def _copies_all_files(schedule: Manifest) -> object:
 
 
 def _list_snapshot_methods(schedule: Manifest) -> Iterator[CopyMethod]:
-    """Yield the ways to a snapshot. A volume that's chosen for its files gets none, even if no agent can copy them."""
+    """Yield the ways to a snapshot. A volume that's chosen for its files gets none, even if nothing copies them."""
     if schedule.get("template.snapshotVolumes") is False or not _includes_volumes(schedule):
         return
     obstacles = [_NO_SNAPSHOTS, _EXCLUDED, _OPTED_IN]
     copies_all = _copies_all_files(schedule)
     if copies_all is not False:
         yield from _list_snapshot_kinds(schedule, [_OPTED_OUT], obstacles)
-        obstacles.append(_NO_AGENT if copies_all else _FAILS_BY_DEFAULT)
+        if copies_all is None:
+            yield from _list_snapshot_kinds(schedule, [], [*obstacles, _FILES_BY_DEFAULT])
+        obstacles += [_MOUNTED, _NO_AGENT if copies_all else _FAILS_BY_DEFAULT]
     yield from _list_snapshot_kinds(schedule, [], obstacles)
 
 
@@ -186,6 +189,7 @@ def _describe_mount(pod: Manifest) -> dict[Trait, object]:
     excluded = pod.annotations.get("backup.velero.io/backup-volumes-excludes", "")
     opts_out = pod.volume and pod.volume in excluded.split(",")
     return {
+        _MOUNTED: True,
         _OPTED_IN: pod.volume in included.split(",") if pod.volume else included,
         _OPTED_OUT: opts_out,
         _NO_FILES: opts_out or pod.labels.get(EXCLUDE_LABEL) == "true",

@@ -10,6 +10,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations.evidence import is_included
+from kubefolio.integrations.other_backups import JOB
 from kubefolio.model.applications import Application
 
 
@@ -30,7 +31,15 @@ class _Plan:
         self._shared: dict[DeclaredBackup, None] = {}
         self._cluster_traits: set[Trait] = set()
         self._objects: dict[tuple[str, str, str], list[VolumeTraits]] = defaultdict(list)
+        self._by_namespace = defaultdict[tuple[object, str], list[DeclaredBackup]](list)
+        """The backups of named claims and databases, by cluster and namespace: any unit may declare them."""
+        self._claims = defaultdict[tuple[object, str], list[VolumeClaim]](list)
         for declared in seen(facts.declared_applications):
+            for backup in _backups_of(declared):
+                if backup.claims or backup.database:
+                    self._by_namespace[declared.cluster, backup.namespace].append(backup)
+            for claim in declared.claims:
+                self._claims[declared.cluster, claim.namespace].append(claim)
             self._shared.update(dict.fromkeys(backup for backup in _backups_of(declared) if backup.included))
             for subject in declared.volume_traits:
                 if subject.scope == "cluster":
@@ -45,6 +54,7 @@ class _Plan:
         coverage: dict[DeclaredBackup, list[VolumeClaim]] = {}
         for part in application.declarations:
             coverage.update(self._list_own(part.application, application.claims))
+        coverage.update(self._list_naming(application.declared.application, application.claims))
         for backup in self._shared:
             if claims := [claim for claim in application.claims if self._covers(backup, claim)]:
                 coverage[backup] = claims
@@ -56,12 +66,30 @@ class _Plan:
         for backup in _backups_of(declared):
             if backup.included or not self._can_copy(backup, []):
                 continue
-            if named := [
-                claim for claim in claims if claim.name in backup.claims or self._is_of_database(claim, backup)
-            ]:
+            if named := self._list_named(backup, claims):
                 yield backup, named
+            elif backup.kind == JOB:  # a dump is of no volume that Git names
+                yield backup, []
+            elif self._list_named(backup, self._claims[declared.cluster, backup.namespace]):
+                continue  # it's for another application
             elif not backup.claims or not claims or declared.is_rendered is not True:
                 yield backup, list(claims)
+
+    def _list_naming(
+        self, declared: DeclaredApplication, claims: Sequence[VolumeClaim]
+    ) -> Iterator[tuple[DeclaredBackup, list[VolumeClaim]]]:
+        """Yield the backups that name what an application has or mounts, whoever declares them."""
+        home = declared.runs_in or declared.namespace
+        for namespace in sorted({home, *(claim.namespace for claim in claims)} - {""}):
+            for backup in self._by_namespace[declared.cluster, namespace]:
+                named = self._list_named(backup, claims)
+                is_mounted = namespace == home and not set(backup.claims).isdisjoint(declared.mounts)
+                if (named or is_mounted) and self._can_copy(backup, []):
+                    yield backup, named
+
+    def _list_named(self, backup: DeclaredBackup, claims: Sequence[VolumeClaim]) -> list[VolumeClaim]:
+        nearby = (claim for claim in claims if backup.namespace in ("", claim.namespace))
+        return [claim for claim in nearby if claim.name in backup.claims or self._is_of_database(claim, backup)]
 
     def _is_of_database(self, claim: VolumeClaim, backup: DeclaredBackup) -> bool:
         return any(backup.database in subject.traits for subject in self._objects["claim", claim.namespace, claim.name])

@@ -23,6 +23,7 @@ INGRESS = manifest("Ingress", ingressClassName="nginx", rules=[{"host": "shop.ex
 GATEWAY = manifest("HTTPRoute", hostnames=["shop.example"], parentRefs=[{"name": "lan"}])
 TRAEFIK = manifest("IngressRoute", entryPoints=["web"], routes=[{"match": "Host(`shop.example`)"}])
 BY_HELM = {"ingress": {"className": "nginx", "hosts": [{"host": "{{ .Release.Name }}.example"}]}}
+BY_COOKIE = {"configMap": {"session": {"cookies": [{"subdomain": "shop", "domain": "example"}]}}}
 IN_VALUES = {"route": {"app": {"hostnames": ["shop.example"], "parentRefs": [{"name": "a", "namespace": "b"}]}}}
 
 
@@ -34,8 +35,12 @@ IN_VALUES = {"route": {"app": {"hostnames": ["shop.example"], "parentRefs": [{"n
         ([TRAEFIK], {}, "web"),
         ([], BY_HELM, "nginx"),
         ([], IN_VALUES, "b/a"),
+        ([], {"route": {"dashboard": {"host": {"name": "shop.example"}, "parentRefs": [{"name": "lan"}]}}}, "web/lan"),
+        ([], {"ingressRoute": {"enabled": True, "entryPoints": ["web"], "routes": [{"host": "shop.example"}]}}, "web"),
+        ([], {"ingress": {"enabled": True, "className": "nginx", "tls": [{"hosts": ["shop.example"]}]}}, "nginx"),
+        ([], BY_COOKIE | {"ingress": {"enabled": True, "className": "nginx"}}, "nginx"),
+        ([], BY_COOKIE | {"ingress": {"gatewayAPI": {"enabled": True, "parentRefs": [{"name": "lan"}]}}}, "web/lan"),
     ],
-    ids=["Ingress", "Gateway API", "Traefik", "ingress in values", "route in values"],
 )
 def test_routes_come_from_manifests_and_values(objects: list[Obj], values: Body, parent: str) -> None:
     (route,) = network.routes(objects, [values], SHOP)
@@ -83,3 +88,15 @@ def test_manifests_may_name_another_namespace() -> None:
     objects = [one.with_metadata(namespace="store") for one in (manifest("PersistentVolumeClaim"), GATEWAY)]
     (claim,), (route,) = volumes.claims(objects, [], SHOP), network.routes(objects, [], SHOP)
     assert (claim.namespace, route.namespace, route.parents) == ("store", "store", ("store/lan",))
+
+
+def test_a_volume_without_a_class_gets_that_of_its_section_or_else_of_the_chart() -> None:
+    values = {
+        "global": {"defaultStorageClass": "usual"},
+        "persistence": {"storageClass": "fast", "dataDir": {"Size": "1Gi"}},
+        "redis": {"persistence": {"size": "1Gi"}},
+        "db": {"persistence": {"size": "1Gi", "storageClass": "own"}},
+        "cache": {"persistence": {"accessMode": "ReadWriteOnce"}},
+    }
+    found = {claim.name: claim.storage_class for claim in volumes.claims([], [values], SHOP)}
+    assert found == {"shop-datadir": "fast", "shop-redis": "usual", "shop-db": "own"}

@@ -23,16 +23,17 @@ _OUTPOST = "ak-outpost-"
 def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[DeclaredApplication, ...]:
     """Return the applications with their connections in place of their mentions. None leads to another cluster."""
     directories = defaultdict[object, _Directory](_Directory)
-    for application in applications:
-        directories[application.cluster].add(application)
-    for application in applications:
-        directories[application.cluster].add_routes(application)
-    return tuple(forget_mentions(directories[application.cluster].connect(application)) for application in applications)
+    placed = [(application, directories[application.cluster, application.server]) for application in applications]
+    for application, directory in placed:
+        directory.add(application)
+    for application, directory in placed:
+        directory.add_routes(application)
+    return tuple(forget_mentions(directory.connect(application)) for application, directory in placed)
 
 
 def forget_mentions(application: DeclaredApplication) -> DeclaredApplication:
     """Return an application without anything that was read from its settings."""
-    return replace(application, mentions=(), offers=(), classes=())
+    return replace(application, mentions=(), offers=(), classes=(), server="")
 
 
 def _as_target(application: DeclaredApplication) -> Connection:

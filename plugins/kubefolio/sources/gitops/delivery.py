@@ -8,7 +8,7 @@ from dataclasses import dataclass
 import msgspec
 
 from kubefolio.facts.base import Missing, Untrusted
-from kubefolio.facts.delivery import parse_wave
+from kubefolio.facts.delivery import REMOTE, parse_wave
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, DeclaredSource, WaveStep
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
@@ -255,6 +255,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         routes += network.routes(extra, [chart.values], place.of_chart(chart))
         claims += volumes.claims(extra, [chart.values], place.of_chart(chart)._replace(name=chart.full_name))
     mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
+    destination = _name_destination(obj)
     application = DeclaredApplication(
         name=text(obj.name),
         runs_in=text(runs_in),
@@ -283,7 +284,8 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         automated=_is_automated(obj),
         suspended=spec.get("suspend") is True,
         project=text(spec.get("project")),
-        destination=_name_destination(obj),
+        destination=destination,
+        server=string(mapping(spec.get("destination")).get("server")) if destination == REMOTE else "",
         **specific,
     )
     return application, list(list_config_map_uses(build, home))

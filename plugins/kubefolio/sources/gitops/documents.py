@@ -84,8 +84,8 @@ NOT_KEPT = "(not kept)"
 SECRET_KEY = re.compile(
     r"(pass(word|wd|phrase)|token|secret_?key|api_?key|private_?key|client_?secret|credentials?)$", re.IGNORECASE
 )
-MAX_CONFIG_CHARACTERS = 4_000
-"""Longer values of a ConfigMap are dropped, such as dashboards and scripts, unless they're Helm values."""
+MAX_CONFIG_CHARACTERS = 20_000
+"""Longer values of a ConfigMap are dropped, such as dashboards, unless they're Helm values."""
 
 
 def is_encrypted(body: dict[str, Plain]) -> bool:

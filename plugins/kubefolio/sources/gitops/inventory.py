@@ -157,6 +157,7 @@ def _declare_part(group: Group, build: Build, unit: DeclaredApplication, deliver
         sync_wave=unit.sync_wave,
         project=unit.project,
         destination=unit.destination,
+        server=unit.server,
     )
 
 

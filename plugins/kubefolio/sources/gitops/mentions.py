@@ -29,6 +29,8 @@ from kubefolio.sources.gitops.repository import (
 _ALIAS = re.compile(r"[\s\[{,:]\*[\w-]")
 _POSTGRES = "postgresql.cnpg.io"
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
+_CLIENT_KINDS = ("GrafanaDatasource", "ObjectStore", "VMAgent", "VMAlert")
+"""Custom resources with the addresses that a program connects to."""
 _OPERATED_BY_CHART = {
     "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
     "victoria-metrics-k8s-stack": {"vmsingle": "vmsingle-{}", "alertmanager": "vmalertmanager-{}"},
@@ -90,7 +92,7 @@ def _read_settings(obj: Obj) -> Plain:
         return {name: content for name, content in files.items() if "values" not in name}  # those are a release's
     if obj.kind == "ExternalSecret":
         return dotted(obj.spec, "target.template.data")
-    return obj.spec if obj.kind in POD_PARENTS or find_operator(obj) else None
+    return obj.spec if obj.kind in POD_PARENTS or obj.kind in _CLIENT_KINDS or find_operator(obj) else None
 
 
 def _prepare(settings: Plain, place: Place) -> Plain:
@@ -113,15 +115,22 @@ def _prepare(settings: Plain, place: Place) -> Plain:
 def _list_guards(obj: Obj, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
     if obj.kind == "Ingress":
         yield from _read_guard(obj.annotations.get(_AUTH_URL), namespace)
+    elif obj.kind == "HTTPRoute":
+        for section in nested(obj.spec):
+            yield from _list_backend_guards(section.get("externalAuth"), namespace)
     elif obj.kind == "Middleware":
         for mention in _read_guard(dotted(obj.spec, "forwardAuth.address"), namespace):
             yield replace(mention, middleware=f"{namespace}-{obj.name}")
     elif obj.kind == "SecurityPolicy" and _targets_any(obj.spec, routes):
         yield from _read_guard(dotted(obj.spec, "oidc.provider.issuer"), namespace)
-        for section in nested(obj.spec.get("extAuth")):
-            for backend in nested([section.get("backendRefs"), section.get("backendRef")]):
-                host = f"{string(backend.get('name'))}.{string(backend.get('namespace')) or namespace}.svc"
-                yield from _read_guard(f"http://{host}", namespace)
+        yield from _list_backend_guards(obj.spec.get("extAuth"), namespace)
+
+
+def _list_backend_guards(settings: Plain, namespace: str) -> Iterator[Mention]:
+    for section in nested(settings):
+        for backend in nested([section.get("backendRefs"), section.get("backendRef")]):
+            host = f"{string(backend.get('name'))}.{string(backend.get('namespace')) or namespace}.svc"
+            yield from _read_guard(f"http://{host}", namespace)
 
 
 def _read_guard(url: Plain, namespace: str) -> Iterator[Mention]:

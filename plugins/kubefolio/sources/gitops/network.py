@@ -22,6 +22,7 @@ from kubefolio.sources.gitops.repository import (
     mappings,
     sequence,
     string,
+    strings,
     text,
 )
 
@@ -101,32 +102,56 @@ def _routes_in_values(values: Body, own_host: str, place: Place) -> Iterator[Rou
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
             continue
+        is_route = _ROUTE_KEY.fullmatch(key) or "parentRefs" in section
         if _INGRESS_KEY.fullmatch(key):
             yield from _list_ingresses(section, own_host, place)
-        elif _ROUTE_KEY.fullmatch(key) and "hostnames" not in section and (hosts := _list_hosts(section)):
+        elif is_route and "hostnames" not in section and (hosts := _list_hosts(section)):
             yield from _routes_in_values(section | {"hostnames": hosts}, "", place)
-        elif section.get("enabled") is True and "matchRule" in section:  # Traefik's dashboard
-            spec = section | {"routes": [{"match": section["matchRule"], "middlewares": section.get("middlewares")}]}
+        elif section.get("enabled") is True and (rules := _list_traefik_rules(key, section)):
+            spec = section | {"routes": rules}
             yield parse_declared(_BY_FIELD["ingress_routes"], {"name": f"{place.name}-{key}"}, spec, place)
         else:
             yield from _routes_in_values(section, own_host if key == "server" else "", place)
 
 
+def _list_traefik_rules(key: str, section: Body) -> list[Body]:
+    """Return the rules of Traefik's dashboard, or of a chart's `ingressRoute`."""
+    if "matchRule" in section:
+        return [{"match": section["matchRule"], "middlewares": section.get("middlewares")}]
+    if key.lower() != "ingressroute":
+        return []
+    rules: list[Body] = []
+    for rule in mappings(section.get("routes")) or [section]:
+        match = string(rule.get("match")) or " || ".join(f"Host(`{host}`)" for host in _list_hosts(rule))
+        if match:
+            rules.append({"match": match, "middlewares": mappings(rule.get("middlewares"))})
+    return rules
+
+
 def _find_own_host(values: Body) -> str:
     """Return the host that a chart takes for an Ingress that names none."""
+    cookies = mappings(dotted(values, "configMap.session.cookies"))  # Authelia's
+    if cookies and (domain := string(cookies[0].get("domain"))):
+        return f"{string(cookies[0].get('subdomain'))}.{domain}".lstrip(".")
     return next(filter(None, (string(dotted(values, path)) for path in _OWN_HOSTS)), "")
 
 
 def _list_ingresses(section: Body, own_host: str, place: Place) -> list[Route]:
     """Return the routes of a chart's `ingress`, which is one or several by name."""
+    gateway = mapping(section.get("gatewayAPI"))
+    names = strings(gateway.get("hostnamesOverride")) or _list_hosts({"host": own_host})
+    if names and gateway.get("enabled") is True:  # then Authelia's chart makes an HTTPRoute instead
+        return list(_routes_in_values({"hostnames": names} | gateway, "", place))
     ingresses = []
     by_name = [child for key, child in section.items() if key not in ("tls", "hosts")]
     for candidate in (section, *mappings(by_name)):
         hosts = _list_hosts(candidate)
         if hosts and candidate.get("enabled", candidate.get("enable", True)) is True:
             ingresses.append(_ingress(candidate, hosts, place))
-    if not ingresses and own_host and section.get("enabled") is True:
-        ingresses.append(_ingress(section, [own_host], place))
+    if not ingresses and section.get("enabled") is True:
+        certified = [host for entry in mappings(section.get("tls")) for host in strings(entry.get("hosts"))]
+        if hosts := [own_host] if own_host else [host for host in certified if "." in host and "*" not in host]:
+            ingresses.append(_ingress(section, hosts, place))
     return ingresses
 
 

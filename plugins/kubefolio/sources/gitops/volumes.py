@@ -23,6 +23,7 @@ _SIZES = (
     "resources.requests.storage",
     "requests.storage",
     "size",
+    "Size",
     "storageSize",
     "storage",
     "requestedSize",
@@ -32,6 +33,7 @@ _SIZES = (
 )
 _SIZE = re.compile(r"[\d.]+[KMGTP]i?|\$\{.*")
 _CLASSES = ("storageClassName", "storageClass", "className", "class")
+_GLOBAL_CLASSES = ("global.storageClass", "global.defaultStorageClass")
 _CLAIM_KINDS = ("pvc", "persistentvolumeclaim", "persistent-claim")
 _CLAIM_TYPES = (*_CLAIM_KINDS, "", "statefulset", "sts", "dynamic")
 _EXISTING = ("existingClaim", "existingClaimName", "existingVolume", "useExisting", "hostPath")
@@ -114,7 +116,7 @@ def _list_of_operator(obj: Obj, replicas_key: str) -> Iterator[tuple[str, Body]]
     for request in _find_requests(obj.spec, (), _count(obj.spec.get(replicas_key))):
         for number in range(request.replicas):
             words = (str(number + 1), *request.words) if is_cloudnative_pg else (*request.words, str(number))
-            yield "-".join((obj.name, *words)), request.spec
+            yield "-".join((obj.name, *(("pvc",) if obj.kind == "Grafana" else words))), request.spec
 
 
 def _count(replicas: Plain, default: int = 1) -> int:
@@ -122,7 +124,7 @@ def _count(replicas: Plain, default: int = 1) -> int:
     return min(max(replicas, 1), _MAX_REPLICAS) if isinstance(replicas, int) else default
 
 
-def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Iterator[_Request]:
+def _find_requests(section: Body, path: tuple[str, ...], replicas: int, usual_class: str = "") -> Iterator[_Request]:
     if section.get("type") == "jbod":  # Strimzi's word for several disks
         section = {f"disk{number}": disk for number, disk in enumerate(mappings(section.get("volumes")))}
     is_volume = _is_about_storage(path) or (bool(path) and string(section.get("type")).lower() in _CLAIM_KINDS)
@@ -132,14 +134,18 @@ def _find_requests(section: Body, path: tuple[str, ...], replicas: int) -> Itera
     pods = _count(section.get("replicas") or section.get("count") or section.get("servers"), replicas)
     replicas = _count(pods * _count(section.get("volumesPerServer") or section.get("shards")))
     spec = _read_spec(section)
+    is_asked_for = section.get("enabled") is True or spec["storageClassName"]
+    if spec["storageClassName"] is None:
+        spec["storageClassName"] = usual_class or None
     if spec["resources"] and is_volume:
         yield _Request(_name_path(path), spec, replicas, path, section)
         return
+    of_parts = (spec["storageClassName"] if is_volume else "", *(dotted(section, key) for key in _GLOBAL_CLASSES))
+    usual_class = next(filter(None, map(string, of_parts)), usual_class)
     inner: list[_Request] = []
     for key, child in _list_children(section):
-        inner += _find_requests(child, (*path, *key), replicas)
+        inner += _find_requests(child, (*path, *key), replicas, usual_class)
     yield from inner
-    is_asked_for = section.get("enabled") is True or spec["storageClassName"]
     if is_asked_for and not inner and path and _CLAIM_KEY.fullmatch(path[-1]):
         yield _Request(_name_path(path), spec, replicas, path, section)
 
