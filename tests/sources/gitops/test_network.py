@@ -100,3 +100,10 @@ def test_a_volume_without_a_class_gets_that_of_its_section_or_else_of_the_chart(
     }
     found = {claim.name: claim.storage_class for claim in volumes.claims([], [values], SHOP)}
     assert found == {"shop-datadir": "fast", "shop-redis": "usual", "shop-db": "own"}
+
+
+@pytest.mark.parametrize(("architecture", "count"), [("standalone", 1), ("replication", 2)])
+def test_a_standalone_database_has_no_volume_for_replicas(architecture: str, count: int) -> None:
+    part = {"persistence": {"enabled": True, "size": "8Gi"}}
+    values = {"architecture": architecture, "primary": part, "readReplicas": part}
+    assert len(volumes.claims([], [values], SHOP)) == count

@@ -37,6 +37,8 @@ _GLOBAL_CLASSES = ("global.storageClass", "global.defaultStorageClass")
 _CLAIM_KINDS = ("pvc", "persistentvolumeclaim", "persistent-claim")
 _CLAIM_TYPES = (*_CLAIM_KINDS, "", "statefulset", "sts", "dynamic")
 _EXISTING = ("existingClaim", "existingClaimName", "existingVolume", "useExisting", "hostPath")
+_REPLICA_KEYS = ("replica", "readReplicas", "secondary")
+"""The parts of Bitnami's databases that only some architectures have."""
 _WRAPPERS = ("spec", "pvcTemplate", "volumeClaimTemplate")
 
 
@@ -152,6 +154,8 @@ def _find_requests(section: Body, path: tuple[str, ...], replicas: int, usual_cl
 
 def _list_children(section: Body) -> Iterator[tuple[tuple[str, ...], Body]]:
     for key, value in section.items():
+        if key in _REPLICA_KEYS and section.get("architecture") == "standalone":
+            continue
         if isinstance(value, dict) and not _OTHER_KEY.search(key):
             yield (key,), value
         for item in mappings(value):
