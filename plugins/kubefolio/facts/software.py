@@ -42,7 +42,8 @@ class Software(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 def plain(name: str) -> str:
     """Return a name in lowercase, without spaces and punctuation."""
-    return _PUNCTUATION.sub("", name.lower())
+    word = name.lower().replace("-", "")
+    return word if word.isascii() and word.isalnum() else _PUNCTUATION.sub("", word)  # most need no search
 
 
 @cache
