@@ -377,7 +377,7 @@ MOVED_NAMES = {
         "facts.quantity": "parse_quantity",
     },
     "sources.kubernetes.dump_files": {
-        "sources.kubernetes.dump_text": "MAX_FILE_BYTES UNREADABLE",
+        "sources.kubernetes.dump_limits": "MAX_FILE_BYTES UNREADABLE",
     },
     "sources.kubernetes.kinds.gitops": {
         "integrations.flux": (

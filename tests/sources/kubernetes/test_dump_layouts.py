@@ -8,13 +8,15 @@ import msgspec
 import pytest
 import yaml
 
+from benchmarks.facts import read_objects
+from benchmarks.world import build_pod
 from kubefolio.cli.dump import examine_dump
 from kubefolio.config.environment import find_source
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.sources import kubernetes
+from kubefolio.sources.kubernetes import dump_limits
 from kubefolio.sources.kubernetes.client import KubernetesSettings
-from kubefolio.sources.kubernetes.dump_text import MAX_OBJECTS
 from tests.sources.gitops.conftest import write
 from tests.sources.kubernetes.test_dump import SHOP, as_list, build_object
 
@@ -134,9 +136,11 @@ def test_without_nodes_the_date_is_the_last_that_an_object_saw(tmp_path):
 
 def test_limits_hold_for_all_files_together(tmp_path):
     warnings = []
-    facts = read(save(tmp_path, {"a.json": [SHOP] * 10, "b.json": [{}] * (MAX_OBJECTS - 10)}), warnings.append)
+    facts = read(
+        save(tmp_path, {"a.json": [SHOP] * 10, "b.json": [{}] * (dump_limits.MAX_OBJECTS - 9)}), warnings.append
+    )
     assert facts.deployments.value.cause == "failed"
-    assert ["more than 100,000 objects and files" in warning for warning in warnings] == [True]
+    assert ["more than 200,000 objects" in warning for warning in warnings] == [True]
 
 
 def test_a_cut_off_archive_fails_with_one_line(tmp_path):
@@ -146,3 +150,57 @@ def test_a_cut_off_archive_fails_with_one_line(tmp_path):
     warnings = []
     assert read(archive, warnings.append).deployments.value.cause == "failed"
     assert warnings == ["kubernetes: bundle.tar.gz: the archive is damaged. Copy it again"]
+
+
+def with_containers(name, *containers):
+    return build_object("apps/v1", "Deployment", name, "shop") | {
+        "spec": {"template": {"spec": {"containers": containers}}}
+    }
+
+
+def labelled(labels):
+    return SHOP | {"spec": {"template": {"metadata": {"labels": labels}}}}
+
+
+def many(api_version, kind, count):
+    return [build_object(api_version, kind, f"n{number}", "shop") for number in range(count)]
+
+
+COSTLY = {
+    "25,000 different images, hosts and URLs": lambda: [
+        build_object("gateway.networking.k8s.io/v1", "HTTPRoute", "shop", "shop")
+        | {"spec": {"hostnames": [f"h{number}" for number in range(25_001)]}}
+    ],
+    "250,000 different texts": lambda: [labelled({f"k{number}": f"v{number}" for number in range(125_001)})],
+    "1,000,000 words in different texts": lambda: [labelled({"app": "a-" * 1_000_001})],
+    "3,000,000 values and lines in workloads": lambda: [with_containers("shop", {"args": ["\n" * 1_600_000]})] * 2,
+    "2,000,000 pairs of a workload and a network policy of its namespace": lambda: [
+        *many("apps/v1", "Deployment", 1000),
+        *many("networking.k8s.io/v1", "NetworkPolicy", 2001),
+    ],
+}
+
+
+@pytest.mark.parametrize("limit", COSTLY)
+def test_a_small_dump_that_would_take_minutes_is_refused_in_one_line(tmp_path, limit):
+    warnings = []
+    facts = read(save(tmp_path, {"all.json": COSTLY[limit]()}), warnings.append)
+    assert facts.deployments.value.cause == "failed"
+    assert [f"more than {limit}. Save fewer namespaces, or read" in warning for warning in warnings] == [True]
+
+
+def test_pods_in_any_order_and_beside_a_broken_one_keep_their_own_facts(tmp_path):
+    pods = [build_pod(number % 3, number, 0) for number in range(9)]
+    pods[4]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2"
+    broken = build_pod(0, 9, 0) | {"status": {"conditions": "none"}}
+    alone = {pod for body in pods for pod in read_objects([body]).pods.value}
+    assert set(read(save(tmp_path, {"a.json": pods})).pods.value) == alone
+    beside = read(save(tmp_path, {"b.json": [broken]})).pods
+    assert set(beside.value) == alone
+    assert [skipped.name for skipped in beside.origin.partial.skipped] == [broken["metadata"]["name"]]
+
+
+def test_escapes_in_json_hide_no_argument(tmp_path):
+    agent = with_containers("agent", {"args": ["--enable-network-policy=true"]})
+    facts = read(save(tmp_path, {"a.json": json.dumps(agent).replace("=", r"\u003d")}))
+    assert [workload.enforces_policies for workload in facts.deployments.value] == [True]

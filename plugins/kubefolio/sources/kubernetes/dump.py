@@ -11,12 +11,13 @@ import msgspec
 from kubefolio.core.errors import SourceError
 from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.integrations import Kind
 from kubefolio.sources.kubernetes.dump_contents import Contents, Part
 from kubefolio.sources.kubernetes.dump_files import list_files, open_dump
+from kubefolio.sources.kubernetes.dump_limits import UNREADABLE, Allowance
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS, KindIndex, is_of_one_namespace
-from kubefolio.sources.kubernetes.dump_text import UNREADABLE, Allowance
 from kubefolio.sources.kubernetes.lists import describe_partial
 from kubefolio.sources.kubernetes.objects import Listing
 
@@ -57,6 +58,7 @@ def read_dump(
     modified = min(file.stat().st_mtime for file in list_files(path) if file.exists())
     saved = min(contents.last_seen or now, datetime.fromtimestamp(int(modified), UTC))  # a copy of a file looks new
     readings = {kind.field: dump.read(kind, saved) for kind in kinds}
+    contents.allowance.spend_on_policies(msgspec.structs.replace(FactSet(), **readings))
     version = (contents.version,) if contents.version else NO_VERSION
     return {"version": Reading(version, Origin("kubernetes", "/version", saved, from_dump=True)), **readings}
 

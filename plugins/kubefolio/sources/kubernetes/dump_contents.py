@@ -18,16 +18,9 @@ from kubefolio.facts.cluster import ServerVersion
 from kubefolio.integrations import Kind
 from kubefolio.sources.gitops.repository import Body, mapping, mappings, string
 from kubefolio.sources.kubernetes.dump_files import DumpFile
+from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeError
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, BUNDLE_OBJECTS, KindIndex
-from kubefolio.sources.kubernetes.dump_text import (
-    MAX_OBJECT_BYTES,
-    Allowance,
-    Batch,
-    DumpTooLargeError,
-    decode_item,
-    list_batches,
-    refuse,
-)
+from kubefolio.sources.kubernetes.dump_text import MAX_OBJECT_BYTES, Batch, decode_item, list_batches, refuse
 from kubefolio.sources.kubernetes.objects import parse_objects
 
 _WAITING_BYTES = 1_000_000
@@ -133,11 +126,12 @@ class Contents:
 
     def parse_waiting(self) -> None:
         """Put the facts of the latest objects into their parts."""
+        parsed = {}
         for kind, waiting in self._waiting.items():
-            facts = parse_objects(kind, [unparsed.text for unparsed in waiting])
-            self.allowance.spend(len(msgspec.msgpack.encode(facts, enc_hook=str)), "bytes of facts")
-            for unparsed, fact in zip(waiting, facts, strict=True):
+            parsed[kind.field] = parse_objects(kind, [unparsed.text for unparsed in waiting])
+            for unparsed, fact in zip(waiting, parsed[kind.field], strict=True):
                 unparsed.part.objects[unparsed.key] = fact
+        self.allowance.spend_on_facts(parsed)
         self._waiting.clear()
         self._waiting_bytes = 0
 
@@ -170,6 +164,7 @@ class Contents:
             body = decode_item(str(part.path), item)
             body["metadata"] |= {"name": name, "namespace": namespace}
             text = msgspec.json.encode(body)
+        self.allowance.spend_on_object(kind.field, text)
         self._waiting[kind].append(_Unparsed(part, (namespace, name), text))
         self._waiting_bytes += len(text)
         if self._waiting_bytes > _WAITING_BYTES:

@@ -15,8 +15,9 @@ from typing import IO, NamedTuple, Self
 
 from kubefolio.core.errors import SourceError
 from kubefolio.core.go_yaml import Plain, decode
+from kubefolio.sources.kubernetes.dump_limits import Allowance
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS
-from kubefolio.sources.kubernetes.dump_text import Allowance, decode_item, list_batches, read_text, refuse
+from kubefolio.sources.kubernetes.dump_text import decode_item, list_batches, read_text, refuse
 
 SUFFIXES = (".yaml", ".yml", ".json")
 SAMPLED_FILES = 50
@@ -156,7 +157,7 @@ def _is_archive(path: Path) -> bool:
 def _list_on_disk(path: Path, allowance: Allowance) -> Iterator[DumpFile]:
     base = path if path.is_dir() and path.name != BUNDLE_OBJECTS else path.parent
     for file in list_files(path):
-        allowance.spend(1, "objects and files")
+        allowance.spend(1, "files")
         yield DumpFile(PurePosixPath(file.relative_to(base).as_posix()), partial(FileIO, file))
 
 
@@ -173,7 +174,7 @@ class _Member(tarfile.TarInfo):
 
 def _list_in_archive(archive: tarfile.TarFile, allowance: Allowance) -> Iterator[DumpFile]:
     for member in archive:
-        allowance.spend(1, "objects and files")
+        allowance.spend(1, "files")
         path = PurePosixPath(member.name)
         if member.isfile() and path.suffix in SUFFIXES and not path.name.startswith("."):
             yield DumpFile(path, partial(archive.extractfile, member))

@@ -1,8 +1,7 @@
-"""Split a file of a dump into its objects, within limits that hold for the whole dump."""
+"""Split a file of a dump into its objects."""
 
 import codecs
 import re
-from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import IO, NamedTuple
@@ -13,50 +12,16 @@ from yaml.cyaml import CParser  # type: ignore[attr-defined]
 
 from kubefolio.core.errors import SourceError
 from kubefolio.core.go_yaml import Builder, Plain, YamlError
+from kubefolio.sources.kubernetes.dump_limits import UNREADABLE, Allowance
 
-UNREADABLE = "the output of kubectl can't be read"
-MAX_FILE_BYTES = 500_000_000
-"""Of all files together."""
-MAX_YAML_BYTES = 100_000_000
-MAX_JSON_VALUES = 15_000_000
-MAX_YAML_VALUES = 5_000_000
-MAX_OBJECTS = 100_000
 MAX_OBJECT_BYTES = 4_000_000
 """An API server takes 3 MiB."""
-MAX_FACT_BYTES = 100_000_000
-_LIMITS = {
-    "bytes": MAX_FILE_BYTES,
-    "bytes of YAML": MAX_YAML_BYTES,
-    "values in JSON": MAX_JSON_VALUES,
-    "values in YAML": MAX_YAML_VALUES,
-    "objects and files": MAX_OBJECTS,
-    "bytes of facts": MAX_FACT_BYTES,
-}
 _MAX_TOP_LEVEL_KEYS = 1000
 _CHUNK_BYTES = 1 << 20
 _CONTROLS = bytes([*range(9), 11, 12, *range(14, 32), 127])
 _WITHOUT_CONTROLS = bytes.maketrans(_CONTROLS, b" " * len(_CONTROLS))
 _LOG_MARK = re.compile(rb"==== (START|END) logs for (container \S{1,253} of pod \S{1,400}) ====")
 _FIRST_CHARACTER = re.compile(rb"\s*+(.)")
-
-
-class DumpTooLargeError(SourceError):
-    """A dump exceeds a limit, so none of it is used."""
-
-
-class Allowance:
-    """What the files of a dump have used so far."""
-
-    def __init__(self) -> None:
-        """Begin with nothing used."""
-        self._used = Counter[str]()
-
-    def spend(self, amount: int, unit: str) -> None:
-        """Count an amount, or raise DumpTooLargeError."""
-        self._used[unit] += amount
-        if self._used[unit] > _LIMITS[unit]:
-            step = "Save it as JSON without logs, events and ReplicaSets, or read the cluster itself"
-            raise DumpTooLargeError(f"kubernetes: the dump has more than {_LIMITS[unit]:,} {unit}. {step}", UNREADABLE)
 
 
 class Batch(NamedTuple):
@@ -149,7 +114,7 @@ def _list_spans_between_logs(name: str, text: bytearray, allowance: Allowance) -
     starts = []
     ends = {}
     for mark in _LOG_MARK.finditer(text):
-        allowance.spend(1, "objects and files")
+        allowance.spend(1, "objects")
         if mark[1] == b"END":
             ends[mark[2]] = mark.end()
         elif text[mark.start() - 1] == ord("\n"):
@@ -166,13 +131,13 @@ def _list_spans_between_logs(name: str, text: bytearray, allowance: Allowance) -
 
 
 def _split_array(text: memoryview, allowance: Allowance) -> Batch:
-    allowance.spend(len(msgspec.json.decode(text, type=list[_Counted | None])), "objects and files")
+    allowance.spend(len(msgspec.json.decode(text, type=list[_Counted | None])), "objects")
     return Batch(msgspec.json.decode(text, type=list[msgspec.Raw]))
 
 
 def _split_documents(text: memoryview, allowance: Allowance) -> Iterator[Batch]:
     """Yield one output of kubectl, or several after one another."""
-    allowance.spend(sum(1 + len(size.items or ()) for size in _SIZES.decode_lines(text)), "objects and files")
+    allowance.spend(sum(1 + len(size.items or ()) for size in _SIZES.decode_lines(text)), "objects")
     headers = _HEADERS.decode_lines(text)
     has_single_objects = any(header.items is msgspec.UNSET for header in headers)
     documents = _DOCUMENTS.decode_lines(text) if has_single_objects else []
@@ -221,12 +186,12 @@ class _YamlReader:
     def _read_items(self) -> list[msgspec.Raw]:
         items = []
         while not isinstance(event := self.parser.get_event(), yaml.SequenceEndEvent):
-            self.allowance.spend(1, "objects and files")
+            self.allowance.spend(1, "objects")
             items.append(msgspec.Raw(msgspec.json.encode(self._build(event))))
         return items
 
     def _finish(self, document: dict[str, Plain]) -> Batch:
-        self.allowance.spend(1, "objects and files")
+        self.allowance.spend(1, "objects")
         if "items" not in document or not isinstance(document["items"], list | None):
             return Batch([msgspec.Raw(msgspec.json.encode(document))])
         if "kind" not in document:  # kubectl prints it after the items
