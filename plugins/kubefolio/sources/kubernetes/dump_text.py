@@ -47,6 +47,7 @@ class _Header(msgspec.Struct, rename="camel"):
     items: list[msgspec.Raw] | msgspec.UnsetType | None = msgspec.UNSET
 
 
+_COUNTED = msgspec.json.Decoder(_Counted)
 _SIZES = msgspec.json.Decoder(_Size)
 _HEADERS = msgspec.json.Decoder(_Header)
 _DOCUMENTS = msgspec.json.Decoder(msgspec.Raw)
@@ -137,7 +138,7 @@ def _split_array(text: memoryview, allowance: Allowance) -> Batch:
 
 def _split_documents(text: memoryview, allowance: Allowance) -> Iterator[Batch]:
     """Yield one output of kubectl, or several after one another."""
-    allowance.spend(sum(1 + len(size.items or ()) for size in _SIZES.decode_lines(text)), "objects")
+    _count_objects(text, allowance)
     headers = _HEADERS.decode_lines(text)
     has_single_objects = any(header.items is msgspec.UNSET for header in headers)
     documents = _DOCUMENTS.decode_lines(text) if has_single_objects else []
@@ -146,6 +147,17 @@ def _split_documents(text: memoryview, allowance: Allowance) -> Iterator[Batch]:
             yield Batch([documents[position]])
         else:
             yield _build_list(header.items or [], header.api_version, header.kind)
+
+
+def _count_objects(text: memoryview, allowance: Allowance) -> None:
+    """Count documents and their items, before millions of them could fill the memory."""
+    try:
+        sizes = [_SIZES.decode(text)]
+        allowance.spend(1, "objects")
+    except msgspec.DecodeError:  # there are several
+        allowance.spend(len(_COUNTED.decode_lines(text)), "objects")
+        sizes = _SIZES.decode_lines(text)
+    allowance.spend(sum(len(size.items or ()) for size in sizes), "objects")
 
 
 def _build_list(items: list[msgspec.Raw], api_version: object, kind: object) -> Batch:
