@@ -17,6 +17,7 @@ from kubefolio.facts.base import Reading, Untrusted
 from kubefolio.facts.cluster import ServerVersion
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.pipeline.read import read_example
+from tests.scenarios.small_example import SMALL, write_small_example
 
 HOLDS = "- {id: nodes, says: three nodes, measure: nodes.total, expect: 3}\n"
 FAILS = "- {id: quorum, says: tolerates one loss, measure: etcd.failures_tolerated, expect: '>= 1'}\n"
@@ -28,9 +29,10 @@ PAGE = "<html><head></head><body><p>{}</p></body></html>\n"
 
 @pytest.fixture(autouse=True)
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Work in a folder of its own, with the built-in example."""
+    """Work in a folder of its own, with the small example."""
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "mkdocs.yml").write_text("site_name: x\nplugins: [kubefolio]\n")
+    (tmp_path / "mkdocs.yml").write_text(f"site_name: x\nplugins: [kubefolio: {SMALL}]\n")
+    write_small_example(tmp_path)
     return tmp_path
 
 
@@ -107,7 +109,6 @@ def test_unknown_names_in_pages_are_reported_with_file_and_line() -> None:
 
 def test_translated_claim_counts_once_unless_its_target_differs(folder: Path) -> None:
     (folder / "docs").mkdir()
-    Path("mkdocs.yml").write_text("site_name: x\nplugins: [kubefolio]\n", encoding="utf-8")
     Path("mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\n", encoding="utf-8")
     Path("docs/a.md").write_text(f"---\nclaims:\n  {HOLDS}---\n", encoding="utf-8")
     same, other = HOLDS.replace("three nodes", "tres nodos"), HOLDS.replace("expect: 3", "expect: 4")
@@ -243,6 +244,7 @@ def test_exceptions_in_mkdocs_yml_are_applied(site: Path) -> None:
 
 
 def test_missing_generated_pages_are_reported(site: Path) -> None:
+    Path("mkdocs.yml").write_text("site_name: x\nplugins: [kubefolio]\n")
     (site / "reliability").mkdir()
     (site / "reliability/index.html").write_text(PAGE.format("three"))
     result = check("", "out")

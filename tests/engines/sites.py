@@ -12,6 +12,7 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from tests.scenarios.small_example import SMALL, write_small_example
 
 ENGINES = ("mkdocs", "zensical", pytest.param("properdocs", marks=pytest.mark.nightly))
 """ProperDocs runs the plugins of MkDocs, and needs a process for each build."""
@@ -46,6 +47,11 @@ class SmallSite:
         }
         self.write("mkdocs.yml", yaml.safe_dump(config))
         self.write("docs/index.md", "# Home\n")
+
+    def configure_small(self, **options) -> None:
+        """Do the same for the small example, which is quicker to read than the whole."""
+        self.configure(**SMALL, **options)
+        write_small_example(self.folder)
 
     def write(self, path: str, text: str) -> None:
         """Write one of the owner's files."""

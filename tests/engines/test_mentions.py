@@ -48,9 +48,9 @@ It [survives](claims:loss).
 """
 
 
-def write_site(folder, engine, page, plugins=()):
+def write_site(folder, engine, page, plugins=(), *, configure=SmallSite.configure_small):
     site = SmallSite(folder, engine)
-    site.configure(look=False, prefix="cluster/")
+    configure(site, look=False, prefix="cluster/")
     config = yaml.safe_load(site.read("mkdocs.yml"))
     config["plugins"][:0] = plugins
     config["markdown_extensions"] = ["attr_list", "smarty", "md_in_html"]
@@ -65,7 +65,7 @@ def write_site(folder, engine, page, plugins=()):
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 @pytest.mark.parametrize("plugins", [[], ["macros"]], ids=["plain", "macros"])
 def test_claims_are_checked_in_cards_tables_and_headings(tmp_path, engine, plugins):
-    site = write_site(tmp_path, engine, PAGE, plugins)
+    site = write_site(tmp_path, engine, PAGE, plugins, configure=SmallSite.configure)
     assert "claim 'loss' failed" in site.succeed("build", "--strict")
     page = BeautifulSoup(site.read("site/a/index.html"), "html.parser")
     assert len(re.findall(MISSED, page.article.text)) == 7

@@ -10,6 +10,7 @@ from markdown_it import MarkdownIt
 
 from kubefolio.engines.mkdocs.assistants import to_markdown
 from tests.engines.mkdocs.test_plugins import build_site, write_site
+from tests.scenarios.small_example import SMALL
 
 PAGE = """# Backups
 
@@ -40,7 +41,7 @@ def test_each_public_page_has_a_markdown_file(tmp_path: Path) -> None:
 
 
 def test_the_private_edition_has_no_markdown_files(tmp_path: Path) -> None:
-    site = build_site(write_site(tmp_path, {"index.md": PAGE}, [{"kubefolio": {"edition": "private"}}]))
+    site = build_site(write_site(tmp_path, {"index.md": PAGE}, [{"kubefolio": SMALL | {"edition": "private"}}]))
     assert list(site.rglob("*.md")) == []
 
 
@@ -53,7 +54,7 @@ def test_a_name_that_looks_like_markup_stays_text(name: str) -> None:
 
 def test_exemptions_of_a_page_apply_to_its_markdown(tmp_path: Path) -> None:
     exempt = {"file": "index.html", "kind": "private-address", "value": "10.0.0.7", "reason": "an example"}
-    plugins = ["kubefolio", {"kubefolio/gate": {"exempt": [exempt]}}]
+    plugins = [{"kubefolio": SMALL}, {"kubefolio/gate": {"exempt": [exempt]}}]
     site = build_site(write_site(tmp_path, {"index.md": "# Home\n\nMy node is 10.0.0.7.\n"}, plugins))
     assert "10.0.0.7" in (site / "index.md").read_text("utf-8")
 
@@ -91,7 +92,7 @@ def test_components_and_tabs_get_the_spaces_of_their_stylesheet() -> None:
 
 def test_a_second_build_has_the_same_files_but_for_an_edit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
-    config = write_site(tmp_path, {"index.md": PAGE}, ["kubefolio"])
+    config = write_site(tmp_path, {"index.md": PAGE}, [{"kubefolio": SMALL}])
 
     def build() -> dict[Path, bytes]:
         site = build_site(config)

@@ -12,9 +12,10 @@ import yaml
 from mkdocs.exceptions import Abort
 
 from tests.engines.mkdocs.test_plugins import build_site, failure_of, write_site
+from tests.scenarios.small_example import SMALL
 
 PLUGINS: list[object] = [
-    {"kubefolio": {}},
+    {"kubefolio": SMALL},
     {"macros": {"on_undefined": "strict", "on_error_fail": True}},
 ]
 NODES = {"id": "nodes", "says": "a cluster of 3 nodes", "measure": "nodes.total", "expect": "== 3"}
@@ -130,7 +131,7 @@ def test_ledger_mistake_stops_the_build_with_its_line(tmp_path: Path, caplog: py
 
 
 def test_missing_ledger_stops_the_build(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    plugins = [{"kubefolio": {"claims": "truth.yml"}}]
+    plugins = [{"kubefolio": SMALL | {"claims": "truth.yml"}}]
     assert "there's no file truth.yml" in failure_of(write_site(tmp_path, {}, plugins), caplog)
 
 

@@ -17,8 +17,9 @@ from kubefolio.facts.snapshot import write_snapshot
 from tests.engines.mkdocs.test_plugins import build_site, write_site
 from tests.scenarios import scenario
 from tests.scenarios.objects import U, found
+from tests.scenarios.small_example import SMALL
 
-GATE: list[object] = [{"kubefolio": {}}]
+GATE: list[object] = [{"kubefolio": SMALL}]
 
 
 def with_gate(**options: object) -> list[object]:
@@ -79,7 +80,7 @@ def test_an_exception_lets_a_build_pass_and_is_logged(tmp_path: Path, caplog: py
 
 
 def test_the_private_edition_is_not_scanned(tmp_path: Path) -> None:
-    plugins: list[object] = [{"kubefolio": {"edition": "private"}}, "kubefolio/gate"]
+    plugins: list[object] = [{"kubefolio": SMALL | {"edition": "private"}}, "kubefolio/gate"]
     site = build_site(write_site(tmp_path, {"runbook.md": "# Runbook\n\nssh 192.168.7.20\n"}, plugins))
     assert "192.168.7.20" in (site / "runbook/index.html").read_text("utf-8")
 
@@ -109,7 +110,7 @@ def test_an_invalid_option_is_one_line(
 
 
 def private(tmp_path: Path) -> Path:
-    return write_site(tmp_path, {}, [{"kubefolio": {"edition": "private"}}])
+    return write_site(tmp_path, {}, [{"kubefolio": SMALL | {"edition": "private"}}])
 
 
 def test_pages_of_the_private_edition_have_a_banner_and_noindex(tmp_path: Path) -> None:
@@ -120,7 +121,7 @@ def test_pages_of_the_private_edition_have_a_banner_and_noindex(tmp_path: Path) 
 
 
 def test_tracked_private_snapshot_stops_any_build(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    config = write_site(tmp_path, {}, ["kubefolio"])
+    config = write_site(tmp_path, {}, GATE)
     (config.parent / "private.json").write_text("{}")
     for command in ("init", "add private.json"):
         subprocess.run(["git", *command.split()], cwd=config.parent, check=True, capture_output=True)

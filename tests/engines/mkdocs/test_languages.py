@@ -16,8 +16,9 @@ from tests.engines.mkdocs.test_plugins import build_site, failure_of, write_site
 from tests.pipeline.test_fleet import named
 from tests.privacy import public
 from tests.scenarios import scenario
+from tests.scenarios.small_example import SMALL
 
-PLUGINS = ["search", "kubefolio", {"kubefolio/languages": {"also": ["es"]}}, "kubefolio/gate"]
+PLUGINS = ["search", {"kubefolio": SMALL}, {"kubefolio/languages": {"also": ["es"]}}, "kubefolio/gate"]
 SPANISH = "INHERIT: mkdocs.yml\ntheme:\n  language: es\nextra:\n  nav_titles:\n    Start: Inicio\n"
 PAGES = {
     "index.md": "# Home\n\nSee [the other](other.md) and [the nodes](architecture/index.md).\n",
@@ -103,7 +104,7 @@ def test_both_languages_show_the_same_facts(site: Path) -> None:
 
 
 def test_spanish_site_only_needs_the_theme_language(tmp_path: Path) -> None:
-    config = write_site(tmp_path, {"index.md": "# Hola\n"}, ["kubefolio"])
+    config = write_site(tmp_path, {"index.md": "# Hola\n"}, [{"kubefolio": SMALL}])
     text = config.read_text("utf-8").replace("name: material", "name: material\n  language: es")
     config.write_text(text, encoding="utf-8")
     site = build_site(config)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-import yaml
-from mkdocs.commands.build import build
-from mkdocs.config import load_config
+
+from tests.engines.mkdocs.test_plugins import build_site, write_site
+from tests.scenarios.small_example import SMALL
 
 NOTE = """\
 # Restoring photos
@@ -20,23 +20,14 @@ Then the library.
 """
 
 
-def build_site(folder: Path, notes: dict[str, str]) -> Path:
+def build(folder: Path, notes: dict[str, str]) -> Path:
     """Build a small site with these notes, and return its folder."""
-    for name, text in {"index.md": "# Home\n", **notes}.items():
-        file = folder / "docs" / name
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(text, encoding="utf-8")
-    plugins = ["search", {"kubefolio": {}}, {"macros": {"on_undefined": "strict"}}]
-    config = {"site_name": "test", "theme": {"name": "material", "font": False}, "plugins": plugins}
-    (folder / "mkdocs.yml").write_text(yaml.safe_dump(config), encoding="utf-8")
-    loaded = load_config(str(folder / "mkdocs.yml"))
-    loaded.plugins.on_startup(command="build", dirty=False)
-    build(loaded)
-    return folder / "site"
+    plugins = ["search", {"kubefolio": SMALL}, {"macros": {"on_undefined": "strict"}}]
+    return build_site(write_site(folder, notes, plugins))
 
 
 def test_note_is_on_its_applications_page(tmp_path: Path) -> None:
-    site = build_site(tmp_path, {"apps/immich.md": NOTE})
+    site = build(tmp_path, {"apps/immich.md": NOTE})
     page = (site / "applications/immich/index.html").read_text("utf-8")
     assert page.index("is healthy") < page.index('id="notes"')
     assert '<h3 id="restoring-photos">Restoring photos' in page
@@ -47,7 +38,7 @@ def test_note_is_on_its_applications_page(tmp_path: Path) -> None:
 
 
 def test_note_has_no_page_of_its_own(tmp_path: Path) -> None:
-    site = build_site(tmp_path, {"apps/immich.md": NOTE})
+    site = build(tmp_path, {"apps/immich.md": NOTE})
     assert not (site / "apps").exists()
     assert "apps/immich" not in (site / "search/search_index.json").read_text("utf-8")
     assert (tmp_path / "docs/apps/immich.md").read_text("utf-8") == NOTE
@@ -60,7 +51,7 @@ def test_note_has_no_page_of_its_own(tmp_path: Path) -> None:
 def test_note_without_an_application_is_reported(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, name: str, hint: str
 ) -> None:
-    site = build_site(tmp_path, {f"apps/{name}.md": "Lost words.\n"})
+    site = build(tmp_path, {f"apps/{name}.md": "Lost words.\n"})
     warnings = [record.getMessage() for record in caplog.records if record.levelname == "WARNING"]
     assert len(warnings) == 1
     assert f"docs/apps/{name}.md: no application has this name" in warnings[0]
@@ -69,10 +60,10 @@ def test_note_without_an_application_is_reported(
 
 
 def test_page_without_a_note_has_no_heading_for_one(tmp_path: Path) -> None:
-    site = build_site(tmp_path, {"apps/immich.md": NOTE})
+    site = build(tmp_path, {"apps/immich.md": NOTE})
     assert 'id="notes"' not in (site / "applications/cilium/index.html").read_text("utf-8")
 
 
 def test_folder_of_notes_may_have_an_index_page(tmp_path: Path) -> None:
-    site = build_site(tmp_path, {"apps/index.md": "# How we write notes\n"})
+    site = build(tmp_path, {"apps/index.md": "# How we write notes\n"})
     assert (site / "apps/index.html").exists()

@@ -23,12 +23,14 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.pipeline.read import read_example
 from tests.rendering.single_cluster import render
+from tests.scenarios.small_example import SMALL, write_small_example
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import kustomization, release
 
 Build = Callable[..., Path]
 
-PLUGINS = [{"kubefolio": {}}, {"macros": {"on_undefined": "strict", "on_error_fail": True}}]
+PLUGINS = [{"kubefolio": SMALL}, {"macros": {"on_undefined": "strict", "on_error_fail": True}}]
+WITHOUT_OPTIONS = ["kubefolio", *PLUGINS[1:]]
 
 
 @pytest.fixture(autouse=True)
@@ -40,13 +42,14 @@ def _no_leftovers() -> Iterator[None]:
 
 
 def write_site(folder: Path, pages: dict[str, str], plugins: list[object] = PLUGINS, **options: object) -> Path:
-    """Write a site and return its mkdocs.yml."""
+    """Write a site, with the snapshot for the options `SMALL`, and return its mkdocs.yml."""
     for name, text in {"index.md": "# Home\n", **pages}.items():
         file = folder / "docs" / name
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text, encoding="utf-8")
     config = {"site_name": "test", "theme": {"name": "material", "font": False}, "plugins": plugins, **options}
     (folder / "mkdocs.yml").write_text(yaml.safe_dump(config), encoding="utf-8")
+    write_small_example(folder)
     return folder / "mkdocs.yml"
 
 
@@ -73,7 +76,7 @@ def snapshot(folder: Path, facts: FactSet) -> dict[str, object]:
 
 
 def test_the_plugin_adds_the_same_pages_as_render(tmp_path: Path) -> None:
-    config = load_config(str(write_site(tmp_path, {})))
+    config = load_config(str(write_site(tmp_path, {}, WITHOUT_OPTIONS)))
     config.plugins.on_startup(command="build", dirty=False)
     config = config.plugins.on_config(config)
     files = config.plugins.on_files(get_files(config), config=config)
@@ -88,7 +91,7 @@ def test_the_plugin_adds_the_same_pages_as_render(tmp_path: Path) -> None:
 
 
 def test_without_options_every_page_says_that_it_is_an_example(tmp_path: Path) -> None:
-    site = build_site(write_site(tmp_path, {"about.md": "# About\n\nBy me.\n"}))
+    site = build_site(write_site(tmp_path, {"about.md": "# About\n\nBy me.\n"}, WITHOUT_OPTIONS))
     pages = [page for page in site.rglob("index.html") if page.parent.name != "assets"]
     assert len(pages) > 40
     assert [page for page in pages if "This is a demo" not in page.read_text("utf-8")] == []
@@ -99,6 +102,7 @@ def test_a_measure_in_prose_is_the_number_of_the_generated_page(tmp_path: Path) 
         write_site(
             tmp_path,
             {"about.md": '# About {{ measure("nodes.total").text }} nodes\n\n{{ measure("pods.total") }} pods\n'},
+            WITHOUT_OPTIONS,
         )
     )
     text = (site / "about/index.html").read_text("utf-8")
@@ -109,7 +113,7 @@ def test_a_measure_in_prose_is_the_number_of_the_generated_page(tmp_path: Path) 
 
 
 def test_a_private_site_has_a_banner_on_every_page(tmp_path: Path) -> None:
-    site = build_site(write_site(tmp_path, {}, [{"kubefolio": {"edition": "private"}}, *PLUGINS[1:]]))
+    site = build_site(write_site(tmp_path, {}, [{"kubefolio": SMALL | {"edition": "private"}}, *PLUGINS[1:]]))
     for page in ("index.html", "architecture/index.html"):
         text = (site / page).read_text("utf-8")
         assert re.search(r'<body[^>]*><aside class="kf-demo">.*This site has private data', text)

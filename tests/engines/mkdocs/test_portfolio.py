@@ -10,13 +10,14 @@ import pytest
 from mkdocs.exceptions import Abort
 
 from tests.engines.mkdocs.test_plugins import build_site, failure_of, write_site
+from tests.scenarios.small_example import SMALL
 
 MACROS = {"macros": {"on_undefined": "strict", "on_error_fail": True}}
 PROJECT = "---\ntitle: Watch\nsummary: It watches.\ntechnologies: [Loki]\napplications: [{}]\n---\n\n# Watch\n\nText.\n"
 
 
 def write(folder: Path, application: str = "loki", home: str = "hero targets projects", **options: object) -> Path:
-    plugins = [{"kubefolio": {"portfolio": options}}, MACROS]
+    plugins = [{"kubefolio": SMALL | {"portfolio": options}}, MACROS]
     pages = {
         "index.md": "\n\n".join(f'{{{{ portfolio("{name}") }}}}' for name in home.split()),
         "projects/index.md": '# Projects\n\n{{ portfolio("projects") }}\n',
@@ -97,7 +98,7 @@ def test_look_false_keeps_materials_theme(tmp_path: Path) -> None:
 @pytest.mark.parametrize("extension", ["tables", {"tables": {"use_align_attribute": True}}])
 def test_columns_are_aligned_by_classes(tmp_path: Path, extension: object) -> None:
     table = "\n\n| a | b | c |\n|:--|:-:|--:|\n| 1 | 2 | 3 |\n"
-    config = write_site(tmp_path, {"table.md": f"# T{table}"}, ["kubefolio"], markdown_extensions=[extension])
+    config = write_site(tmp_path, {"table.md": f"# T{table}"}, [{"kubefolio": SMALL}], markdown_extensions=[extension])
     page = (build_site(config) / "table/index.html").read_text("utf-8")
     for name, side in (("1", "left"), ("2", "center"), ("3", "right")):
         assert f'<td class="kf-{side}">{name}</td>' in page
@@ -125,7 +126,7 @@ def test_link_previews_and_llms_txt_exist(tmp_path: Path) -> None:
 
 
 def test_only_the_owners_email_address_may_be_published(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    plugins = [{"kubefolio": {"portfolio": {"email": "ann@smith.dev"}}}, "kubefolio/gate"]
+    plugins = [{"kubefolio": SMALL | {"portfolio": {"email": "ann@smith.dev"}}}, "kubefolio/gate"]
     site = build_site(write_site(tmp_path, {"index.md": "# Home\n"}, plugins))
     assert "mailto:ann@smith.dev" in (site / "index.html").read_text("utf-8")
     with pytest.raises(Abort):

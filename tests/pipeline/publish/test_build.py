@@ -8,8 +8,15 @@ import pytest
 from click.testing import CliRunner, Result
 
 from kubefolio.cli import main
+from tests.scenarios.small_example import SMALL, write_small_example
 
-CONFIG = "site_name: x\ntheme: {name: material, font: false}\nplugins: [kubefolio]\nnot_in_nav: '*'\nnav: [index.md]\n"
+CONFIG = f"""
+site_name: x
+theme: {{name: material, font: false}}
+plugins: [kubefolio: {SMALL}]
+not_in_nav: '*'
+nav: [index.md]
+"""
 
 
 @pytest.fixture
@@ -19,6 +26,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / "docs").mkdir()
     (tmp_path / "docs/index.md").write_text("# Good\n")
     (tmp_path / "mkdocs.yml").write_text(CONFIG)
+    write_small_example(tmp_path)
     return tmp_path
 
 
@@ -41,7 +49,7 @@ def test_only_a_valid_site_is_published(folder: Path) -> None:
         assert "✗ " in done.stderr
         assert why in done.stderr
     assert "Good" in (folder / "site/index.html").read_text()
-    assert {file.name for file in folder.iterdir()} == {"docs", "mkdocs.yml", "site"}
+    assert {file.name for file in folder.iterdir()} == {"docs", "mkdocs.yml", "site", "small.json"}
 
 
 def test_a_private_site_is_not_published(folder: Path) -> None:

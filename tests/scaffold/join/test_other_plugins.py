@@ -29,7 +29,7 @@ def test_a_feed_plugin_only_sees_the_owners_pages(tmp_path):
         def on_page_content(self, _html, *, page, **_others):
             seen.append(Path(page.file.abs_src_path).name)
 
-    SmallSite(tmp_path).configure()
+    SmallSite(tmp_path).configure_small()
     config = load_config(str(tmp_path / "mkdocs.yml"))
     config.plugins["rss"] = Feed()
     build(config)
@@ -47,7 +47,7 @@ def test_a_feed_plugin_only_sees_the_owners_pages(tmp_path):
 )
 def test_a_failing_hook_is_named_in_one_line(tmp_path, code):
     site = SmallSite(tmp_path)
-    site.configure(hooks=["mine.py"])
+    site.configure_small(hooks=["mine.py"])
     site.write("mine.py", code)
     outcome = site.run("build")
     (line,) = outcome.output.strip().splitlines()
@@ -58,14 +58,14 @@ def test_a_failing_hook_is_named_in_one_line(tmp_path, code):
 
 def test_a_failing_plugin_is_named(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure()
+    site.configure_small()
     site.write("mkdocs.yml", "site_name: a\nplugins: [{macros: {module_name: gone}}, kubefolio]\n")
     assert "The plugin 'macros' failed with ImportError" in site.refuse("build")
 
 
 def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure(hooks=["mine.py"])
+    site.configure_small(hooks=["mine.py"])
     site.write("mine.py", READER)
     subprocess.run([sys.executable, "-m", "kubefolio", "build"], cwd=tmp_path, check=True)
     paths = [Path(line) for line in site.read("paths.txt").splitlines()]
@@ -75,7 +75,7 @@ def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):
 
 def test_a_failing_markdown_extension_names_the_page(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure()
+    site.configure_small()
     site.write("mkdocs.yml", site.read("mkdocs.yml") + "markdown_extensions: {pymdownx.snippets: {check_paths: true}}")
     site.write("docs/index.md", '--8<-- "gone.md"')
     assert "page 'index.md': Snippet at path 'gone.md'" in site.refuse("build")

@@ -1,0 +1,36 @@
+"""The example with three of its applications, for tests of a build that aren't about the cluster."""
+
+from functools import cache
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from kubefolio.facts.factset import readings
+from kubefolio.facts.merge import seen
+from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.pipeline.read import read_example
+
+SMALL = {"snapshot": "small.json"}
+"""The options of a site that shows it."""
+_APPLICATIONS = ("cilium", "immich", "loki")
+_NAMESPACES = ("", "kube-system", "immich")
+
+
+def write_small_example(folder: Path) -> None:
+    """Put the snapshot into the folder of a site."""
+    (folder / SMALL["snapshot"]).write_bytes(_encode())
+
+
+@cache
+def _encode() -> bytes:
+    example = read_example()
+    kept = {
+        field: replace(reading, value=tuple(filter(_is_kept, reading.value)))
+        for field, reading in readings(example)
+        if seen(reading)
+    }
+    return encode_snapshot(replace(example, **kept))
+
+
+def _is_kept(fact: object) -> bool:
+    return getattr(fact, "namespace", "") in _NAMESPACES or getattr(fact, "name", "").startswith(_APPLICATIONS)
