@@ -20,10 +20,11 @@ from kubefolio.claims import Verdict, check_claims, parse_ledger
 from kubefolio.cli import main
 from kubefolio.facts.base import Missing, Reading, SourceName, Untrusted
 from kubefolio.facts.factset import FactSet, fields_of, readings
+from kubefolio.facts.history import NO_HISTORY
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.facts.uptime import DAY_MIN, Span, Uptime, minute_of
-from kubefolio.measures import CATALOGUE, MEASURES, measure_all
+from kubefolio.measures import CATALOGUE, MEASURES, measure_all, measure_on_demand
 from kubefolio.pipeline.read import read_example
 
 CLAIMS = """\
@@ -183,7 +184,7 @@ EVERY_DRIFT = [(claim, number) for claim, drifts in DRIFTS.items() for number in
 
 
 def check(facts: FactSet) -> dict[str, Verdict]:
-    verdicts = check_claims(parse_ledger(CLAIMS, "claims.yml"), measure_all(facts))
+    verdicts = check_claims(parse_ledger(CLAIMS, "claims.yml"), measure_on_demand(facts, CATALOGUE, NO_HISTORY))
     return {one.claim.id: one for one in verdicts}
 
 
