@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from functools import cache
 
 import msgspec
@@ -16,7 +15,7 @@ from tests.privacy import public, redactor
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 from tests.scenarios.moments import NOW
-from tests.scenarios.planted import EACH, MAKE, NEVER_READ, Plant, find_planted, of_kinds, plants
+from tests.scenarios.planted import EACH, MAKE, NEVER_READ, find_in_files, find_planted, of_kinds, plants
 from tests.scenarios.typewalk import fact_types, fill
 
 READ = tuple(kind for kind in MAKE if kind not in NEVER_READ)
@@ -68,6 +67,12 @@ def test_there_are_300_private_values_of_15_kinds() -> None:
     assert find_planted(encode_snapshot(planted_facts()), of_kinds(*READ)) == list(of_kinds(*READ))
 
 
+def test_a_value_is_found_in_the_path_or_the_content_of_a_file() -> None:
+    first, second, *_ = of_kinds("host")
+    files = {f"{first.value}/a": b"", "b": second.value.replace(".", "&#46;").encode(), "c": b"nothing"}
+    assert find_in_files(files, plants()) == {("host", first.value, f"{first.value}/a"), ("host", second.value, "b")}
+
+
 @pytest.mark.parametrize("facts", [planted_facts, reasons])
 def test_no_value_is_in_a_public_snapshot(facts: object) -> None:
     written = encode_snapshot(edition(facts))
@@ -77,12 +82,7 @@ def test_no_value_is_in_a_public_snapshot(facts: object) -> None:
 def test_no_value_is_in_any_generated_file() -> None:
     files = render(with_pages(edition(planted_facts)), SITE)
     assert len(files) > 2 * len(of_kinds(*READ))
-    found = {(plant.kind, plant.value, file.path) for file in files for plant in _in(file.content, file.path)}
-    assert found == set()
-
-
-def _in(content: str, path: str) -> Iterator[Plant]:
-    yield from find_planted(f"{path}\n{content}".encode(), plants())
+    assert find_in_files({file.path: file.content.encode() for file in files}, plants()) == set()
 
 
 def with_pages(facts: FactSet) -> FactSet:

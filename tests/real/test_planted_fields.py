@@ -23,7 +23,6 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import CATALOGUE
 from kubefolio.pipeline.live import GITOPS_FIELDS
-from kubefolio.rendering.pages.base import File
 from kubefolio.sources.gitops import reader
 from kubefolio.sources.prometheus import parse_answer
 from tests.comparisons import CASES, read_upstream_crds
@@ -31,7 +30,7 @@ from tests.privacy import redactor
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 from tests.scenarios.moments import NOW
-from tests.scenarios.planted import NEVER_READ, Plant, find_planted, of_kinds, plants
+from tests.scenarios.planted import NEVER_READ, Plant, find_in_files, find_planted, of_kinds, plants
 from tests.scenarios.schemawalk import write_object
 from tests.scenarios.wirewalk import Filler, receive, send
 
@@ -156,12 +155,7 @@ def test_no_value_is_in_the_public_snapshot(edition: FactSet) -> None:
 def test_no_value_is_in_any_generated_file(edition: FactSet) -> None:
     files = render(edition, SITE)
     assert len(files) > len(READ)
-    found = {(*one, file.path) for file in files for one in _named(_in(file))}
-    assert found == set()
-
-
-def _in(file: File) -> list[Plant]:
-    return find_planted(f"{file.path}\n{file.content}".encode(), (*READ, *UNREAD))
+    assert find_in_files({file.path: file.content.encode() for file in files}, (*READ, *UNREAD)) == set()
 
 
 def _named(found: Iterable[Plant]) -> set[tuple[str, str]]:

@@ -24,7 +24,7 @@ from tests.real.servers.definitions import build_crds
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.prometheus import running_prometheus
 from tests.real.test_kubernetes_rights import NAMESPACE, NOT_SERVED
-from tests.scenarios.planted import NEVER_READ, Plant, find_planted, of_kinds, plants
+from tests.scenarios.planted import NEVER_READ, Plant, find_in_files, find_planted, of_kinds, plants
 
 LABEL = re.compile(r"[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?")
 NAME_OF_OBJECT = re.compile(r"[a-z0-9]([a-z0-9.-]{0,200}[a-z0-9])?")
@@ -234,11 +234,7 @@ def test_every_private_value_is_in_the_cluster_or_in_git(built: Built) -> None:
 
 def test_no_private_value_is_on_the_site(built: Built) -> None:
     files = [file for file in (built.folder / "site").rglob("*") if file.is_file()]
-    found = {
-        (plant.kind, plant.value, str(file.relative_to(built.folder)))
-        for file in files
-        for plant in find_planted(str(file.relative_to(built.folder)).encode() + b"\n" + file.read_bytes(), plants())
-    }
+    found = find_in_files({str(file.relative_to(built.folder)): file.read_bytes() for file in files}, plants())
     assert len(files) > 300
     assert found == set()
 

@@ -6,7 +6,7 @@ import base64
 import html
 import random
 import string
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 
@@ -119,3 +119,12 @@ def find_planted(data: bytes, planted: Iterable[Plant]) -> list[Plant]:
     forms = {text, *map(html.unescape, {text, text.replace("\\n", "\n")})}
     seen = "\n".join(forms).lower()
     return [plant for plant in planted if needle(plant).lower() in seen]
+
+
+def find_in_files(files: Mapping[str, bytes], planted: Sequence[Plant]) -> set[tuple[str, str, str]]:
+    """Return kind, value and path of the private values in the paths and contents of files."""
+    texts = {path: b"%b\n%b" % (path.encode(), content) for path, content in files.items()}
+    found = find_planted(b'"'.join(texts.values()), planted)  # what pages have in common is read once
+    if not found:
+        return set()
+    return {(plant.kind, plant.value, path) for path, text in texts.items() for plant in find_planted(text, found)}

@@ -8,6 +8,7 @@ import types
 from collections.abc import Callable, Iterator
 from datetime import datetime
 from functools import cache
+from operator import call
 from typing import Any, Literal, NewType, Union, get_args, get_origin, get_type_hints
 
 import msgspec
@@ -18,6 +19,7 @@ from tests.scenarios.moments import NOW
 
 Text = Callable[[], str]
 """Returns the next text for a field of type `str` or `Untrusted`."""
+_Fill = Callable[[Text], Any]
 
 
 def fact_types() -> dict[str, type[msgspec.Struct]]:
@@ -28,25 +30,30 @@ def fact_types() -> dict[str, type[msgspec.Struct]]:
 
 def fill(kind: Any, text: Text) -> Any:
     """Return a value of this type, with texts from `text` and one item per tuple."""
+    return _compile(kind)(text)
+
+
+def _compile(kind: Any) -> _Fill:
     if isinstance(kind, NewType) or kind is str:
-        return text()
+        return call
+    if isinstance(kind, type) and issubclass(kind, msgspec.Struct):
+        return _compile_struct(kind)
     origin, arguments = get_origin(kind), get_args(kind)
-    if origin is Literal:
-        return arguments[0]
     if origin in (Union, types.UnionType):
         options = [option for option in arguments if option not in (Missing, type(None))]
-        return fill(options[0], text) if options else Missing(text())
+        return _compile(options[0]) if options else lambda text: Missing(text())
     if origin is tuple:
-        return tuple(fill(one, text) for one in arguments if one is not Ellipsis)
-    if isinstance(kind, type) and issubclass(kind, msgspec.Struct):
-        return kind(**{name: fill(hint, text) for name, hint in _fields(kind)})
-    return {bool: True, int: 1, float: 0.5, datetime: NOW}[kind]
+        parts = [_compile(one) for one in arguments if one is not Ellipsis]
+        return lambda text: tuple(part(text) for part in parts)
+    value = arguments[0] if origin is Literal else {bool: True, int: 1, float: 0.5, datetime: NOW}[kind]
+    return lambda _: value
 
 
 @cache
-def _fields(kind: type[msgspec.Struct]) -> tuple[tuple[str, Any], ...]:
+def _compile_struct(kind: type[msgspec.Struct]) -> _Fill:
     hints = get_type_hints(kind)
-    return tuple((name, hints[name]) for name in kind.__struct_fields__)
+    fields = [(name, _compile(hints[name])) for name in kind.__struct_fields__]
+    return lambda text: kind(**{name: field(text) for name, field in fields})
 
 
 def struct_types(kind: Any, seen: set[Any] | None = None) -> Iterator[type[msgspec.Struct]]:
