@@ -14,6 +14,7 @@ from kubefolio.core.terminal import plain, plain_lines
 from kubefolio.facts.snapshot import write_snapshot
 from tests.scenarios.hostile import build_hostile_reasons
 from tests.scenarios.hostile_strings import HOSTILE
+from tests.test_sinks import parse_modules
 
 PACKAGE = Path(__file__).parents[1] / "plugins" / "kubefolio"
 ACTING = ("\x1b", "\x07", "\x9b", "\r", "\u202e", "\u2066", "\x00")
@@ -46,13 +47,13 @@ def test_the_command_line_shows_hostile_reasons_and_no_escape_sequence(
 def test_markup_is_built_from_literals_or_has_a_reason() -> None:
     """`Markup(text)` bypasses the encoder: unless it's a literal, the line has a comment with the reason."""
     silent = []
-    for path in sorted(PACKAGE.rglob("*.py")):
-        lines = path.read_text("utf-8").splitlines()
-        for node in ast.walk(ast.parse("\n".join(lines))):
+    for name, tree in parse_modules("Markup").items():
+        lines = (PACKAGE / name).read_text("utf-8").splitlines()
+        for node in ast.walk(tree):
             if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id == "Markup":
                 literal = not node.args or isinstance(node.args[0], ast.Constant)
                 said = any("noqa: S704  # " in line for line in lines[node.lineno - 1 : node.end_lineno])
-                silent += [] if literal or said else [f"{path.relative_to(PACKAGE)}:{node.lineno}"]
+                silent += [] if literal or said else [f"{name}:{node.lineno}"]
     assert silent == []
 
 
