@@ -39,7 +39,7 @@ build: .venv/site ## build the site into site/, strictly
 	$(BIN)/kubefolio build
 
 quick: .venv/test ## run the tests that need no server, browser or other process
-	$(BIN)/python -m pytest -p tests.quick -W ignore::ResourceWarning -rfE -n auto --maxprocesses 4 --dist loadfile
+	$(BIN)/python -m pytest -p tests.quick -W ignore::ResourceWarning -rfE -n auto --maxprocesses 4 --dist loadgroup --no-loadscope-reorder
 
 SEED ?= 1
 mutations: .venv/test ## see how many of 40 random mistakes the quick tests notice (SEED=2: others)

@@ -10,6 +10,7 @@ from pathlib import Path
 import hypothesis
 import pytest
 
+from kubefolio.core.files import cache_folder
 from tests.comparisons import CASES
 from tests.installing import build_wheel, install_with_pip
 from tests.real.servers.errors import ServerNotFound
@@ -21,9 +22,7 @@ GROUPS = (
     ("isolated_plane",),
     ("published_site",),
     ("control_plane", "wheel"),
-    ("stage",),
-    ("apiserver",),
-    ("bare_apiserver",),
+    ("stage", "apiserver", "bare_apiserver"),
 )
 """Fixtures of the session that take long to make, those with the longest tests first."""
 
@@ -39,7 +38,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         rank = ranks[item.path]
         name = GROUPS[rank][0] if rank < len(GROUPS) else item.path.stem
-        item.add_marker(pytest.mark.xdist_group(name))
+        if not item.get_closest_marker("xdist_group"):
+            item.add_marker(pytest.mark.xdist_group(name))
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -90,7 +90,19 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
         patch.setenv("UV_CACHE_DIR", os.environ.get("UV_CACHE_DIR", str(CACHE.with_name("uv"))))
         patch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
         patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("owner")))
+        patch.setenv("GOGC", "400")  # Prometheus, Helm and kubectl spend memory instead of collecting garbage
         yield
+
+
+@pytest.fixture
+def own_cache(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Use a cache that's empty but for what only depends on the installed code, and takes seconds to make."""
+    shared = cache_folder()
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
+    cache_folder().mkdir()
+    for name in ("templates", "words"):
+        (shared / name).mkdir(parents=True, exist_ok=True)
+        (cache_folder() / name).symlink_to(shared / name)
 
 
 @pytest.fixture(scope="session")

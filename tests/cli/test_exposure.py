@@ -96,9 +96,9 @@ def test_no_line_on_a_page_makes_another_route_private():
         assert zones(cluster(*HIDDEN, **stated)) == ["internet", "internet"]
 
 
+@pytest.mark.usefixtures("own_cache")
 def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
     write_snapshot(cluster(*HIDDEN), tmp_path / "home.json")
     port = free_port()

@@ -26,6 +26,7 @@ def is_served(port):
         return False
 
 
+@pytest.mark.usefixtures("own_cache")
 @pytest.mark.parametrize("arguments", ["try", "serve", "serve --engine zensical"])
 def test_further_signals_do_not_interrupt_the_clean_up(arguments, tmp_path):
     (tmp_path / "docs").mkdir()
@@ -33,7 +34,7 @@ def test_further_signals_do_not_interrupt_the_clean_up(arguments, tmp_path):
     (tmp_path / "mkdocs.yml").write_text("site_name: A\ntheme: material\nplugins: [kubefolio: {only: [measures]}]\n")
     temporary = tmp_path / "tmp"
     temporary.mkdir()
-    environment = os.environ | {"TMPDIR": str(temporary), "XDG_CACHE_HOME": str(tmp_path / "cache")}
+    environment = os.environ | {"TMPDIR": str(temporary)}
     port = free_port()
     command = [sys.executable, "-m", "kubefolio", *arguments.split(), f"--port={port}"]
     streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}

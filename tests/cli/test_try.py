@@ -29,12 +29,15 @@ from tests.model.manifests import deployment
 from tests.real.servers.ports import free_port
 from tests.scenarios import scenario
 from tests.scenarios.objects import U, found
+from tests.scenarios.small_example import SMALL, write_small_example
+
+pytestmark = pytest.mark.usefixtures("own_cache")
 
 
 @contextmanager
 def running(folder: Path, *arguments: str) -> Iterator[tuple[str, str]]:
     """Start it, and yield its output up to the URL, and the home page."""
-    environment = {**os.environ, "XDG_CACHE_HOME": str(folder.parent / "cache"), "PYTHONUNBUFFERED": "1"}
+    environment = {**os.environ, "PYTHONUNBUFFERED": "1"}
     command = [sys.executable, "-m", "kubefolio", *arguments]
     with subprocess.Popen(command, cwd=folder, env=environment, stdout=subprocess.PIPE, text=True) as child:
         assert child.stdout
@@ -69,7 +72,7 @@ def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(fol
         assert 'class="kf-map' in page
         assert not re.search(r'CV|projects/|blog/|evidence/|"Person"', page)
     assert list(folder.iterdir()) == []
-    done = CliRunner(env={"XDG_CACHE_HOME": str(folder.parent / "cache")}).invoke(main, ["init", "--name", "Ann"])
+    done = CliRunner().invoke(main, ["init", "--name", "Ann"])
     assert done.exit_code == 0
     assert str(folder.parent / "home.json") in (folder / "portfolio/mkdocs.yml").read_text()
 
@@ -91,7 +94,9 @@ def test_the_given_port_is_held_during_the_build(folder: Path, engine: str) -> N
     (folder / "docs").mkdir()
     (folder / "docs/index.md").write_text("# Home")
     (folder / "hook.py").write_text(TAKE_THE_PORT)
-    (folder / "mkdocs.yml").write_text("site_name: a\ntheme: material\nplugins: [kubefolio]\nhooks: [hook.py]\n")
+    config = {"site_name": "a", "theme": "material", "plugins": [{"kubefolio": SMALL}], "hooks": ["hook.py"]}
+    (folder / "mkdocs.yml").write_text(yaml.safe_dump(config))
+    write_small_example(folder)
     port = free_port()
     with running(folder, "serve", f"--port={port}", f"--engine={engine}") as (said, page):
         assert f"Open http://127.0.0.1:{port} " in said

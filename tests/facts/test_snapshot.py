@@ -32,7 +32,7 @@ def test_snapshot_round_trips_the_facts(name: str) -> None:
 
 @pytest.mark.parametrize("name", BUILDERS)
 def test_same_facts_give_the_same_bytes(name: str) -> None:
-    first = encode_snapshot(BUILDERS[name]())
+    first = encode_snapshot(scenario(name))
     assert first == encode_snapshot(BUILDERS[name]())
     assert first == encode_snapshot(decode_snapshot(first))
 

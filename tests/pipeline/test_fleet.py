@@ -30,11 +30,13 @@ from kubefolio.rendering.components.notice import DOWN, SNAPSHOT, state_of
 from kubefolio.rendering.pages.base import world_of
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
-from tests.privacy import public
+from tests.privacy import edition, public
 from tests.rendering.components.inert import take_apart, to_html
-from tests.scenarios import SITE, scenario, without
+from tests.scenarios import SHARES_HOSTILE, SITE, scenario, without
 from tests.scenarios.moments import BUILD
 from tests.scenarios.objects import U, application, found
+
+pytestmark = SHARES_HOSTILE
 
 DAY = timedelta(days=1)
 HERE = Path("/site")
@@ -191,7 +193,7 @@ def test_the_overview_lists_unreachable_clusters() -> None:
 
 
 def test_hostile_cluster_text_is_escaped_on_the_overview() -> None:
-    hostile = fleet(home=public(scenario("hostile")), edge=public(scenario("hostile-reasons")))
+    hostile = fleet(home=edition("hostile"), edge=edition("hostile-reasons"))
     for one in render(hostile.clusters, SITE, NO_CLAIMS):
         if one.path in ("clusters/index.md", "clusters/home/index.md", "clusters/edge/index.md"):
             parts = take_apart(to_html(one.content.split("\n---\n", 1)[1]))

@@ -13,7 +13,9 @@ from kubefolio.pipeline.generate import list_paths, measure_each, render
 from kubefolio.rendering.components.links import Places
 from tests.engines.sites import SmallSite
 from tests.rendering.pages.test_environments import world_of
-from tests.scenarios import SITE, scenario
+from tests.scenarios import SHARES_HOSTILE, SITE, scenario
+
+pytestmark = SHARES_HOSTILE
 
 
 def with_a_team():
@@ -44,7 +46,7 @@ def test_paths_include_clusters_teams_and_environments(places):
 @pytest.mark.parametrize("look", [True, False])
 def test_check_accepts_a_site_below_a_prefix_until_a_page_is_gone(tmp_path, look):
     site = SmallSite(tmp_path)
-    site.configure(prefix="cluster/", look=look)
+    site.configure_small(prefix="cluster/", look=look)
     site.succeed("build")
     assert "nothing private found" in site.succeed("check")
     (tmp_path / "site/cluster/data/index.html").unlink()

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 from kubefolio.facts.factset import FactSet
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
+from tests.scenarios import scenario
 
 KEY = b"a key for the tests, and for them alone"
 
@@ -17,3 +20,9 @@ def redactor(*shown: FactSet, listed: tuple[str, ...] = (), **made: object) -> R
 def public(facts: FactSet, listed: tuple[str, ...] = (), **made: object) -> FactSet:
     """Return the public edition of facts."""
     return redactor(facts, listed=listed, **made).redact(facts)
+
+
+@cache
+def edition(name: str) -> FactSet:
+    """Return the public edition of a scenario's facts, redacted once."""
+    return public(scenario(name))

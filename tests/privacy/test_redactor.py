@@ -20,10 +20,12 @@ from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.transform import WITHHELD, Transform
-from tests.privacy import KEY, public, redactor
-from tests.scenarios import BUILDERS, scenario
+from tests.privacy import KEY, edition, public, redactor
+from tests.scenarios import BUILDERS, SHARES_HOSTILE, scenario
 from tests.scenarios.objects import U, application, found, node, pod
 from tests.scenarios.typewalk import fact_types, fill
+
+pytestmark = SHARES_HOSTILE
 
 
 @pytest.mark.parametrize("name", sorted(BUILDERS.keys() - {"hostile"}))  # texts that differ by what is cut are one
@@ -40,14 +42,14 @@ def _numbers(facts: FactSet) -> dict[str, object]:
 
 @pytest.mark.parametrize("name", BUILDERS)
 def test_redacting_twice_changes_nothing(name: str) -> None:
-    once = public(scenario(name))
+    once = edition(name)
     assert public(once) == once
     assert redactor(scenario("healthy"), once).redact(once) == once
 
 
 @pytest.mark.parametrize("name", BUILDERS)
 def test_same_facts_and_key_give_the_same_edition(name: str) -> None:
-    assert encode_snapshot(public(BUILDERS[name]())) == encode_snapshot(public(BUILDERS[name]()))
+    assert encode_snapshot(public(BUILDERS[name]())) == encode_snapshot(edition(name))
 
 
 def test_private_facts_are_freed_without_the_garbage_collector() -> None:

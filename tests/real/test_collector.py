@@ -140,6 +140,7 @@ def test_git_gets_the_password_when_the_server_asks(
     assert pushed[0]
 
 
+@pytest.mark.usefixtures("own_cache")
 def test_a_site_built_from_the_branch_shows_the_current_cluster(
     pod: Pod, pushed: tuple[str, str, str], apiserver: ApiServer, tmp_path: Path
 ) -> None:
@@ -158,7 +159,7 @@ def test_a_site_built_from_the_branch_shows_the_current_cluster(
 
     config = tmp_path / "gitconfig"
     config.write_text("[safe]\ndirectory = *\n")
-    environment = {**os.environ, **QUIET, "GIT_CONFIG_GLOBAL": str(config), "XDG_CACHE_HOME": str(tmp_path / "cache")}
+    environment = {**os.environ, **QUIET, "GIT_CONFIG_GLOBAL": str(config)}
     run_shell(f"git clone --quiet file://{pod.folder}/repository.git .", tmp_path / "clone", environment)
     write_site(tmp_path / "clone")
     build = f"{fetch[1]}{sys.executable} -m kubefolio build".replace("in home edge;", "in edge;")

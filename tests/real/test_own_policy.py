@@ -2,6 +2,7 @@
 
 from urllib.parse import urlsplit
 
+import pytest
 import yaml
 from click.testing import CliRunner
 
@@ -36,8 +37,8 @@ def list_violations(browser, url):
     return {(directive.removesuffix("-elem"), f"https://{urlsplit(address).netloc}") for directive, address in blocked}
 
 
+@pytest.mark.usefixtures("own_cache")
 def test_the_setting_allows_what_the_browser_blocked(serve_site, browser, tmp_path, monkeypatch):
-    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.chdir(tmp_path)
     config = yaml.safe_load(write_own_site(tmp_path)["mkdocs.yml"]) | {"repo_url": "https://github.com/example/notes"}
     config["plugins"].append({"kubefolio": {"look": False, "prefix": "cluster/", "only": ["measures"]}})

@@ -21,6 +21,8 @@ from tests.real.servers.ports import LOOPBACK, free_port
 
 TIMEOUT_S = 60
 
+pytestmark = pytest.mark.usefixtures("own_cache")
+
 
 def until(true: Callable[[], bool]) -> None:
     """Wait until a condition is true."""
@@ -40,9 +42,8 @@ class Served:
         self.terminal, ours = pty.openpty()
         self.log, self.url = folder / "log", f"http://{LOOPBACK}:{(port := free_port())}/"
         command = [sys.executable, "-m", "mkdocs", "serve", "--dev-addr", f"{LOOPBACK}:{port}"]
-        env = os.environ | {"XDG_CACHE_HOME": str(folder / "cache")}
         with self.log.open("w") as log:
-            self.process = subprocess.Popen(command, cwd=folder, env=env, stdin=ours, stdout=log, stderr=log)
+            self.process = subprocess.Popen(command, cwd=folder, stdin=ours, stdout=log, stderr=log)
         os.close(ours)
 
     def shows(self, text: str) -> bool:

@@ -9,13 +9,16 @@ import pytest
 from kubefolio.core.errors import PageError
 from kubefolio.rendering.pages.base import File
 from kubefolio.rendering.pages.layout import write_tree
+from tests.rendering.pages.rendered import private_files
 from tests.rendering.single_cluster import render
-from tests.scenarios import SITE, scenario
+from tests.scenarios import SHARES_HOSTILE, SITE, scenario
+
+pytestmark = SHARES_HOSTILE
 
 
 @pytest.mark.parametrize("world", ["healthy", "missing", "hostile"])
 def test_generated_files_can_be_written_twice(world: str, tmp_path: Path) -> None:
-    files = render(scenario(world), SITE)
+    files = private_files(world)
     for _ in range(2):
         write_tree(files, tmp_path)
         written = {str(path.relative_to(tmp_path)) for path in tmp_path.rglob("*") if path.is_file()}

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
+import pytest
 
 from kubefolio.claims import parse_ledger
 from kubefolio.facts.base import Missing, Reading
@@ -90,6 +91,8 @@ BUILDERS = {
     "hostile-reasons": build_hostile_reasons,
     "huge": build_huge,
 }
+SHARES_HOSTILE = pytest.mark.xdist_group("hostile")
+"""For files that use the scenario `hostile`: one worker redacts and renders it for all."""
 
 
 @cache

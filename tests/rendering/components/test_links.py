@@ -8,8 +8,10 @@ import pytest
 
 from kubefolio.model.applications import applications
 from kubefolio.rendering.components.links import application_pages, relative
-from tests.scenarios import deliver, scenario
+from tests.scenarios import SHARES_HOSTILE, deliver, scenario
 from tests.scenarios.objects import U, application
+
+pytestmark = SHARES_HOSTILE
 
 SAFE = re.compile(r"applications/[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?/")
 

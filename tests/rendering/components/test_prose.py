@@ -13,8 +13,10 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.measures import measure_all
 from kubefolio.rendering.components.prose import Printed
 from kubefolio.rendering.markdown_extension import find
-from tests.scenarios import scenario
+from tests.scenarios import SHARES_HOSTILE, scenario
 from tests.scenarios.hostile_strings import HOSTILE
+
+pytestmark = SHARES_HOSTILE
 
 
 def written(template: str, facts: FactSet) -> str:

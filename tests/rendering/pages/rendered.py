@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from functools import cache
 
-from kubefolio.facts.factset import FactSet
-from tests.privacy import public
+from kubefolio.rendering.pages.base import File
+from tests.privacy import edition
 from tests.rendering.components.inert import Parts, take_apart, to_html
 from tests.rendering.single_cluster import render
 from tests.scenarios import LEDGER, SITE, scenario
@@ -19,9 +19,9 @@ def tree(name: str) -> dict[str, str]:
 
 
 @cache
-def edition(name: str) -> FactSet:
-    """Return the public edition of a scenario's facts."""
-    return public(scenario(name))
+def private_files(name: str) -> tuple[File, ...]:
+    """Return the generated files of a scenario that isn't redacted."""
+    return render(scenario(name), SITE)
 
 
 def pages(name: str) -> dict[str, str]:

@@ -20,7 +20,9 @@ from kubefolio.rendering.pages.badges.files import LABELS, build_files
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.measures.view import build_pages as measures
-from tests.scenarios import BUILDERS, SITE, scenario
+from tests.scenarios import BUILDERS, SHARES_HOSTILE, SITE, scenario
+
+pytestmark = SHARES_HOSTILE
 
 STYLED = "{0}.svg flat-square/{0}.svg for-the-badge/{0}.svg"
 GUIDE = Path(__file__).parents[3] / "guide/docs/reference/json.md"

@@ -18,11 +18,13 @@ from kubefolio.rendering.pages import PAGES
 from kubefolio.rendering.pages.base import World
 from tests.model.manifests import read_world
 from tests.privacy import public
-from tests.rendering.pages.rendered import body, measured_numbers, pages, seen, tree
+from tests.rendering.pages.rendered import body, measured_numbers, pages, private_files, seen, tree
 from tests.rendering.single_cluster import render
-from tests.scenarios import BUILDERS, LEDGER, SITE, scenario, without
+from tests.scenarios import BUILDERS, LEDGER, SHARES_HOSTILE, SITE, scenario, without
 from tests.scenarios.hostile_strings import HOSTILE
 from tests.scenarios.moments import NOW
+
+pytestmark = SHARES_HOSTILE
 
 SAFE = re.compile(r"([a-z0-9-]+/)*[a-z0-9-]+\.[a-z0-9]+|badges/([a-z-]+/)?[a-z0-9_]+(\.[a-z0-9_]+)+\.(json|svg)")
 ELEMENTS = {
@@ -97,7 +99,7 @@ def test_every_page_can_be_rendered(world: str) -> None:
 
 @is_for_each_world
 def test_paths_are_safe_and_unique(world: str) -> None:
-    files = render(scenario(world), SITE)
+    files = private_files(world)
     assert len({file.path for file in files}) == len(files)
     assert all(SAFE.fullmatch(file.path) for file in files)
     assert [file.path for file in files] == sorted(file.path for file in files)
