@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import os
 import re
-import subprocess
-import sys
+from contextlib import chdir
 from pathlib import Path
 
+from click.testing import CliRunner
+
+from kubefolio.cli import main
 from kubefolio.sources.kubernetes.rbac import NAME, render_rbac
 from tests.real.conftest import StartPrometheus
 from tests.real.servers.kubeclient import ApiServer
@@ -19,10 +20,10 @@ SAMPLES = "# TYPE up gauge\nup 1 1700000000\n# EOF\n"
 
 def doctor(folder: Path, *options: str, kubeconfig: Path | None = None) -> tuple[int, str]:
     """Run `kubefolio doctor` in a folder without a site; return exit code and output."""
-    environment = {**os.environ, "KUBECONFIG": str(kubeconfig or folder / "none")}
-    command = [sys.executable, "-m", "kubefolio", "doctor", *options]
-    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
-    return done.returncode, done.stdout + done.stderr
+    runner = CliRunner(env={"KUBECONFIG": str(kubeconfig or folder / "none")})
+    with chdir(folder):
+        done = runner.invoke(main, ["doctor", *options], catch_exceptions=False)
+    return done.exit_code, done.output
 
 
 def test_a_reachable_cluster_is_ok(apiserver: ApiServer, tmp_path: Path) -> None:

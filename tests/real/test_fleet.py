@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, chdir
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -16,7 +16,9 @@ from typing import Any
 import msgspec
 import pytest
 import yaml
+from click.testing import CliRunner
 
+from kubefolio.cli import main
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.servers.apiserver import running_apiserver
@@ -102,9 +104,9 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Built]:
         kubeconfigs = {name: str(server.kubeconfig) for name, server in servers.items()}
         nobody = write_kubeconfig(folder / "lab.yaml", url=f"https://127.0.0.1:{free_port()}", token="none")
         write_site(folder, {**kubeconfigs, "lab": str(nobody)})
-        run(folder, "-m", "kubefolio", "snapshot", "--from", "edge", "snapshots/edge.json")
+        run(folder, "snapshot", "--from", "edge", "snapshots/edge.json")
         going.close()
-        yield Built(folder, run(folder, "-m", "mkdocs", "build"), servers["home"])
+        yield Built(folder, build(folder), servers["home"])
 
 
 def write_site(folder: Path, kubeconfigs: dict[str, str]) -> None:
@@ -125,12 +127,23 @@ def write_site(folder: Path, kubeconfigs: dict[str, str]) -> None:
     (folder / "mkdocs.yml").write_text(yaml.safe_dump(site, sort_keys=False))
 
 
+def list_variables(folder: Path) -> dict[str, str]:
+    return {**QUIET, "XDG_DATA_HOME": str(folder / "data")}
+
+
 def run(folder: Path, *arguments: str, code: int = 0) -> str:
-    """Run Python with these arguments in a folder; return its output."""
-    environment = {**os.environ, **QUIET, "XDG_DATA_HOME": str(folder / "data"), "XDG_CACHE_HOME": str(folder / "c")}
-    done = subprocess.run(
-        [sys.executable, *arguments], cwd=folder, env=environment, capture_output=True, text=True, check=False
-    )
+    """Run a command of kubefolio in a folder; return its output."""
+    with chdir(folder):
+        done = CliRunner(env=list_variables(folder)).invoke(main, arguments, catch_exceptions=False)
+    assert done.exit_code == code, done.output
+    return done.output
+
+
+def build(folder: Path, *options: str, code: int = 0) -> str:
+    """Run `mkdocs build` in a folder; return its output."""
+    command = [sys.executable, "-m", "mkdocs", "build", *options]
+    environment = os.environ | list_variables(folder)
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == code, done.stderr[-2000:]
     return done.stdout + done.stderr
 
@@ -199,30 +212,30 @@ def test_the_gate_knows_the_private_values_of_every_cluster(built: Built) -> Non
     before = page.read_text("utf-8")
     page.write_text(before + f"<p>{HOSTS['home']}</p>")
     try:
-        said = run(built.folder, "-m", "kubefolio", "check", code=1)
+        said = run(built.folder, "check", code=1)
     finally:
         page.write_text(before)
     assert re.search(r"docs/index\.md:.*host", said)
 
 
 def test_a_strict_build_fails_like_with_one_cluster(built: Built) -> None:
-    said = run(built.folder, "-m", "mkdocs", "build", "--strict", "-d", "strict", code=1)
+    said = build(built.folder, "--strict", "-d", "strict", code=1)
     assert "lab: the API server can't be reached" in said
 
 
 def test_a_snapshot_of_another_cluster_is_refused(built: Built) -> None:
     clusters = {"home": {"sources": {"kubernetes": {"kubeconfig": str(built.home.kubeconfig)}}}}
     stranger = built.folder / "stranger.json"
-    run(built.folder, "-m", "kubefolio", "snapshot", "--private", "--from", "home", str(stranger))
+    run(built.folder, "snapshot", "--private", "--from", "home", str(stranger))
     (built.folder / "twins").mkdir()
     (built.folder / "twins/mkdocs.yml").write_text(
         yaml.safe_dump({"plugins": [{"kubefolio": {"clusters": clusters | {"lab": {"snapshot": str(stranger)}}}}]})
     )
-    said = run(built.folder, "-m", "kubefolio", "check", "-C", "twins", code=2)
+    said = run(built.folder, "check", "-C", "twins", code=2)
     assert "home and lab are the same cluster" in said
     facts = read_snapshot(stranger)
     namespaces = msgspec.structs.replace(
         facts.namespaces, value=tuple(msgspec.structs.replace(one, cluster="") for one in facts.namespaces.known)
     )
     write_snapshot(msgspec.structs.replace(facts, namespaces=namespaces), stranger)
-    assert "same cluster" not in run(built.folder, "-m", "kubefolio", "check", "-C", "twins")
+    assert "same cluster" not in run(built.folder, "check", "-C", "twins")

@@ -166,6 +166,7 @@ def _apiserver(programs: _Programs, directory: Path, etcd_url: str, port: int) -
         f"--service-account-key-file={key}",
         "--allow-privileged=true",
         "--watch-cache=false",  # it costs time at the start, and answers 429 until it's filled
+        "--enable-priority-and-fairness=false",
         "--storage-media-type=application/json",
     ]
 

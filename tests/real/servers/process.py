@@ -53,7 +53,7 @@ def running(
         command: The program and its arguments.
         name: What it is, for messages.
         log: The file for its standard output and error; written anew.
-        ready: Says whether the server answers; asked twenty times a second.
+        ready: Says whether the server answers; asked twenty times a second at first.
         timeout_s: How long it may take to become ready, in seconds.
         env: Variables to add to this process's environment.
         stop_signal: What to send at the end; SIGKILL for a server whose data is thrown away.
@@ -138,13 +138,14 @@ def tied_to_us() -> list[str]:
 def _wait_until_ready(
     popen: subprocess.Popen[bytes], name: str, log: Path, ready: Callable[[], bool], timeout_s: float
 ) -> None:
-    deadline = time.monotonic() + timeout_s
+    started = time.monotonic()
     while not ready():
+        waited_s = time.monotonic() - started
         if popen.poll() is not None:
             raise ServerFailed(f"{name} ended with {popen.returncode}; its last words:\n{last_lines(log)}")
-        if time.monotonic() > deadline:
+        if waited_s > timeout_s:
             raise ServerFailed(f"{name} was not ready within {timeout_s} s; its last words:\n{last_lines(log)}")
-        time.sleep(_POLL_S)
+        time.sleep(_POLL_S + waited_s / 20)  # each question takes CPU time from the server
 
 
 def _stop(popen: subprocess.Popen[bytes], stop_signal: signal.Signals) -> None:

@@ -64,7 +64,7 @@ def test_only_what_was_checked_says_so(tmp_path):
 )
 def test_a_mistake_in_a_macro_has_its_line(tmp_path, engine, macro, advice):
     site = SmallSite(tmp_path, engine)
-    site.configure()
+    site.configure_small()
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:", "plugins:\n- macros: {on_error_fail: true}"))
     site.write("docs/index.md", "---\ntitle: Home\n---\n\n{{ 1 + 1 }}\n" + macro)
     # In its own process: the starter's hook, which other tests load, changes the macros plugin for good.
