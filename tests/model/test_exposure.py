@@ -3,13 +3,15 @@
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.facts.exposure import Way
+from kubefolio.facts.exposure import StatedExposure, Way
 from kubefolio.model.applications import applications
 from kubefolio.model.exposure import ELSEWHERE, is_only_entrance
 from kubefolio.model.verdict import NotKnown
+from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service
 from tests.model.running import argo_application, judge
 from tests.model.upstream import pod_spec, running, synced
+from tests.privacy import public
 from tests.scenarios import without
 
 
@@ -61,3 +63,11 @@ def test_a_tunnel_needs_no_service_to_reach_its_own_application(image, zone):
         read_objects([*synced("shop", [SHOP, *beside]), deployment("wiki/wiki"), service("wiki/wiki")])
     )
     assert found[0].zone == zone
+
+
+def test_a_public_snapshot_keeps_its_zones_whatever_the_owner_states_later():
+    private = read_objects([SHOP, OUTSIDE])
+    saved = public(private)
+    assert state_exposure(saved, StatedExposure()) is saved
+    assert state_exposure(private, None) is private
+    assert applications(saved)[0].zone == "internet"

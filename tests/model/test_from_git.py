@@ -324,3 +324,10 @@ def test_longhorn_backs_up_a_claim_without_a_class_if_its_own_is_the_default(tmp
     files = {f"argo/{name}.yaml": application(name, source) for name, source in sources.items()}
     facts = read_files(tmp_path, files | {"jobs/a.yaml": yaml.safe_dump(job)})
     assert [one.name for one in applications(facts) if list_declared_backups(facts, one)] == covered
+
+
+def test_each_application_gets_only_its_own_hosts_of_a_shared_route(declare):
+    shared = route("web/all", notes="notes", jots="notes", wiki="wiki")
+    listed = declare(notes=program("web/notes", "notes:1"), routes=[shared], wiki=program("web/wiki", "wiki:1"))
+    hosts = [sorted(host for route in one.routes for host in route.hosts) for one in listed]
+    assert hosts == [["jots.example.org", "notes.example.org"], [], ["wiki.example.org"]]

@@ -36,3 +36,9 @@ def test_the_pod_of_an_unread_workload_cannot_be_judged():
     facts = read_objects([pod()])
     with pytest.raises(NotReadError):
         list_pod_groups(facts, (), facts.pods.known)
+
+
+@pytest.mark.parametrize("owner", ["ReplicaSet/shop-5d8", "Node/attic"])
+def test_a_pod_of_a_workload_or_a_node_adds_no_group(owner):
+    facts = read_objects([workload(), pod(owner=owner)])
+    assert list_pod_groups(facts, (), facts.pods.known) == ()
