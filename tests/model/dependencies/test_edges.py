@@ -216,6 +216,7 @@ def test_diff_only_lists_private_namespaces_in_the_private_edition(tmp_path, mon
     (tmp_path / "a.json").write_bytes(encode_snapshot(facts))
     output = " ".join(CliRunner().invoke(main, ["diff", "a.json", "a.json"], catch_exceptions=False).output.split())
     assert f"dependencies.add: 'redis' stands for several applications. Write {choices}" in output
+    assert ("zorg" in output) is (edition == "private")
 
 
 @pytest.mark.parametrize(("owner", "used"), [("Cluster/db", [Resource("data", "db")]), ("Gateway/db", []), ("", [])])

@@ -74,7 +74,7 @@ def test_blocks_overlap_and_know_their_first_line(tmp_path):
 @pytest.mark.parametrize(
     "page", [b"<p>a&amp;b&amp;c</p>", b"<p\n>a&amp;b&amp;c", b"1 < 2 >a&amp;b&amp;c<", b">a<a&amp;b&amp;c>"]
 )
-def test_only_the_text_between_two_tags_is_decoded(page):
+def test_an_escape_is_decoded_up_to_the_nearest_angle_brackets(page):
     assert [layer.data for layer in read_layers(page) if layer.form == "escaped"] == [b"a&b&c"]
 
 

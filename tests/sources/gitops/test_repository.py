@@ -245,9 +245,9 @@ def test_a_folder_that_became_a_link_to_a_neighbour_with_a_longer_name_is_not_re
 
 def test_a_pause_between_two_files_is_no_time_out(repository: GitFolder, monkeypatch: pytest.MonkeyPatch) -> None:
     repository.commit({"a": "text"}, "a")
-    monkeypatch.setattr(git, "TIMEOUT_S", 0.05)
-    blobs = git.Blobs(repository.root)
-    time.sleep(0.1)
-    monkeypatch.undo()
+    with monkeypatch.context() as patch:
+        patch.setattr(git, "TIMEOUT_S", 0.05)
+        blobs = git.Blobs(repository.root)
+        time.sleep(0.1)
     assert blobs.read(repository.git("rev-parse", "HEAD:a")) == b"text"
     blobs.close()
