@@ -41,7 +41,7 @@ def parts(one: Application) -> list[str]:
                 "guestbook": ("", "network", "Degraded", ""),
                 "ingress-nginx": ("Helm", "internet", "Healthy", "v1.13.3"),
                 "shop": ("Helm", "internet", "Healthy", "2.7.0"),
-                "toolbox": ("", "inside", "Healthy", "13"),
+                "toolbox": ("", "inside", "Healthy", ""),
             },
         ),
         (

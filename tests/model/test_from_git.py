@@ -331,3 +331,63 @@ def test_each_application_gets_only_its_own_hosts_of_a_shared_route(declare):
     listed = declare(notes=program("web/notes", "notes:1"), routes=[shared], wiki=program("web/wiki", "wiki:1"))
     hosts = [sorted(host for route in one.routes for host in route.hosts) for one in listed]
     assert hosts == [["jots.example.org", "notes.example.org"], [], ["wiki.example.org"]]
+
+
+def name_with_version(listed):
+    return [(one.software and one.software.id, label_version(one)) for one in listed]
+
+
+@pytest.mark.parametrize(
+    ("address", "expected"),
+    [
+        ("metallb/metallb/config/native?ref=v0.15.2", ("metallb", "v0.15.2")),
+        ("kubernetes/ingress-nginx/raw/controller-v1.10.0/deploy.yaml", ("ingress-nginx", "v1.10.0")),
+        ("acme/argocd/apps/edge?ref=main", (None, "")),
+    ],
+)
+def test_a_remote_base_tells_software_and_version(declare, tmp_path, address, expected):
+    write(tmp_path, {"edge/kustomization.yaml": f"resources: ['https://github.com/{address}']"})
+    assert name_with_version(declare(edge=in_folder("edge"))) == [expected]
+
+
+def test_the_repository_of_known_software_at_a_release_tells_both(declare):
+    source = "repoURL: 'https://github.com/longhorn/longhorn.git', path: chart, targetRevision: v1.9.1"
+    assert name_with_version(declare(disks=source, notes=program("web/notes", "acme/notes:1")))[0] == (
+        "longhorn",
+        "v1.9.1",
+    )
+
+
+def test_a_job_gives_the_version_if_only_helpers_run_all_the_time(declare):
+    pod = {"spec": {"containers": [{"name": "main", "image": "renovate/renovate:44.1"}]}}
+    job = thing("batch/v1", "CronJob", "web/renovate", {"jobTemplate": {"spec": {"template": pod}}})
+    listed = declare(renovate=[job, *program("web/renovate-trigger", "acme/hooks:1.2")])
+    assert name_with_version(listed) == [("renovate", "44.1")]
+
+
+def test_a_cache_does_not_give_the_version(declare):
+    cache = thing("dragonflydb.io/v1alpha1", "Dragonfly", "web/cache", {"image": "dragonflydb/dragonfly:v1.40"})
+    assert name_with_version(declare(litellm=[cache])) == [("litellm", "")]
+
+
+@pytest.mark.parametrize(
+    ("name", "charts", "version"),
+    [
+        ("authelia", {"valkey": "2.0.0", "authelia": "1.0.0"}, "chart 1.0.0"),
+        ("cnpg", {"cloudnative-pg": "1.0.0", "plugin-barman-cloud": "2.0.0"}, "chart 1.0.0"),
+        ("tools", {"gatus": "1.0.0", "headlamp": "2.0.0"}, ""),
+        ("gatus", {"gatus": "*"}, ""),
+    ],
+)
+def test_only_its_own_chart_gives_the_version(declare, tmp_path, name, charts, version):
+    needed = [
+        {"name": chart, "version": at, "repository": "https://charts.example.org"} for chart, at in charts.items()
+    ]
+    write(tmp_path, {f"{name}/Chart.yaml": f"name: {name}\ndependencies: {needed}"})
+    assert [label_version(one) for one in declare(**{name: in_folder(name)})] == [version]
+
+
+def test_a_rule_of_kustomize_may_name_an_image_with_its_tag(declare, tmp_path):
+    rule = "{name: 'draw:replaceme', newName: excalidraw/excalidraw, newTag: '1.2'}"
+    write(tmp_path, {"draw/kustomization.yaml": f"resources: [all.yaml]\nimages: [{rule}]"})
+    assert name_with_version(declare(draw=program("web/draw", "draw:replaceme"))) == [("excalidraw", "1.2")]

@@ -12,8 +12,20 @@ GENERAL_CHARTS = frozenset({"app-template", "common", "base", "raw", "generic", 
 """Charts that can install anything."""
 COMPANIONS = frozenset(
     {"postgres", "postgresql", "pgvector", "postgis", "pgbouncer", "mysql", "mariadb", "mongo", "mongodb"}
-    | {"redis", "valkey", "memcached", "rabbitmq", "exporter", "sidecar", "reloader", "backup", "init", "plugin"}
-    | {"gluetun", "oauth2", "rbac", "updater"}
+    | {
+        "redis",
+        "valkey",
+        "dragonfly",
+        "memcached",
+        "rabbitmq",
+        "exporter",
+        "sidecar",
+        "reloader",
+        "backup",
+        "init",
+        "plugin",
+    }
+    | {"init", "plugin", "gluetun", "oauth2", "rbac", "updater"}
 )
 """Words in the names of what usually runs beside an application."""
 RUNTIMES = frozenset(

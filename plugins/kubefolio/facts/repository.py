@@ -148,6 +148,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """The images that may be the application itself: not those of its databases, sidecars and jobs."""
     main_tag: Name[Untrusted] = Untrusted("")
     """Set if values give the main image a tag, and leave its name to the chart."""
+    remote_software: Name[tuple[Untrusted, ...]] = ()
+    """The known software from whose repositories it takes manifests."""
     object_names: Name[tuple[Untrusted, ...]] = ()
     """Of its objects and releases that its parent applies; they tell which ones in the cluster are its own."""
     connections: Public[tuple[Connection, ...] | Missing] = NOT_RECORDED

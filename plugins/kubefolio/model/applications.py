@@ -163,7 +163,10 @@ def _name_prefix(name: str) -> str:
 def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application:
     catalogue = software_catalogue(facts)
     charts = list_charts(draft)
-    software = catalogue.find(draft.name, [chart.name for chart in charts], list_telling_images(draft), prefix)
+    packages = [chart.name for chart in charts]
+    if draft.declared:
+        packages += draft.declared.application.remote_software
+    software = catalogue.find(draft.name, packages, list_telling_images(draft), prefix)
     ways = list_ways(draft, facts)
     exposure = judge_ways(ways, draft, facts)
     health = _judge_whole_health(draft, facts)

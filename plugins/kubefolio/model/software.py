@@ -1,14 +1,15 @@
 """The software catalogue: recognizes software by name, chart and image."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
-from kubefolio.facts.kinship import RUNTIMES, is_store
-from kubefolio.facts.software import PARTS, TABLE, Software, plain, read_rows
+from kubefolio.facts.kinship import RUNTIMES, is_companion, list_runs
+from kubefolio.facts.software import TABLE, Software, plain, read_rows
+from kubefolio.facts.stages import STAGES
 
 __all__ = [
     "GENERAL",
@@ -28,7 +29,8 @@ GENERAL = frozenset({"apptemplate", "common", "base", "raw", "generic"})
 MIRRORED = "mirrored-"
 """Rancher mirrors `coredns/coredns` as `rancher/mirrored-coredns-coredns`."""
 MIN_LETTERS = 4
-"""The first words of a name must have this many letters to tell its software."""
+"""A part of a name must have this many letters to tell its software."""
+_STAGES = frozenset[str]().union(*STAGES)
 _STORES = frozenset({"postgresql", "mysql", "mariadb", "mongodb", "redis", "valkey", "memcached"})
 _STORE_IMAGES = {
     **{name: name for name in (*_STORES, "dragonfly")},
@@ -40,10 +42,16 @@ _OF_A_STORE = re.compile(
     r"sql|postgres|^pg|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
 )
 """Names of databases, and of the helpers that run beside them."""
-_PART = re.compile(f"{PARTS.pattern}|agent|chart|cluster|configs?|controller|core|crds?|helm|manager|operator|stack")
-"""Last words of the charts and images in which a product comes."""
-_ABOUT = frozenset({"alerts", "backup", "backups", "dashboards", "monitoring", "observability", "rules", "secrets"})
-"""Words for what's kept beside a product, and isn't that product."""
+_PACKAGING = re.compile(
+    r"^(?:docker|helm)-|(?:-(?:app|backend|ce|chart|cluster|controller|core|crds?|docker|frontend|helm|server))+$"
+)
+"""What the name of a chart or an image adds to that of its product. An operator, a UI or an exporter is another."""
+_EVERYDAY = frozenset(
+    {"actual", "argus", "capsule", "conduit", "echo", "element", "firefly", "fusion", "ghost", "glance", "helloworld"}
+    | {"homepage", "karma", "kite", "maybe", "outline", "phoenix", "photon", "plane", "radar", "send", "shelf", "spark"}
+    | {"stash", "sure", "synapse", "twenty", "velocity", "webhook"}
+)
+"""Products whose names owners give to their own programs, too. Only the maker's image tells them."""
 
 
 def _is_store(software: Software | None) -> bool:
@@ -92,47 +100,70 @@ class SoftwareCatalogue:
         return None
 
     def find(self, name: str, charts: Iterable[str], images: Sequence[str], prefix: str = "") -> Software | None:
-        """Return an application's software: by its name, its only chart, its images, or the first words of its name.
+        """Return an application's software: what its charts and images install. Its name chooses among those.
 
-        `prefix` is the first word of its name, if many applications share it.
+        A whole name is enough if nothing contradicts it. `prefix` is its first word, if many applications share it.
         """
-        short_name = name.removeprefix(prefix)
-        if self._has_more_than_a_store(name, images):
-            charts = [chart for chart in charts if not _is_store(self.by_name.get(plain(chart)))]
-            images = [image for image in images if not _is_store(self.of_image(image))]
-        charts = list(charts)
         if plain(name) in self._stated:
             return self.by_name[plain(name)]
-        return (
-            self._find_by_only_image(charts, images)
-            or self._find_by_name(name, charts)
-            or self.by_name.get(plain(short_name))
-            or self._find_by_chart(charts)
-            or self._find_store(images)
-            or self._find_by_images(name, images)
-            or self._find_by_first_words(short_name, charts, images)
-        )
+        charts = [chart for chart in charts if plain(chart) in self._stated or _is_telling_chart(chart, images)]
+        if self._has_more_than_a_store(name, images):
+            charts = [chart for chart in charts if not _is_store(self._of_package(chart))]
+            images = [image for image in images if not _is_store(self._identify(image, name))]
+        of_charts = [self._of_chart(chart, name) for chart in charts]
+        of_images = {image: self._identify(image, name) for image in images}
+        installed = [software for software in (*of_charts, *of_images.values()) if software]
+        for run in list_runs(name):
+            software = self.by_name.get(plain(run))
+            if software and any(_is_kind_of(software, other) for other in installed):
+                return software
+        for whole in (name, name.removeprefix(prefix)):
+            bare = "-".join(word for word in whole.removesuffix("-system").split("-") if word not in _STAGES)
+            named = self.by_name.get(plain(whole)) or self.by_name.get(plain(bare))
+            if named and (plain(named.id) in self._stated or _may_be(bare, named, of_charts, of_images)):
+                return named
+        return _choose_chart(of_charts) or self._find_store(images) or _choose_image(name, of_images)
 
-    def _find_by_name(self, name: str, charts: Sequence[str]) -> Software | None:
-        """Return the software of this name, unless it's named after its chart: `pihole-dns` may be Pi-hole itself."""
-        software = self.by_name.get(plain(name))
-        of_chart = self._find_by_chart(charts)
-        if software is None or of_chart is None or software.id.startswith(of_chart.id):
-            return software
-        return of_chart if plain(name).startswith(plain(of_chart.id)) else software
+    def _of_package(self, name: str) -> Software | None:
+        """Return the software that a chart or an image is called after."""
+        name = name.rpartition("/")[2]
+        return self.by_name.get(plain(name)) or self.by_name.get(plain(_PACKAGING.sub("", name)))
+
+    def _of_chart(self, chart: str, name: str) -> Software | None:
+        """Return the software of a chart, which may leave out its maker: Istio's is called `gateway`."""
+        with_maker = (self.by_name.get(plain(word + chart)) for word in name.split("-") if word in self.by_name)
+        return self._of_package(chart) or next(filter(None, with_maker), None)
+
+    def _identify(self, image: str, name: str) -> Software | None:
+        """Return the software of an image. If its maker isn't known, the application must be called after it, too."""
+        folder, _, image_name = parse_image(image).repository.rpartition("/")
+        if software := self.of_image(image):
+            is_in_own_folder = name in list_runs(folder.rpartition("/")[2])  # `shop/metrics-server` for `shop`
+            is_upstream = any(flatten(upstream) in list_origins(image) for upstream in software.images)
+            return software if is_upstream or not is_in_own_folder or plain(name) in self.by_name else None
+        if store := self._find_store([image]):
+            return store
+        if plain(_PACKAGING.sub("", image_name)) in _EVERYDAY:
+            return None
+        software = self._of_package(image_name)
+        return software if any(self.by_name.get(plain(run)) is software for run in list_runs(name)) else None
+
+    def may_run(self, image: str, software: Software | None, name: str) -> bool:
+        """Return whether an image may be the application of this name, and not another product or a general tool."""
+        if other := self._identify(image, name):
+            return software is not None and _is_kind_of(software, other)
+        image_name = parse_image(image).name
+        return image_name not in RUNTIMES or plain(image_name) == plain(name)
+
+    def is_chart_of(self, chart: str, software: Software | None) -> bool:
+        """Return whether a chart is known to install this software."""
+        other = self._of_package(chart)
+        return software is not None and other is not None and _is_kind_of(software, other)
 
     def _has_more_than_a_store(self, name: str, images: Sequence[str]) -> bool:
         """Return whether a database in an application only serves its other images."""
         others = (image for image in images if not _is_store(self.of_image(image)))
         return not _OF_A_STORE.search(name) and any(not _OF_A_STORE.search(parse_image(image).name) for image in others)
-
-    def _find_by_only_image(self, charts: Sequence[str], images: Sequence[str]) -> Software | None:
-        """Return the product that's all an application runs, whatever that is called."""
-        names = {parse_image(image).name for image in images}
-        if len(names) != 1 or names & RUNTIMES or set(map(plain, charts)) - GENERAL:
-            return None
-        software = self.of_image(images[0])
-        return software if software and software.group == "people" else None
 
     def _find_store(self, images: Iterable[str]) -> Software | None:
         """Return the database that these images run, if the others only help it."""
@@ -144,44 +175,51 @@ class SoftwareCatalogue:
         """Return whether an image is known to run this software."""
         return software is not None and software in (self.of_image(image), self._find_store([image]))
 
-    def _find_by_chart(self, charts: Iterable[str]) -> Software | None:
-        names = {plain(chart) for chart in charts} - GENERAL
-        stacks = {name for name in names if name.endswith("stack")}
-        candidates = stacks or names  # a stack is made of the others
-        return self.by_name.get(candidates.pop()) if len(candidates) == 1 else None
 
-    def _find_by_images(self, name: str, images: Iterable[str]) -> Software | None:
-        recognised = []
-        for image in images:
-            software = self.of_image(image) or self._find_by_last_words(name, parse_image(image).name)
-            if software is None and plain(name) in plain(parse_image(image).name):
-                return None  # the owner's own software
-            if software and software not in recognised:
-                recognised.append(software)
-        return recognised[0] if len(recognised) == 1 else None
+def _is_telling_chart(chart: str, images: Sequence[str]) -> bool:
+    """Return whether a chart tells what's installed. The one called `nginx` may be given any image."""
+    is_ambiguous = chart in RUNTIMES or plain(chart) in _EVERYDAY
+    return plain(chart) not in GENERAL and not (is_ambiguous and images)
 
-    def _find_by_last_words(self, name: str, image_name: str) -> Software | None:
-        """Return the infrastructure that both an image and the end of a name are called after."""
-        software = self.by_name.get(plain(image_name))
-        is_named = software and name.endswith(f"-{image_name}") and image_name not in RUNTIMES
-        return software if software and is_named and _tells_software(image_name, software) else None
 
-    def _find_by_first_words(self, name: str, charts: Sequence[str], images: Sequence[str]) -> Software | None:
-        words = re.findall(r"[a-z0-9]+", name.lower())
-        if words and is_store(words[-1]):  # `notes-db` isn't Notes
-            return self._find_store(words[-1:])
-        packages = (*charts, *(parse_image(image).name for image in images))
-        has_own_package = any(plain(package).startswith(plain(name)) for package in packages)
-        if has_own_package and words and not _PART.fullmatch(words[-1]):
-            return None  # `drone-maps` with a chart of that name is a program of its own
-        if not packages and _ABOUT.intersection(words[1:]):
-            return None  # `velero-monitoring` only watches Velero
-        for count in range(len(words), 0, -1):
-            beginning = "".join(words[:count])
-            if len(beginning) >= MIN_LETTERS and beginning in self.by_name:
-                runs_it = not images or any(words[0] in plain(parse_image(image).repository) for image in images)
-                return self.by_name[beginning] if runs_it else None  # `immich-backup` isn't Immich
-        return None
+def _is_kind_of(software: Software, other: Software) -> bool:
+    """Return whether it's that software, or a use of it, like "ExternalDNS for UniFi"."""
+    return software.id == other.id or software.name.startswith(f"{other.name} for ")
+
+
+def _may_be(
+    name: str, named: Software, of_charts: Sequence[Software | None], of_images: Mapping[str, Software | None]
+) -> bool:
+    """Return whether an application may be what it's called, although no chart or image is known to be that."""
+    if named.id.endswith("stack"):  # it's made of other products
+        return not any(software and software.id.endswith("stack") for software in of_charts)
+    if any(software and not _is_store(software) for software in of_charts):
+        return False
+    images = [image for image, software in of_images.items() if not _is_store(software)]
+    if plain(name) in _EVERYDAY:
+        return not images
+    own_builds = [image for image in images if not of_images[image] and parse_image(image).name not in RUNTIMES]
+    return bool(own_builds) or not images
+
+
+def _choose_chart(of_charts: Sequence[Software | None]) -> Software | None:
+    """Return the software of the only chart, apart from databases. A stack is made of the others."""
+    stacks: set[Software | None] = {software for software in of_charts if software and software.id.endswith("stack")}
+    candidates = stacks or {software for software in of_charts if not _is_store(software)} or set(of_charts)
+    return candidates.pop() if len(candidates) == 1 else None
+
+
+def _choose_image(name: str, of_images: Mapping[str, Software | None]) -> Software | None:
+    """Return the only product among images, unless it runs beside a program that isn't known."""
+    known = {image: software for image, software in of_images.items() if software}
+    makers = {parse_image(image).repository.rpartition("/")[0] for image in known}
+    for image in of_images.keys() - known.keys():
+        maker, _, image_name = parse_image(image).repository.rpartition("/")
+        is_helper = image_name in RUNTIMES or is_companion(image_name, name) or (maker and maker in makers)
+        if not is_helper or plain(name) in plain(image_name):
+            return None
+    products = set(known.values())
+    return products.pop() if len(products) == 1 else None
 
 
 @cache

@@ -1,20 +1,21 @@
 """The images, charts and version of an application."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, Untrusted, need
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.image import list_origins, parse_image
-from kubefolio.facts.kinship import RUNTIMES, is_same_name
+from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name
 from kubefolio.facts.repository import Chart, DeclaredApplication
-from kubefolio.facts.software import Software
+from kubefolio.facts.software import Software, find_known
 from kubefolio.integrations.evidence import Reference
 from kubefolio.model.draft import Draft
 from kubefolio.model.images import list_side_images
 from kubefolio.model.ownership import identify
-from kubefolio.model.software import MIN_LETTERS, SoftwareCatalogue, plain
+from kubefolio.model.software import MIN_LETTERS, SoftwareCatalogue, our_software, plain
 from kubefolio.model.verdict import NotKnown, Shown
 
 CHART = re.compile(r"(.+?)-(v?\d+\.\d.*)")
@@ -160,17 +161,14 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     listed = listed or [image for image in images if upstream_names.intersection(list_origins(image))]
     if listed:
         return listed
-    name = plain(draft.name)
-    named_after_it = [image for image in images if name in plain(parse_image(image).repository)]
-    if named_after_it:
-        return named_after_it
     # The version of Grafana isn't that of a bundle which contains it.
-    own = [image for image in images if catalogue.of_image(image) in (None, software)]
-    in_its_name = [image for image in own if _is_in_name(image, name)]
-    if in_its_name:
-        return in_its_name
+    own = [image for image in images if catalogue.may_run(image, software, draft.name)]
+    name = plain(draft.name)
+    named_after_it = [image for image in own if name in plain(parse_image(image).repository)]
+    if similar := named_after_it or [image for image in own if _is_in_name(image, name)]:
+        return similar
     repositories = {parse_image(image).repository for image in images}
-    return images if len(repositories) == 1 else []
+    return own if len(repositories) == 1 else []
 
 
 def _is_in_name(image: str, name: str) -> bool:
@@ -183,14 +181,26 @@ def _find_declared_version(
 ) -> str:
     """Return the tag of the main images in Git, if they agree."""
     own = [image for image in images if catalogue.is_image_of(image, software)]
-    own = own or [image for image in images if _may_be_own(image, name, software, catalogue)]
+    own = own or [image for image in images if catalogue.may_run(image, software, name)]
     tags = {parse_image(image).tag for image in own}
     tag = tags.pop() if len(tags) == 1 else ""
     return "" if COMMIT.fullmatch(tag) else tag
 
 
-def _may_be_own(image: str, name: str, software: Software | None, catalogue: SoftwareCatalogue) -> bool:
-    image_name = parse_image(image).name
-    if is_same_name(image_name, name):
-        return True
-    return image_name not in RUNTIMES and catalogue.of_image(image) in (None, software)
+def find_own_chart(name: str, charts: Sequence[Chart], software: Software | None) -> Chart | None:
+    """Return the chart whose version is an application's: not that of its database, or one that installs anything."""
+    own = [chart for chart in charts if our_software().is_chart_of(chart.name, software)]
+    own = own or [chart for chart in charts if is_same_name(chart.name, name)]
+    if not own and len(charts) == 1 and not _is_other_program(charts[0], name, software):
+        own = list(charts)
+    own = [chart for chart in own if "crd" not in chart.name] or own
+    return own[0] if len({chart.version for chart in own}) == 1 else None
+
+
+def _is_other_program(chart: Chart, name: str, software: Software | None) -> bool:
+    product = software.id if software else ""
+    if chart.name in GENERAL_CHARTS:
+        return not product.endswith(f"-{chart.name}")  # Istio's is called `base`
+    if not (chart.repository or is_similar_name(chart.name, name)):
+        return True  # the owner's chart for many programs
+    return is_companion(chart.name, name, product) or (software is not None and find_known(chart.name) is not None)

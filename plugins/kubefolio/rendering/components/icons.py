@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
+from itertools import accumulate
 
 from markupsafe import Markup
 
-from kubefolio.model.software import our_software, read_rows
+from kubefolio.model.software import MIN_LETTERS, our_software, plain, read_rows
 from kubefolio.rendering.components.encode import encode, fill
 
 FOLDER = "assets/icons/"
@@ -43,10 +44,12 @@ def icon_for(name: str) -> Markup:
 
 def find_slug(name: str) -> str:
     """Return the name of an icon for a product, by its full name or its first words; empty if there is none."""
-    first = next(iter(re.findall(r"[a-z0-9]+", name.lower())), "")
+    words = re.findall(r"[a-z0-9]+", name.lower())
+    first = next(iter(words), "")
     if first in OTHERS:
         return OTHERS[first] or first
-    software = our_software().find(name, (), ())
+    beginnings = [beginning for beginning in accumulate(words) if len(beginning) >= MIN_LETTERS]
+    software = next(filter(None, map(our_software().by_name.get, (plain(name), *reversed(beginnings)))), None)
     return software.icon if software else name if name in SLUGS else ""
 
 

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import re
+
 from kubefolio.core.language import tr
-from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion
 from kubefolio.model.applications import Application
+from kubefolio.model.version import find_own_chart
+
+_NUMBERED = re.compile(r"[^$]*\d[^$]*")
+"""A version or a range, but not `*` or a variable."""
 
 
 def label_version(application: Application) -> str:
     """Return an application's version, else that of its own chart, as in `chart 88.5.3`."""
-    if application.version or len(application.charts) != 1:
+    if application.version:
         return application.version
-    (chart,) = application.charts
-    software = application.software.id if application.software else ""
-    is_general = chart.name in GENERAL_CHARTS and not software.endswith(f"-{chart.name}")  # Istio's is called `base`
-    is_another_program = is_general or is_companion(chart.name, application.name, software)
-    return "" if is_another_program or not chart.version else tr("chart {version}", version=chart.version)
+    chart = find_own_chart(application.name, application.charts, application.software)
+    return tr("chart {version}", version=chart.version) if chart and _NUMBERED.fullmatch(chart.version) else ""

@@ -26,7 +26,7 @@ from kubefolio.sources.gitops.folders import is_retired_path
 from kubefolio.sources.gitops.helm import Helm
 from kubefolio.sources.gitops.images import of_build
 from kubefolio.sources.gitops.kustomize import Kustomize
-from kubefolio.sources.gitops.main_images import find_main_images
+from kubefolio.sources.gitops.main_images import find_main_images, list_remote_software, with_remote_sources
 from kubefolio.sources.gitops.mentions import (
     ConfigMapUse,
     list_config_map_uses,
@@ -242,7 +242,8 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     is_rendered = not (build.unrendered or build.unknown)
     build = expand_database_charts(build)
     images = of_build(build)
-    main = find_main_images(obj.name, build)
+    installed = with_remote_sources(build, specific["sources"])
+    main = find_main_images(obj.name, installed)
     variables = flux.UNKNOWN.findall(str([obj.name, spec.get("destination"), spec.get("targetNamespace")]))
     said = [f"a variable is set outside of the repository: {name}" for name in sorted({*variables})]
     place = network.Place(flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"])
@@ -265,6 +266,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         images=tuple(sorted(images)),
         main_images=main.images,
         main_tag=main.tag,
+        remote_software=list_remote_software(obj.name, installed),
         routes=tuple(dict.fromkeys(routes)),
         mentions=list_mentions(build, routes, home),
         offers=tuple(list_offers(build, home)),

@@ -32,7 +32,7 @@ POD_PARENTS = frozenset(
 REFERENCE = re.compile(r"[a-zA-Z0-9][\w.\-/:]*(@sha256:[0-9a-f]{64})?\Z")
 TAG = re.compile(r"\w[\w.+-]*")
 DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
-_RELEASE = re.compile(r"/(v?\d+\.\d+\.\d+)/.*\.ya?ml$")
+_RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
 
 Change = Callable[[str], str]
 """Returns the image that replaces another."""
@@ -204,7 +204,7 @@ def _name_main_image(chart: UnrenderedChart, rules: list[Body]) -> UnrenderedCha
     spend(len(rules) + len(chart.images))
     named = tuple(image for image in chart.images if image.name)
     targets = {string(rule.get("name")) for rule in rules if rule.get("newTag") or rule.get("digest")}
-    others = sorted(filter(is_reference, targets - {image.name for image in named}))
+    others = sorted(filter(is_reference, targets - {name for one in named for name in (one.name, one.reference)}))
     for target in others:
         if is_same_name(parse_image(target).name, chart.name):
             rest = (image for image in named if not is_same_name(parse_image(image.name).name, chart.name))
@@ -216,7 +216,7 @@ def _follow_rules(rules: list[Body], image: str) -> str:
     spend(len(rules))
     name, tag, digest = split_image(image)
     for rule in rules:
-        if not name or name != rule.get("name"):
+        if not name or rule.get("name") not in (name, f"{name}:{tag}"):
             continue
         name = string(rule.get("newName")) or name
         if rule.get("newTag") or rule.get("digest"):

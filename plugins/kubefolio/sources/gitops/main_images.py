@@ -1,10 +1,11 @@
 """Tell an application's own images from those of its databases, sidecars and jobs."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
-from kubefolio.facts.image import parse_image
+from kubefolio.facts.image import parse_image, repository_path
 from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
     is_companion,
@@ -13,10 +14,21 @@ from kubefolio.facts.kinship import (
     is_similar_name,
     is_store,
     list_prefixes,
+    list_runs,
 )
-from kubefolio.sources.gitops.images import pod_specs, read_image
+from kubefolio.facts.repository import DeclaredSource
+from kubefolio.facts.software import find_known
+from kubefolio.sources.gitops.images import describe_remote_base, pod_specs, read_image
 from kubefolio.sources.gitops.operated import find_operator, name_operated_image
-from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, ValueImage, mappings, string
+from kubefolio.sources.gitops.repository import (
+    OTHER_REPOSITORY,
+    Build,
+    Obj,
+    UnrenderedChart,
+    ValueImage,
+    mappings,
+    string,
+)
 
 LONG_RUNNING = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Rollout", "ReplicaSet", "ReplicationController"})
 SHORT_LIVED = frozenset({"CronJob", "Job", "Pod"})
@@ -54,13 +66,14 @@ def find_main_images(name: str, build: Build) -> MainImages:
         _Container(read_image(name_operated_image(obj)), obj.name) for obj in build.objects if find_operator(obj)
     ]
     if containers or build.unrendered:
-        operated = [container for container in operated if is_same_name(parse_image(container.image).name, name)]
+        operated = [container for container in operated if _is_own_image(container.image, list_runs(name))]
     containers += operated
     if own_charts or not all(is_companion(chart.name, name) for chart in build.unrendered):
         containers = [container for container in containers if _is_named_exactly(container, names)]
-    elif not containers:  # a job often runs a general tool
-        jobs = _list_containers(build.objects, SHORT_LIVED)
-        containers = [container for container in jobs if _has_similar_image(container, names)]
+    elif not any(_is_similar_image(container.image, names) for container in containers):
+        jobs = _list_containers(build.objects, SHORT_LIVED)  # a job often runs a general tool
+        is_own = _is_own_image if containers else _is_similar_image
+        containers = [job for job in jobs if is_own(job.image, names)] or containers
     if not containers:
         for chart in own_charts:
             if tag := _find_bare_tag(chart, names):
@@ -68,6 +81,29 @@ def find_main_images(name: str, build: Build) -> MainImages:
             containers += list(_list_containers_in_values(chart, names)) or _list_namesakes(chart, names)
     images = {Untrusted(container.image) for container in _narrow(containers, names)}
     return MainImages(tuple(sorted(images)))
+
+
+def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
+    """Return the known software whose remote bases are all that a build runs.
+
+    Owners call their repositories `argocd`, too, so it takes a release or a similar name.
+    """
+    if _list_containers(build.objects, LONG_RUNNING) or build.charts:
+        return ()
+    bases = [base for base in build.unrendered if not base.release]
+    known = (find_known(base.name) for base in bases if base.images or is_similar_name(base.name, name))
+    return tuple(sorted({Untrusted(software.id) for software in known if software}))
+
+
+def with_remote_sources(build: Build, sources: Sequence[DeclaredSource]) -> Build:
+    """Return a build whose manifests are all in other repositories as if it named those as remote bases."""
+    if OTHER_REPOSITORY not in build.unknown or build.unrendered or _list_containers(build.objects, LONG_RUNNING):
+        return build
+    bases = []
+    for source in sources:
+        path = repository_path(source.repository)
+        bases.append(describe_remote_base(f"{path}/{source.path}?ref={source.revision}", path.rpartition("/")[2], ""))
+    return replace(build, unrendered=bases)
 
 
 def _name_own_charts(name: str, build: Build) -> set[str]:
@@ -159,12 +195,12 @@ def _narrow(containers: list[_Container], names: Sequence[str]) -> list[_Contain
         own = [container for container in containers if _is_among(container.workload, (*names, "main"))]
     if not own and (is_store(names[0]) or not is_product(names[0], ())):
         own = [container for container in containers if is_store(parse_image(container.image).name)]
-    similar = [container for container in own if _has_similar_image(container, names)]
+    similar = [container for container in own if _is_similar_image(container.image, names)]
     return [container for container in _prefer_main_place(similar or own, names) if container.image]
 
 
-def _has_similar_image(container: _Container, names: Sequence[str]) -> bool:
-    return any(is_similar_name(parse_image(container.image).name, name) for name in names)
+def _is_similar_image(image: str, names: Sequence[str]) -> bool:
+    return any(is_similar_name(parse_image(image).name, name) for name in names)
 
 
 def _prefer_main_place(containers: list[_Container], names: Sequence[str]) -> list[_Container]:

@@ -45,12 +45,12 @@ from kubefolio.sources.gitops.history import read_history
 from kubefolio.sources.gitops.inventory import list_applications
 from kubefolio.sources.gitops.readmes import add_readmes
 from kubefolio.sources.gitops.remote_charts import RemoteCharts
-from kubefolio.sources.gitops.repository import BlobCache, Obj, Repo, text
+from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, BlobCache, Obj, Repo, text
 from kubefolio.sources.gitops.revisions import Revisions
 from kubefolio.sources.gitops.roots import Roots, find_retired, named_paths
 from kubefolio.sources.gitops.settings import GitopsSettings
 from kubefolio.sources.gitops.standalone import read_standalone
-from kubefolio.sources.gitops.unread import OTHER_REPOSITORY, find_dead_ends, find_other_tools, find_unreached
+from kubefolio.sources.gitops.unread import find_dead_ends, find_other_tools, find_unreached
 
 __all__ = ["GitopsFacts", "GitopsSettings", "read"]
 

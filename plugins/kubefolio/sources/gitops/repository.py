@@ -37,6 +37,8 @@ from kubefolio.sources.gitops.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.revisions import Revisions
 from kubefolio.sources.gitops.settings import GitopsSettings
 
+OTHER_REPOSITORY = "its source is another repository"
+
 Body = dict[str, Plain]
 ARGO = "argoproj.io"
 FLUX_KUSTOMIZE = "kustomize.toolkit.fluxcd.io"

@@ -13,9 +13,8 @@ from kubefolio.sources.gitops.delivery import Node
 from kubefolio.sources.gitops.documents import decode
 from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_within, list_parents
 from kubefolio.sources.gitops.members import is_workload
-from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, Obj, Repo, text
+from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, OTHER_REPOSITORY, Obj, Repo, text
 
-OTHER_REPOSITORY = "its source is another repository"
 _REMOTE_BASE = "a remote base isn't read"
 _DEFINITIONS = re.compile(r"\bcrds?\b|gateway-api")
 _MIN_UNREACHED = 3
