@@ -41,8 +41,9 @@ def save(folder, files):
     return write(folder, {name: body if isinstance(body, str) else json.dumps(body) for name, body in files.items()})
 
 
-def read(path, warn=pytest.fail):
-    return FactSet(**kubernetes.read(KubernetesSettings(dump=str(path)), datetime.now(UTC), lambda _: None, warn))
+def read(path, warn=pytest.fail, **options):
+    settings = KubernetesSettings(dump=str(path), **options)
+    return FactSet(**kubernetes.read(settings, datetime.now(UTC), lambda _: None, warn))
 
 
 BUNDLE = {
@@ -166,27 +167,34 @@ def many(api_version, kind, count):
     return [build_object(api_version, kind, f"n{number}", "shop") for number in range(count)]
 
 
-COSTLY = {
-    "25,000 different images, hosts and URLs": lambda: [
-        build_object("gateway.networking.k8s.io/v1", "HTTPRoute", "shop", "shop")
-        | {"spec": {"hostnames": [f"h{number}" for number in range(25_001)]}}
-    ],
-    "250,000 different texts": lambda: [labelled({f"k{number}": f"v{number}" for number in range(125_001)})],
-    "1,000,000 words in different texts": lambda: [labelled({"app": "a-" * 1_000_001})],
-    "3,000,000 values and lines in workloads": lambda: [with_containers("shop", {"args": ["\n" * 1_600_000]})] * 2,
-    "2,000,000 pairs of a workload and a network policy of its namespace": lambda: [
-        *many("apps/v1", "Deployment", 1000),
-        *many("networking.k8s.io/v1", "NetworkPolicy", 2001),
-    ],
-}
+ROUTE = build_object("gateway.networking.k8s.io/v1", "HTTPRoute", "shop", "shop")
+WEB = {"labels": {"app": "web"}}
+COSTLY = [
+    ("objects", [{}] * 5000),
+    ("workloads and applications", many("apps/v1", "Deployment", 600)),
+    ("different images, hosts and URLs", [ROUTE | {"spec": {"hostnames": [f"h{number}" for number in range(1500)]}}]),
+    ("different texts", [labelled({f"k{number}": f"v{number}" for number in range(5000)})]),
+    ("words in names", [labelled({"app": "a-" * 11_000})]),
+    ("values and lines in workloads", [with_containers("shop", {"args": ["\n" * 20_000]})]),
+    (
+        "selectors and what they may select",
+        [*many("apps/v1", "Deployment", 200), *many("networking.k8s.io/v1", "NetworkPolicy", 600)],
+    ),
+    (
+        "selectors and what they may select",
+        [*many("v1", "Service", 400), *(pod | {"metadata": pod["metadata"] | WEB} for pod in many("v1", "Pod", 400))],
+    ),
+]
 
 
-@pytest.mark.parametrize("limit", COSTLY)
-def test_a_small_dump_that_would_take_minutes_is_refused_in_one_line(tmp_path, limit):
+@pytest.mark.parametrize(("cause", "objects"), COSTLY, ids=[cause for cause, _ in COSTLY])
+def test_a_dump_that_takes_too_much_work_is_refused_until_the_owner_allows_it(tmp_path, cause, objects):
     warnings = []
-    facts = read(save(tmp_path, {"all.json": COSTLY[limit]()}), warnings.append)
-    assert facts.deployments.value.cause == "failed"
-    assert [f"more than {limit}. Save fewer namespaces, or read" in warning for warning in warnings] == [True]
+    dump = save(tmp_path, {"all.json": [SHOP, *objects]})
+    assert read(dump, warnings.append, max_work=1_000_000).deployments.value.cause == "failed"
+    line = f"more than 1,000,000 units of work, mostly for its {cause}. Raise sources.kubernetes.max_work"
+    assert [line in warning for warning in warnings] == [True]
+    assert read(dump, max_work=2_000_000).deployments.known
 
 
 def test_pods_in_any_order_and_beside_a_broken_one_keep_their_own_facts(tmp_path):

@@ -1,5 +1,6 @@
 """Read a cluster from the files that a tool saved. Secrets are dropped, and kinds that it lacks are not known."""
 
+import math
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from itertools import chain
@@ -33,14 +34,18 @@ _IN_EVERY_CLUSTER = frozenset({"default", "kube-system", "kube-public", "kube-no
 
 
 def read_dump(
-    path: Path, kinds: Sequence[Kind], now: datetime, warn: Callable[[str], None] = lambda _: None
+    path: Path,
+    kinds: Sequence[Kind],
+    now: datetime,
+    warn: Callable[[str], None] = lambda _: None,
+    max_work: float = math.inf,
 ) -> dict[str, Reading[Any]]:
     """Return the readings in a file, folder or archive, as of when it was saved. `warn` gets each damaged file.
 
     Raises:
         SourceError: nothing can be read, or the dump exceeds a limit.
     """
-    contents = Contents(KindIndex(kinds), Allowance(), now)
+    contents = Contents(KindIndex(kinds), Allowance(max_work), now)
     with open_dump(path, contents.allowance) as files:
         for file in files:
             contents.add_file(file)
@@ -58,7 +63,7 @@ def read_dump(
     modified = min(file.stat().st_mtime for file in list_files(path) if file.exists())
     saved = min(contents.last_seen or now, datetime.fromtimestamp(int(modified), UTC))  # a copy of a file looks new
     readings = {kind.field: dump.read(kind, saved) for kind in kinds}
-    contents.allowance.spend_on_policies(msgspec.structs.replace(FactSet(), **readings))
+    contents.allowance.spend_on_selectors(msgspec.structs.replace(FactSet(), **readings))
     version = (contents.version,) if contents.version else NO_VERSION
     return {"version": Reading(version, Origin("kubernetes", "/version", saved, from_dump=True)), **readings}
 

@@ -1,8 +1,10 @@
 """The limits of a dump, which hold for all its files together.
 
-Each counts one cause of work, and leaves room for the benchmark's cluster of 10,000 applications as JSON.
+Fixed ones keep it within memory. Its time is limited by an estimate of the work, so the result is the same on every
+machine.
 """
 
+import math
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -16,42 +18,37 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.privacy.columns import list_columns
+from kubefolio.privacy.names import LONGEST_PRIVATE
 
 UNREADABLE = "the output of kubectl can't be read"
 MAX_FILE_BYTES = 500_000_000
 MAX_YAML_BYTES = 100_000_000
 MAX_JSON_VALUES = 15_000_000
-MAX_YAML_VALUES = 3_000_000
-MAX_FILES = 50_000
+MAX_YAML_VALUES = 5_000_000
 MAX_OBJECTS = 200_000
-_OF_FILES = {
+MAX_FACT_BYTES = 100_000_000
+_LIMITS = {
     "bytes": MAX_FILE_BYTES,
     "bytes of YAML": MAX_YAML_BYTES,
     "values in JSON": MAX_JSON_VALUES,
     "values in YAML": MAX_YAML_VALUES,
-    "files": MAX_FILES,
     "objects": MAX_OBJECTS,
-}
-MAX_FACT_BYTES = 100_000_000
-MAX_BESIDES_PODS = 80_000
-MAX_WORKLOADS = 25_000
-MAX_WORKLOAD_VALUES = 3_000_000
-MAX_PAIRS = 2_000_000
-MAX_TEXTS = 250_000
-MAX_WORDS = 1_000_000
-MAX_ADDRESSES = 25_000
-_OF_FACTS = {
     "bytes of facts": MAX_FACT_BYTES,
-    "objects besides pods": MAX_BESIDES_PODS,
-    "workloads and applications": MAX_WORKLOADS,
-    "values and lines in workloads": MAX_WORKLOAD_VALUES,
-    "pairs of a workload and a network policy of its namespace": MAX_PAIRS,
-    "different texts": MAX_TEXTS,
-    "words in different texts": MAX_WORDS,
-    "different images, hosts and URLs": MAX_ADDRESSES,
 }
-"""These count only the kinds that we read."""
-_LIMITS = _OF_FILES | _OF_FACTS
+_WORK = {
+    "bytes": 0.01,
+    "values in JSON": 0.5,
+    "values in YAML": 3,
+    "files": 200,
+    "objects": 200,
+    "workloads and applications": 1500,
+    "values and lines in workloads": 50,
+    "selectors and what they may select": 5,
+    "different texts": 100,
+    "words in names": 6,
+    "different images, hosts and URLs": 600,
+}
+"""Microseconds that one of each adds to reading and redacting on a slow machine, fitted to generated dumps."""
 _ADDRESS_MARKS = (Mark.IMAGE, Mark.HOST, Mark.URL)
 _WORD = re.compile(r"[^\W_]+")
 
@@ -63,8 +60,10 @@ class DumpTooLargeError(SourceError):
 class Allowance:
     """What the files of a dump have used so far."""
 
-    def __init__(self) -> None:
+    def __init__(self, max_work: float = math.inf) -> None:
         """Begin with nothing used."""
+        self._max_work = max_work
+        self._work = 0.0
         self._used = Counter[str]()
         self._texts = set[str]()
         self._addresses = set[str]()
@@ -72,15 +71,18 @@ class Allowance:
     def spend(self, amount: int, unit: str) -> None:
         """Count an amount, or raise DumpTooLargeError."""
         self._used[unit] += amount
-        if self._used[unit] > _LIMITS[unit]:
-            less = "it as JSON without logs, events and ReplicaSets" if unit in _OF_FILES else "fewer namespaces"
-            step = f"Save {less}, or read the cluster itself"
+        self._work += amount * _WORK.get(unit, 0)
+        if unit in _LIMITS and self._used[unit] > _LIMITS[unit]:
+            step = "Save it as JSON without logs, events and ReplicaSets, or read the cluster itself"
             raise DumpTooLargeError(f"kubernetes: the dump has more than {_LIMITS[unit]:,} {unit}. {step}", UNREADABLE)
+        if self._work > self._max_work:
+            cause = max(_WORK, key=lambda name: self._used[name] * _WORK[name])
+            problem = f"the dump takes more than {self._max_work:,} units of work, mostly for its {cause}"
+            step = "Raise sources.kubernetes.max_work, save fewer namespaces, or read the cluster itself"
+            raise DumpTooLargeError(f"kubernetes: {problem}. {step}", UNREADABLE)
 
     def spend_on_object(self, field: str, text: bytes) -> None:
         """Count an object before it's parsed, by its field of the FactSet and its JSON."""
-        if field != "pods":
-            self.spend(1, "objects besides pods")
         if field in WORKLOAD_FIELDS or field in APPLICATION_FIELDS:
             self.spend(1, "workloads and applications")
         if field in WORKLOAD_FIELDS:  # each is searched for the names of Services
@@ -93,19 +95,27 @@ class Allowance:
         for column in list_columns(msgspec.structs.replace(FactSet(), **readings)):
             texts = _add_new(self._texts, column.texts)
             self.spend(len(texts), "different texts")
-            self.spend(_WORD.subn("", " ".join(texts))[1], "words in different texts")
+            self.spend(sum(map(_count_runs, texts)), "words in names")
             if column.mark in _ADDRESS_MARKS:
                 addresses = [text for text in column.texts if not text.startswith("sha256:")]
                 self.spend(len(_add_new(self._addresses, addresses)), "different images, hosts and URLs")
 
-    def spend_on_policies(self, facts: FactSet) -> None:
-        """Count how often a network policy will be compared with a workload."""
+    def spend_on_selectors(self, facts: FactSet) -> None:
+        """Count how often a network policy will be compared with a workload, and a Service with a pod without one."""
         policies = Counter[str](policy.namespace for policy in seen(facts.network_policies))
         for policy in seen(facts.cilium_policies, facts.cilium_clusterwide_policies):
             policies[policy.namespace] += len(policy.rules)
         workloads = seen(*pick(facts, WORKLOAD_FIELDS))
         pairs = sum(policies[workload.namespace] + policies[""] for workload in workloads)
-        self.spend(pairs, "pairs of a workload and a network policy of its namespace")
+        services = Counter[str](service.namespace for service in seen(facts.services))
+        pairs += sum(services[pod.namespace] for pod in seen(facts.pods) if pod.labels)
+        self.spend(pairs, "selectors and what they may select")
+
+
+def _count_runs(text: str) -> int:
+    """Return about how many runs of its words redaction looks up."""
+    _, words = _WORD.subn("", text)
+    return words * min(words, LONGEST_PRIVATE)
 
 
 def _build_reading(parsed: Sequence[object]) -> Reading[object]:
