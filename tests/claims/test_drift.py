@@ -205,6 +205,7 @@ def everything_drifted() -> FactSet:
 
 
 @pytest.mark.parametrize("field", [name for name, _ in readings(FactSet())])
+@pytest.mark.slow
 def test_unreadable_resource_never_fails_a_claim(field: str) -> None:
     facts = read_example()
     gone = Reading(Missing("it did not answer"), getattr(facts, field).origin)

@@ -74,11 +74,13 @@ def test_a_value_is_found_in_the_path_or_the_content_of_a_file() -> None:
 
 
 @pytest.mark.parametrize("facts", [planted_facts, reasons])
+@pytest.mark.slow
 def test_no_value_is_in_a_public_snapshot(facts: object) -> None:
     written = encode_snapshot(edition(facts))
     assert [(plant.kind, plant.value) for plant in find_planted(written, plants())] == []
 
 
+@pytest.mark.slow
 def test_no_value_is_in_any_generated_file() -> None:
     files = render(with_pages(edition(planted_facts)), SITE)
     assert len(files) > 2 * len(of_kinds(*READ))

@@ -48,6 +48,7 @@ def test_redacting_twice_changes_nothing(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", BUILDERS)
+@pytest.mark.slow
 def test_same_facts_and_key_give_the_same_edition(name: str) -> None:
     assert encode_snapshot(public(BUILDERS[name]())) == encode_snapshot(edition(name))
 

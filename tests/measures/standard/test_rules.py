@@ -282,6 +282,7 @@ def test_threshold_changes_the_check(rule: str, facts: FactSet, thresholds: dict
     assert judge(rule, facts, **thresholds).outcome == outcome
 
 
+@pytest.mark.slow
 def test_unread_resources_never_make_a_failed_check_pass() -> None:
     for rule in RULES:
         for facts, _ in BROKEN[rule.id]:

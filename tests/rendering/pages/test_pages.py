@@ -247,6 +247,7 @@ def test_example_is_marked_on_every_page() -> None:
 
 
 @pytest.mark.parametrize("field", [name for name, _ in readings(FactSet())])
+@pytest.mark.slow
 def test_pages_declare_all_facts_that_they_use(field: str) -> None:
     """A notice about fallback data is on exactly the pages whose `needs` have that field."""
     before, needs = _render_healthy()
