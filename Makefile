@@ -38,7 +38,7 @@ guide: .venv/site ## show the manual at http://127.0.0.1:8001
 build: .venv/site ## build the site into site/, strictly
 	$(BIN)/kubefolio build
 
-quick: .venv/test ## run the tests that need no server, browser or other process
+quick: .venv/test ## run the short tests that need no server, browser or other process
 	$(BIN)/python -m pytest -p tests.quick -W ignore::ResourceWarning -rfE -n auto --maxprocesses 4 --dist loadgroup --no-loadscope-reorder
 
 SEED ?= 1

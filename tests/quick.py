@@ -1,14 +1,17 @@
-"""The plugin of `make quick`: only tests that stay within their process.
+"""The plugin of `make quick`: only short tests that stay within their process.
 
-No test needs a marker for that. It's skipped at the moment when it would start a program or use a socket.
+Only a slow test needs a marker. Any other is skipped at the moment when it would start a program or use a socket.
 """
 
+import os
 import sys
 from pathlib import Path
 
 import pytest
 
-_FOLDERS_WITH_SERVERS = {Path(__file__).with_name(name) for name in ("real", "isolated", "image", "deploy")}
+_WITH_SERVERS = ("real", "isolated", "image", "deploy")
+_WITH_WHOLE_SITES = ("engines", "scaffold", "examples")
+_LEFT_OUT = set(map(Path(__file__).with_name, (*_WITH_SERVERS, *_WITH_WHOLE_SITES)))
 _WAYS_OUT = frozenset({"subprocess.Popen", "os.fork", "os.forkpty", "socket.__new__"})
 _running = []
 
@@ -20,11 +23,17 @@ def _skip_at_way_out(event, _arguments):
 
 def pytest_configure(config):
     sys.addaudithook(_skip_at_way_out)
-    config.option.markexpr = "not (real or nightly or comparison)"
+    config.option.markexpr = "not (real or slow or nightly or comparison)"
+
+
+@pytest.hookimpl(tryfirst=True, optionalhook=True)
+def pytest_xdist_auto_num_workers():
+    """Start one worker for each core, since nothing waits."""
+    return os.cpu_count()
 
 
 def pytest_ignore_collect(collection_path):
-    return collection_path in _FOLDERS_WITH_SERVERS or None
+    return collection_path in _LEFT_OUT or None
 
 
 @pytest.hookimpl(wrapper=True)

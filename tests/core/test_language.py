@@ -41,6 +41,7 @@ def test_translations_keep_placeholders_and_tags(code: str) -> None:
             assert set(PARTS_AND_TAGS.findall(translation)) in english, translation
 
 
+@pytest.mark.slow
 def test_adding_a_message_keeps_other_translations() -> None:
     known = read_catalogue(path_of("es"))
     known.delete("Nodes")

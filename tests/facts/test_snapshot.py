@@ -31,6 +31,7 @@ def test_snapshot_round_trips_the_facts(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", BUILDERS)
+@pytest.mark.slow
 def test_same_facts_give_the_same_bytes(name: str) -> None:
     first = encode_snapshot(scenario(name))
     assert first == encode_snapshot(BUILDERS[name]())

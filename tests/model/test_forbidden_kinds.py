@@ -111,6 +111,7 @@ def draw_application(chance):
 
 
 @pytest.mark.parametrize("rounds", [4, pytest.param(40, marks=pytest.mark.nightly)])
+@pytest.mark.slow
 def test_in_random_clusters(rounds, chance):
     changes = []
     for backups, _ in list(CASES.values()) * rounds:

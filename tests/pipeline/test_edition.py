@@ -119,6 +119,7 @@ def test_a_name_that_was_taken_back_is_private(folder: Path) -> None:
     assert b"smith" not in (folder / "public.json").read_bytes() + (folder / "history.jsonl").read_bytes()
 
 
+@pytest.mark.slow
 def test_endless_texts_are_cut(folder: Path) -> None:
     (folder / "repo").mkdir()
     for at, text in enumerate(("a/" * 400_000, "a." * 400_000, "x://" * 200_000, "password=" * 80_000)):

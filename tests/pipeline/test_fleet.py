@@ -192,6 +192,7 @@ def test_the_overview_lists_unreachable_clusters() -> None:
     assert list_site_problems(DOWN_TOO) == ("edge: it was not there",)
 
 
+@pytest.mark.slow
 def test_hostile_cluster_text_is_escaped_on_the_overview() -> None:
     hostile = fleet(home=edition("hostile"), edge=edition("hostile-reasons"))
     for one in render(hostile.clusters, SITE, NO_CLAIMS):

@@ -17,6 +17,7 @@ pytestmark = SHARES_HOSTILE
 
 
 @pytest.mark.parametrize("world", ["healthy", "missing", "hostile"])
+@pytest.mark.slow
 def test_generated_files_can_be_written_twice(world: str, tmp_path: Path) -> None:
     files = private_files(world)
     for _ in range(2):

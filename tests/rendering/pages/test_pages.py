@@ -106,6 +106,7 @@ def test_paths_are_safe_and_unique(world: str) -> None:
 
 
 @is_for_each_world
+@pytest.mark.slow
 def test_same_facts_give_the_same_bytes(world: str) -> None:
     again = render(public(BUILDERS[world]()), SITE, LEDGER)
     assert {file.path: file.content for file in again} == tree(world)

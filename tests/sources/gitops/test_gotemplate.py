@@ -107,6 +107,7 @@ WORDS = st.sampled_from([*ACTIONS.split(), " ", "\n"])
 
 @settings(max_examples=400, deadline=2_000)
 @given(st.lists(WORDS, max_size=60).map("".join))
+@pytest.mark.slow
 def test_no_template_raises_another_error(template: str) -> None:
     with contextlib.suppress(GoTemplateError):
         render(template, {"a": {"a": [1]}})

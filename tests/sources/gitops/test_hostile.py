@@ -7,6 +7,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -93,6 +94,7 @@ PLACES = [
 
 @settings(max_examples=250, deadline=5_000, suppress_health_check=[HealthCheck.too_slow])
 @given(st.lists(st.tuples(st.sampled_from(PLACES), ODD), min_size=1, max_size=3))
+@pytest.mark.slow
 def test_unexpected_values_never_raise(changes: list[tuple[tuple[str, tuple[Any, ...]], Any]]) -> None:
     bodies: dict[str, Any] = dict(WORLD)
     for (file, place), new in changes:

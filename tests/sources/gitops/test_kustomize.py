@@ -112,6 +112,7 @@ def test_images_are_renamed_and_retagged(world: World) -> None:
     assert world(files).declared[0].images == ("ghcr.io/n:9",)
 
 
+@pytest.mark.slow
 def test_exponentially_nested_bases_are_stopped(world: World) -> None:
     files = {f"b{n}/kustomization.yaml": f"resources: [../b{n + 1}, ../b{n + 1}/../b{n + 1}]\n" for n in range(28)}
     files |= {"b28/kustomization.yaml": "resources: [d.yaml]\n", "b28/d.yaml": DEPLOYMENT}
@@ -120,6 +121,7 @@ def test_exponentially_nested_bases_are_stopped(world: World) -> None:
     assert "more than 20000 objects" in facts.declared[0].unknown[0]
 
 
+@pytest.mark.slow
 def test_circular_chart_dependencies_are_stopped(world: World) -> None:
     text = "name: c\nversion: '1'\ndependencies:\n"
     text += "".join(f"  - {{name: c, alias: c{n}, version: '1', repository: 'file://.'}}\n" for n in range(20))
