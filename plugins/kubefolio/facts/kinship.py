@@ -12,19 +12,7 @@ GENERAL_CHARTS = frozenset({"app-template", "common", "base", "raw", "generic", 
 """Charts that can install anything."""
 COMPANIONS = frozenset(
     {"postgres", "postgresql", "pgvector", "postgis", "pgbouncer", "mysql", "mariadb", "mongo", "mongodb"}
-    | {
-        "redis",
-        "valkey",
-        "dragonfly",
-        "memcached",
-        "rabbitmq",
-        "exporter",
-        "sidecar",
-        "reloader",
-        "backup",
-        "init",
-        "plugin",
-    }
+    | {"redis", "valkey", "dragonfly", "memcached", "rabbitmq", "exporter", "sidecar", "reloader", "backup"}
     | {"init", "plugin", "gluetun", "oauth2", "rbac", "updater"}
 )
 """Words in the names of what usually runs beside an application."""
