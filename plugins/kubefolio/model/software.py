@@ -7,7 +7,7 @@ from functools import cache
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
-from kubefolio.facts.kinship import RUNTIMES, is_companion, list_runs
+from kubefolio.facts.kinship import GENERAL_CHARTS, RUNTIMES, is_companion, list_runs
 from kubefolio.facts.software import TABLE, Software, plain, read_rows
 from kubefolio.facts.stages import STAGES
 
@@ -24,7 +24,7 @@ __all__ = [
     "software_catalogue",
 ]
 
-GENERAL = frozenset({"apptemplate", "common", "base", "raw", "generic"})
+GENERAL = frozenset(map(plain, GENERAL_CHARTS))
 """Charts that can install anything."""
 MIRRORED = "mirrored-"
 """Rancher mirrors `coredns/coredns` as `rancher/mirrored-coredns-coredns`."""

@@ -11,6 +11,7 @@ from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
+from kubefolio.model.dependencies.start import find_wave
 from kubefolio.model.drift import list_generators
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
@@ -61,7 +62,7 @@ def describe_start_order(world: World) -> StartOrder | None:
         steps.update(dict.fromkeys(step.applications, step.position))
     chips = defaultdict(list)
     for application in applications:
-        chips[_find_wave(application, steps)].append(_build_chip(world, application))
+        chips[_find_step(application, steps)].append(_build_chip(world, application))
     if len(chips) <= 1:
         return None
     room = MAX_ON_FLOOR if len(applications) <= MAX_CHIPS else MAX_ON_LOW_FLOOR
@@ -78,15 +79,11 @@ def _list_ordered(world: World) -> list[Application]:
     return max(by_controller.values(), key=len, default=[])
 
 
-def _find_wave(application: Application, steps: Mapping[str, int]) -> int:
+def _find_step(application: Application, steps: Mapping[str, int]) -> int:
     """Return an application's sync wave, or its position in Flux's dependencies."""
     if application.deployed_by == "Flux":
         return steps.get(application.name, 0)
-    if application.gitops:
-        return application.gitops.sync_wave
-    if application.declared:
-        return application.declared.application.sync_wave or 0
-    return 0
+    return find_wave(application)
 
 
 def _build_wave(world: World, number: int, chips: list[Chip], room: int) -> Wave:
