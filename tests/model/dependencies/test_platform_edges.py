@@ -209,3 +209,21 @@ NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"def
 )
 def test_git_alone_tells_the_application_behind_a_class_or_a_gateway(tmp_path, user, others, used):
     assert [name for _, name, _ in edges(read_repository(tmp_path, user, *others))] == ([used] if used else [])
+
+
+@pytest.mark.parametrize(("target", "users"), [("envoy-external", {"shop"}), ("unheard-of", set())])
+def test_a_tunnel_is_only_used_where_it_is_known_to_lead(tmp_path, target, users):
+    rules = f"ingress:\n- hostname: '*.example.com'\n  service: http://{target}.edge.svc:80\n"
+    settings = manifest("v1", "ConfigMap", "tunnel/cloudflared", data={"config.yaml": rules})
+    tunnel = application("tunnel/cloudflared", {"image": "cloudflare/cloudflared:2026.1.1"})
+    http = {"name": "http", "port": 80, "protocol": "HTTP", "allowedRoutes": {"namespaces": {"from": "All"}}}
+    version = "gateway.networking.k8s.io/v1"
+    folders = [[*tunnel, settings]]
+    for name, parent in (("shop", "external"), ("wiki", "internal")):
+        spec = {"hostnames": [f"{name}.example.com"], "parentRefs": [{"namespace": "edge", "name": parent}]}
+        spec["rules"] = [{"backendRefs": [{"name": name, "port": 80}]}]
+        folders.append([*application(f"shop/{name}"), manifest(version, "HTTPRoute", f"shop/{name}", spec=spec)])
+        folders.append(
+            [manifest(version, "Gateway", f"edge/{parent}", spec={"gatewayClassName": "eg", "listeners": [http]})]
+        )
+    assert {user for user, used, _ in edges(read_repository(tmp_path, *folders)) if used == "cloudflared"} == users

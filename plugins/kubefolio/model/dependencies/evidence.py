@@ -15,6 +15,7 @@ from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.edges import Dependency, Kind, Resource, Source, Target, software_id
 from kubefolio.model.dependencies.roles import CONTROLLERS, ROLES
+from kubefolio.model.reach.routes import is_conjectured
 from kubefolio.model.zones import has_only_git
 
 _IN_GIT = "declared"
@@ -121,7 +122,7 @@ class Evidence:
         if way.zone == "inside":
             return
         for hop in way.hops:
-            if not is_tunnel_hop(hop):
+            if not is_tunnel_hop(hop) or is_conjectured(way):
                 continue
             if tunnel := self._find(_IN_GIT, hop.namespace, hop.name):
                 yield Dependency(user, tunnel, "gateway", "tunnel", ("git",))

@@ -38,6 +38,11 @@ _WITHOUT_HOSTS = ("TCPRoute", "UDPRoute", "IngressRouteTCP", "IngressRouteUDP")
 _STATED_OPEN = Way("internet", is_stated=True)
 
 
+def is_conjectured(way: Way) -> bool:
+    """Return whether requests only may take a way's hops, or the owner denies that those from the internet do."""
+    return way.reason in (UNCLEAR_TARGET, UNCLEAR_HOST, _MAY_MATCH) or (way.is_stated and way.zone == "network")
+
+
 class RouteJudge:
     """Finds the ways to the rules of one cluster."""
 
