@@ -290,3 +290,17 @@ def test_an_artifact_generator_copies_from_an_oci_artifact_of_a_subfolder(world,
         files[f"kubernetes/cluster/{name}.yaml"] = (step + generator).replace("NAME", name)
         files[f"kubernetes/apps/{name}/release.yaml"] = release(name)
     assert [declared.name for declared in world(files).declared if declared.kind == "HelmRelease"] == ["notes", "wiki"]
+
+
+@pytest.mark.parametrize("mark", ["__PROVIDER__", "${PROVIDER}"])
+def test_an_artifact_is_found_by_a_path_that_an_overlay_fills_in(world, mark):
+    step = kustomization("apps", f"providers/{mark}/apps").replace("GitRepository", "OCIRepository")
+    patch = "{target: {name: apps}, patch: '[{op: replace, path: /spec/path, value: providers/cloud/apps}]'}"
+    files = {
+        "k8s/clusters/base/apps.yaml": step,
+        "k8s/clusters/base/kustomization.yaml": "resources: [apps.yaml]\n",
+        "k8s/clusters/prod/kustomization.yaml": f"resources: [../base]\npatches: [{patch}]\n",
+        "k8s/providers/cloud/apps/web.yaml": release("web"),
+        "k8s/providers/local/apps/wiki.yaml": release("wiki"),
+    }
+    assert [declared.name for declared in world(files).declared if declared.kind == "HelmRelease"] == ["web"]

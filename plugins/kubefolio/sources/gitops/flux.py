@@ -49,6 +49,8 @@ from kubefolio.sources.gitops.values import Values, as_nulls, parse_parameter
 BOOTSTRAPPED = "flux-system"
 """The GitRepository of `flux bootstrap` is the repository itself, so it counts twice."""
 UNKNOWN = re.compile(r"\$\{([_a-zA-Z][_a-zA-Z0-9]*)\}")
+_FILLED_IN_LATER = re.compile(r"\$\{|\b__[A-Z]\w*__\b")
+"""A variable, or a mark for an overlay to replace."""
 
 
 Find = Callable[[Body, str], Obj | None]
@@ -127,18 +129,19 @@ class Flux:
         url = string(source.spec.get("url")) if source is not None else ""
         if ref.get("kind") == "GitRepository":
             return join("", path) if not url or "${" in url or self.own.is_own(url, path) else None
-        root = self.artifact_root(string(ref.get("name")), url)
+        root = self.artifact_root(string(ref.get("name")), url, path)
         if root is None and not self.own.exists(path):
             return None
         return join(root or "", path.lstrip("/"))
 
-    def artifact_root(self, name: str, url: str) -> str | None:
+    def artifact_root(self, name: str, url: str, wanted: str) -> str | None:
         """Return the folder that an artifact was built from: its URL names it, or it has most paths applied from it."""
         for own_name in sorted(self.own.names):
             below = url.rstrip("/").rpartition(f"/{own_name}/")[2]
             if below and below in self.repo.tree.folders:
                 return below
-        paths = {path for applied in self.applied[name] if (path := join("", applied))}
+        written = [path for path in self.applied[name] if not _FILLED_IN_LATER.search(path)]
+        paths = {path for applied in written or [wanted] if (path := join("", applied))}
         roots: Counter[str] = Counter()
         for folder in self.repo.tree.folders:
             parts = folder.split("/")
