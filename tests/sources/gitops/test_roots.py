@@ -172,3 +172,12 @@ def test_catalogues_are_not_deployed(world: World) -> None:
 def test_an_application_may_be_called_catalog(world: World) -> None:
     files = {f"{name}/deploy/app.yaml": application(name, of_chart("c")) for name in ("cart", "catalog")}
     assert list(apps(world(files))) == ["cart", "catalog"]
+
+
+def test_what_a_bootstrap_depends_on_is_applied_by_hand(world: World) -> None:
+    files = {"clusters/home/sync.yaml": kustomization("home", "./clusters/home", "  dependsOn: [{name: system}]\n")}
+    files["clusters/home/web.yaml"] = release("web")
+    for name in ("system", "unused"):
+        files[f"setup/{name}.yaml"] = kustomization(name, f"./infrastructure/{name}")
+        files[f"infrastructure/{name}/release.yaml"] = release(f"{name}-proxy")
+    assert [a.name for a in world(files).declared if a.kind == "HelmRelease"] == ["system-proxy", "web"]

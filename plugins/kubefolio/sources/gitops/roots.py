@@ -7,7 +7,8 @@
 4. If a deployed source reads an object's folder but skips the object, the object is retired, unless it leads to that
    source. So is what a kustomization comments out, or doesn't list beside others of its kind.
 5. Flux needs a Kustomization to apply a HelmRelease, so a HelmRelease is only a root if there are none. If `flux
-   bootstrap` or Flux Operator created one, nothing else of Flux is a root, except in another cluster's folder.
+   bootstrap` or Flux Operator created one, nothing else of Flux is a root, except in another cluster's folder, or
+   what that one depends on.
 6. A chart or a kustomization that renders Applications is a root if nothing refers to it.
 """
 
@@ -131,6 +132,8 @@ class Roots:
         self.repo = repo
         self.delivery = delivery
         self._bootstrapped_clusters: set[str] = set()
+        self._awaited: set[str] = set()
+        """Names of the Kustomizations that must be ready before a bootstrap starts."""
         self.commented_out: set[str] = set()
         fragments = self.fragments()
         self.written = [obj for obj in deliveries(written) if obj.file not in fragments and is_complete(obj)]
@@ -212,6 +215,9 @@ class Roots:
         self.bootstraps |= {obj.place for obj in synced}
         folders = (self.delivery.flux.folder(obj) for obj in tops if obj.place in self.bootstraps)
         self._bootstrapped_clusters = {_find_cluster_folder(folder or "") for folder in folders}
+        for obj in tops:
+            if obj.place in self.bootstraps:
+                self._awaited.update(string(item.get("name")) for item in mappings(obj.spec.get("dependsOn")))
         readers = self.readers(tops)
         kept = [obj.place for obj in tops if obj in synced or not self.is_left_out(obj, readers)]
         from_charts = {start.obj.place for start in charts}
@@ -264,7 +270,8 @@ class Roots:
         if any(f"{obj.file}/".startswith(f"{path}/") for path in self.commented_out) or self.is_passed_over(obj):
             return True
         is_other_cluster = _find_cluster_folder(obj.file) not in {"", *self._bootstrapped_clusters}
-        if self.bootstraps and obj.group != ARGO and not own.places & self.bootstraps and not is_other_cluster:
+        is_needed = is_other_cluster or obj.name in self._awaited
+        if self.bootstraps and obj.group != ARGO and not own.places & self.bootstraps and not is_needed:
             return True
         while folder:
             others = readers.get(folder, []) if folder not in own.paths else []
