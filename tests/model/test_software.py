@@ -57,6 +57,8 @@ def test_software_has_a_purpose_in_both_languages_and_unique_names() -> None:
         ("velero-monitoring", (), (), None),
         ("kafdrop", (), (), "kafdrop"),
         ("mqtt", ("emqx",), (), "emqx"),
+        ("shop-database", ("psmdb-db",), (), "percona-mongodb"),
+        ("kong-gateway-operator", ("gateway-operator",), (), "kong-gateway-operator"),
         ("lokifish", (), (), None),
         ("<script>", (), (), None),
         ("", (), (), None),

@@ -11,6 +11,7 @@ from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.grouping.members import Bond
+from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import is_collection, list_prefixes
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service, Zone
@@ -160,13 +161,31 @@ def _name_prefix(name: str) -> str:
     return next(groups, name.partition("-")[0]) + "-"
 
 
+def _is_in_owners_other_repository(draft: Draft, facts: FactSet) -> bool:
+    """Return whether all its sources are other repositories of the account that has this one."""
+    sources = draft.declared.application.sources if draft.declared else ()
+    paths = {repository_path(source.repository).lower() for source in sources}
+    for repository in seen(facts.repository):
+        account, _, name = repository_path(repository.remote).lower().partition("/")
+        if (
+            account
+            and paths
+            and all(path.startswith(f"{account}/") and f"/{name}/" not in f"{path}/" for path in paths)
+        ):
+            return True
+    return False
+
+
 def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application:
     catalogue = software_catalogue(facts)
     charts = list_charts(draft)
     packages = [chart.name for chart in charts]
     if draft.declared:
         packages += draft.declared.application.remote_software
-    software = catalogue.find(draft.name, packages, list_telling_images(draft), prefix)
+    images = list_telling_images(draft)
+    software = catalogue.find(draft.name, packages, images, prefix)
+    if not (charts or images or catalogue.is_stated(draft.name)) and _is_in_owners_other_repository(draft, facts):
+        software = None  # it may as well hold the settings for software that runs elsewhere
     ways = list_ways(draft, facts)
     exposure = judge_ways(ways, draft, facts)
     health = _judge_whole_health(draft, facts)

@@ -90,6 +90,10 @@ class SoftwareCatalogue:
                 if _tells_software(name, row):
                     self._by_image.setdefault(flatten(name), row)
 
+    def is_stated(self, name: str) -> bool:
+        """Return whether the owner has added software of this name."""
+        return plain(name) in self._stated
+
     def of_image(self, image: str) -> Software | None:
         """Return the software of an image, whatever registry or mirror it comes from."""
         for origin in list_origins(image):
@@ -104,7 +108,7 @@ class SoftwareCatalogue:
 
         A whole name is enough if nothing contradicts it. `prefix` is its first word, if many applications share it.
         """
-        if plain(name) in self._stated:
+        if self.is_stated(name):
             return self.by_name[plain(name)]
         charts = [chart for chart in charts if plain(chart) in self._stated or _is_telling_chart(chart, images)]
         if self._has_more_than_a_store(name, images):

@@ -13,7 +13,8 @@ from msgspec.structs import replace
 from kubefolio.facts.grouping import members as rules
 from kubefolio.facts.grouping.corrections import Split, list_split_parts
 from kubefolio.facts.grouping.rules import group_synced, split_off
-from kubefolio.facts.kinship import is_collection, is_store, list_prefixes, name_folder
+from kubefolio.facts.kinship import is_collection, is_companion, is_store, list_prefixes, name_folder
+from kubefolio.facts.software import find_known
 from kubefolio.sources.gitops.folders import list_parents
 from kubefolio.sources.gitops.members import Members
 from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, dotted, string
@@ -191,7 +192,7 @@ class _Owners:
         owner = reached.pop() if reached else self._find(self._list_clues(obj, namespace), namespace)
         if owner is None and len(self.groups) == 1 and not is_collection(self._unit):
             owner = self.groups[0]
-        if owner is None:
+        if owner is None or (owner.is_store and _is_job_of_other(obj, owner)):
             return False
         owner.objects.append(obj)
         if obj.kind == "Service":
@@ -221,6 +222,13 @@ class _Owners:
         yield from (("folder", folder) for folder in folders if not is_collection(folder))
         if self._by_clue.get(("name", namespace)):
             yield "namespace", namespace
+
+
+def _is_job_of_other(obj: Obj, database: Group) -> bool:
+    """Return whether it's a Job that's named after another product, like `temporal-schema`, and not after its data."""
+    product = obj.name.partition("-")[0]
+    is_for_database = product in database.name or is_store(obj.name) or is_companion(obj.name)
+    return obj.kind == "Job" and not is_for_database and find_known(product) is not None
 
 
 def _list_service_clues(service: str) -> Iterator[_Clue]:
