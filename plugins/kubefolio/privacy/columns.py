@@ -16,6 +16,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point
 from kubefolio.privacy.transform import Step, class_of, fields_of_type, unwrap
 
+LONGEST_PRIVATE = 16
+"""Words of a private name that's found inside another text."""
 _WITHOUT_TEXT = frozenset({bool, int, float, datetime, datetime | None, Point})
 """Frequent types that aren't worth a look."""
 

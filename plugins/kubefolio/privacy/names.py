@@ -12,6 +12,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.model.lineage import Descent
 from kubefolio.model.software import our_software, plain, read_rows
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
+from kubefolio.privacy.columns import LONGEST_PRIVATE
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.hosts import LISTS, URL, WELL_KNOWN, is_address_of_host
 from kubefolio.privacy.known import MIN_LENGTH, Found, KnownValue, collect, is_distinctive
@@ -34,8 +35,6 @@ GROUPS = {
 """Other groups of texts, by the mark of a field."""
 LONGEST = 6
 """Parts of an image's path that are looked up together."""
-LONGEST_PRIVATE = 16
-"""Words of a private name that's found inside another text."""
 
 remember_recent = lru_cache(maxsize=16_384)
 """A cache for functions of names, of which a large cluster has hundreds of thousands."""

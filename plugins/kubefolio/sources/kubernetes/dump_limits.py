@@ -17,8 +17,7 @@ from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
-from kubefolio.privacy.columns import list_columns
-from kubefolio.privacy.names import LONGEST_PRIVATE
+from kubefolio.privacy.columns import LONGEST_PRIVATE, list_columns
 
 UNREADABLE = "the output of kubectl can't be read"
 MAX_FILE_BYTES = 500_000_000
