@@ -134,7 +134,7 @@ class Flux:
             return None
         return join(root or "", path.lstrip("/"))
 
-    def artifact_root(self, name: str, url: str, wanted: str) -> str | None:
+    def artifact_root(self, name: str, url: str, wanted: str = "") -> str | None:
         """Return the folder that an artifact was built from: its URL names it, or it has most paths applied from it."""
         for own_name in sorted(self.own.names):
             below = url.rstrip("/").rpartition(f"/{own_name}/")[2]
