@@ -24,7 +24,16 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.incidents import build_view, parse_incident
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
+from tests.real.servers.apiserver import running_apiserver
+from tests.real.servers.definitions import build_crds
 from tests.real.servers.kubeclient import ApiServer
+
+
+@pytest.fixture(scope="module")
+def apiserver(tmp_path_factory):
+    """Return a server of its own: beside other tests' Applications, a Deployment by hand is no application."""
+    with running_apiserver(tmp_path_factory.mktemp("history"), crds=build_crds()) as server:
+        yield server
 
 
 def release(name: str, version: str, *, ready: int = 1) -> list[dict[str, Any]]:
