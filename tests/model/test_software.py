@@ -9,7 +9,7 @@ import pytest
 
 from kubefolio.core.language import use_language
 from kubefolio.facts.software import Group, Software
-from kubefolio.model.software import SoftwareCatalogue, describe, plain, read_rows, software_catalogue
+from kubefolio.model.software import SoftwareCatalogue, describe, our_software, plain, read_rows, software_catalogue
 from tests.scenarios import scenario
 
 OURS = SoftwareCatalogue(read_rows())
@@ -102,3 +102,16 @@ def test_purpose_is_in_the_language_of_the_site() -> None:
     with use_language("es"):
         assert describe(OURS.by_name["immich"]) == "Fotos y vídeos"
         assert describe(Software("shop", what="Sells shoes")) == "Sells shoes"
+
+
+@pytest.mark.parametrize(
+    ("images", "expected"),
+    [
+        (["ghcr.io/open-webui/open-webui:v0.9.4", "ghcr.io/me/rag-api:1"], "open-webui"),
+        (["ghcr.io/me/storefront:1", "filebrowser/filebrowser:v2"], None),
+        (["ghcr.io/me/site:1", "syncthing/syncthing:2"], None),
+    ],
+)
+def test_a_sidecar_does_not_name_the_owners_program(images, expected):
+    software = our_software().find("zorg", [], images)
+    assert (software and software.id) == expected

@@ -214,14 +214,15 @@ def _choose_chart(of_charts: Sequence[Software | None]) -> Software | None:
 
 
 def _choose_image(name: str, of_images: Mapping[str, Software | None]) -> Software | None:
-    """Return the only product among images. Infrastructure beside a program that isn't known only serves that."""
+    """Return the only product among images. Beside an unknown program, it must be for people and come first."""
     known = {image: software for image, software in of_images.items() if software}
-    is_for_people = all(software.group == "people" for software in known.values())
+    first = next(iter(of_images.values()), None)
+    is_main_program = first is not None and first.group == "people"
     makers = {parse_image(image).repository.rpartition("/")[0] for image in known}
     for image in of_images.keys() - known.keys():
         maker, _, image_name = parse_image(image).repository.rpartition("/")
         is_helper = image_name in RUNTIMES or is_companion(image_name, name) or (maker and maker in makers)
-        if not (is_helper or is_for_people) or plain(name) in plain(image_name):
+        if not (is_helper or is_main_program) or plain(name) in plain(image_name):
             return None
     products = set(known.values())
     return products.pop() if len(products) == 1 else None
