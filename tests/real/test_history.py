@@ -29,7 +29,7 @@ from tests.real.servers.definitions import build_crds
 from tests.real.servers.kubeclient import ApiServer
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def apiserver(tmp_path_factory):
     """Return a server of its own: beside other tests' Applications, a Deployment by hand is no application."""
     with running_apiserver(tmp_path_factory.mktemp("history"), crds=build_crds()) as server:

@@ -43,7 +43,7 @@ FOUND = {
 }
 APPLICATIONS = {
     "minikube": {("ingress-nginx", "", "network"), ("kubernetes-dashboard", "", "inside")},
-    "k3s": {(name, "Helm", "inside") for name in ("home-assistant", "jellyfin", "traefik")},
+    "k3s": {("home-assistant", "Helm", "inside"), ("jellyfin", "Helm", "inside"), ("traefik", "Helm", "network")},
     "openshift": {("di-288312", "", "internet")},
 }
 """Name, deployment tool and zone of each application."""
