@@ -20,6 +20,7 @@ LIMITS = {
     "YAML in a dump, in bytes": "sources.kubernetes.dump_limits.MAX_YAML_BYTES",
     "Values in a dump's JSON": "sources.kubernetes.dump_limits.MAX_JSON_VALUES",
     "Values in a dump's YAML": "sources.kubernetes.dump_limits.MAX_YAML_VALUES",
+    "Files in a dump": "sources.kubernetes.dump_limits.MAX_FILES",
     "Objects and lists in a dump": "sources.kubernetes.dump_limits.MAX_OBJECTS",
     "An object in a dump, in bytes": "sources.kubernetes.dump_text.MAX_OBJECT_BYTES",
     "Facts from a dump, in bytes": "sources.kubernetes.dump_limits.MAX_FACT_BYTES",

@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import tarfile
 from datetime import UTC, datetime
 
 import msgspec
@@ -212,3 +213,12 @@ def test_escapes_in_json_hide_no_argument(tmp_path):
     agent = with_containers("agent", {"args": ["--enable-network-policy=true"]})
     facts = read(save(tmp_path, {"a.json": json.dumps(agent).replace("=", r"\u003d")}))
     assert [workload.enforces_policies for workload in facts.deployments.value] == [True]
+
+
+def test_long_names_in_an_archive_count_as_work(tmp_path):
+    with tarfile.open(tmp_path / "bundle.tar.gz", "w:gz") as archive:
+        for number in range(200):
+            archive.addfile(tarfile.TarInfo(f"{'a' * 3900}{number}"))
+    warnings = []
+    read(tmp_path / "bundle.tar.gz", warnings.append, max_work=100_000)
+    assert ["mostly for its files" in warning for warning in warnings] == [True]

@@ -174,7 +174,8 @@ class _Member(tarfile.TarInfo):
 
 def _list_in_archive(archive: tarfile.TarFile, allowance: Allowance) -> Iterator[DumpFile]:
     for member in archive:
-        allowance.spend(1, "files")
+        header_bytes = member.offset_data - member.offset
+        allowance.spend(1 + header_bytes // 2048, "files")  # a long header costs as much as several files
         path = PurePosixPath(member.name)
         if member.isfile() and path.suffix in SUFFIXES and not path.name.startswith("."):
             yield DumpFile(path, partial(archive.extractfile, member))

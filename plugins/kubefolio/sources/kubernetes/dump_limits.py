@@ -24,6 +24,7 @@ MAX_FILE_BYTES = 500_000_000
 MAX_YAML_BYTES = 100_000_000
 MAX_JSON_VALUES = 15_000_000
 MAX_YAML_VALUES = 5_000_000
+MAX_FILES = 50_000
 MAX_OBJECTS = 200_000
 MAX_FACT_BYTES = 100_000_000
 _LIMITS = {
@@ -31,6 +32,7 @@ _LIMITS = {
     "bytes of YAML": MAX_YAML_BYTES,
     "values in JSON": MAX_JSON_VALUES,
     "values in YAML": MAX_YAML_VALUES,
+    "files": MAX_FILES,
     "objects": MAX_OBJECTS,
     "bytes of facts": MAX_FACT_BYTES,
 }
@@ -77,7 +79,7 @@ class Allowance:
         if self._work > self._max_work:
             cause = max(_WORK, key=lambda name: self._used[name] * _WORK[name])
             problem = f"the dump takes more than {self._max_work:,} units of work, mostly for its {cause}"
-            step = "Raise sources.kubernetes.max_work, save fewer namespaces, or read the cluster itself"
+            step = "Raise sources.kubernetes.max_work in mkdocs.yml, save fewer namespaces, or read the cluster itself"
             raise DumpTooLargeError(f"kubernetes: {problem}. {step}", UNREADABLE)
 
     def spend_on_object(self, field: str, text: bytes) -> None:
