@@ -113,5 +113,7 @@ def test_purpose_is_in_the_language_of_the_site() -> None:
     ],
 )
 def test_a_sidecar_does_not_name_the_owners_program(images, expected):
-    software = our_software().find("zorg", [], images)
+    software = our_software().find("zorg", [], images, is_ordered=True)
     assert (software and software.id) == expected
+    assert our_software().find("zorg", [], sorted(images, reverse=True)) is None
+    assert our_software().find("zorg", [], sorted(images)) is None

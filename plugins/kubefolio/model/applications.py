@@ -183,7 +183,7 @@ def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application
     if draft.declared:
         packages += draft.declared.application.remote_software
     images = list_telling_images(draft)
-    software = catalogue.find(draft.name, packages, images, prefix)
+    software = catalogue.find(draft.name, packages, images, prefix, is_ordered=bool(draft.workloads))
     if not (charts or images or catalogue.is_stated(draft.name)) and _is_in_owners_other_repository(draft, facts):
         software = None  # it may as well hold the settings for software that runs elsewhere
     ways = list_ways(draft, facts)

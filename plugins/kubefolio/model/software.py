@@ -103,10 +103,13 @@ class SoftwareCatalogue:
             return self.by_name.get(plain(mirrored.removeprefix("library-")))
         return None
 
-    def find(self, name: str, charts: Iterable[str], images: Sequence[str], prefix: str = "") -> Software | None:
+    def find(
+        self, name: str, charts: Iterable[str], images: Sequence[str], prefix: str = "", *, is_ordered: bool = False
+    ) -> Software | None:
         """Return an application's software: what its charts and images install. Its name chooses among those.
 
         A whole name is enough if nothing contradicts it. `prefix` is its first word, if many applications share it.
+        `is_ordered` says that the images are in the order of their containers, and not of the alphabet.
         """
         if self.is_stated(name):
             return self.by_name[plain(name)]
@@ -126,7 +129,11 @@ class SoftwareCatalogue:
             named = self.by_name.get(plain(whole)) or self.by_name.get(plain(bare))
             if named and (plain(named.id) in self._stated or _may_be(bare, named, of_charts, of_images)):
                 return named
-        return _choose_chart(of_charts) or self._find_store(images) or _choose_image(name, of_images)
+        return (
+            _choose_chart(of_charts)
+            or self._find_store(images)
+            or _choose_image(name, of_images, is_ordered=is_ordered)
+        )
 
     def _of_package(self, name: str) -> Software | None:
         """Return the software that a chart or an image is called after."""
@@ -213,11 +220,11 @@ def _choose_chart(of_charts: Sequence[Software | None]) -> Software | None:
     return candidates.pop() if len(candidates) == 1 else None
 
 
-def _choose_image(name: str, of_images: Mapping[str, Software | None]) -> Software | None:
+def _choose_image(name: str, of_images: Mapping[str, Software | None], *, is_ordered: bool) -> Software | None:
     """Return the only product among images. Beside an unknown program, it must be for people and come first."""
     known = {image: software for image, software in of_images.items() if software}
     first = next(iter(of_images.values()), None)
-    is_main_program = first is not None and first.group == "people"
+    is_main_program = is_ordered and first is not None and first.group == "people"
     makers = {parse_image(image).repository.rpartition("/")[0] for image in known}
     for image in of_images.keys() - known.keys():
         maker, _, image_name = parse_image(image).repository.rpartition("/")
