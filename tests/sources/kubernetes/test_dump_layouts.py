@@ -222,3 +222,12 @@ def test_long_names_in_an_archive_count_as_work(tmp_path):
     warnings = []
     read(tmp_path / "bundle.tar.gz", warnings.append, max_work=100_000)
     assert ["mostly for its files" in warning for warning in warnings] == [True]
+
+
+def test_an_archive_with_many_global_attributes_is_refused(tmp_path):
+    attributes = {f"key{number}": "" for number in range(33)}
+    with tarfile.open(tmp_path / "bundle.tar.gz", "w:gz", pax_headers=attributes) as archive:
+        archive.addfile(tarfile.TarInfo("a.json"))
+    warnings = []
+    read(tmp_path / "bundle.tar.gz", warnings.append)
+    assert warnings == ["kubernetes: bundle.tar.gz: the archive is damaged. Copy it again"]

@@ -26,6 +26,7 @@ API_VERSION = re.compile(r'\bapiVersion"?:')
 FROM_SERVER = re.compile(r"""\bresourceVersion"?: *["'\d]""")
 MAY_BE_FROM_SERVER = re.compile(r'\b(uid|status)"?:')
 BUILD_FILES = ("kustomization.yaml", "kustomization.yml", "Chart.yaml")
+_MAX_ATTRIBUTES = 32
 _MAX_HEADER_BYTES = 4096
 _SKIPPING_IS_FASTER = 5
 """Logs in an archive are only unpacked, which is so many times faster than reading objects."""
@@ -174,6 +175,8 @@ class _Member(tarfile.TarInfo):
 
 def _list_in_archive(archive: tarfile.TarFile, allowance: Allowance) -> Iterator[DumpFile]:
     for member in archive:
+        if len(member.pax_headers) > _MAX_ATTRIBUTES:  # tarfile copies global ones into every member
+            raise tarfile.ReadError
         header_bytes = member.offset_data - member.offset
         allowance.spend(1 + header_bytes // 2048, "files")  # a long header costs as much as several files
         path = PurePosixPath(member.name)
