@@ -133,6 +133,14 @@ def test_a_folder_is_a_dump_if_a_server_wrote_its_objects(tmp_path, name, write)
     assert find_source(str(tmp_path), {})[0] == expected
 
 
+@pytest.mark.parametrize("name", ["uid", "status", "empty status", "published CRD"])
+def test_a_file_too_large_to_sample_is_judged_by_its_beginning(tmp_path, name):
+    expected, *objects = FOLDERS[name]
+    beginning = json.dumps(as_list(*objects)).removesuffix('], "kind": "List"}')
+    (tmp_path / "all.json").write_text(beginning + ",{}" * 1_100_000 + '], "kind": "List"}')
+    assert find_source(str(tmp_path), {})[0] == expected
+
+
 @pytest.mark.parametrize("marker", [".git", "kustomization.yaml", "Chart.yaml"])
 def test_a_status_does_not_make_a_repository_a_dump(tmp_path, marker):
     (tmp_path / "pod.yaml").write_text(yaml.safe_dump(RUNNING))

@@ -15,7 +15,7 @@ from typing import IO, NamedTuple, Self
 
 from kubefolio.core.errors import SourceError
 from kubefolio.core.go_yaml import Plain, decode
-from kubefolio.sources.kubernetes.dump_limits import Allowance
+from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeError
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS
 from kubefolio.sources.kubernetes.dump_text import decode_item, list_batches, read_text, refuse
 
@@ -25,6 +25,8 @@ SAMPLED_BYTES = 200_000
 API_VERSION = re.compile(r'\bapiVersion"?:')
 FROM_SERVER = re.compile(r"""\bresourceVersion"?: *["'\d]""")
 MAY_BE_FROM_SERVER = re.compile(r'\b(uid|status)"?:')
+_VALUE_FROM_SERVER = re.compile(r"""\b(uid|phase|lastTransitionTime)"?: *["'\w]""")
+_MAX_SAMPLING_WORK = 1_000_000
 BUILD_FILES = ("kustomization.yaml", "kustomization.yml", "Chart.yaml")
 _MAX_ATTRIBUTES = 32
 _MAX_HEADER_BYTES = 4096
@@ -50,7 +52,7 @@ def is_dump(path: Path) -> bool:
     candidates = [file for file in manifests if file not in versioned and MAY_BE_FROM_SERVER.search(beginnings[file])]
     if len(versioned) + len(candidates) < half:  # spares a repository the parsing
         return False
-    allowance = Allowance()
+    allowance = Allowance(_MAX_SAMPLING_WORK)
     live = versioned + [file for file in candidates if _are_live(_try_reading(file, allowance))]
     if len(live) == half:
         return any(_has_live_node(_try_reading(file, allowance)) for file in live)
@@ -63,8 +65,11 @@ class _Sample(NamedTuple):
 
 
 def _try_reading(file: Path, allowance: Allowance) -> list[_Sample]:
+    """Return a sample for each object; for a file beyond the allowance, one for its beginning."""
     try:
         return [_Sample(body.get("kind") == "Node", _is_live(body)) for body in read_objects(file, allowance)]
+    except DumpTooLargeError:
+        return [_Sample(is_node=False, is_live=bool(_VALUE_FROM_SERVER.search(_read_beginning(file))))]
     except SourceError:
         return []
 
