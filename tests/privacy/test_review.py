@@ -1,5 +1,7 @@
 """What `review` asks, and what its answers become in `public.yml`."""
 
+from itertools import product
+
 import pytest
 from msgspec.structs import asdict, replace
 
@@ -10,7 +12,7 @@ from kubefolio.privacy.names import in_repository
 from kubefolio.privacy.review import list_groups, make_decisions
 from tests.model.manifests import deployment, thing
 from tests.model.reach import HOME, PUBLIC, cluster, ingress
-from tests.privacy import redactor
+from tests.privacy import public, redactor
 from tests.scenarios.objects import found
 
 ALIAS_OF = redactor().names.alias_of
@@ -23,10 +25,10 @@ FACTS = cluster(
 )
 
 
-def review(answers=(), **before):
+def review(answers=(), facts=FACTS, **before):
     """Return the decisions after these answers, and the suggestions for all other names."""
-    names = redactor(FACTS, **before).names
-    groups = list_groups(names, [FACTS])
+    names = redactor(facts, **before).names
+    groups = list_groups(names, [facts])
     for group in groups:
         for name in group.answers.keys() & dict(answers):
             group.decide(answers[name], [name])
@@ -36,7 +38,7 @@ def review(answers=(), **before):
 def test_a_domain_is_suggested_if_the_internet_reaches_it_and_comes_first():
     groups = list_groups(redactor(FACTS).names, [FACTS])
     assert [(group.title, group.answers) for group in groups if group.kind == "domains"] == [
-        ("*.zorg.dev", {"nas.zorg.dev": "publish", "www.zorg.dev": "publish"}),
+        ("*.zorg.dev", {"nas.zorg.dev": "alias", "www.zorg.dev": "publish"}),
         ("*.b.wob.dev", {"a.b.wob.dev": "alias"}),
         ("*.quux.dev", {"hub.quux.dev": "alias"}),
     ]
@@ -65,13 +67,28 @@ def test_nobody_is_asked_about_a_domain_that_is_not_their_own(host, titles):
 @pytest.mark.parametrize(
     ("answers", "before", "published"),
     [
-        ({}, (), ("zorg.dev",)),
-        ({"nas.zorg.dev": "alias"}, (), ("www.zorg.dev",)),
+        ({"nas.zorg.dev": "publish"}, (), ("zorg.dev",)),
+        ({}, ("zorg.dev",), ("zorg.dev",)),
+        ({}, (), ("www.zorg.dev",)),
         ({"nas.zorg.dev": "alias"}, ("zorg.dev", "gone.dev"), ("gone.dev", "www.zorg.dev")),
     ],
 )
 def test_a_domain_is_published_only_if_all_its_hosts_are(answers, before, published):
     assert review(answers, domains=Choice(before)).domains == Choice(published, others="alias")
+
+
+NESTED = ("zorg.dev", "www.zorg.dev", "lab.zorg.dev", "nas.lab.zorg.dev")
+
+
+@pytest.mark.parametrize("before", [Choice(), Choice(("*.zorg.dev",)), Choice(others="publish")], ids=str)
+def test_any_answers_on_nested_domains_show_exactly_the_chosen_hosts(before):
+    facts = cluster(ingress(hosts=dict.fromkeys(NESTED, "shop")))
+    for choices in product(("publish", "alias"), repeat=len(NESTED)):
+        answers = dict(zip(NESTED, choices, strict=True))
+        decisions = review(answers, facts, domains=before)
+        (route,) = public(facts, **asdict(decisions)).ingresses.value
+        assert {host: "publish" if host in route.hosts else "alias" for host in NESTED} == answers
+        assert review({}, facts, **asdict(decisions)) == decisions
 
 
 @pytest.mark.parametrize(

@@ -174,7 +174,9 @@ def _ask(rows: Sequence[Row], number: int, names: Names) -> None:
         click.echo(f"\n  {count(len(row.names), 'new name')}: {plain(row.title + short)}", err=True)
         default = {"decide": "alias"}.get(row.answer, row.answer)
         given = input(f"  Publish, alias or hide? [{default}]  ").strip().lower()[:1]
-        row.group.decide(ANSWERS.get(given, default), row.names)
+        answer = ANSWERS.get(given, default)
+        if answer != "mixed":
+            row.group.decide(answer, row.names)
 
 
 @contextmanager

@@ -57,8 +57,13 @@ class Publisher(msgspec.Struct, frozen=True, dict=True):
         """Return whether a host or a domain above it is published or well known."""
         if self.decisions.domains.others == "publish" or self.shows(host):
             return True
-        labels = plain(host).split(".")
-        return any(".".join(labels[start:]) in self._domains for start in range(len(labels)))
+        return not self._domains.isdisjoint(list_domains(host))
+
+
+def list_domains(host: str) -> list[str]:
+    """Return a host and every domain above it."""
+    labels = plain(host).split(".")
+    return [".".join(labels[start:]) for start in range(len(labels))]
 
 
 def plain(host: str) -> str:

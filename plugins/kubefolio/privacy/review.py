@@ -1,6 +1,6 @@
 """The names that `kubefolio review` asks about, in groups with suggestions."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import Any
@@ -11,7 +11,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.model.zones import locate
 from kubefolio.privacy.decisions import Choice, Decisions
-from kubefolio.privacy.hosts import SHARED_SUFFIX, Publisher, image_host, plain, url_host
+from kubefolio.privacy.hosts import SHARED_SUFFIX, Publisher, image_host, list_domains, plain, url_host
 from kubefolio.privacy.names import Names, name_image
 from kubefolio.privacy.patterns import is_private_address
 
@@ -60,19 +60,7 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         software_name for software_name in (*sorted(collected["names"]), *images) if software_name not in names.own
     )
     hosts = (*collected["hosts"], *map(image_host, images), *map(url_host, collected["urls"]))
-    routes = (route for facts in map(locate, shown) for field in ROUTE_FIELDS for route in seen(getattr(facts, field)))
-    reached = {plain(host) for route in routes if route.zone == "internet" for host in route.hosts}
-    public = Publisher(decisions)
-    domains = [
-        group(
-            "domains",
-            f"*.{domain}",
-            sorted(inside),
-            "publish" if public.is_public(domain) else decisions.domains.others,
-            "publish" if reached.intersection(inside) else "alias",
-        )
-        for domain, inside in _sort_hosts(hosts).items()
-    ]
+    domains = _group_domains(hosts, shown, names, published)
     groups = (
         group("names", "Your own names", sorted(names.list_reviewable()), decisions.names.others, "ask"),
         group("software", "Public software", software, decisions.software, "publish"),
@@ -84,6 +72,31 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         group("commits", "Commit messages", collected["commits"], decisions.commits, "hide"),
     )
     return tuple(listed_group for listed_group in groups if listed_group.answers)
+
+
+def _group_domains(
+    hosts: Iterable[str], shown: Iterable[FactSet], names: Names, published: Collection[str]
+) -> Iterator[Group]:
+    """Yield the hosts of each domain. One that the internet reaches is suggested, but not its hosts for home."""
+    routes = [route for facts in map(locate, shown) for field in ROUTE_FIELDS for route in seen(getattr(facts, field))]
+    reached = {plain(host) for route in routes if route.zone == "internet" for host in route.hosts}
+    unreached = {plain(host) for route in routes for host in route.hosts} - reached
+    public = Publisher(names.decisions)
+    for domain, inside in _sort_hosts(hosts).items():
+        suggested = inside - unreached if reached & inside else set()
+        answers = dict[str, str]()
+        new = set[str]()
+        for host in sorted(inside):
+            if names.is_kept_private(host):
+                answers[host] = "alias"
+            elif public.is_public(host) or (names.is_approved(host) and host not in names.approved):
+                answers[host] = "publish"
+            elif names.decisions.domains.others != "ask":
+                answers[host] = "alias"
+            else:
+                answers[host] = "publish" if host in suggested or host in published else "alias"
+                new.add(host)
+        yield Group("domains", f"*.{domain}", answers, frozenset(new))
 
 
 def _sort_hosts(hosts: Iterable[str]) -> dict[str, set[str]]:
@@ -137,10 +150,11 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
     def decide(kind: str, default: str, before: str) -> Any:  # noqa: ANN401  # one of the field's answers
         return whole.get(kind, default) if kind in kinds else before
 
-    open_ = [pattern for pattern in decisions.domains.publish if pattern not in hosts]
-    for domain in domains:
-        shown = [host for host, answer in domain.answers.items() if answer == "publish"]
-        open_ += [domain.title[2:]] if len(shown) == len(domain.answers) else shown
+    earlier = [pattern for pattern in decisions.domains.publish if pattern not in hosts]
+    open_, alone = _choose_domains(domains, earlier)
+    publish += alone
+    is_any_refused = any("alias" in domain.answers.values() for domain in domains)
+    is_all_public = decisions.domains.others == "publish" and not is_any_refused
     public = Publisher(Decisions(domains=Choice(tuple(open_))))
 
     def write(name: str) -> str:  # an approved image doesn't tell its private registry
@@ -150,7 +164,7 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
     return msgspec.structs.replace(
         decisions,
         software=decide("software", "publish", decisions.software),
-        domains=Choice(tuple(open_), others="alias" if decisions.domains.others == "ask" else decisions.domains.others),
+        domains=Choice(tuple(open_), others="publish" if is_all_public else "alias"),
         names=Choice(
             tuple(map(write, publish)),
             list_codes("alias", decisions.names.alias),
@@ -162,3 +176,20 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
         commits=decide("commits", "hide", decisions.commits),
         key=names.key,
     )
+
+
+def _choose_domains(groups: Collection[Group], earlier: Iterable[str]) -> tuple[list[str], list[str]]:
+    """Return the domains to publish with their subdomains, and the hosts to publish without: one below is private."""
+    refused = [host for group in groups for host, answer in group.answers.items() if answer != "publish"]
+    closed = {domain for host in refused for domain in list_domains(host)}
+    domains = [pattern for pattern in earlier if plain(pattern).removeprefix("*.") not in closed]
+    alone = []
+    for group in groups:
+        domain = group.title.removeprefix("*.")
+        if domain not in closed:
+            domains.append(domain)
+            continue
+        chosen = [host for host, answer in group.answers.items() if answer == "publish"]
+        domains += [host for host in chosen if host not in closed]
+        alone += [host for host in chosen if host in closed]
+    return domains, alone
