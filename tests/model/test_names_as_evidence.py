@@ -34,3 +34,92 @@ def test_a_database_takes_no_job_of_another_product(tmp_path, job, joins):
     facts = read_repository(tmp_path, [release, manifest("batch/v1", "Job", f"shop/{job}", spec={"template": pod})])
     (database,) = applications(facts)
     assert ("example/tool:1.0" in database.declared.application.images) is joins
+
+
+def read_own_repository(folder, *manifests):
+    """Return the applications by name, of a repository that belongs to the account `janedoe`."""
+    (folder / "own.yaml").write_text(yaml.safe_dump(git_repository("flux-system", "janedoe/infra")))
+    return {found.name: found for found in applications(read_repository(folder, *manifests))}
+
+
+def deployment(name, *images, namespace="tools"):
+    containers = [{"name": f"c{position}", "image": image} for position, image in enumerate(images)]
+    return manifest(
+        "apps/v1", "Deployment", f"{namespace}/{name}", spec={"template": {"spec": {"containers": containers}}}
+    )
+
+
+def release(name, chart, kind, source, **values):
+    spec = {"chart": {"spec": {"chart": chart, "sourceRef": {"kind": kind, "name": "maker"}}}, "values": values}
+    return [
+        manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", f"tools/{name}", spec=spec),
+        manifest("source.toolkit.fluxcd.io/v1", kind, "tools/maker", spec=source),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("chart", "url", "expected"),
+    [
+        ("tidewatch", "https://charts.harbourworks.com/stable", "tidewatch"),
+        ("tidewatch", "oci://ghcr.io/harbourworks/charts", "tidewatch"),
+        ("tidewatch", "https://janedoe.github.io/charts", None),
+        ("tidewatch", "oci://registry.example.org/charts", None),
+        ("any-service", "https://harbourworks.github.io/charts", None),
+    ],
+)
+def test_somebody_elses_public_chart_names_software_that_the_catalogue_lacks(tmp_path, chart, url, expected):
+    found = read_own_repository(tmp_path, release("tidewatch", chart, "HelmRepository", {"url": url}))["tidewatch"]
+    assert (found.software and found.software.name) == expected
+
+
+@pytest.mark.parametrize(
+    ("image", "other", "expected"),
+    [
+        ("ghcr.io/harbourworks/tidewatch:1.2", "nginx:1", "tidewatch"),
+        ("linuxserver/tidewatch:latest", "linuxserver/ebbwatch:latest", "tidewatch"),
+        ("ghcr.io/harbourworks/tidewatch:1.2", "ghcr.io/harbourworks/ebbwatch:1.0", None),
+        ("ghcr.io/harbourworks/tidewatch:main", "nginx:1", None),
+        ("ghcr.io/doejaned/tidewatch:1.2", "nginx:1", None),
+        ("jd1984/tidewatch:1.2", "nginx:1", None),
+    ],
+)
+def test_somebody_elses_public_image_names_software_that_the_catalogue_lacks(tmp_path, image, other, expected):
+    found = read_own_repository(tmp_path, [deployment("tidewatch", image)], [deployment("ebbwatch", other)])[
+        "tidewatch"
+    ]
+    assert (found.software and found.software.name) == expected
+
+
+def test_a_name_tells_no_software_that_a_neighbour_installs(tmp_path):
+    server = deployment("photos", "ghcr.io/immich-app/immich-server:v2.7.5")
+    found = read_own_repository(tmp_path, [deployment("immich", "postgres:16")], [server])
+    assert (found["immich"].software.id, found["photos"].software.id) == ("postgresql", "immich")
+
+
+@pytest.mark.parametrize(
+    ("name", "images", "expected"),
+    [
+        ("gotify", ("gotify/server:2.6.3", "acme/gotify-bridge:9"), ("gotify", "2.6.3")),
+        ("vpn", ("headscale/headscale:v0.29.3", "gurucomputing/headscale-ui:2026.03"), ("headscale", "v0.29.3")),
+        ("auth", ("quay.io/oauth2-proxy/oauth2-proxy:v7.15.4",), ("oauth2-proxy", "v7.15.4")),
+        ("kube-prom-stack", ("acme/reload:v0.15.0", "prom/alertmanager:v0.28.0"), ("kube-prometheus-stack", "")),
+    ],
+)
+def test_the_version_is_that_of_the_program_and_not_of_an_addition(tmp_path, name, images, expected):
+    found = read_own_repository(tmp_path, [deployment(name, *images)])[name]
+    assert (found.software.id, found.version) == expected
+
+
+@pytest.mark.parametrize(
+    ("project", "ref", "values", "expected"),
+    [
+        ("longhorn", {"tag": "v1.12.1"}, {}, "v1.12.1"),
+        ("longhorn", {"tag": "v1.12.1"}, {"image": {"tag": "v1.12.2"}}, "v1.12.2"),
+        ("longhorn", {"branch": "master"}, {}, ""),
+        ("charts", {"tag": "v3.0.0"}, {}, ""),
+    ],
+)
+def test_a_chart_in_its_softwares_git_repository_has_the_version_of_the_tag(tmp_path, project, ref, values, expected):
+    source = {"url": f"https://github.com/longhorn/{project}", "ref": ref}
+    found = read_own_repository(tmp_path, release("longhorn", "./chart", "GitRepository", source, **values))
+    assert found["longhorn"].version == expected

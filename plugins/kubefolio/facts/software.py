@@ -65,6 +65,12 @@ def list_known_names() -> frozenset[str]:
 
 
 @cache
+def list_publishers() -> frozenset[str]:
+    """Return the accounts that publish that catalogue's images."""
+    return frozenset(image.partition("/")[0] for row in read_rows() for image in row.images if "/" in image)
+
+
+@cache
 def _index_by_name() -> dict[str, Software]:
     by_name: dict[str, Software] = {}
     for row in read_rows():

@@ -3,7 +3,6 @@
 `facts.grouping` has the rules, for a cluster as for Git. The owner's corrections come last.
 """
 
-from collections import Counter
 from dataclasses import dataclass
 
 from kubefolio.facts.base import NOT_RECORDED
@@ -11,8 +10,6 @@ from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.grouping.members import Bond
-from kubefolio.facts.image import repository_path
-from kubefolio.facts.kinship import is_collection, list_prefixes
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service, Zone
 from kubefolio.facts.repository import Chart
@@ -27,7 +24,9 @@ from kubefolio.model.exposure import judge_ways, list_ways
 from kubefolio.model.health import NO_CLUSTER, Health, judge_health, name_status
 from kubefolio.model.ownership import Key, identify
 from kubefolio.model.partial_look import qualify, qualify_version
+from kubefolio.model.recognition import SHARED_BY, recognise_software
 from kubefolio.model.software import software_catalogue
+from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.model.verdict import NotKnown, Shown, Verdict
 from kubefolio.model.version import (
     COMMIT,
@@ -36,15 +35,12 @@ from kubefolio.model.version import (
     judge_version,
     list_all_images,
     list_charts,
-    list_telling_images,
 )
 from kubefolio.model.zones import locate
 
 __all__ = ["COMMIT", "SHARED_BY", "Application", "applications"]
 
 _UNJUDGED = NotKnown(NOT_RECORDED)
-SHARED_BY = 4
-"""If so many names have the same first word, it's the owner's prefix."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -144,56 +140,26 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
     """Return every application, sorted by name, without those that only contain others (app-of-apps)."""
     facts = locate(facts)
     drafts = list_drafts(facts)
-    prefixes = Counter(_name_prefix(draft.name) for draft in drafts)
     namespace_teams = {str(namespace.name): namespace.team for namespace in seen(facts.namespaces)}
     finished = []
-    for draft in drafts:
-        prefix = _name_prefix(draft.name) if prefixes[_name_prefix(draft.name)] >= SHARED_BY else ""
+    for draft, software in zip(drafts, recognise_software(drafts, facts), strict=True):
         team = _find_team(draft) or namespace_teams.get(draft.namespace, "")
-        finished.append(_finish(draft, facts, prefix, team))
+        finished.append(_finish(draft, facts, software, team))
     finished.sort(key=lambda application: (application.name, application.namespace, application.key))
     return tuple(finished)
 
 
-def _name_prefix(name: str) -> str:
-    """Return a name's first word, or all those that only name a group, as in `my-apps-`."""
-    groups = filter(is_collection, list_prefixes(name)[1:])
-    return next(groups, name.partition("-")[0]) + "-"
-
-
-def _is_in_owners_other_repository(draft: Draft, facts: FactSet) -> bool:
-    """Return whether all its sources are other repositories of the account that has this one."""
-    sources = draft.declared.application.sources if draft.declared else ()
-    paths = {repository_path(source.repository).lower() for source in sources}
-    for repository in seen(facts.repository):
-        account, _, name = repository_path(repository.remote).lower().partition("/")
-        if (
-            account
-            and paths
-            and all(path.startswith(f"{account}/") and f"/{name}/" not in f"{path}/" for path in paths)
-        ):
-            return True
-    return False
-
-
-def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application:
+def _finish(draft: Draft, facts: FactSet, software: Software | None, team: str) -> Application:
     catalogue = software_catalogue(facts)
-    charts = list_charts(draft)
-    packages = [chart.name for chart in charts]
-    if draft.declared:
-        packages += draft.declared.application.remote_software
-    images = list_telling_images(draft)
-    software = catalogue.find(draft.name, packages, images, prefix, is_ordered=bool(draft.workloads))
-    if not (charts or images or catalogue.is_stated(draft.name)) and _is_in_owners_other_repository(draft, facts):
-        software = None  # it may as well hold the settings for software that runs elsewhere
+    listed = None if isinstance(software, UnlistedSoftware) else software
     ways = list_ways(draft, facts)
     exposure = judge_ways(ways, draft, facts)
     health = _judge_whole_health(draft, facts)
-    version_verdict = qualify_version(judge_version(draft, software, catalogue), draft, facts)
+    version_verdict = qualify_version(judge_version(draft, listed, catalogue), draft, facts)
     version = version_verdict.value if isinstance(version_verdict, Shown) else Version("")
     if draft.stated_name:
         draft.former.append((draft.namespace, draft.name))
-        software = software or catalogue.find(draft.stated_name, (), ())
+        software = listed or catalogue.find(draft.stated_name, (), ()) or software
     return Application(
         name=draft.stated_name or draft.name,
         namespace=draft.namespace,
@@ -209,7 +175,7 @@ def _finish(draft: Draft, facts: FactSet, prefix: str, team: str) -> Application
         health=name_status(health),
         health_verdict=health,
         images=list_all_images(draft),
-        charts=charts,
+        charts=list_charts(draft),
         version="" if version.is_pending else version.number,
         version_verdict=version_verdict,
         git_verdict=qualify(_compare_whole(draft, facts, version.image), draft, facts),

@@ -34,12 +34,13 @@ _STAGES = frozenset[str]().union(*STAGES)
 _STORES = frozenset({"postgresql", "mysql", "mariadb", "mongodb", "redis", "valkey", "memcached"})
 _STORE_IMAGES = {
     **{name: name for name in (*_STORES, "dragonfly")},
-    **dict.fromkeys(("postgres", "postgis", "pgvector", "pgvecto-rs", "cloudnative-vectorchord"), "postgresql"),
+    **dict.fromkeys(("postgres", "postgis", "pgvector", "pgvecto-rs"), "postgresql"),
+    **dict.fromkeys(("cloudnative-pgvecto.rs", "cloudnative-vectorchord"), "postgresql"),
     "mongo": "mongodb",
 }
 """The catalogue doesn't list these: beside an application, they don't say what it is."""
 _OF_A_STORE = re.compile(
-    r"sql|postgres|^pg|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
+    r"sql|postgres|^pg|vectorchord|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
 )
 """Names of databases, and of the helpers that run beside them."""
 _PACKAGING = re.compile(
@@ -134,6 +135,11 @@ class SoftwareCatalogue:
             or self._find_store(images)
             or _choose_image(name, of_images, is_ordered=is_ordered)
         )
+
+    def is_installed(self, software: Software, name: str, charts: Iterable[str], images: Iterable[str]) -> bool:
+        """Return whether a chart or an image of an application tells this software, and not only its name."""
+        told = [self._of_chart(chart, name) for chart in charts] + [self._identify(image, name) for image in images]
+        return any(other and _is_kind_of(software, other) for other in told)
 
     def _of_package(self, name: str) -> Software | None:
         """Return the software that a chart or an image is called after."""

@@ -181,7 +181,10 @@ def _find_declared_version(
 ) -> str:
     """Return the tag of the main images in Git, if they agree."""
     own = [image for image in images if catalogue.is_image_of(image, software)]
-    own = own or [image for image in images if catalogue.may_run(image, software, name)]
+    if not own:
+        own = [image for image in images if catalogue.may_run(image, software, name)]
+        if software and len(own) < len(images):  # among other products, it's just one more part
+            own = [image for image in own if is_similar_name(parse_image(image).name, software.id)]
     tags = {parse_image(image).tag for image in own}
     tag = tags.pop() if len(tags) == 1 else ""
     return "" if COMMIT.fullmatch(tag) else tag

@@ -9,8 +9,9 @@ from itertools import filterfalse
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet, fields_of
 from kubefolio.facts.image import parse_image
+from kubefolio.facts.software import list_publishers
 from kubefolio.model.lineage import Descent
-from kubefolio.model.software import our_software, plain, read_rows
+from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
 from kubefolio.privacy.columns import LONGEST_PRIVATE
 from kubefolio.privacy.decisions import FILE, Decisions
@@ -71,9 +72,7 @@ def ordinary() -> frozenset[str]:
 @cache
 def publishers() -> frozenset[str]:
     """Return the accounts that publish the images of public software."""
-    return frozenset(LISTS["publishers"]) | {
-        image.partition("/")[0] for row in read_rows() for image in row.images if "/" in image
-    }
+    return frozenset(LISTS["publishers"]) | list_publishers()
 
 
 def group_of(mark: Mark, place: str) -> str:

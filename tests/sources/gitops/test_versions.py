@@ -215,3 +215,10 @@ def test_the_values_files_of_flux_replace_the_defaults_of_a_chart(tmp_path, name
     local = release("web", more=f"      valuesFiles: [{names}]").replace("HelmRepository", "GitRepository")
     files = CHART | {"flux/web.yaml": local.replace("chart: web", "chart: chart"), "other.yaml": "image: {}"}
     assert read_web(write(tmp_path, files)).version == version
+
+
+@pytest.mark.parametrize(("variable", "version"), [("AVP_SECRET", "1.0.0"), ("HELM_ARGS", "")])
+def test_a_plugin_that_is_only_told_where_secrets_are_keeps_the_tags(tmp_path, variable, version):
+    plugin = f", plugin: {{env: [{{name: {variable}, value: x}}]}}"
+    files = CHART | {"web.yaml": application("web", in_folder("chart", plugin))}
+    assert read_web(write(tmp_path, files)).version == version

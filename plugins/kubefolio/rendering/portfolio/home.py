@@ -15,6 +15,7 @@ from kubefolio.measures.availability import read_window
 from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
 from kubefolio.model.stack import SYSTEM
+from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, RELIABILITY, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import evidence_of, format_target, is_unavailable, state_of_verdict
@@ -196,7 +197,7 @@ def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
     else:
         for application in world.applications:
             software = application.software
-            if software and software.group == "people":
+            if software and software.group == "people" and not isinstance(software, UnlistedSoftware):
                 running.append(_running(world, application, describe(software)))
     return tuple(running[:MAX_RUNNING])
 

@@ -31,6 +31,7 @@ from kubefolio.sources.gitops.values import Values, parse_parameter
 
 OVERRIDES = ("kustomize", "helm", "directory", "plugin")
 IMAGE_UPDATER = "argocd-image-updater.argoproj.io"
+_FOR_SECRETS = re.compile(r"(?:AVP|SECRETS?|SOPS|VAULT)_")
 HELM_SECRETS = re.compile(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
 """How the helm-secrets plugin names an encrypted file, whose keys can still be read."""
 BUILD_VARIABLE = re.compile(r"\$(?:(ARGOCD_\w+)|\{(ARGOCD_\w+)\})")
@@ -54,6 +55,12 @@ def chart_name(source: Body, own: OwnRepository) -> str:
     if is_manifests or (own.is_own(url) and not source.get("helm")):
         return ""
     return posixpath.basename(url.rstrip("/"))
+
+
+def _may_change_images(plugin: Body) -> bool:
+    """Return whether a plugin is told more than where it finds secrets."""
+    settings = [*mappings(plugin.get("env")), *mappings(plugin.get("parameters"))]
+    return not all(_FOR_SECRETS.match(string(setting.get("name"))) for setting in settings)
 
 
 class ArgoCD:
@@ -98,7 +105,7 @@ class ArgoCD:
                 build.add(self._read_foreign_chart(obj, source, sources))
         elif path or not source.get("ref"):
             build.add(self._build_revision(obj, source, sources))
-        if mapping(source.get("plugin")).keys() & {"env", "parameters"}:
+        if _may_change_images(mapping(source.get("plugin"))):
             forget_tags(build)
             build.unknown.append("a plugin that wasn't run may change its images")
         return build

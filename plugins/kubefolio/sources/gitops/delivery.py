@@ -26,7 +26,12 @@ from kubefolio.sources.gitops.folders import is_retired_path
 from kubefolio.sources.gitops.helm import Helm
 from kubefolio.sources.gitops.images import of_build
 from kubefolio.sources.gitops.kustomize import Kustomize
-from kubefolio.sources.gitops.main_images import find_main_images, list_remote_software, with_remote_sources
+from kubefolio.sources.gitops.main_images import (
+    find_main_images,
+    find_release_tag,
+    list_remote_software,
+    with_remote_sources,
+)
 from kubefolio.sources.gitops.mentions import (
     ConfigMapUse,
     list_config_map_uses,
@@ -265,7 +270,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         local_charts=tuple(dict.fromkeys(build.local_charts)),
         images=tuple(sorted(images)),
         main_images=main.images,
-        main_tag=main.tag,
+        main_tag=find_release_tag(obj.name, main, build, specific["sources"]),
         remote_software=list_remote_software(obj.name, installed),
         routes=tuple(dict.fromkeys(routes)),
         mentions=list_mentions(build, routes, home),
@@ -330,14 +335,14 @@ def flux_fields(obj: Obj, delivery: Delivery) -> dict[str, Plain]:
     needs = (f"{string(i.get('namespace')) or obj.namespace}/{string(i.get('name'))}" for i in
              mappings(obj.spec.get("dependsOn")))  # fmt: skip
     if obj.kind == "HelmRelease":
-        chart, folder, *_ = delivery.flux.chart_source(obj)
-        source = DeclaredSource(
-            chart.repository, text(folder), text("" if folder else chart.name), chart.version, text("")
-        )
+        origin = delivery.flux.chart_source(obj)
+        chart, folder, *_ = origin
+        revision = chart.version or text(origin.tag)
+        source = DeclaredSource(chart.repository, text(folder), text("" if folder else chart.name), revision, text(""))
     else:
         repository = delivery.find(mapping(obj.spec.get("sourceRef")), obj.namespace)
         url = strip_credentials(string(repository.spec.get("url"))) if repository is not None else text("")
-        source = DeclaredSource(url, text(obj.spec.get("path")), text(""), text(""), text(""))
+        source = DeclaredSource(url, text(obj.spec.get("path")), text(""), text(flux.find_tag(repository)), text(""))
     return {
         "engine": "flux",
         "kind": obj.kind,

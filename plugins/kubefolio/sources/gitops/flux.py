@@ -71,6 +71,8 @@ class ChartSource(NamedTuple):
     """The branch, tag or commit of `folder`."""
     values_files: tuple[str, ...] = ()
     """Files of the source that replace the chart's values.yaml."""
+    tag: str = ""
+    """The tag of another Git repository that has the chart."""
 
 
 class Flux:
@@ -285,7 +287,7 @@ class Flux:
         file = source.file if source else ""
         if ref.get("kind") == "GitRepository" and (not url or self.own.is_own(url)):
             return ChartSource(unpackaged, join("", path), file=file, revision=_pinned_revision(source))
-        return ChartSource(unpackaged, known=source is not None, file=file)
+        return ChartSource(unpackaged, known=source is not None, file=file, tag=find_tag(source))
 
 
 def _may_be_absent(reference: Body) -> bool:
@@ -320,6 +322,12 @@ def _pinned_revision(source: Obj | None) -> str:
         tag = string(ref.get("tag"))
         return string(ref.get("digest")) or (tag if parse_semver(tag) and not ref.get("semver") else "")
     return next((string(ref[key]) for key in ("commit", "name", "semver", "tag", "branch") if ref.get(key)), "")
+
+
+def find_tag(source: Obj | None) -> str:
+    """Return the version that a GitRepository is pinned to; empty for a branch, a commit or a range."""
+    tag = _pinned_revision(source).removeprefix("refs/tags/") if source and source.kind == "GitRepository" else ""
+    return tag if parse_semver(tag) else ""
 
 
 def _read_oci_chart(source: Obj) -> ChartSource:

@@ -94,7 +94,8 @@ def of_build(build: Build) -> set[Untrusted]:
 def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
     """Return a remote base. The installation manifest of a release of known software runs that version."""
     release = _RELEASE.search(url)
-    if release and is_product(project, ()) and "crd" not in url.lower():
+    is_program = "crd" not in url.lower() or project.endswith("-api")
+    if release and is_product(project, ()) and is_program:
         return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
     return UnrenderedChart(project, file=file)
 

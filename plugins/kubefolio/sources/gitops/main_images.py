@@ -5,9 +5,10 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
-from kubefolio.facts.image import parse_image, repository_path
+from kubefolio.facts.image import is_image_of, parse_image, repository_path
 from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
+    RUNTIMES,
     is_companion,
     is_product,
     is_same_name,
@@ -91,7 +92,9 @@ def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
     if _list_containers(build.objects, LONG_RUNNING) or build.charts:
         return ()
     bases = [base for base in build.unrendered if not base.release]
-    known = (find_known(base.name) for base in bases if base.images or is_similar_name(base.name, name))
+    are_all_known = all(find_known(base.name) for base in bases)  # else it may only be what the other one needs
+    telling = [base for base in bases if (base.images and are_all_known) or is_similar_name(base.name, name)]
+    known = (find_known(base.name) for base in telling)
     return tuple(sorted({Untrusted(software.id) for software in known if software}))
 
 
@@ -99,11 +102,28 @@ def with_remote_sources(build: Build, sources: Sequence[DeclaredSource]) -> Buil
     """Return a build whose manifests are all in other repositories as if it named those as remote bases."""
     if OTHER_REPOSITORY not in build.unknown or build.unrendered or _list_containers(build.objects, LONG_RUNNING):
         return build
-    bases = []
-    for source in sources:
-        path = repository_path(source.repository)
-        bases.append(describe_remote_base(f"{path}/{source.path}?ref={source.revision}", path.rpartition("/")[2], ""))
-    return replace(build, unrendered=bases)
+    return replace(build, unrendered=list(map(_describe_source, sources)))
+
+
+def find_release_tag(name: str, main: MainImages, build: Build, sources: Sequence[DeclaredSource]) -> Untrusted:
+    """Return the main tag. Unless values set one, a chart in its software's own Git repository has that release's."""
+    if main.tag or any(parse_image(image).tag or parse_image(image).digest for image in main.images):
+        return main.tag
+    bases = [_describe_source(source) for source in sources if source.path or not source.ref]
+    is_all = len(bases) == len(build.unrendered) == 1 and not _list_containers(build.objects, LONG_RUNNING)
+    is_in_git = not any(chart.version for chart in build.charts)
+    are_values_read = set(build.unknown) <= {OTHER_REPOSITORY}
+    if is_all and is_in_git and are_values_read and bases[0].images and is_similar_name(bases[0].name, name):
+        return Untrusted(bases[0].images[0].tag)
+    return main.tag
+
+
+def _describe_source(source: DeclaredSource) -> UnrenderedChart:
+    path = repository_path(source.repository)
+    project = path.rpartition("/")[2]
+    with_maker = path.replace("/", "-")  # `rabbitmq/cluster-operator`
+    name = with_maker if find_known(with_maker) and not find_known(project) else project
+    return describe_remote_base(f"{path}/{source.path}?ref={source.revision}", name, "")
 
 
 def _name_own_charts(name: str, build: Build) -> set[str]:
@@ -190,13 +210,25 @@ def _narrow(containers: list[_Container], names: Sequence[str]) -> list[_Contain
     for name in names:
         if same := [container for container in containers if is_same_name(parse_image(container.image).name, name)]:
             return _prefer_main_place(same, names)
+    upstream = software.images if (software := find_known(names[0])) else ()
+    if listed := [container for container in containers if is_image_of(container.image, *upstream)]:
+        return _prefer_main_place(listed, names)
     own = [container for container in containers if not is_companion(parse_image(container.image).name, *names)]
     if not own:  # a database may be called anything
         own = [container for container in containers if _is_among(container.workload, (*names, "main"))]
     if not own and (is_store(names[0]) or not is_product(names[0], ())):
         own = [container for container in containers if is_store(parse_image(container.image).name)]
+        if len({container.image for container in containers}) == 1:
+            own = containers  # there's nothing else that it could help
     similar = [container for container in own if _is_similar_image(container.image, names)]
-    return [container for container in _prefer_main_place(similar or own, names) if container.image]
+    return _without_additions([container for container in _prefer_main_place(similar or own, names) if container.image])
+
+
+def _without_additions(containers: list[_Container]) -> list[_Container]:
+    """Leave out the images that are called after another one, like `headscale-ui` beside `headscale`."""
+    programs = {parse_image(container.image).name for container in containers} - RUNTIMES
+    additions = {program for program in programs if programs.intersection(list_prefixes(program)[1:])}
+    return [container for container in containers if parse_image(container.image).name not in additions]
 
 
 def _is_similar_image(image: str, names: Sequence[str]) -> bool:

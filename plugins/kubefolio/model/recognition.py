@@ -1,0 +1,83 @@
+"""Which software each application is, judged beside the others."""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.image import repository_path
+from kubefolio.facts.kinship import is_collection, list_prefixes
+from kubefolio.facts.merge import seen
+from kubefolio.facts.software import Software
+from kubefolio.model.draft import Draft
+from kubefolio.model.software import SoftwareCatalogue, software_catalogue
+from kubefolio.model.unlisted import name_unlisted
+from kubefolio.model.version import list_charts, list_telling_images
+
+SHARED_BY = 4
+"""If so many names have the same first word, it's the owner's prefix."""
+
+
+def recognise_software(drafts: Sequence[Draft], facts: FactSet) -> list[Software | None]:
+    """Return the software of each draft."""
+    catalogue = software_catalogue(facts)
+    prefixes = Counter(_name_prefix(draft.name) for draft in drafts)
+    shared = {prefix for prefix, count in prefixes.items() if count >= SHARED_BY}
+    found = [_find_listed(draft, facts, shared) for draft in drafts]
+    for position in _list_namesakes(drafts, found, catalogue):
+        found[position] = catalogue.find("", _list_packages(drafts[position]), list_telling_images(drafts[position]))
+    unknown = {position: drafts[position] for position, software in enumerate(found) if software is None}
+    unlisted = name_unlisted(unknown, facts)
+    return [software or unlisted.get(position) for position, software in enumerate(found)]
+
+
+def _list_namesakes(
+    drafts: Sequence[Draft], found: Sequence[Software | None], catalogue: SoftwareCatalogue
+) -> list[int]:
+    """Return the positions of those that run something else than their name says, which a neighbour installs."""
+    installed: set[tuple[str, str]] = set()
+    only_named: dict[int, tuple[str, str]] = {}
+    for position, (draft, software) in enumerate(zip(drafts, found, strict=True)):
+        if software is None or catalogue.is_stated(draft.name):
+            continue
+        images = list_telling_images(draft)
+        if catalogue.is_installed(software, draft.name, _list_packages(draft), images):
+            installed.add((draft.namespace, software.id))
+        elif images:
+            only_named[position] = (draft.namespace, software.id)
+    return [position for position, claimed in only_named.items() if claimed in installed]
+
+
+def _list_packages(draft: Draft) -> list[str]:
+    remote = draft.declared.application.remote_software if draft.declared else ()
+    return [*(chart.name for chart in list_charts(draft)), *remote]
+
+
+def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Software | None:
+    catalogue = software_catalogue(facts)
+    images = list_telling_images(draft)
+    has_evidence = images or list_charts(draft) or catalogue.is_stated(draft.name)
+    if not has_evidence and _is_in_owners_other_repository(draft, facts):
+        return None  # it may as well hold the settings for software that runs elsewhere
+    prefix = _name_prefix(draft.name) if _name_prefix(draft.name) in shared_prefixes else ""
+    return catalogue.find(draft.name, _list_packages(draft), images, prefix, is_ordered=bool(draft.workloads))
+
+
+def _name_prefix(name: str) -> str:
+    """Return a name's first word, or all those that only name a group, as in `my-apps-`."""
+    groups = filter(is_collection, list_prefixes(name)[1:])
+    return next(groups, name.partition("-")[0]) + "-"
+
+
+def _is_in_owners_other_repository(draft: Draft, facts: FactSet) -> bool:
+    """Return whether all its sources are other repositories of the account that has this one."""
+    sources = draft.declared.application.sources if draft.declared else ()
+    paths = {repository_path(source.repository).lower() for source in sources}
+    for repository in seen(facts.repository):
+        account, _, name = repository_path(repository.remote).lower().partition("/")
+        if (
+            account
+            and paths
+            and all(path.startswith(f"{account}/") and f"/{name}/" not in f"{path}/" for path in paths)
+        ):
+            return True
+    return False
