@@ -132,7 +132,9 @@ def _backups() -> dict[str, Reading[Any]]:
         "volume_backups": found(
             VolumeBackup(velero, U("nightly-1-a"), U("nightly-1"), U("web"), U("data"), U("Completed"), YESTERDAY)
         ),
-        "restores": found(Restore(velero, U("trial"), U("nightly-20261121"), U("Completed"), YESTERDAY)),
+        "restores": found(
+            Restore(velero, U("trial"), U("nightly-1"), U("Completed"), YESTERDAY, (), (), is_filtered=False)
+        ),
         "replication_sources": found(ReplicationSource(U("web"), U("data"), U("data"), completed_at=None)),
         "gateway_classes": found(GatewayClass(U("istio"), U("istio.io/gateway-controller"))),
         "backup_locations": found(BackupLocation(velero, U("default"), U("aws"), True, U("Available"), "outside")),

@@ -84,6 +84,8 @@ class Restores:
     """Why its restores weren't read."""
     by_namespace: Mapping[str, datetime] = field(default_factory=dict)
     """When each namespace was last restored with its volumes."""
+    last_whole: datetime | None = None
+    """When the last restore ended that's known to have left out no data."""
 
 
 @dataclass(frozen=True)

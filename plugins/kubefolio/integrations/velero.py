@@ -7,7 +7,7 @@ from functools import partial
 
 from kubefolio.core.language import mark
 from kubefolio.facts.backups import Destination
-from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.base import Missing, Untrusted, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import Backup
@@ -184,12 +184,17 @@ def list_restores(facts: FactSet) -> Iterator[Restores]:
     """Yield what's known about restores."""
     completed = [restore for restore in seen(facts.restores) if restore.phase == "Completed"]
     times = [restore.completed_at for restore in completed if restore.completed_at]
+    by_namespace = _date_restored_namespaces(facts)
+    whole = list(by_namespace.values())
+    if facts.volume_claims.value == ():  # then the objects are all there is
+        whole = [restore.completed_at for restore in completed if restore.completed_at and restore.is_filtered is False]
     yield Restores(
         tool="Velero",
         has_backups=attempt(lambda: bool(facts.backups.if_installed)),
         last=max(times, default=None),
         missing=facts.restores.value if isinstance(facts.restores.value, Missing) else None,
-        by_namespace=_date_restored_namespaces(facts),
+        by_namespace=by_namespace,
+        last_whole=max(whole, default=None),
     )
 
 
@@ -197,6 +202,10 @@ def _date_restored_namespaces(facts: FactSet) -> dict[str, datetime]:
     """Return when each namespace was last restored. If the backup has expired, the restore must name it."""
     backups = {(backup.namespace, backup.name): backup for backup in seen(facts.backups)}
     namespaces = {claim.namespace for claim in seen(facts.volume_claims)}
+    uploaded = defaultdict[str, set[Untrusted]](set)
+    for upload in seen(facts.volume_backups, facts.data_uploads):
+        if upload.phase == "Completed":
+            uploaded[upload.backup].add(upload.claim_namespace)
     times: dict[str, datetime] = {}
     for restore in seen(facts.restores):
         if restore.phase != "Completed" or restore.is_filtered is not False or not restore.completed_at:
@@ -205,7 +214,8 @@ def _date_restored_namespaces(facts: FactSet) -> dict[str, datetime]:
             continue
         backup = backups.get((restore.namespace, restore.backup))
         if backup:
-            saved = {name for name in namespaces if is_included(name, backup.included, backup.excluded)}
+            with_data = namespaces if backup.snapshots else namespaces & uploaded[backup.name]
+            saved = {name for name in with_data if includes(backup, name)}
         else:
             saved = namespaces.intersection(restore.included)
         for name in saved:

@@ -84,11 +84,25 @@ def test_expired_certificate_is_invalid() -> None:
     assert proof.state == "partly"
 
 
-def test_completed_restore_proves_the_backups() -> None:
-    tried = Restore(U("velero"), U("drill"), U("nightly"), U("Failed"), NOW)
-    done = msgspec.structs.replace(tried, phase=U("Completed"))
-    states = [proof.state for one in (tried, done) if (proof := prove("restores", restores=found(one)))]
-    assert states == ["written", "works"]
+@pytest.mark.parametrize(
+    ("change", "facts", "state"),
+    [
+        ({}, {}, "works"),
+        ({"phase": U("Failed")}, {}, "written"),
+        ({"is_filtered": True}, {}, "partly"),
+        ({"included": (U("default"),)}, {}, "partly"),
+        ({}, {"volume_backups": found(), "data_uploads": found()}, "partly"),
+        ({}, {"volume_claims": found()}, "works"),
+        ({"is_filtered": True}, {"volume_claims": found()}, "partly"),
+    ],
+)
+def test_only_a_restore_with_data_proves_the_backups(change: dict[str, Any], facts: dict[str, Any], state: str) -> None:
+    backup = next(upload.backup for upload in EXAMPLE.volume_backups.known if upload.phase == "Completed")
+    restore = Restore(U("velero"), U("drill"), backup, U("Completed"), NOW, (), (), is_filtered=False)
+    proof = prove("restores", restores=found(msgspec.structs.replace(restore, **change)), **facts)
+    assert proof
+    assert proof.state == state
+    assert ("perhaps without volumes" in proof.how) is (state == "partly")
 
 
 @pytest.mark.parametrize(("name", "query"), [("policies", "network.refused"), ("mesh", "mesh.encrypted")])

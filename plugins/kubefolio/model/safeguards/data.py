@@ -61,13 +61,19 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
 
 
 def judge_restores(storage: Storage) -> Coverage | None:
-    """Return when a backup was last restored. `unknown` counts the tools whose restores aren't read."""
+    """Return when a backup was last restored. `unknown` counts the tools whose restores aren't read.
+
+    It works partly if no restore is known to have brought back the data of a volume.
+    """
     records = [record for record in storage.backups.restores if need(record.has_backups)]
     if not records:
         return None
-    if restored := [(record.last, record.tool) for record in records if record.last]:
+    if restored := [(record.last_whole, record.tool) for record in records if record.last_whole]:
         time, tool = max(restored)
         return Coverage("works", tools=(tool,), at=time)
+    if restored := [(record.last, record.tool) for record in records if record.last]:
+        time, tool = max(restored)
+        return Coverage("partly", tools=(tool,), at=time)
     reasons = [record.missing for record in records if record.missing]
     for reason in reasons:
         if reason.cause != "absent":

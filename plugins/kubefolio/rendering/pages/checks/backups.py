@@ -59,7 +59,9 @@ def find_restores(world: World) -> Proof | None:
         return None
     if restores.at:
         day = format_day(restores.at, world.observed_at)
-        return Proof.of(restores, sentence("Last restored {day}", day=link_fact(day)))
+        if restores.state == "works":
+            return Proof.of(restores, sentence("Last restored {day}", day=link_fact(day)))
+        return Proof.of(restores, sentence("Last restored {day}, perhaps without volumes", day=link_fact(day)))
     if restores.unknown:
         return Proof.of(restores, sentence("Restores weren't read"))
     step = Note(sentence("Restore a backup"), _suggest_restore(world))

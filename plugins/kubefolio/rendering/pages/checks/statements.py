@@ -120,7 +120,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "restores",
         "Storage",
         mark("Backups can be restored"),
-        mark("A completed restore."),
+        mark("A completed restore of a namespace with its volumes."),
         "Not verified: backups exist, but no restore is recorded.",
         find_restores,
     ),
