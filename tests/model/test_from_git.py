@@ -1,5 +1,7 @@
 """What Git alone tells about an application: software, version, hosts, volumes, and what it uses."""
 
+import json
+
 import pytest
 import yaml
 
@@ -391,3 +393,38 @@ def test_a_rule_of_kustomize_may_name_an_image_with_its_tag(declare, tmp_path):
     rule = "{name: 'draw:replaceme', newName: excalidraw/excalidraw, newTag: '1.2'}"
     write(tmp_path, {"draw/kustomization.yaml": f"resources: [all.yaml]\nimages: [{rule}]"})
     assert name_with_version(declare(draw=program("web/draw", "draw:replaceme"))) == [("excalidraw", "1.2")]
+
+
+KEPT = {"persistence": {"size": "2Gi"}}
+RAFT = {"enabled": True, "raft": {"enabled": True}}
+
+
+@pytest.mark.parametrize(
+    ("chart", "values", "sizes"),
+    [
+        ("garage", {"deployment": {"replicaCount": 3}, **KEPT}, [2, 2, 2]),
+        ("garage", {"deployment": {"replicaCount": 3, "kind": "Deployment"}, **KEPT}, [2]),
+        ("psmdb-db", {"replsets": {"rs0": {"size": 3, "volumeSpec": {"pvc": request(2)}}}}, [2, 2, 2]),
+        ("vault", {"server": {"ha": RAFT, "dataStorage": {"size": "2Gi"}}}, [2, 2, 2]),
+        ("vaultwarden", {"replicas": 2, **KEPT}, [2]),
+        ("wiki", {"replicaCount": 3, "redis": {"master": KEPT, "replica": {"replicaCount": 2, **KEPT}}}, [2, 2, 2]),
+        ("wiki", {"replicas": 2, "persistence": {"type": "sts", "size": "2Gi"}}, [2, 2]),
+        ("loki-stack", {"grafana": {"replicas": 2, **KEPT}}, [2]),
+        ("loki", {"singleBinary": {"replicas": 2, **KEPT}, "write": {"replicas": 0, **KEPT}}, [2, 2]),
+        ("tenant", {"tenant": {"pools": [{"servers": 2, "volumesPerServer": 2, "size": "2Gi"}]}}, [2] * 4),
+        ("kube-prometheus-stack", {"grafana": KEPT, "alertmanager": KEPT}, [2]),
+        ("harbor", {"persistence": {"enabled": True, "registry": {"existingClaim": "elsewhere"}}}, []),
+    ],
+)
+def test_a_chart_has_a_claim_for_each_pod_of_a_stateful_set(declare, chart, values, sizes):
+    release = of_chart(chart, more=f", helm: {{valuesObject: {json.dumps(values)}}}")
+    assert summarise(declare(ours=release))["ours"][2] == sizes
+
+
+def test_a_chart_s_claim_with_a_name_is_shared_with_what_mounts_it(declare):
+    release = of_chart("base", more=", helm: {valuesObject: {persistence: {pvc: {name: pictures, size: 2Gi}}}}")
+    workload, service = program("web/viewer", "acme/viewer:1")
+    workload["spec"]["template"]["spec"]["volumes"] = [{"persistentVolumeClaim": {"claimName": "pictures"}}]
+    ours, viewer = declare(ours=release, viewer=[workload, service])
+    assert ours.claims == viewer.claims
+    assert [claim.name for claim in viewer.claims] == ["pictures"]

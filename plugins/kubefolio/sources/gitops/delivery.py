@@ -259,7 +259,9 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     for chart in build.unrendered:
         extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
         routes += network.routes(extra, [chart.values], place.of_chart(chart))
-        claims += volumes.claims(extra, [chart.values], place.of_chart(chart)._replace(name=chart.full_name))
+        claims += volumes.claims(
+            extra, [chart.values], place.of_chart(chart)._replace(name=chart.full_name), chart.name
+        )
     mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
     destination = _name_destination(obj)
     application = DeclaredApplication(

@@ -18,7 +18,9 @@ _MAX_REPLICAS = 32
 _STORAGE_KEY = re.compile(r"persist|storage(spec|_requirements)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
 _CLAIM_KEY = re.compile(r"persistence|persistentvolume(claim)?|pvc|datastorage", re.IGNORECASE)
 """Switched on, these make a claim even if its size is left to the chart."""
-_OTHER_KEY = re.compile(r"ephemeral|workvolume|emptydir|^(resources|env|config[mM]aps?|annotations)$", re.IGNORECASE)
+_OTHER_KEY = re.compile(
+    r"ephemeral|workvolume|emptydir|^(resources|env|config[mM]aps?|annotations|storages)$", re.IGNORECASE
+)
 _SIZES = (
     "resources.requests.storage",
     "requests.storage",
@@ -32,7 +34,7 @@ _SIZES = (
     "capacity",
 )
 _SIZE = re.compile(r"[\d.]+[KMGTP]i?|\$\{.*")
-_CLASSES = ("storageClassName", "storageClass", "className", "class")
+_CLASSES = ("storageClassName", "storageClass", "storageclass", "className", "class")
 _GLOBAL_CLASSES = ("global.storageClass", "global.defaultStorageClass")
 _CLAIM_KINDS = ("pvc", "persistentvolumeclaim", "persistent-claim")
 _CLAIM_TYPES = (*_CLAIM_KINDS, "", "statefulset", "sts", "dynamic")
@@ -40,6 +42,24 @@ _EXISTING = ("existingClaim", "existingClaimName", "existingVolume", "useExistin
 _REPLICA_KEYS = ("replica", "readReplicas", "secondary")
 """The parts of Bitnami's databases that only some architectures have."""
 _WRAPPERS = ("spec", "pvcTemplate", "volumeClaimTemplate")
+_POD_PARTS = ("spec", "volumeSpec", "statefulset", "dataDirs")
+"""Keys between the settings of a pod and those of its volume."""
+_COUNTS = ("replicas", "replicaCount", "count", "servers", "deployment.replicaCount", "statefulset.replicas")
+_VAULT_REPLICAS = 3
+_STATEFUL = re.compile(
+    r"\b(alertmanager|cassandra|clickhouse|consul|elasticsearch|etcd|garage|kafka|loki|mariadb|mimir|mongodb|nats|"
+    r"openbao|openldap|opensearch|postgresql|psmdb|pxc|qdrant|rabbitmq|redis|redpanda|seaweedfs|tempo|thanos|vault|"
+    r"victoria-(logs|metrics)-(single|cluster)|zookeeper|statefulset|sts|volumeclaimtemplates?|pools)\b(?!.*grafana)"
+)
+"""Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one."""
+_PROMETHEUS_STACK_KEY = re.compile(
+    r"grafana\.|.*\.(prometheusSpec\.storageSpec|(alertmanager|thanosRuler)Spec\.storage)\.volumeClaimTemplate"
+)
+"""Where kube-prometheus-stack reads volumes. It ignores the keys of similar charts, which people often try."""
+_OTHER_OWNERS = frozenset(
+    {"KafkaNodePool", "PerconaServerMongoDB", "PerconaXtraDBCluster", "ThanosRuler", "VMAlertmanager", "VMCluster"}
+)
+"""Further kinds for which an operator makes claims."""
 
 
 class _Request(NamedTuple):
@@ -51,6 +71,8 @@ class _Request(NamedTuple):
     replicas: int
     path: tuple[str, ...]
     settings: Body
+    pod: Body
+    """The settings of what mounts it."""
 
 
 class ChartVolume(NamedTuple):
@@ -64,14 +86,15 @@ class ChartVolume(NamedTuple):
     """The values of the part of the chart that mounts it."""
 
 
-def claims(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple[VolumeClaim, ...]:
+def claims(
+    objects: Iterable[Obj], values: Iterable[Any], place: Place, chart_name: str = ""
+) -> tuple[VolumeClaim, ...]:
     """Return the volume claims that an application declares. Those of charts have the names that are usual."""
     declared: list[VolumeClaim] = []
     for obj in objects:
         declared += [_parse(name, spec, place.of(obj)) for name, spec in _list_of_object(obj)]
     for chart_values in values:
-        for request in _find_requests(chart_values, (), 1):
-            name = "-".join((place.name, *request.words))
+        for name, request in _list_of_chart(chart_values, chart_name, place.name):
             declared.append(_parse(name, request.spec, place))
     return tuple(dict.fromkeys(declared))
 
@@ -86,17 +109,45 @@ def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> se
 
 def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
     """Yield the claims that a chart makes, and the existing ones in its `persistence`."""
-    for request in _find_requests(chart.values, (), 1):
+    for claim, request in _list_of_chart(chart.values, chart.name, chart.full_name):
         component = chart.values
         for key in takewhile(lambda key: not _STORAGE_KEY.search(key), request.path):
             component = mapping(component.get(key))
         name = "" if _STORAGE_KEY.search(request.path[-1]) else request.path[-1]
-        yield ChartVolume("-".join((chart.full_name, *request.words)), name, request.settings, component)
+        yield ChartVolume(claim, name, request.settings, component)
     for component in nested(chart.values):
         persistence = mapping(component.get("persistence"))
         for name, settings in {"": persistence, **persistence}.items():
             if claim := string(mapping(settings).get("existingClaim")):
                 yield ChartVolume(claim, name, settings, component)
+
+
+def _list_of_chart(values: Body, chart_name: str, prefix: str) -> Iterator[tuple[str, _Request]]:
+    for request in _find_requests(values, (), 1, values):
+        if chart_name == "kube-prometheus-stack" and not _PROMETHEUS_STACK_KEY.match(".".join(request.path)):
+            continue
+        name = _read_claim_name(request) or "-".join((prefix, *request.words))
+        count = _count_chart_claims(request, chart_name, is_part=request.pod is not values)
+        for number in range(count):
+            yield (f"{name}-{number}" if count > 1 else name), request
+
+
+def _read_claim_name(request: _Request) -> str:
+    """Return the name that values give a claim, if any. Below `persistence`, `name` is that of a pod's volume."""
+    is_claim = any(key.lower() in ("pvc", "persistentvolumeclaims") for key in request.path[-2:])
+    names = (request.settings.get("claimName"), request.settings.get("name") if is_claim else "")
+    return next(filter(None, map(string, names)), "")
+
+
+def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) -> int:
+    """Return one for each pod if they're known to be a StatefulSet's, and none for a part of it that doesn't run."""
+    pod = request.pod
+    kinds = (pod.get("kind"), pod.get("type"), dotted(pod, "deployment.kind"), request.settings.get("type"))
+    modes = (pod.get("mode"), pod.get("architecture"))
+    description = " ".join((chart_name, *map(string, kinds), *request.path)).lower()
+    if "Deployment" in kinds or "standalone" in modes or not _STATEFUL.search(description):
+        return 1
+    return 0 if is_part and chart_name == "loki" and _read_pods(pod) == 0 else _count_claims(pod, 1)
 
 
 def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
@@ -109,13 +160,13 @@ def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
                 yield f"{prefix}-{obj.name}-{number}", mapping(template.get("spec"))
     elif operated := find_operator(obj):
         yield from _list_of_operator(obj, operated.replicas)
-    elif obj.kind == "KafkaNodePool":
+    elif obj.kind in _OTHER_OWNERS:
         yield from _list_of_operator(obj, "replicas")
 
 
 def _list_of_operator(obj: Obj, replicas_key: str) -> Iterator[tuple[str, Body]]:
     is_cloudnative_pg = obj.kind == "Cluster"
-    for request in _find_requests(obj.spec, (), _count(obj.spec.get(replicas_key))):
+    for request in _find_requests(obj.spec, (), _count(obj.spec.get(replicas_key)), obj.spec):
         for number in range(request.replicas):
             words = (str(number + 1), *request.words) if is_cloudnative_pg else (*request.words, str(number))
             yield "-".join((obj.name, *(("pvc",) if obj.kind == "Grafana" else words))), request.spec
@@ -126,30 +177,55 @@ def _count(replicas: Plain, default: int = 1) -> int:
     return min(max(replicas, 1), _MAX_REPLICAS) if isinstance(replicas, int) else default
 
 
-def _find_requests(section: Body, path: tuple[str, ...], replicas: int, usual_class: str = "") -> Iterator[_Request]:
+def _read_pods(section: Body) -> Plain:
+    """Return the number of pods that settings ask for; None if they don't say."""
+    if (
+        dotted(section, "ha.enabled") is True and dotted(section, "ha.raft.enabled") is True
+    ):  # the charts of Vault and OpenBao
+        return dotted(section, "ha.replicas") or _VAULT_REPLICAS
+    counts = [dotted(section, key) for key in _COUNTS]
+    if "volumeSpec" in section or "persistence" in section:
+        counts.append(section.get("size"))  # Percona's word
+    return next((count for count in counts if isinstance(count, int)), None)
+
+
+def _count_claims(section: Body, inherited: int) -> int:
+    pods = _count(_read_pods(section), inherited)
+    return _count(pods * _count(section.get("volumesPerServer") or section.get("shards")))
+
+
+def _find_requests(
+    section: Body, path: tuple[str, ...], replicas: int, pod: Body, usual_class: str = ""
+) -> Iterator[_Request]:
     if section.get("type") == "jbod":  # Strimzi's word for several disks
         section = {f"disk{number}": disk for number, disk in enumerate(mappings(section.get("volumes")))}
     is_volume = _is_about_storage(path) or (bool(path) and string(section.get("type")).lower() in _CLAIM_KINDS)
+    is_volume = is_volume or (bool(path) and "volumesPerServer" in section and "size" in section)
     is_other_volume = is_volume and not _makes_claim(section)
     if is_other_volume or (path and section.get("enabled") is False) or is_object(section):
         return
-    pods = _count(section.get("replicas") or section.get("count") or section.get("servers"), replicas)
-    replicas = _count(pods * _count(section.get("volumesPerServer") or section.get("shards")))
+    replicas = _count_claims(section, replicas)
+    if _read_pods(section) is not None or (path and not is_volume and path[-1] not in _POD_PARTS):
+        pod = section
     spec = _read_spec(section)
     is_asked_for = section.get("enabled") is True or spec["storageClassName"]
     if spec["storageClassName"] is None:
         spec["storageClassName"] = usual_class or None
     if spec["resources"] and is_volume:
-        yield _Request(_name_path(path), spec, replicas, path, section)
+        yield _Request(_name_path(path), spec, replicas, path, section, pod)
         return
     of_parts = (spec["storageClassName"] if is_volume else "", *(dotted(section, key) for key in _GLOBAL_CLASSES))
     usual_class = next(filter(None, map(string, of_parts)), usual_class)
     inner: list[_Request] = []
     for key, child in _list_children(section):
-        inner += _find_requests(child, (*path, *key), replicas, usual_class)
+        inner += _find_requests(child, (*path, *key), replicas, pod, usual_class)
     yield from inner
-    if is_asked_for and not inner and path and _CLAIM_KEY.fullmatch(path[-1]):
-        yield _Request(_name_path(path), spec, replicas, path, section)
+    if is_asked_for and not inner and path and _CLAIM_KEY.fullmatch(path[-1]) and not _has_existing_part(section):
+        yield _Request(_name_path(path), spec, replicas, path, section, pod)
+
+
+def _has_existing_part(volume: Body) -> bool:
+    return any(part.get("existingClaim") and part.get("enabled") is not False for part in nested(volume))
 
 
 def _list_children(section: Body) -> Iterator[tuple[tuple[str, ...], Body]]:
