@@ -74,7 +74,9 @@ def database(**spec):
 
 
 IN_GROUP = {"recurring-job.longhorn.io/source": "enabled", "recurring-job-group.longhorn.io/planted": "enabled"}
-GROUP_CLASS = default_class("driver.longhorn.io", recurringJobSelector='[{"name": "planted", "isGroup": true}]')
+JOB_LIST = '[{"name": "planted", "isGroup": true}]'
+GROUP_CLASS = default_class("driver.longhorn.io", recurringJobSelector=JOB_LIST)
+GROUP_CHART = chart("longhorn", persistence={"recurringJobSelector": {"enable": True, "jobList": JOB_LIST}})
 SIZE = {"size": "1Gi"}
 WIKI = {"persistence": {"data": SIZE, "cache": SIZE}}
 EXCLUDED = {"labels": {"velero.io/exclude-from-backup": "true"}}
@@ -153,6 +155,12 @@ CASES = {
         [deployment("shop/shop"), shop()[1], *schedule(defaultVolumesToFsBackup=True)],
         1,
     ),
+    "no snapshot of what a chart may mount": (
+        chart("shop") + shop(labels=CHOSEN)[1:] + schedule(labelSelector=SELECTOR, defaultVolumesToFsBackup=True),
+        0,
+    ),
+    "group of the chart's class": (shop() + GROUP_CHART + longhorn("planted"), 1),
+    "the chart's class leaves the default group": (shop() + GROUP_CHART + longhorn("default"), 0),
     "K8up of a claim for one pod": (shop(mode="ReadWriteOncePod") + k8up(), 0),
     "K8up of a claim for one node": (shop() + k8up(), 1),
     "K8up's opt-in for one pod": (shop(mode="ReadWriteOncePod", annotations={"k8up.io/backup": "true"}) + k8up(), 1),
@@ -212,6 +220,17 @@ def job(command, **spec):
     ]
 
 
+def workflow(script):
+    spec = {"workflowSpec": {"workflowTemplateRef": {"name": "save"}}}
+    return [
+        thing("argoproj.io/v1alpha1", "CronWorkflow", "shop/shop-nightly", spec),
+        thing("argoproj.io/v1alpha1", "WorkflowTemplate", "shop/save", {"templates": [{"script": {"source": script}}]}),
+    ]
+
+
+CONTROLLER = {"type": "cronjob", "containers": {"app": {"command": ["pg_dump", "orders"]}}}
+
+
 @pytest.mark.parametrize(
     ("objects", "tools"),
     [
@@ -220,9 +239,77 @@ def job(command, **spec):
         (shop() + job("/scripts/tidy.sh"), {}),
         (shop() + job("pg_dump orders", suspend=True), {}),
         (job("pg_dump -h elsewhere"), {}),
+        (shop() + job("echo 'no pg_dump today'; apk add mysqldump curl"), {}),
+        (shop() + job("echo start && bao operator raft snapshot save /a"), {"shop": ["bao operator raft snapshot"]}),
+        (shop() + workflow("mongodump --archive"), {"shop": ["mongodump"]}),
+        (chart("shop", controllers={"main": {}, "save": CONTROLLER}), {"shop": ["pg_dump"]}),
+        (chart("shop", controllers={"save": CONTROLLER}), {}),
     ],
 )
 def test_a_cron_job_is_a_backup_if_it_runs_a_dump(objects, tools, tmp_path):
     facts = read_repository(tmp_path, objects)
     assert list_tools(facts) == tools
+    assert not any(count_covered_claims(facts, application) for application in applications(facts))
+
+
+@pytest.mark.parametrize(
+    ("name", "command", "mount", "count"),
+    [
+        ("nightly", "restic -r /repo backup --tag a /data", {}, 1),
+        ("nightly", "kopia snapshot create /data/", {}, 1),
+        ("backup", "tar czf /to/a.tgz -C /data . && ls", {}, 1),
+        ("backup", 'rclone sync -v \\\n  "/data" cloud:orders', {}, 1),
+        ("backup", "tar czf /to/a.tgz -C /data logs", {}, 0),
+        ("backup", "restic backup /data", {"subPath": "logs"}, 0),
+        ("backup", "restic backup --repo /data /etc", {}, 0),
+        ("backup", "kopia repository create filesystem --path /data", {}, 0),
+        ("backup", "rclone sync cloud:orders /data -v", {}, 0),
+        ("backup", "tar xzf /a.tgz -C /data .", {}, 0),
+        ("publish", "rsync -a /data/ web:/srv", {}, 0),
+        ("backup-restore", "rsync -a /data/ web:/srv", {}, 0),
+    ],
+)
+def test_a_job_of_another_unit_covers_a_claim_if_it_copies_all_of_it(name, command, mount, count, tmp_path):
+    mounts = [{"name": "source", "mountPath": "/data", **mount}]
+    pod = {
+        "containers": [{"name": "job", "command": ["sh", "-c", command], "volumeMounts": mounts}],
+        "volumes": [{"name": "source", "persistentVolumeClaim": {"claimName": "orders"}}],
+    }
+    copier = thing("batch/v1", "CronJob", f"shop/{name}", {"jobTemplate": {"spec": {"template": {"spec": pod}}}})
+    private = worlds.read_repository(tmp_path, shop(), [copier])
+    for facts in (private, public(private)):
+        assert max(count_covered_claims(facts, application) for application in applications(facts)) == count
+    assert ("shop" in list_tools(private)) == bool(count)
+
+
+def operated(group, kind, **spec):
+    return [*shop(), thing(f"{group}/v1", kind, "shop/shop-db", spec)]
+
+
+DAILY = {"schedule": "@daily"}
+
+
+@pytest.mark.parametrize(
+    ("objects", "tools"),
+    [
+        (operated("k8s.mariadb.com", "PhysicalBackup", schedule={"cron": "@daily"}), ["MariaDB operator"]),
+        (operated("k8s.mariadb.com", "Backup", schedule={"cron": "@daily", "suspend": True}), []),
+        (operated("k8s.mariadb.com", "Backup"), []),
+        (operated("pxc.percona.com", "PerconaXtraDBCluster", backup={"schedule": [DAILY]}), ["Percona operator"]),
+        (operated("acid.zalan.do", "postgresql", enableLogicalBackup=True), ["pg_dumpall"]),
+        (
+            operated("pgv2.percona.com", "PerconaPGCluster", backups={"pgbackrest": {"repos": [{"schedules": DAILY}]}}),
+            ["pgBackRest"],
+        ),
+        (chart("psmdb-db", backup={"enabled": True, "tasks": [DAILY]}), ["Percona operator"]),
+        (chart("psmdb-db", backup={"enabled": True, "tasks": [DAILY | {"enabled": False}]}), []),
+        (chart("wiki", postgresql={"backup": {"enabled": True, "cronjob": DAILY}}), ["Helm chart"]),
+        (chart("wiki", postgresql={"enabled": False, "backup": {"enabled": True, "cronjob": DAILY}}), []),
+        (chart("wiki", backup=DAILY), []),
+        (chart("etcd-backup", backup={"enabled": True} | DAILY), []),
+    ],
+)
+def test_an_operator_or_a_chart_declares_a_backup_if_it_has_a_schedule(objects, tools, tmp_path):
+    facts = read_repository(tmp_path, objects)
+    assert [tool for found in list_tools(facts).values() for tool in found] == tools
     assert not any(count_covered_claims(facts, application) for application in applications(facts))

@@ -137,6 +137,8 @@ class DeclaredBackup(msgspec.Struct, frozen=True, omit_defaults=True):
     """One of them must work. Empty if there are no conditions, or none were recorded."""
     namespace: Name[Untrusted] = Untrusted("")
     """Of `claims` and `database`; empty if it wasn't recorded."""
+    is_limited: Public[bool] = False
+    """Whether it covers no volume that it doesn't name, like the dump of a database."""
 
 
 class StatedBackups(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

@@ -5,13 +5,14 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
 from kubefolio.core.language import Message, mark
+from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of, list_origins
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.base import Integration
-from kubefolio.integrations.evidence import BackupDoubt
+from kubefolio.integrations.evidence import BackupDoubt, Manifest
 
 CLUSTER_WIDE = {
     "CloudCasa": "catalogicsoftware|amds-kagent",
@@ -53,6 +54,8 @@ _API_GROUPS = {
 JOB = "CronJob"
 """Stands for the owner's own script."""
 JOB_NAME = re.compile("back-?up|dump")
+_CHART_BACKUPS = ("backup", "postgresql.backup", "mariadb.backup", "mongodb.backup")
+_SCHEDULES = ("schedule", "cron", "cronjob", "schedules")
 FIELDS = ("deployments", "stateful_sets", "daemon_sets", "cron_jobs")
 
 
@@ -107,6 +110,44 @@ def list_backups(facts: FactSet) -> Iterator[BackupDoubt]:
             yield BackupDoubt(Missing(message, "undecidable"))
 
 
+def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
+    """Yield the scheduled backup that a database's operator or a chart makes."""
+    if tool := _name_scheduler(manifest):
+        yield DeclaredBackup(tool, manifest.kind, manifest.name, is_limited=True)
+
+
+def _name_scheduler(manifest: Manifest) -> str:
+    match manifest.group, manifest.kind:
+        case "k8s.mariadb.com", "Backup" | "PhysicalBackup":
+            is_on = manifest.get("schedule.cron") and manifest.get("schedule.suspend") is not True
+            tool = "MariaDB operator"
+        case ("psmdb.percona.com" | "pxc.percona.com", _) | ("", "psmdb-db" | "pxc-db"):
+            tasks = (*manifest.parts("backup.tasks"), *manifest.parts("backup.schedule"))
+            is_on = manifest.get("backup.enabled") is not False and any(map(_is_scheduled, tasks))
+            tool = "Percona operator"
+        case "postgres-operator.crunchydata.com" | "pgv2.percona.com", _:
+            is_on = any(map(_is_scheduled, manifest.parts("backups.pgbackrest.repos")))
+            tool = "pgBackRest"
+        case "acid.zalan.do", "postgresql":
+            is_on = manifest.get("enableLogicalBackup") is True
+            tool = "pg_dumpall"
+        case "", chart if not JOB_NAME.search(chart):  # such a chart saves the data of others
+            is_on = manifest.get("mcbackup.enabled") is True or any(_is_on(manifest, path) for path in _CHART_BACKUPS)
+            tool = "Helm chart"
+        case _:
+            return ""
+    return tool if is_on else ""
+
+
+def _is_on(values: Manifest, path: str) -> bool:
+    is_part_off = values.get(f"{path.partition('.')[0]}.enabled") is False
+    return not is_part_off and values.get(f"{path}.enabled") is True and any(map(_is_scheduled, values.parts(path)))
+
+
+def _is_scheduled(task: Manifest) -> bool:
+    return task.get("enabled") is not False and any(map(task.get, _SCHEDULES))
+
+
 INTEGRATION = Integration(
     name="Other backup software",
     understood=(
@@ -115,4 +156,5 @@ INTEGRATION = Integration(
     ),
     backup_fields=dict.fromkeys(FIELDS, mark("Workloads")),
     list_backups=list_backups,
+    declare_backups=declare_backups,
 )

@@ -10,7 +10,6 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations.evidence import is_included
-from kubefolio.integrations.other_backups import JOB
 from kubefolio.model.applications import Application
 
 
@@ -68,10 +67,10 @@ class _Plan:
                 continue
             if named := self._list_named(backup, claims):
                 yield backup, named
-            elif backup.kind == JOB:  # a dump is of no volume that Git names
-                yield backup, []
             elif self._list_named(backup, self._claims[declared.cluster, backup.namespace]):
                 continue  # it's for another application
+            elif backup.is_limited:
+                yield backup, []
             elif not backup.claims or not claims or declared.is_rendered is not True:
                 yield backup, list(claims)
 

@@ -1,7 +1,6 @@
 """Find backups and NFS shares in manifests and Helm values."""
 
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -11,15 +10,9 @@ from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.repository import Chart
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.evidence import Manifest
+from kubefolio.sources.gitops.backup_jobs import list_job_backups
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.operated import find_operator
-from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, strings, text
-
-_LONG_RUNNING = ("Deployment", "StatefulSet", "Rollout")
-_DUMP = re.compile(
-    r"(?<![\w.-])(pg_dump(?:all)?|pg_basebackup|mysqldump|mariadb-dump|mongodump|sqlite3(?=.{0,200}\.backup))\s"
-)
-_COMMENT = re.compile(r"(?:^|\s)#.*")
+from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, text
 
 
 def find_backups(
@@ -34,25 +27,8 @@ def find_backups(
         for integration in INTEGRATIONS:
             declared = integration.declare_backups(manifest)
             backups.extend(structs.replace(backup, namespace=manifest.namespace) for backup in declared)
-    has_program = values or any(obj.kind in _LONG_RUNNING or find_operator(obj) for obj in objects)
-    if has_program:  # a job on its own saves another application's data
-        backups.extend(_list_dumps(objects))
+    backups.extend(list_job_backups(objects, values, place))
     return tuple(dict.fromkeys(backups))
-
-
-def _list_dumps(objects: Sequence[Obj]) -> Iterator[DeclaredBackup]:
-    """Yield the CronJobs that dump a database, by their command or by a script that it names."""
-    scripts = {obj.name: mapping(obj.body.get("data")) for obj in objects if obj.kind == "ConfigMap"}
-    for job in objects:
-        if job.kind != "CronJob" or job.spec.get("suspend") is True:
-            continue
-        sections = list(nested(job.spec))
-        code = "\n".join(word for part in sections for key in ("command", "args") for word in strings(part.get(key)))
-        for section in sections:
-            files = scripts.get(string(dotted(section, "configMap.name")), {})
-            code += "".join(f"\n{string(script)}" for name, script in files.items() if name in code)
-        for program in _DUMP.findall(_COMMENT.sub("", f"{code}\n")):
-            yield DeclaredBackup(program, text(job.kind), text(job.name))
 
 
 def to_manifest(obj: Obj, place: Place) -> Manifest:

@@ -44,7 +44,7 @@ def find_volume_traits(build: Build, claims: Sequence[VolumeClaim], place: Place
         if is_made_by_operator:
             subjects.append(_describe("claim", _as_manifest(claim), claim.name))
         if ("pod", claim.namespace, claim.name) not in known and (is_made_by_operator or build.unrendered):
-            subjects.append(VolumeTraits("pod", claim.namespace, claim.name))
+            subjects.append(_describe("pod", Manifest("", text("Pod"), claim.namespace, text(""), {}), claim.name))
     return tuple(dict.fromkeys(subject for subject in subjects if subject.traits or subject.scope in ("claim", "pod")))
 
 
@@ -121,6 +121,7 @@ def _as_manifest(claim: VolumeClaim) -> Manifest:
 def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Place) -> Iterator[VolumeTraits]:
     """Yield its settings, and its claims and pods as most charts would render them."""
     yield _describe("cluster", Manifest("", text(chart.name), text(place.namespace), text(place.name), chart.values))
+    yield from _read_longhorn_class(chart)
     label = chart.release if chart.name == "app-template" else chart.name
     labels = {"app.kubernetes.io/instance": chart.release, "app.kubernetes.io/name": label}
     by_name = {str(claim.name): claim for claim in claims}
@@ -131,6 +132,17 @@ def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Pl
         if name in by_name and not volume.settings.get("existingClaim"):
             metadata = [{"labels": labels}, *nested(volume.settings)]
             yield _describe("claim", reduce(add_metadata, metadata, _as_manifest(by_name[name])), name)
+
+
+def _read_longhorn_class(chart: UnrenderedChart) -> Iterator[VolumeTraits]:
+    """Yield the class that Longhorn's chart makes, if it chooses recurring jobs."""
+    settings = mapping(chart.values.get("persistence"))
+    if chart.name == "longhorn" and dotted(settings, "recurringJobSelector.enable") is True:
+        body = {"parameters": {"recurringJobSelector": dotted(settings, "recurringJobSelector.jobList")}}
+        manifest = Manifest("storage.k8s.io", text("StorageClass"), text(""), text(""), body)
+        yield _describe("class", manifest, "longhorn")
+        if settings.get("defaultClass") is not False:
+            yield _describe("class", manifest)
 
 
 def _list_pod_metadata(volume: ChartVolume) -> Iterator[Body]:

@@ -1,0 +1,129 @@
+"""Find the owner's own backups: scheduled jobs that dump a database or copy a volume."""
+
+import posixpath
+import re
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from kubefolio.facts.backups import DeclaredBackup
+from kubefolio.facts.image import parse_image
+from kubefolio.integrations.other_backups import JOB_NAME
+from kubefolio.sources.gitops.network import Place
+from kubefolio.sources.gitops.operated import find_operator
+from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, strings, text
+
+_LONG_RUNNING = ("Deployment", "StatefulSet", "DaemonSet", "Rollout")
+_DUMP = re.compile(
+    r"(?<![\w.-])(pg_dump(?:all)?|pg_basebackup|mysqldump|mariadb-dump|mongodump|sqlite3(?=.{0,200}\.backup)"
+    r"|(?:vault|bao) operator raft snapshot(?= save)|(?:gitea|forgejo) dump|influxd? backup"
+    r"|redis-cli(?=.{0,200}--rdb))\s"
+)
+_ARCHIVER = re.compile(
+    r"(?<![\w.-])(restic|proxmox-backup-client|borg|kopia) (?:.{0,200}? )?"
+    r"(?:backup|snapshot create|(?<=borg )create) (?P<arguments>.*)"
+)
+_COPIER = re.compile(
+    r"(?<![\w.-])(tar(?= -?[a-z]{0,5}c)|rsync|rclone(?= (?:sync|copy) )|aws s3(?= (?:sync|cp) )|mc(?= (?:mirror|cp) ))"
+    r" (?P<arguments>.*)"
+)
+"""These only make a backup in a job that's named so."""
+_ARGUMENT = re.compile(r"(?<!\S)(?<!-r )(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w-]+[:/]\S*)")
+_TAR_FOLDER = re.compile(r"-C (\S+) (?:--\S+ )*")
+_OTHER_TASK = re.compile(r"restore|verif|refresh|clone")
+_COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
+"""Text that names a program and doesn't run it."""
+_END_OF_COMMAND = re.compile(r"&&|[;|]")
+
+
+class _Job(NamedTuple):
+    """Something that runs on a schedule."""
+
+    kind: str
+    name: str
+    namespace: str
+    sections: list[Body]
+    """All mappings in its settings."""
+
+
+def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
+    """Yield the backups that jobs make, by their commands and the scripts that these name.
+
+    Unless it copies a whole claim, a job only counts beside a program: on its own, it saves another application's data.
+    """
+    has_program = any(map(_runs_program, values)) or any(
+        obj.kind in _LONG_RUNNING or find_operator(obj) for obj in objects
+    )
+    for job in (*_list_jobs(objects, place), *_list_chart_jobs(values, place)):
+        if _OTHER_TASK.search(job.name):
+            continue
+        code = _read_code(job, objects)
+        dumps = ((program, "") for program in _DUMP.findall(code))
+        for program, claim in (*dumps, *_list_copies(job, code)):
+            claims = (text(place.fill(claim)),) if claim else ()
+            if claims or has_program:
+                name, namespace = text(job.name), text(job.namespace)
+                yield DeclaredBackup(program, text(job.kind), name, claims=claims, namespace=namespace, is_limited=True)
+
+
+def _runs_program(values: Body) -> bool:
+    controllers = list(map(mapping, mapping(values.get("controllers")).values()))
+    return not controllers or any(controller.get("type") not in ("cronjob", "job") for controller in controllers)
+
+
+def _list_jobs(objects: Sequence[Obj], place: Place) -> Iterator[_Job]:
+    templates = {obj.name: obj.spec for obj in objects if obj.kind == "WorkflowTemplate"}
+    for obj in objects:
+        if obj.kind in ("CronJob", "CronWorkflow") and obj.spec.get("suspend") is not True:
+            template = templates.get(string(dotted(obj.spec, "workflowSpec.workflowTemplateRef.name")))
+            yield _Job(obj.kind, obj.name, place.of(obj).namespace, list(nested([obj.spec, template])))
+
+
+def _list_chart_jobs(values: Sequence[Any], place: Place) -> Iterator[_Job]:
+    """Yield the CronJobs of charts like app-template."""
+    for chart_values in values:
+        for name, controller in mapping(chart_values.get("controllers")).items():
+            is_off = dotted(controller, "enabled") is False or dotted(controller, "cronjob.suspend") is True
+            if dotted(controller, "type") == "cronjob" and not is_off:
+                yield _Job("CronJob", f"{place.name}-{name}", place.namespace, list(nested(controller)))
+
+
+def _read_code(job: _Job, objects: Sequence[Obj]) -> str:
+    """Return what a job runs, one command on a line."""
+    lines = []
+    for section in job.sections:
+        entrypoint = parse_image(string(section.get("image"))).name  # as in restic/restic
+        words = (*(strings(section.get("command")) or [entrypoint]), *strings(section.get("args")))
+        lines += [" ".join(words), string(section.get("source"))]
+    named = set(re.findall(r"[\w.-]+", "\n".join(lines)))
+    for obj in objects:
+        if obj.kind == "ConfigMap":
+            lines += [string(script) for name, script in mapping(obj.body.get("data")).items() if name in named]
+    code = _COMMENT.sub("", re.sub(r"\\\n\s*", "", "\n".join(lines)))
+    return _END_OF_COMMAND.sub("\n", re.sub("[\"']", "", code)) + "\n"
+
+
+def _list_copies(job: _Job, code: str) -> Iterator[tuple[str, str]]:
+    """Yield each program that reads from a claim, with the claim's name if it copies all of it."""
+    matches = list(_ARCHIVER.finditer(code))
+    if JOB_NAME.search(job.name):
+        matches += _COPIER.finditer(code)
+    for match in matches:
+        paths = _ARGUMENT.findall(_TAR_FOLDER.sub(r"\1/", match["arguments"]))
+        if match.re is _COPIER and match[1] != "tar":
+            paths = paths[:1]  # then comes the destination
+        sources = {posixpath.normpath(path.removesuffix("*")) for path in paths}
+        for claim, mount in _list_mounts(job):
+            folder = posixpath.normpath(string(mount.get("mountPath")))
+            if folder in sources and not mount.get("subPath"):
+                yield match[1], claim
+            elif any(f"{source}/".startswith(f"{folder}/") for source in sources):
+                yield match[1], ""
+
+
+def _list_mounts(job: _Job) -> Iterator[tuple[str, Body]]:
+    volumes = (section for section in job.sections if "persistentVolumeClaim" in section)
+    claims = {string(one.get("name")): string(dotted(one, "persistentVolumeClaim.claimName")) for one in volumes}
+    for section in job.sections:
+        for mount in mappings(section.get("volumeMounts")):
+            if claim := claims.get(string(mount.get("name"))):
+                yield claim, mount
