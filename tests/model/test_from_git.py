@@ -428,3 +428,36 @@ def test_a_chart_s_claim_with_a_name_is_shared_with_what_mounts_it(declare):
     ours, viewer = declare(ours=release, viewer=[workload, service])
     assert ours.claims == viewer.claims
     assert [claim.name for claim in viewer.claims] == ["pictures"]
+
+
+def test_two_clusters_that_git_calls_alike_each_use_their_own_services(tmp_path):
+    files = {}
+    for cluster in ("north", "south"):
+        files[f"{cluster}/root.yaml"] = application(cluster, in_folder(f"{cluster}/apps"))
+        sources = {"s3": of_chart("minio", more=", helm: {releaseName: minio}"), "notes": with_values("host: minio")}
+        for name, source in sources.items():
+            files[f"{cluster}/apps/{name}.yaml"] = application(f"{name}-{cluster}", source)
+    edges = find_dependencies(read_files(tmp_path, files)).edges
+    assert [(edge.user.name, edge.used.name) for edge in edges] == [
+        ("notes-north", "s3-north"),
+        ("notes-south", "s3-south"),
+    ]
+
+
+def test_a_remote_base_uses_what_its_patches_name_and_drives_its_class(tmp_path):
+    settings = "{kind: ConfigMap, apiVersion: v1, metadata: {name: settings}, data: {url: 'http://notes:80'}}"
+    base = "https://github.com/SynologyOpenSource/synology-csi/deploy?ref=v1.2.0"
+    default = "{name: nas, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}"
+    files = {
+        "disks/kustomization.yaml": f"{{resources: ['{base}', class.yaml], patches: [{{path: patch.yaml}}]}}",
+        "disks/patch.yaml": settings,
+        "disks/class.yaml": f"apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {default}\n"
+        "provisioner: csi.san.synology.com",
+        "argo/disks.yaml": application("disks", in_folder("disks")),
+        "argo/notes.yaml": application("notes", with_values("persistence: {size: 1Gi}")),
+    }
+    edges = find_dependencies(read_files(tmp_path, files)).edges
+    assert [(edge.user.name, edge.used.name, edge.kind) for edge in edges] == [
+        ("disks", "notes", "application"),
+        ("notes", "disks", "storage"),
+    ]

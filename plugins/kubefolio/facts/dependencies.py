@@ -1,6 +1,9 @@
 """What uses what. Only the two ends and the rule are stored, never the setting that showed it."""
 
-from typing import Literal
+from collections import defaultdict
+from collections.abc import Mapping
+from pathlib import PurePosixPath
+from typing import Literal, TypeVar
 
 import msgspec
 
@@ -32,6 +35,16 @@ STORAGE_DRIVERS = {
     "hetzner": "hcloud-csi",
 }
 """IDs in the catalogue, by a part of the provisioner's name."""
+_Candidate = TypeVar("_Candidate")
+
+
+def list_nearest(file: str, candidates: Mapping[_Candidate, str]) -> list[_Candidate]:
+    """Return the candidates whose files share the most folders with a file: each cluster may have a folder."""
+    folders = set(PurePosixPath(file).parents)
+    by_nearness = defaultdict[int, list[_Candidate]](list)
+    for candidate, other in candidates.items():
+        by_nearness[len(folders.intersection(PurePosixPath(other).parents))].append(candidate)
+    return by_nearness[max(by_nearness, default=0)]
 
 
 class Connection(Namespaced, frozen=True, order=True, omit_defaults=True):
@@ -50,7 +63,7 @@ class Mention(msgspec.Struct, frozen=True, order=True):
     """Where a short name is looked up."""
     name: Private[str]
     middleware: Private[str] = ""
-    """Set if it holds for the routes with this middleware, as `namespace-name`."""
+    """Set if it holds for the routes with this middleware, as `namespace-name`, or policy, as `namespace/name`."""
 
 
 class Offer(msgspec.Struct, frozen=True):

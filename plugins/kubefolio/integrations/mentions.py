@@ -20,7 +20,10 @@ _TEMPLATE = re.compile(r"\{\{[^{}]{0,200}\}\}")
 _DATABASE_SECRET = re.compile(rf"({_HOST})-(?:app|superuser)")
 
 _HOST_KEY = re.compile(r"(host|hostname|server|addr|address|endpoint|broker|url|uri)s?$")
-_ISSUER_KEY = re.compile(r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization)[_-]?(ur[li]|endpoint)")
+_ISSUER_KEY = re.compile(
+    r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization)[_-]?(ur[li]|endpoint)"
+    r"|(oidc|openid|oauth2?|sso)[_-]?((provider|server|base|idp)[_-]?)?(ur[li]|endpoint|host)$"
+)
 _ISSUER_PATH = re.compile(r"/\.well-known/openid-configuration|/application/o/|/protocol/openid-connect")
 _SECRET_KEY = re.compile(r"secret(key)?(ref|name)?$")
 _IGNORED_KEY = re.compile(
@@ -87,7 +90,7 @@ def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
         if secret := _DATABASE_SECRET.fullmatch(value):
             yield "credentials", secret[1]
     elif _ISSUER_KEY.search(key) or _ISSUER_PATH.search(value):
-        yield from (("issuer", host) for host in list_url_hosts(value))
+        yield from (("issuer", host) for host in list_url_hosts(value) or _list_addresses(value, key))
     else:
         yield from (("address", host) for host in (*servers, *_list_addresses(value, key)))
 

@@ -54,6 +54,8 @@ def read(request, tmp_path):
         ("DSN", "Server=postgres.data;Port=5432", DATABASE),
         ("DSN", "user=me host=postgres.data dbname=wiki", DATABASE),
         ("OIDC_ISSUER", "https://id.example.com/realms/home", SIGN_IN),
+        ("OIDC_PROVIDER_URL", "https://id.example.com", SIGN_IN),
+        ("OIDC_REDIRECT_URL", "https://id.example.com", set()),
         ("DB_HOST", "postgres", set()),  # in another namespace
         ("CACHE_DRIVER", "redis", set()),
         ("BASE", "redis:7", set()),
@@ -257,3 +259,33 @@ def test_a_store_that_git_names_is_the_application_with_its_service_or_else_itse
         [manifest("argoproj.io/v1alpha1", "Application", "argocd/wiki", spec=spec), *application("data/db-rw")]
     )
     assert edges(replace(facts, declared_applications=found(wiki, source="gitops"))) == {("wiki", used, store)}
+
+
+ADDRESS = "http://postgres.data.svc:5432"
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec", "expected"),
+    [
+        ("Server", {"image": "example/server:1", "database": ADDRESS}, DATABASE),
+        ("Worker", {"template": {"spec": {"containers": [{"args": [ADDRESS]}]}}}, DATABASE),
+        ("Probe", {"targets": [ADDRESS]}, set()),
+    ],
+)
+def test_a_custom_resource_counts_if_it_describes_a_program(tmp_path, kind, spec, expected):
+    resource = manifest("example.org/v1", kind, "shop/wiki", spec=spec)
+    assert edges(read_repository(tmp_path, [*application("shop/wiki"), resource], POSTGRES)) == expected
+
+
+def test_a_dashboard_connects_to_nothing(tmp_path):
+    dashboard = manifest("v1", "ConfigMap", "shop/wiki", data={"a.json": f'"expr": "up{{instance=\'{ADDRESS}\'}}"'})
+    dashboard["metadata"]["labels"]["grafana_dashboard"] = "1"
+    assert edges(read_repository(tmp_path, [*application("shop/wiki"), dashboard], POSTGRES)) == set()
+
+
+def test_an_issuer_is_found_by_the_address_that_its_operator_gives_it(tmp_path):
+    instance = {"appUrl": "https://id.example.com", "route": {"enabled": True, "parentRefs": [{"name": "web"}]}}
+    spec = {"chart": {"spec": {"chart": "pocket-id-operator"}}, "values": {"instance": {"spec": instance}}}
+    provider = [manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "auth/login", spec=spec)]
+    facts = read_repository(tmp_path, application("shop/wiki", OIDC_ISSUER="https://id.example.com"), provider)
+    assert ("wiki", "login", "sign-in") in edges(facts)

@@ -1,10 +1,12 @@
 """Edges to storage, gateways and tunnels, and their marks on the map."""
 
 import re
+from itertools import chain
 
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.model.applications import applications
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
@@ -227,3 +229,99 @@ def test_a_tunnel_is_only_used_where_it_is_known_to_lead(tmp_path, target, users
             [manifest(version, "Gateway", f"edge/{parent}", spec={"gatewayClassName": "eg", "listeners": [http]})]
         )
     assert {user for user, used, _ in edges(read_repository(tmp_path, *folders)) if used == "cloudflared"} == users
+
+
+def storage_class(provisioner):
+    return [manifest("storage.k8s.io/v1", "StorageClass", "fast", provisioner=provisioner)]
+
+
+@pytest.mark.parametrize(
+    ("others", "used"),
+    [
+        ([storage_class("csi.vault.example"), release("disks/driver", "vault-csi"), application("a/vault")], "driver"),
+        ([storage_class("mirror.example.org"), release("disks/disks", "mirror")], "disks"),
+        ([storage_class("rancher.io/other"), release("tools/rancher", "rancher")], "fast"),
+        ([release("disks/nas", "nas-csi-driver", storageClasses=[{"name": "fast"}])], "nas"),
+        ([release("tools/report", "report", storageClass={"name": "fast"})], "fast"),
+        (
+            [
+                storage_class("linstor.csi.linbit.com"),
+                release("a/piraeus", "piraeus"),
+                release("a/a-cluster", "linstor"),
+            ],
+            "a-cluster",
+        ),
+    ],
+)
+def test_a_driver_is_found_by_the_name_of_its_provisioner_or_by_its_values(tmp_path, others, used):
+    assert edges(read_repository(tmp_path, wiki("fast"), *others)) == {("wiki", used, "storage")}
+
+
+@pytest.mark.parametrize(
+    ("service", "other", "is_used"),
+    [
+        ("vmselect-metrics", release("ops/metrics", "victoria-metrics-k8s-stack"), True),
+        ("vmselect-other", release("ops/metrics", "victoria-metrics-k8s-stack"), False),
+        (
+            "vmauth-read",
+            [*application("ops/metrics"), manifest("operator.victoriametrics.com/v1beta1", "VMAuth", "ops/read")],
+            True,
+        ),
+    ],
+)
+def test_victoria_metrics_operator_puts_the_kind_before_the_name(tmp_path, service, other, is_used):
+    facts = read_repository(tmp_path, routed(url=f"http://{service}.ops:8427"), other)
+    assert edges(facts) == ({("wiki", "metrics", "application")} if is_used else set())
+
+
+def cloudflared(*rules, image="cloudflare/cloudflared:2026.1.1"):
+    file = "".join(f"\n- {{hostname: {host}, service: 'http://{service}'}}" for host, service in rules)
+    settings = manifest("v1", "ConfigMap", "tunnel/cloudflared", data={"config.yaml": f"ingress:{file}"})
+    return [*application("tunnel/cloudflared", {"image": image}), *([settings] if rules else [])]
+
+
+@pytest.mark.parametrize("image", ["cloudflare/cloudflared:2026.1.1", "example/cloudflared-with-dns:1"])
+def test_a_tunnel_gives_its_host_to_the_chart_whose_service_it_names(tmp_path, image):
+    provider = release("sso/login", "keycloak", fullnameOverride="accounts")
+    tunnel = cloudflared(("id.example.com", "accounts-http.sso:80"), image=image)
+    facts = read_repository(tmp_path, routed(issuer="https://id.example.com"), provider, tunnel)
+    assert edges(facts) == {("login", "cloudflared", "gateway"), ("wiki", "login", "sign-in")}
+    hosts = {each.name: [host for way in each.ways for host in way.hosts] for each in applications(facts)}
+    assert hosts == {"cloudflared": [], "login": ["id.example.com"], "wiki": []}
+
+
+@pytest.mark.parametrize("source", ["cluster", "git"])
+@pytest.mark.parametrize(("target", "users"), [("1234.cfargotunnel.com", {"shop"}), ("home.example.org", set())])
+def test_a_dns_record_leads_to_a_tunnel_whose_rules_are_elsewhere(tmp_path, source, target, users):
+    entrance = gateway(address="10.0.0.5")
+    entrance["metadata"]["annotations"] = {"external-dns.alpha.kubernetes.io/target": "edge.example.com"}
+    spec = {"endpoints": [{"dnsName": "edge.example.com", "recordType": "CNAME", "targets": [target]}]}
+    record = manifest("externaldns.k8s.io/v1alpha1", "DNSEndpoint", "tunnel/cloudflared", spec=spec)
+    folders = [[*application("shop/shop"), route()], [entrance], [*cloudflared(), record]]
+    facts = read_repository(tmp_path, *folders) if source == "git" else read_objects(chain(*folders))
+    assert {user for user, used, _ in edges(facts) if used == "cloudflared"} == users
+
+
+def policy(place, kind, target, **settings):
+    spec = {"targetRefs": [{"kind": kind, "name": target}], **settings}
+    return manifest("gateway.envoyproxy.io/v1alpha1", "SecurityPolicy", place, spec=spec)
+
+
+@pytest.mark.parametrize(
+    ("parent", "exempt", "users"),
+    [
+        ("main", None, {"wiki", "blog"}),
+        ("main", "wiki-app", {"blog"}),
+        ("main", "unheard-of", set()),
+        ("other", None, set()),
+    ],
+)
+def test_a_route_inherits_the_sign_in_of_its_gateway_unless_it_may_have_a_policy(tmp_path, parent, exempt, users):
+    guard = {"http": {"backendRefs": [{"name": "login", "namespace": "sso"}]}}
+    policies = [policy("net/all", "Gateway", parent, extAuth=guard)]
+    policies += [policy("shop/open", "HTTPRoute", exempt)] if exempt else []
+    blog = release(
+        "shop/blog", "blog", route={"hostnames": [HOST], "parentRefs": [{"namespace": "net", "name": "main"}]}
+    )
+    facts = read_repository(tmp_path, at_gateway("net", "main"), blog, application("sso/login"), policies)
+    assert {user for user, _, kind in edges(facts) if kind == "sign-in"} == users

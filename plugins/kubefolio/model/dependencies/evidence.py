@@ -3,10 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import chain
-from pathlib import PurePosixPath
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.dependencies import STORAGE_DRIVERS, Connection
+from kubefolio.facts.dependencies import STORAGE_DRIVERS, Connection, list_nearest
 from kubefolio.facts.exposure import Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -19,6 +18,7 @@ from kubefolio.model.reach.routes import is_conjectured
 from kubefolio.model.zones import has_only_git
 
 _IN_GIT = "declared"
+_ENTRANCES = ("gateway", "class", "entrypoint", "router")
 _TUNNELS = frozenset(forwarder.name for forwarder in cloudflare_tunnel.INTEGRATION.forwarders)
 
 
@@ -63,13 +63,10 @@ class Evidence:
         return next(iter(owners)) if len(owners) == 1 else None
 
     def _find_beside(self, user: Application, *key: str) -> Application | None:
-        """Like `_find`, but of several, return the one whose file is nearest: each cluster may have a folder."""
+        """Like `_find`, but of several, return the one whose file is nearest."""
         if only := self._find(*key):
             return only
-        by_nearness = defaultdict[int, list[Application]](list)
-        for owner in self._owners.get(key, ()):
-            by_nearness[len(_list_folders(user) & _list_folders(owner))].append(owner)
-        nearest = by_nearness[max(by_nearness, default=0)]
+        nearest = list_nearest(_find_file(user), {owner: _find_file(owner) for owner in self._owners.get(key, ())})
         return nearest[0] if len(nearest) == 1 else None
 
     def _read_pod_specs(self, user: Application) -> Iterator[Dependency]:
@@ -128,17 +125,18 @@ class Evidence:
                 yield Dependency(user, tunnel, "gateway", "tunnel", ("git",))
             elif tunnel := self._find("workload", hop.namespace, hop.name):  # it told its rules itself
                 yield Dependency(user, tunnel, "gateway", "tunnel", ("cluster",))
-        if way.through in ("gateway", "class", "entrypoint", "router") and (entrance := self._find_entrance(way)):
+        if way.through in _ENTRANCES and (entrance := self._find_entrance(user, way)):
             yield Dependency(user, entrance, "gateway", "gateway", (self._source,))
 
-    def _find_entrance(self, way: Way) -> Target | None:
+    def _find_entrance(self, user: Application, way: Way) -> Target | None:
         """Return the application with the proxy's Service, else with the Gateway, else the entrance itself."""
         for kind in ("Service", "Gateway"):
             for hop in reversed(way.hops):
                 if hop.kind == kind and (owner := self._find(kind, hop.namespace, hop.name)):
                     return owner
         if way.through == "entrypoint" or way.entrance == "traefik":
-            return self._find("software", "traefik") or Resource("", "traefik")
+            nearest = self._find_beside(user, "software", "traefik") if self._source == "git" else None
+            return nearest or self._find("software", "traefik") or Resource("", "traefik")
         namespace, _, name = way.entrance.rpartition("/")
         return self._find("Gateway", namespace, name) or (Resource(namespace, name) if name else None)
 
@@ -163,8 +161,8 @@ def _list_keys(application: Application) -> Iterator[tuple[str, ...]]:
             yield child.kind, child.namespace, child.name
 
 
-def _list_folders(application: Application) -> set[PurePosixPath]:
-    return set(PurePosixPath(application.declared.application.file).parents) if application.declared else set()
+def _find_file(application: Application) -> str:
+    return application.declared.application.file if application.declared else ""
 
 
 def _recorded(connections: tuple[Connection, ...] | Missing) -> tuple[Connection, ...]:

@@ -43,19 +43,25 @@ def as_cluster(facts: FactSet) -> FactSet:
 
 @once
 def _assume_services(facts: FactSet) -> Mapping[tuple[str, str], list[Service]]:
-    """Return the Services that tunnels or the owner name and Git lacks, by the release that they're named after."""
+    """Return the Services that tunnels or the owner name and Git lacks, by the release that they belong to."""
     applications = seen(facts.declared_applications)
     targets = set(_list_named_services(facts))
     for application in applications:
         targets -= set(map(place_of, (application.network or DeclaredNetwork()).services))
     releases = {_identify(application) for application in applications if application.charts}
+    servers = {
+        backend: _identify(application)
+        for application in applications
+        if application.is_rendered is False
+        for backend in application.backends
+    }
     assumed = defaultdict[tuple[str, str], list[Service]](list)
     for target in sorted(targets):
         nearby = (name for namespace, name in releases if namespace == target.namespace)
         names = [name for name in nearby if f"{target.service}-".startswith(f"{name}-")]
-        if names and not is_controller_of("", target.service):
+        if (names or target in servers) and not is_controller_of("", target.service):
             service = Service(target.namespace, target.service, Untrusted("ClusterIP"), (), ())
-            assumed[target.namespace, max(names, key=len)].append(service)
+            assumed[servers.get(target) or (target.namespace, max(names, key=len))].append(service)
     return assumed
 
 

@@ -201,7 +201,7 @@ class RouteJudge:
         """Yield the ways by the rules of tunnels. Where those don't tell, a DNS record that points to one does."""
         tunnels = self._wiring.tunnels
         if has_record and (tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)):
-            yield Way("internet")
+            yield Way("internet", hops=() if tunnels.readable else tunnels.sole_hop)
         services = attachment.entrance.services if attachment.entrance.is_exact else ()
         for tunnel, rules in self._wiring.forwarded:
             way = Way("internet", hops=(tunnel.hop, *(hop("Service", service) for service in services)))

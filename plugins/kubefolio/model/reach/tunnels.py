@@ -53,11 +53,14 @@ class Tunnels:
     """Whether a Cloudflare Tunnel has no replicas, so that its DNS records lead nowhere."""
     lacks_answer: bool = False
     """Whether one that the owner relies on hasn't told its rules. What `internet` leaves out may then be public."""
+    sole_hop: tuple[Hop, ...] = ()
+    """The Cloudflare Tunnel that DNS records point to, if only one runs."""
 
 
 class _Process(NamedTuple):
     forwarder: Forwarder
     namespace: str
+    name: str
     is_running: bool = True
     answer: TunnelConfiguration | None = None
     lacks_answer: bool = False
@@ -83,7 +86,14 @@ def list_tunnels(facts: FactSet) -> Tunnels:
         if len(own) < len(running) or any(not config.rules or _has_unclear_target(config) for config in own):
             hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
     has_stopped = any(process.forwarder.has_rules_in_git and not process.is_running for process in processes)
-    return Tunnels(tuple(readable), hidden, has_stopped, any(process.lacks_answer for process in processes))
+    lacks_answer = any(process.lacks_answer for process in processes)
+    return Tunnels(tuple(readable), hidden, has_stopped, lacks_answer, _find_sole_hop(processes))
+
+
+def _find_sole_hop(processes: list[_Process]) -> tuple[Hop, ...]:
+    running = (process for process in processes if process.forwarder.has_rules_in_git and process.is_running)
+    hops = {Hop(Untrusted(each.namespace), Untrusted(each.name), Untrusted(each.forwarder.name)) for each in running}
+    return tuple(hops) if len(hops) == 1 else ()
 
 
 def _follow_node_port(facts: FactSet, rule: TunnelRule) -> TunnelRule:
@@ -117,13 +127,13 @@ def _list_running(facts: FactSet) -> Iterator[_Process]:
         if workload.kind in ("Job", "CronJob"):
             continue
         for forwarder in _recognise(_list_images(workload), []):
-            process = _Process(forwarder, workload.namespace, bool(workload.desired))
+            process = _Process(forwarder, workload.namespace, workload.name, bool(workload.desired))
             yield _add_answer(process, workload) if forwarder.has_rules_in_git else process
     for pod in seen(facts.pods):
         is_of_workload = pod.owner and pod.tracking is None
         if not is_of_workload and pod.phase == "Running":
             for forwarder in _recognise([image for image, _ in pod.images], []):
-                yield _Process(forwarder, pod.namespace)
+                yield _Process(forwarder, pod.namespace, pod.name)
 
 
 def _add_answer(process: _Process, workload: Workload) -> _Process:
@@ -138,14 +148,15 @@ def _list_declared(facts: FactSet) -> Iterator[_Process]:
     for application in seen(facts.declared_applications):
         network = application.network or DeclaredNetwork()
         images: list[str] = list(application.images)
-        if application.tunnel and network.tunnels:
+        is_own_build = any("cloudflared" in image for image in images) and not _recognise(images, [])
+        if network.tunnels and (application.tunnel or is_own_build):
             images.append(cloudflare_tunnel.IMAGE)
         for forwarder in _recognise(images, [chart.name for chart in application.charts]):
             workloads = [workload for workload in network.forwarders if workload.tool in (forwarder.name, "")]
             for workload in workloads:
-                yield _Process(forwarder, workload.namespace, workload.has_replicas)
+                yield _Process(forwarder, workload.namespace, application.name, workload.has_replicas)
             if not workloads:
-                yield _Process(forwarder, application.runs_in or application.namespace)
+                yield _Process(forwarder, application.runs_in or application.namespace, application.name)
 
 
 def has_forwarder(workload: Workload) -> bool:

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from kubefolio.facts.base import need
 from kubefolio.facts.dependencies import STORAGE_DRIVERS, ClassKind, Connection, DeclaredClass
@@ -27,6 +27,7 @@ from kubefolio.sources.gitops.repository import (
 _DEFAULT = ""
 """The name of the class that objects get if they name none."""
 _DEFAULT_MARKS = ("ingressclass.kubernetes.io/is-default-class", "storageclass.kubernetes.io/is-default-class")
+_DRIVER_WORDS = re.compile(r"(^|-)(csi|provisioner)(-driver|-plugin)?(-|$)")
 _PROXIES = {
     "ingressgateway": ("istio-gateway", "istio"),
     "nginx": ("ingress-nginx", "nginx-ingress-controller"),
@@ -51,8 +52,8 @@ def list_classes(build: Build, place: Place) -> Iterator[DeclaredClass]:
             extra = Obj(section, chart.file, 0)
             yield from _read_object(extra, extra.namespace or namespace)
         yield from _read_proxy_chart(chart, namespace)
-        if software := find_known(chart.name):
-            yield from _read_storage_chart(chart.values, software.id)
+        software = find_known(chart.name)
+        yield from _read_storage_chart(chart.values, software.id if software else chart.name)
 
 
 def _declare(kind: ClassKind, name: str, controller: str = "", *, is_default: bool = False) -> Iterator[DeclaredClass]:
@@ -103,7 +104,7 @@ def _read_proxy_chart(chart: UnrenderedChart, namespace: str) -> Iterator[Declar
 
 
 def _read_storage_chart(values: Body, software: str) -> Iterator[DeclaredClass]:
-    if software not in STORAGE_DRIVERS.values():
+    if software not in STORAGE_DRIVERS.values() and not _DRIVER_WORDS.search(software):
         return
     usual_name = "nfs-client" if software == "nfs-subdir-external-provisioner" else ""
     is_default = software == "longhorn" and dotted(values, "persistence.defaultClass") is not False
@@ -123,7 +124,14 @@ def _list_software(application: DeclaredApplication) -> set[str]:
     if names or application.images or not application.is_rendered:
         names.append(application.name)
     known = (find_known(name) for name in names if "crd" not in name)
-    return {software.id for software in known if software}
+    return {software.id for software in known if software}.union(application.remote_software)
+
+
+def _list_driver_names(application: DeclaredApplication) -> set[str]:
+    """Return what a provisioner may be named after, if it's this application's: a chart, or `x` of `x-csi`."""
+    charts = {chart.name.rpartition("/")[2] for chart in application.charts}
+    drivers = filter(_DRIVER_WORDS.search, (*charts, application.name))
+    return charts | {_DRIVER_WORDS.sub("", name) for name in drivers}
 
 
 class Classes:
@@ -133,6 +141,7 @@ class Classes:
         self._declared = defaultdict[tuple[ClassKind, str], list[tuple[Connection | None, str]]](list)
         """The application that declares each, unless a step does, and its controller."""
         self._runners = defaultdict[str, set[Connection]](set)
+        self._drivers = defaultdict[str, set[Connection]](set)
         self._with_own_class: set[tuple[ClassKind, Connection | None]] = set()
 
     def add(self, application: DeclaredApplication, target: Connection | None) -> None:
@@ -143,6 +152,8 @@ class Classes:
         if target:
             for software in _list_software(application):
                 self._runners[software].add(target)
+            for name in _list_driver_names(application):
+                self._drivers[name].add(target)
 
     def list_entrances(self, route: Route) -> Iterator[Collection[Connection]]:
         """Yield the candidates for each application that a route's requests pass."""
@@ -191,10 +202,19 @@ class Classes:
 
     def _find_runners(self, kind: ClassKind, controller: str) -> set[Connection]:
         if kind == "StorageClass":
-            products = [software for word, software in STORAGE_DRIVERS.items() if word in controller]
-        else:
-            products = [software for word in re.findall("[a-z]+", controller) for software in _PROXIES.get(word, ())]
-        runners = next(filter(None, (self._runners[software] for software in products)), set[Connection]())
-        if controller.endswith(".csi.ceph.com"):  # each of its drivers is a release of its own
-            return {runner for runner in runners if controller.partition(".")[0] in runner.name} or runners
-        return runners
+            return self._find_drivers(controller)
+        words = re.findall("[a-z]+", controller)
+        return self._find_first([software for word in words for software in _PROXIES.get(word, ())])
+
+    def _find_drivers(self, provisioner: str) -> set[Connection]:
+        products = [software for word, software in STORAGE_DRIVERS.items() if word in provisioner]
+        name, is_domain, _ = provisioner.removeprefix("csi.").partition(".")
+        if not products and is_domain and "/" not in provisioner:
+            return self._drivers[name]
+        runners = self._find_first(products)
+        part = name if provisioner.endswith(".csi.ceph.com") else ""  # each of its drivers is a release of its own
+        own = {runner for runner in runners if part and part in runner.name}
+        return own or {runner for runner in runners if runner.name.endswith("-cluster")} or runners
+
+    def _find_first(self, products: Sequence[str]) -> set[Connection]:
+        return next(filter(None, (self._runners[software] for software in products)), set[Connection]())

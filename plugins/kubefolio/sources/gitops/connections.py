@@ -1,23 +1,29 @@
 """Look up the names in each application's settings among what the others declare, and forget all other names."""
 
+import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 
 from msgspec.structs import replace
 
-from kubefolio.facts.dependencies import Connection, Mention, Rule
+from kubefolio.facts.dependencies import Connection, Mention, Rule, list_nearest
+from kubefolio.facts.kinship import list_prefixes
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import Middleware
+from kubefolio.integrations.entrances import is_controller_of
 from kubefolio.integrations.mentions import list_services_meant
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 from kubefolio.sources.gitops.classes import Classes
 from kubefolio.sources.gitops.repository import text
+from kubefolio.sources.gitops.security_policies import SecurityPolicies
 from kubefolio.sources.gitops.volume_traits import describe_default_class
 
 _OUTPOST = "ak-outpost-"
 """What the Services begin with that authentik creates for its proxies."""
+_OPERATORS_PREFIX = re.compile(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
+"""What VictoriaMetrics' operator puts before the name of an object, to name its Service."""
 
 
 def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[DeclaredApplication, ...]:
@@ -28,6 +34,8 @@ def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[D
         directory.add(application)
     for application, directory in placed:
         directory.add_routes(application)
+    for application, directory in placed:
+        directory.add_tunnels(application)
     return tuple(forget_mentions(directory.connect(application)) for application, directory in placed)
 
 
@@ -55,16 +63,19 @@ class _Directory:
         """Those that a step applies; they may belong to no application."""
         self._releases = defaultdict[tuple[str, str], set[Connection]](set)
         self._hosts = defaultdict[str, set[Connection]](set)
+        self._files: dict[tuple[str, str], str] = {}
         self._classes = Classes()
         self._routes = defaultdict[Connection, list[Route]](list)
         self._backends = defaultdict[Connection, set[Backend]](set)
         self._middlewares: dict[str, Mention] = {}
         self._chains: dict[str, Middleware] = {}
+        self._policies = SecurityPolicies()
 
     def add(self, application: DeclaredApplication) -> None:
         """Note what an application or a step offers."""
         self._middlewares |= {mention.middleware: mention for mention in application.mentions if mention.middleware}
         self._chains |= index_middlewares((application.network or DeclaredNetwork()).middlewares)
+        self._policies.add(application)
         self._classes.add(application, _as_target(application) if application.listed is True else None)
         if application.listed is not True:
             for offer in application.offers:
@@ -73,6 +84,7 @@ class _Directory:
                     self._stores[offer.namespace, offer.service].add(store)
             return
         target = _as_target(application)
+        self._files[target.namespace, target.name] = application.file
         for offer in application.offers:
             index = self._releases if offer.is_prefix else self._services
             index[offer.namespace, offer.service].add(replace(target, store=offer.store))
@@ -90,6 +102,20 @@ class _Directory:
                     self._routes[target].append(_narrow(route, service))
                     for host in hosts:
                         self._hosts[host].add(target)
+
+    def add_tunnels(self, declarer: DeclaredApplication) -> None:
+        """Note the Services that a tunnel leads to without a proxy, and their hosts unless a route has those."""
+        for tunnel in (declarer.network or DeclaredNetwork()).tunnels:
+            for rule in tunnel.rules:
+                if rule.service and (target := self._find_behind_tunnel(rule.service.namespace, rule.service.service)):
+                    self._backends[target].add(rule.service)
+                    self._hosts[rule.host] = self._hosts[rule.host] or {target}
+
+    def _find_behind_tunnel(self, namespace: str, service: str) -> Connection | None:
+        if is_controller_of("", service) or self._classes.list_proxies(namespace, service):
+            return None
+        servers = self._services[namespace, service] or self._find_release(namespace, service)
+        return replace(min(servers), store="") if len(servers) == 1 else None
 
     def _find_servers(self, service: tuple[str, str], declarer: DeclaredApplication) -> Collection[Connection]:
         """Return the applications with a Service. A name is only a guess, so a declarer's own chart comes first."""
@@ -128,31 +154,38 @@ class _Directory:
         mentions = [mention for mention in application.mentions if not mention.middleware]
         for route in self._routes[_as_target(application)]:
             for candidates in self._classes.list_entrances(route):
-                yield from _choose(candidates, "gateway", application)
+                yield from _choose(self._keep_nearest(candidates, application), "gateway", application)
+            guards = list(self._policies.list_inherited(route))
             for rule in route.rules:
-                chain = follow_chains(rule.middlewares, self._chains)
-                mentions += [self._middlewares[name] for name in chain if name in self._middlewares]
+                guards += follow_chains(rule.middlewares, self._chains)
+            mentions += [self._middlewares[name] for name in guards if name in self._middlewares]
         for mention in mentions:
-            yield from _choose(self._find(mention), mention.rule, application)
+            yield from _choose(self._find(mention, application), mention.rule, application)
 
-    def _find(self, mention: Mention) -> Collection[Connection]:
+    def _keep_nearest(self, targets: Collection[Connection], user: DeclaredApplication) -> Collection[Connection]:
+        """Choose among those with one Service or class. They run in several clusters, which Git may call alike."""
+        if len(targets) <= 1:
+            return targets
+        return list_nearest(user.file, {each: self._files.get((each.namespace, each.name), "") for each in targets})
+
+    def _find(self, mention: Mention, user: DeclaredApplication) -> Collection[Connection]:
         for place in list_services_meant(mention):
             if targets := self._services[place] or self._stores[place]:
-                return targets
+                return self._keep_nearest(targets, user)
             if mention.rule == "credentials":
                 continue
             if guessed := self._find_release(*place) or self._classes.list_proxies(*place):
-                return guessed
+                return self._keep_nearest(guessed, user)
         if mention.name.startswith(_OUTPOST):
             return self._classes.list_runners("authentik")
         return self._hosts[mention.name] if mention.rule in ("issuer", "guard") else ()
 
     def _find_release(self, namespace: str, service: str) -> Collection[Connection]:
         """Return the release whose name is the longest beginning of a Service's: charts name them so."""
-        name = service
-        while name and not self._releases[namespace, name]:
-            name = name.rpartition("-")[0]
-        return self._releases[namespace, name]
+        for name in (*list_prefixes(service), *list_prefixes(_OPERATORS_PREFIX.sub("", service))):
+            if releases := self._releases[namespace, name]:
+                return releases
+        return ()
 
 
 def _choose(targets: Collection[Connection], rule: Rule, user: DeclaredApplication) -> Iterator[Connection]:

@@ -250,8 +250,8 @@ class Kustomize:
         for patch, target in self.patches(folder, spec, build):
             before = build.objects
             build.objects = self.patched(before, patch, target, file)
-            if build.unrendered and build.objects == before and _changes_container_image(patch):
-                forget_unrendered_images(build)
+            if build.unrendered and build.objects == before:
+                _note_unrendered_patch(build, patch)
 
     def _apply_transformers(self, folder: str, file: str, entry: str, build: Build) -> None:
         """Apply one entry of `transformers`: a file, a folder or YAML."""
@@ -335,6 +335,18 @@ def _find_own_target(patch: Obj, objects: list[Obj]) -> Body:
     target = patches.literal({"name": patch.name, "kind": patch.kind, "group": patch.group})
     exact = target | patches.literal({"namespace": patch.namespace})
     return exact if any(patches.is_target(obj, exact) for obj in objects) else target
+
+
+def _note_unrendered_patch(build: Build, patch: Plain) -> None:
+    """Keep what a patch tells about an object of a remote base or a chart: its settings, and that images may differ."""
+    if _changes_container_image(patch):
+        forget_unrendered_images(build)
+    settings = [section["env"] for section in nested(patch) if "env" in section]
+    if mapping(patch).get("kind") == "ConfigMap":
+        settings = [patch.get("data")]
+    if settings and len({chart.name for chart in build.unrendered}) == 1:
+        first, *others = build.unrendered
+        build.unrendered = [replace(first, patched=(*first.patched, *settings)), *others]
 
 
 def _changes_container_image(patch: Plain) -> bool:

@@ -14,7 +14,7 @@ from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.images import POD_PARENTS
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.operated import find_operator
+from kubefolio.sources.gitops.operated import describes_program, find_operator
 from kubefolio.sources.gitops.repository import (
     Body,
     Build,
@@ -29,13 +29,16 @@ from kubefolio.sources.gitops.repository import (
 _ALIAS = re.compile(r"[\s\[{,:]\*[\w-]")
 _POSTGRES = "postgresql.cnpg.io"
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
-_CLIENT_KINDS = ("GrafanaDatasource", "ObjectStore", "VMAgent", "VMAlert")
+_VICTORIA = "operator.victoriametrics.com"
+_CLIENT_KINDS = frozenset(
+    {"AlertmanagerConfig", "GrafanaDatasource", "Instrumentation", "VMAgent", "VMAlert", "VMAuth"}
+    | {"ClusterSecretStore", "ObjectStore", "SecretStore"}
+)
 """Custom resources with the addresses that a program connects to."""
 _OPERATED_BY_CHART = {
     "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
-    "victoria-metrics-k8s-stack": {"vmsingle": "vmsingle-{}", "alertmanager": "vmalertmanager-{}"},
     "tenant": {"tenant": "minio"},
-    "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw"},
+    "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw", "cephClusterSpec": "rook-ceph-mgr"},
 }
 """What the Services begin with that an operator makes for a chart, by the section of its values."""
 
@@ -50,7 +53,7 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
     for chart in build.unrendered:
         values = chart.values
         release = place.of_chart(chart)
-        mentions.update(find_mentions(_prepare(values, release), release.namespace))
+        mentions.update(find_mentions(_prepare([values, *chart.patched], release), release.namespace))
         if any(route.sign_in for route in routes):
             for section in nested(values):
                 mentions.update(_read_guard(section.get(_AUTH_URL), place.namespace))
@@ -87,12 +90,12 @@ def list_referenced(uses: Iterable[ConfigMapUse], deployed: Mapping[tuple[str, s
 
 
 def _read_settings(obj: Obj) -> Plain:
-    if obj.kind == "ConfigMap":
+    if obj.kind == "ConfigMap" and "grafana_dashboard" not in mapping(obj.metadata.get("labels")):
         files = mapping(obj.body.get("data"))
         return {name: content for name, content in files.items() if "values" not in name}  # those are a release's
     if obj.kind == "ExternalSecret":
         return dotted(obj.spec, "target.template.data")
-    return obj.spec if obj.kind in POD_PARENTS or obj.kind in _CLIENT_KINDS or find_operator(obj) else None
+    return obj.spec if obj.kind in POD_PARENTS or obj.kind in _CLIENT_KINDS or describes_program(obj) else None
 
 
 def _prepare(settings: Plain, place: Place) -> Plain:
@@ -121,9 +124,12 @@ def _list_guards(obj: Obj, routes: Sequence[Route], namespace: str) -> Iterator[
     elif obj.kind == "Middleware":
         for mention in _read_guard(dotted(obj.spec, "forwardAuth.address"), namespace):
             yield replace(mention, middleware=f"{namespace}-{obj.name}")
-    elif obj.kind == "SecurityPolicy" and _targets_any(obj.spec, routes):
-        yield from _read_guard(dotted(obj.spec, "oidc.provider.issuer"), namespace)
-        yield from _list_backend_guards(obj.spec.get("extAuth"), namespace)
+    elif obj.kind == "SecurityPolicy":
+        issuers = _read_guard(dotted(obj.spec, "oidc.provider.issuer"), namespace)
+        for mention in (*issuers, *_list_backend_guards(obj.spec.get("extAuth"), namespace)):
+            yield replace(mention, middleware=f"{namespace}/{obj.name}")
+            if _targets_any(obj.spec, routes):
+                yield mention
 
 
 def _list_backend_guards(settings: Plain, namespace: str) -> Iterator[Mention]:
@@ -159,11 +165,13 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
         elif operated := find_operator(obj):
             for service in operated.services:
                 yield Offer(namespace, service.format(obj.name), operated.store, obj.name)
+        elif obj.group == _VICTORIA and obj.kind.endswith(("Agent", "Alert", "Alertmanager", "Auth")):
+            yield Offer(namespace, f"{obj.kind.lower()}-{obj.name}")
     for chart in build.unrendered:
         namespace = place.of_chart(chart).namespace
         names = {chart.full_name, chart.release or chart.name.replace("-", "")}
         for section, service in _OPERATED_BY_CHART.get(chart.name, {}).items():
             if dotted(chart.values, f"{section}.enabled") is not False:
-                names.add(service.format(chart.full_name))
+                names.add(service)
         for name in sorted(names):
             yield Offer(namespace, name, is_prefix=True)

@@ -11,8 +11,9 @@ from kubefolio import integrations
 from kubefolio.facts.network import Backend, Route
 from kubefolio.integrations import Kind, cloudflare_tunnel
 from kubefolio.integrations.manifest import parse_manifest
+from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.sources.gitops.documents import is_object
-from kubefolio.sources.gitops.operated import find_operator, read_ingress_settings
+from kubefolio.sources.gitops.operated import describes_program, read_ingress_settings
 from kubefolio.sources.gitops.repository import (
     Body,
     Obj,
@@ -75,7 +76,7 @@ def routes(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple
         kind = _find_route_kind(obj)
         if kind:
             declared.append(parse_object(kind, obj, place))
-        elif find_operator(obj):
+        elif describes_program(obj):
             declared.extend(_routes_in_values(read_ingress_settings(obj), "", place.of(obj)._replace(name=obj.name)))
     for chart_values in values:
         declared.extend(_routes_in_values(chart_values, _find_own_host(chart_values), place))
@@ -99,13 +100,18 @@ def _routes_in_values(values: Body, own_host: str, place: Place) -> Iterator[Rou
         yield parse_declared(_BY_FIELD["http_routes"], metadata, values, place)
     if host := string(values.get("ingressHost")):
         yield _ingress(values, [host], place)
+    app_host = "".join(list_url_hosts(string(values.get("appUrl")))[:1])
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
             continue
         is_route = _ROUTE_KEY.fullmatch(key) or "parentRefs" in section
         if _INGRESS_KEY.fullmatch(key):
-            yield from _list_ingresses(section, own_host, place)
-        elif is_route and "hostnames" not in section and (hosts := _list_hosts(section)):
+            yield from _list_ingresses(section, own_host or app_host, place)
+        elif (
+            is_route
+            and "hostnames" not in section
+            and (hosts := _list_hosts(section) or _list_hosts({"host": app_host}))
+        ):
             yield from _routes_in_values(section | {"hostnames": hosts}, "", place)
         elif section.get("enabled") is True and (rules := _list_traefik_rules(key, section)):
             spec = section | {"routes": rules}

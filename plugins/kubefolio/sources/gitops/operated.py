@@ -7,6 +7,7 @@ from kubefolio.facts.grouping.operated import OPERATED, Operated
 from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart, dotted, mapping, mappings, string
 
 _IMAGE_PATHS = ("imageName", "image", "dockerImage", "kubernetesConfig.image", "image.repository")
+_PROGRAM_PATHS = ("image", "env", "template.spec.containers", "workflowSpec")
 _POSTGRES_INSTANCES = 3
 """The default of CloudNativePG's chart."""
 
@@ -14,6 +15,13 @@ _POSTGRES_INSTANCES = 3
 def find_operator(obj: Obj) -> Operated | None:
     """Return what an operator makes of an object; None if it runs nothing, like a Grafana that's hosted elsewhere."""
     return None if obj.spec.get("external") else OPERATED.get((obj.group, obj.kind))
+
+
+def describes_program(obj: Obj) -> bool:
+    """Return whether a custom resource has the settings of a program, also if its operator isn't known."""
+    if obj.is_delivery or "." not in obj.group:
+        return False
+    return bool(find_operator(obj)) or any(dotted(obj.spec, path) for path in _PROGRAM_PATHS)
 
 
 def name_operated_image(obj: Obj) -> str:

@@ -171,6 +171,8 @@ class UnrenderedChart:
     file: str = ""
     alias: str = ""
     """What a parent chart calls it."""
+    patched: tuple[Plain, ...] = field(default=(), compare=False)
+    """The variables and files that patches give it."""
 
     @property
     def full_name(self) -> str:
