@@ -50,9 +50,18 @@ _PACKAGING = re.compile(
 _EVERYDAY = frozenset(
     {"actual", "argus", "capsule", "conduit", "echo", "element", "firefly", "fusion", "ghost", "glance", "helloworld"}
     | {"homepage", "karma", "kite", "maybe", "outline", "phoenix", "photon", "plane", "radar", "send", "shelf", "spark"}
-    | {"stash", "sure", "synapse", "twenty", "velocity", "webhook"}
+    | {"stash", "sure", "synapse", "twenty", "velocity", "webhook", "blackbox"}
 )
 """Products whose names owners give to their own programs, too. Only the maker's image tells them."""
+
+
+_ADDITIONS = frozenset({"backup", "bot", "bridge", "exporter", "mcp", "operator", "runner", "sync"})
+"""Words in the names of programs that serve a product, and aren't that product."""
+
+
+def _is_addition(image_name: str, software: Software) -> bool:
+    own_names = " ".join((software.id, *software.aliases, *software.images))
+    return any(word not in own_names for word in _ADDITIONS.intersection(flatten(image_name).split("-")))
 
 
 def _is_store(software: Software | None) -> bool:
@@ -170,6 +179,8 @@ class SoftwareCatalogue:
         if other := self._identify(image, name):
             return software is not None and _is_kind_of(software, other)
         image_name = parse_image(image).name
+        if software and _is_addition(image_name, software):
+            return False
         return image_name not in RUNTIMES or plain(image_name) == plain(name)
 
     def is_chart_of(self, chart: str, software: Software | None) -> bool:
@@ -215,7 +226,8 @@ def _may_be(
     images = [image for image, software in of_images.items() if not _is_store(software)]
     if plain(name) in _EVERYDAY:
         return not images
-    own_builds = [image for image in images if not of_images[image] and parse_image(image).name not in RUNTIMES]
+    unknown = [parse_image(image).name for image in images if not of_images[image]]
+    own_builds = [image for image in unknown if image not in RUNTIMES and not _is_addition(image, named)]
     return bool(own_builds) or not images
 
 
