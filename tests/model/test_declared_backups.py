@@ -259,6 +259,8 @@ def test_a_cron_job_is_a_backup_if_it_runs_a_dump(objects, tools, tmp_path):
         ("nightly", "kopia snapshot create /data/", {}, 1),
         ("backup", "tar czf /to/a.tgz -C /data . && ls", {}, 1),
         ("backup", 'rclone sync -v \\\n  "/data" cloud:orders', {}, 1),
+        ("backup", 'FROM=/data; cp -a "${FROM}/." $TO', {}, 1),
+        ("backup", "TO=/data; cp -a $FROM $TO", {}, 0),
         ("backup", "tar czf /to/a.tgz -C /data logs", {}, 0),
         ("backup", "restic backup /data", {"subPath": "logs"}, 0),
         ("backup", "restic backup --repo /data /etc", {}, 0),

@@ -406,6 +406,7 @@ RAFT = {"enabled": True, "raft": {"enabled": True}}
         ("garage", {"deployment": {"replicaCount": 3, "kind": "Deployment"}, **KEPT}, [2]),
         ("psmdb-db", {"replsets": {"rs0": {"size": 3, "volumeSpec": {"pvc": request(2)}}}}, [2, 2, 2]),
         ("vault", {"server": {"ha": RAFT, "dataStorage": {"size": "2Gi"}}}, [2, 2, 2]),
+        ("nats", {"config": {"cluster": {"enabled": True}, "jetstream": {"fileStore": {"pvc": request(2)}}}}, [2] * 3),
         ("vaultwarden", {"replicas": 2, **KEPT}, [2]),
         ("wiki", {"replicaCount": 3, "redis": {"master": KEPT, "replica": {"replicaCount": 2, **KEPT}}}, [2, 2, 2]),
         ("wiki", {"replicas": 2, "persistence": {"type": "sts", "size": "2Gi"}}, [2, 2]),
@@ -461,3 +462,17 @@ def test_a_remote_base_uses_what_its_patches_name_and_drives_its_class(tmp_path)
         ("disks", "notes", "application"),
         ("notes", "disks", "storage"),
     ]
+
+
+def test_a_claim_that_both_a_manifest_and_values_describe_counts_once(tmp_path):
+    values = {"persistence": {"claimName": "pictures", "size": "2Gi"}}
+    release = {"name": "base", "repo": "https://charts.example", "releaseName": "ours", "valuesInline": values}
+    claim = thing("v1", "PersistentVolumeClaim", "web/pictures", request(3))
+    kustomization = {"namespace": "web", "resources": ["claim.yaml"], "helmCharts": [release | {"namespace": "web"}]}
+    source = {"repoURL": "https://git.example/ours.git", "path": "ours"}
+    unit = thing("argoproj.io/v1alpha1", "Application", "argocd/ours", {"source": source})
+    (tmp_path / "ours").mkdir()
+    for name, body in {"unit": unit, "ours/claim": claim, "ours/kustomization": kustomization}.items():
+        (tmp_path / f"{name}.yaml").write_text(json.dumps(body))
+    (declared,) = read(GitopsSettings(url=str(tmp_path)), None).declared
+    assert [claim.requested_bytes for claim in declared.claims] == [3 * 2**30]

@@ -23,8 +23,8 @@ _ARCHIVER = re.compile(
     r"(?:backup|snapshot create|(?<=borg )create) (?P<arguments>.*)"
 )
 _COPIER = re.compile(
-    r"(?<![\w.-])(tar(?= -?[a-z]{0,5}c)|rsync|rclone(?= (?:sync|copy) )|aws s3(?= (?:sync|cp) )|mc(?= (?:mirror|cp) ))"
-    r" (?P<arguments>.*)"
+    r"(?<![\w.-])(tar(?= -?[a-z]{0,5}c)|rsync|rclone(?= (?:sync|copy) )|aws s3(?= (?:sync|cp) )|mc(?= (?:mirror|cp) )"
+    r"|cp(?= -\w{0,5}[arR])) (?P<arguments>.*)"
 )
 """These only make a backup in a job that's named so."""
 _ARGUMENT = re.compile(r"(?<!\S)(?<!-r )(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w-]+[:/]\S*)")
@@ -32,6 +32,8 @@ _TAR_FOLDER = re.compile(r"-C (\S+) (?:--\S+ )*")
 _OTHER_TASK = re.compile(r"restore|verif|refresh|clone")
 _COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
 """Text that names a program and doesn't run it."""
+_PATH_SETTING = re.compile(r"(?<!\S)(\w+)=(/[\w./-]{0,100})(?!\S)")
+_VARIABLE = re.compile(r"\$(\w+)|\$[{(](\w+)[)}]")
 _END_OF_COMMAND = re.compile(r"&&|[;|]")
 
 
@@ -99,7 +101,15 @@ def _read_code(job: _Job, objects: Sequence[Obj]) -> str:
         if obj.kind == "ConfigMap":
             lines += [string(script) for name, script in mapping(obj.body.get("data")).items() if name in named]
     code = _COMMENT.sub("", re.sub(r"\\\n\s*", "", "\n".join(lines)))
-    return _END_OF_COMMAND.sub("\n", re.sub("[\"']", "", code)) + "\n"
+    code = _END_OF_COMMAND.sub("\n", re.sub("[\"']", "", code))
+    return _fill_paths(code, job) + "\n"
+
+
+def _fill_paths(code: str, job: _Job) -> str:
+    """Replace the variables that the job's environment or the code itself sets to a path."""
+    settings = [f"{string(section.get('name'))}={string(section.get('value'))}" for section in job.sections]
+    paths = dict(_PATH_SETTING.findall("\n".join((*settings, code))))
+    return _VARIABLE.sub(lambda match: paths.get(match[1] or match[2], match[0]), code)
 
 
 def _list_copies(job: _Job, code: str) -> Iterator[tuple[str, str]]:

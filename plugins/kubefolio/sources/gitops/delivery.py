@@ -256,12 +256,13 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     home = place._replace(namespace=runs_in or place.namespace)
     routes = network.routes(build.objects, (), place)
     claims = volumes.claims(build.objects, (), place)
+    written = {(claim.namespace, claim.name) for claim in claims}
     for chart in build.unrendered:
         extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
         routes += network.routes(extra, [chart.values], place.of_chart(chart))
-        claims += volumes.claims(
-            extra, [chart.values], place.of_chart(chart)._replace(name=chart.full_name), chart.name
-        )
+        of_chart = place.of_chart(chart)._replace(name=chart.full_name)
+        asked_for = volumes.claims(extra, [chart.values], of_chart, chart.name)
+        claims += tuple(claim for claim in asked_for if (claim.namespace, claim.name) not in written)
     mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
     destination = _name_destination(obj)
     application = DeclaredApplication(

@@ -16,7 +16,7 @@ from kubefolio.sources.gitops.repository import Body, Obj, UnrenderedChart, dott
 _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
 _MAX_REPLICAS = 32
 _STORAGE_KEY = re.compile(r"persist|storage(spec|_requirements)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
-_CLAIM_KEY = re.compile(r"persistence|persistentvolume(claim)?|pvc|datastorage", re.IGNORECASE)
+_CLAIM_KEY = re.compile(r"persistence|persistentvolume(claim)?|pvc|datastorage|volumeclaimtemplate", re.IGNORECASE)
 """Switched on, these make a claim even if its size is left to the chart."""
 _OTHER_KEY = re.compile(
     r"ephemeral|workvolume|emptydir|^(resources|env|config[mM]aps?|annotations|storages)$", re.IGNORECASE
@@ -42,10 +42,11 @@ _EXISTING = ("existingClaim", "existingClaimName", "existingVolume", "useExistin
 _REPLICA_KEYS = ("replica", "readReplicas", "secondary")
 """The parts of Bitnami's databases that only some architectures have."""
 _WRAPPERS = ("spec", "pvcTemplate", "volumeClaimTemplate")
-_POD_PARTS = ("spec", "volumeSpec", "statefulset", "dataDirs")
+_POD_PARTS = ("spec", "volumeSpec", "statefulset", "dataDirs", "jetstream", "fileStore")
 """Keys between the settings of a pod and those of its volume."""
 _COUNTS = ("replicas", "replicaCount", "count", "servers", "deployment.replicaCount", "statefulset.replicas")
-_VAULT_REPLICAS = 3
+_QUORUM = 3
+"""The default of charts whose servers elect a leader."""
 _STATEFUL = re.compile(
     r"\b(alertmanager|cassandra|clickhouse|consul|elasticsearch|etcd|garage|kafka|loki|mariadb|mimir|mongodb|nats|"
     r"openbao|openldap|opensearch|postgresql|psmdb|pxc|qdrant|rabbitmq|redis|redpanda|seaweedfs|tempo|thanos|vault|"
@@ -182,7 +183,9 @@ def _read_pods(section: Body) -> Plain:
     if (
         dotted(section, "ha.enabled") is True and dotted(section, "ha.raft.enabled") is True
     ):  # the charts of Vault and OpenBao
-        return dotted(section, "ha.replicas") or _VAULT_REPLICAS
+        return dotted(section, "ha.replicas") or _QUORUM
+    if "jetstream" in section and dotted(section, "cluster.enabled") is True:  # NATS
+        return dotted(section, "cluster.replicas") or _QUORUM
     counts = [dotted(section, key) for key in _COUNTS]
     if "volumeSpec" in section or "persistence" in section:
         counts.append(section.get("size"))  # Percona's word
