@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping
-from pathlib import PurePosixPath
+from itertools import accumulate
 from typing import Literal, TypeVar
 
 import msgspec
@@ -20,6 +20,7 @@ STORAGE_DRIVERS = {
     "longhorn": "longhorn",
     "ceph": "rook-ceph",
     "csi.ceph": "ceph-csi",
+    "ceph-rbd": "ceph-csi",
     "openebs": "openebs",
     "local-path": "local-path-provisioner",
     "nfs.csi": "csi-driver-nfs",
@@ -40,11 +41,15 @@ _Candidate = TypeVar("_Candidate")
 
 def list_nearest(file: str, candidates: Mapping[_Candidate, str]) -> list[_Candidate]:
     """Return the candidates whose files share the most folders with a file: each cluster may have a folder."""
-    folders = set(PurePosixPath(file).parents)
+    folders = _list_folders(file)
     by_nearness = defaultdict[int, list[_Candidate]](list)
     for candidate, other in candidates.items():
-        by_nearness[len(folders.intersection(PurePosixPath(other).parents))].append(candidate)
+        by_nearness[len(folders & _list_folders(other))].append(candidate)
     return by_nearness[max(by_nearness, default=0)]
+
+
+def _list_folders(file: str) -> set[str]:
+    return set(accumulate(f"{folder}/" for folder in file.split("/")[:-1]))
 
 
 class Connection(Namespaced, frozen=True, order=True, omit_defaults=True):

@@ -188,6 +188,7 @@ NAS = release("disks/nas", "nfs-subdir-external-provisioner", storageClass={"def
             "rbd",
         ),
         (routed(persistence={"size": "1Gi"}), [NAS], "nas"),
+        (routed(persistence={"storageClass": "ceph-rbd"}), [release("disks/rbd", "ceph-csi-rbd")], "rbd"),
         (
             routed(persistence={"storageClass": "fast"}),
             [release("disks/rbd", "ceph-csi-rbd", storageClass={"create": True, "name": "fast"})],
@@ -325,3 +326,15 @@ def test_a_route_inherits_the_sign_in_of_its_gateway_unless_it_may_have_a_policy
     )
     facts = read_repository(tmp_path, at_gateway("net", "main"), blog, application("sso/login"), policies)
     assert {user for user, _, kind in edges(facts) if kind == "sign-in"} == users
+
+
+@pytest.mark.parametrize("source", ["cluster", "git"])
+@pytest.mark.parametrize(("class_name", "hosts"), [("tailscale", ["diary"]), ("nginx", [])])
+def test_tailscale_takes_the_host_from_the_certificate(tmp_path, source, class_name, hosts):
+    backend = {"service": {"name": "shop", "port": {"number": 80}}}
+    spec = {"ingressClassName": class_name, "tls": [{"hosts": ["diary"]}], "defaultBackend": backend}
+    objects = [*application("shop/shop"), manifest("networking.k8s.io/v1", "Ingress", "shop/shop", spec=spec)]
+    facts = read_repository(tmp_path, objects) if source == "git" else read_objects(objects)
+    (shop,) = applications(facts)
+    assert [host for way in shop.ways for host in way.hosts] == hosts
+    assert [file.path for file in render(public(facts), SITE) if "diary" in file.content] == []

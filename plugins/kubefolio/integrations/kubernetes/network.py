@@ -2,8 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 
-import msgspec
-
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.network import ServicePort
 from kubefolio.facts.routing import RouteRule
@@ -125,8 +123,21 @@ class _RuleWire(Wire):
     http: _HttpWire | None = None
 
 
-def _read_hosts(rules: list[_RuleWire]) -> tuple[Text, ...]:
-    return tuple(sorted({Text(rule.host) for rule in rules if rule.host}))
+class _TlsWire(Wire):
+    hosts: list[str] | None = None
+
+
+def _name_on_tailnet(class_name: str | None, certificates: list[_TlsWire] | None) -> str | None:
+    """Return the host of Tailscale's Ingress, whose rules need none."""
+    hosts = certificates[0].hosts if certificates and class_name == tailscale.CLASS else None
+    return hosts[0] if hosts else None
+
+
+def _read_hosts(
+    rules: list[_RuleWire], class_name: str | None, certificates: list[_TlsWire] | None
+) -> tuple[Text, ...]:
+    hosts = (rule.host or _name_on_tailnet(class_name, certificates) for rule in rules or [_RuleWire()])
+    return tuple(sorted(set(map(Text, filter(None, hosts)))))
 
 
 def _list_services(rules: list[_RuleWire]) -> Iterator[_ServiceWire]:
@@ -145,6 +156,8 @@ def _read_rules(
     namespace: str | None,
     rules: list[_RuleWire],
     fallback: _ServiceWire | None,
+    class_name: str | None,
+    certificates: list[_TlsWire] | None,
     middlewares: str | None,
     *tls: str | None,
 ) -> tuple[RouteRule, ...]:
@@ -153,7 +166,7 @@ def _read_rules(
         named = _list_services([rule]) if rules else filter(None, [fallback])
         read.append(
             RouteRule(
-                hosts=either(rule.host),
+                hosts=either(rule.host, _name_on_tailnet(class_name, certificates)),
                 backends=_read_backends(namespace, [rule], fallback),
                 middlewares=split_middlewares(middlewares),
                 targets=read_targets(namespace, map(_as_target, named)),
@@ -169,7 +182,7 @@ def _as_target(service: _ServiceWire) -> TargetWire:
 
 
 def _has_tls(
-    entries: list[msgspec.Raw] | None, by_traefik: str | None, aws_ports: str | None, *certificates: str | None
+    entries: list[_TlsWire] | None, by_traefik: str | None, aws_ports: str | None, *certificates: str | None
 ) -> bool:
     return bool(entries or by_traefik == "true" or any(certificates) or "HTTPS" in (aws_ports or ""))
 
@@ -183,19 +196,26 @@ _CERTIFICATES = (
 _ROUTER = tuple(map(traefik.ANNOTATION.format, ("middlewares", "tls", "tls.certresolver", "tls.options")))
 _RULES = (NAMESPACE, "spec.rules[]", "spec.defaultBackend.service")
 _CLASS = ("spec.ingressClassName", "metadata.annotations[kubernetes.io/ingress.class]")
+_TAILNET = ("spec.ingressClassName", "spec.tls")
 _CLIENTS = (*_CLASS, *aws_load_balancer.CLIENT_PATHS, *ingress_nginx.CLIENT_PATHS)
 _INGRESS = ROUTE | {
-    "hosts": convert(_read_hosts, "spec.rules[]"),
+    "hosts": convert(_read_hosts, "spec.rules[]", *_TAILNET),
     "parents": convert(either, *_CLASS),
     "backends": convert(_read_backends, *_RULES),
-    "rules": convert(_read_rules, *_RULES, *_ROUTER, types=[str, list[_RuleWire], _ServiceWire, *[str] * len(_ROUTER)]),
+    "rules": convert(
+        _read_rules,
+        *_RULES,
+        *_TAILNET,
+        *_ROUTER,
+        types=[str, list[_RuleWire], _ServiceWire, str, list[_TlsWire], *[str] * len(_ROUTER)],
+    ),
     "tls": convert(
         _has_tls,
         "spec.tls",
         traefik.ANNOTATION.format("tls"),
         aws_load_balancer.ANNOTATION.format("listen-ports"),
         *_CERTIFICATES,
-        types=[list[msgspec.Raw], str, str, *[str] * len(_CERTIFICATES)],
+        types=[list[_TlsWire], str, str, *[str] * len(_CERTIFICATES)],
     ),
     "addresses": convert(outside, *BALANCER),
     "has_address": convert(_has_address, *BALANCER),

@@ -102,7 +102,8 @@ class Evidence:
         for word, software in STORAGE_DRIVERS.items():
             if word in provisioner:
                 namesakes = (self._find("name", name) for name in (f"{software}-cluster", software))
-                return self._find("software", software) or next(filter(None, namesakes), None)
+                if driver := self._find("software", software) or next(filter(None, namesakes), None):
+                    return driver
         return None
 
     def _read_repositories(self, user: Application) -> Iterator[Dependency]:

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple, Self
 
 from kubefolio import integrations
 from kubefolio.facts.network import Backend, Route
-from kubefolio.integrations import Kind, cloudflare_tunnel
+from kubefolio.integrations import Kind, cloudflare_tunnel, tailscale
 from kubefolio.integrations.manifest import parse_manifest
 from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.sources.gitops.documents import is_object
@@ -156,7 +156,9 @@ def _list_ingresses(section: Body, own_host: str, place: Place) -> list[Route]:
             ingresses.append(_ingress(candidate, hosts, place))
     if not ingresses and section.get("enabled") is True:
         certified = [host for entry in mappings(section.get("tls")) for host in strings(entry.get("hosts"))]
-        if hosts := [own_host] if own_host else [host for host in certified if "." in host and "*" not in host]:
+        may_be_short = tailscale.CLASS in (section.get("className"), section.get("ingressClassName"))
+        exact = [host for host in certified if ("." in host or may_be_short) and "*" not in host]
+        if hosts := [own_host] if own_host else exact:
             ingresses.append(_ingress(section, hosts, place))
     return ingresses
 

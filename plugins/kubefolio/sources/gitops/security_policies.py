@@ -1,11 +1,14 @@
 """Find the SecurityPolicies of Envoy Gateway that a route in Git inherits from its Gateways."""
 
-from collections import defaultdict
 from collections.abc import Iterator
+from functools import cached_property
 
+from kubefolio.facts.kinship import list_prefixes
 from kubefolio.facts.network import DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import SecurityPolicy
+
+_ANY = "*"
 
 
 class SecurityPolicies:
@@ -13,19 +16,18 @@ class SecurityPolicies:
 
     def __init__(self) -> None:
         self._of_gateways: dict[tuple[str, str, str], str] = {}
-        self._of_routes = defaultdict[str, list[SecurityPolicy]](list)
-        self._routes = defaultdict[str, set[str]](set)
+        self._of_routes: list[SecurityPolicy] = []
+        self._routes: set[tuple[str, str]] = set()
 
     def add(self, application: DeclaredApplication) -> None:
         """Note the policies and routes that an application or a step declares."""
-        for route in application.routes:
-            self._routes[route.namespace].add(route.name)
+        self._routes.update((route.namespace, route.name) for route in application.routes)
         for policy in (application.network or DeclaredNetwork()).security_policies:
             gateways = [target for target in policy.targets if target.kind == "Gateway"]
             for gateway in gateways:
                 self._of_gateways[policy.namespace, gateway.name, gateway.section] = f"{policy.namespace}/{policy.name}"
             if not gateways:
-                self._of_routes[policy.namespace].append(policy)
+                self._of_routes.append(policy)
 
     def list_inherited(self, route: Route) -> Iterator[str]:
         """Yield each as `namespace/name`. A route's own replaces its listener's, which replaces the Gateway's."""
@@ -37,11 +39,16 @@ class SecurityPolicies:
                 yield policy
 
     def _may_have_own(self, route: Route) -> bool:
-        for policy in self._of_routes[route.namespace]:
+        return not self._with_own.isdisjoint({(route.namespace, route.name), (route.namespace, _ANY)})
+
+    @cached_property
+    def _with_own(self) -> set[tuple[str, str]]:
+        """Namespace and name of the routes that a policy may aim at."""
+        meant: set[tuple[str, str]] = set()
+        for policy in self._of_routes:
             if policy.selectors:
-                return True
+                meant.add((policy.namespace, _ANY))
             for target in policy.targets:
-                meant = [name for name in self._routes[route.namespace] if f"{target.name}-".startswith(f"{name}-")]
-                if route.name in meant or not meant:
-                    return True
-        return False
+                named = self._routes.intersection((policy.namespace, name) for name in list_prefixes(target.name))
+                meant |= named or {(policy.namespace, _ANY)}
+        return meant
