@@ -88,7 +88,8 @@ def find_open_routes(facts: FactSet) -> tuple[Route, ...]:
         return ()
     routes: list[Route] = []
     for application in known:
-        routes += [route for route in application.routes if route.zone == "internet" and route.hosts]
+        with_domain = (route for route in application.routes if any("." in host for host in route.hosts))
+        routes += [route for route in with_domain if route.zone == "internet"]
     return tuple(routes)
 
 

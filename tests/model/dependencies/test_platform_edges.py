@@ -10,6 +10,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
+from kubefolio.scaffold.entrances import suggest_address
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository
 from tests.model.manifests import deployment
 from tests.model.programs import request
@@ -333,8 +334,11 @@ def test_a_route_inherits_the_sign_in_of_its_gateway_unless_it_may_have_a_policy
 def test_tailscale_takes_the_host_from_the_certificate(tmp_path, source, class_name, hosts):
     backend = {"service": {"name": "shop", "port": {"number": 80}}}
     spec = {"ingressClassName": class_name, "tls": [{"hosts": ["diary"]}], "defaultBackend": backend}
-    objects = [*application("shop/shop"), manifest("networking.k8s.io/v1", "Ingress", "shop/shop", spec=spec)]
+    entrance = manifest("networking.k8s.io/v1", "Ingress", "shop/shop", spec=spec)
+    entrance["metadata"]["annotations"] = {"tailscale.com/funnel": "true"}
+    objects = [*application("shop/shop"), entrance]
     facts = read_repository(tmp_path, objects) if source == "git" else read_objects(objects)
     (shop,) = applications(facts)
     assert [host for way in shop.ways for host in way.hosts] == hosts
     assert [file.path for file in render(public(facts), SITE) if "diary" in file.content] == []
+    assert suggest_address(facts) == ""
