@@ -140,3 +140,17 @@ def test_a_public_repository_publishes_only_its_own_names():
     names = in_repository([replace(FACTS, declared_applications=found(declared, source="gitops")), FactSet()])
     assert "wob" in names
     assert "zorg" not in names
+
+
+@pytest.mark.parametrize(
+    ("host", "before"),
+    [
+        ("www.zorg.dev", {"domains": Choice(("www.zorg.dev",), others="alias")}),
+        ("zorg.dev", {"names": Choice(("zorg.dev",)), "domains": Choice(others="alias")}),
+        ("lab.zorg.dev", {"names": Choice(("lab.zorg.dev",)), "domains": Choice(others="alias")}),
+        ("shop-admin.zorg.dev", {"names": Choice(("shop-*",)), "domains": Choice(others="alias")}),
+    ],
+)
+def test_a_review_without_answers_publishes_no_further_host(host, before):
+    decisions = review({}, cluster(ingress(hosts={host: "shop"})), **before)
+    assert (decisions.domains, decisions.names.publish) == (before["domains"], before.get("names", Choice()).publish)

@@ -89,7 +89,7 @@ def _group_domains(
         for host in sorted(inside):
             if names.is_kept_private(host):
                 answers[host] = "alias"
-            elif public.is_public(host) or (names.is_approved(host) and host not in names.approved):
+            elif public.is_public(host):
                 answers[host] = "publish"
             elif names.decisions.domains.others != "ask":
                 answers[host] = "alias"
@@ -151,7 +151,7 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
         return whole.get(kind, default) if kind in kinds else before
 
     earlier = [pattern for pattern in decisions.domains.publish if pattern not in hosts]
-    open_, alone = _choose_domains(domains, earlier)
+    open_, alone = _choose_domains(domains, earlier, decisions)
     publish += alone
     is_any_refused = any("alias" in domain.answers.values() for domain in domains)
     is_all_public = decisions.domains.others == "publish" and not is_any_refused
@@ -178,18 +178,30 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
     )
 
 
-def _choose_domains(groups: Collection[Group], earlier: Iterable[str]) -> tuple[list[str], list[str]]:
-    """Return the domains to publish with their subdomains, and the hosts to publish without: one below is private."""
+def _choose_domains(
+    groups: Collection[Group], earlier: Iterable[str], decisions: Decisions
+) -> tuple[list[str], list[str]]:
+    """Return the domains to publish with their subdomains, and the hosts to publish without.
+
+    Only a new answer publishes more than before: the host for which a domain was kept private may just be away.
+    """
+    before = Publisher(decisions)
+    with_subdomains = Publisher(Decisions(domains=decisions.domains))
     refused = [host for group in groups for host, answer in group.answers.items() if answer != "publish"]
     closed = {domain for host in refused for domain in list_domains(host)}
     domains = [pattern for pattern in earlier if plain(pattern).removeprefix("*.") not in closed]
     alone = []
     for group in groups:
         domain = group.title.removeprefix("*.")
-        if domain not in closed:
+        chosen = [host for host, answer in group.answers.items() if answer == "publish"]
+        has_new_answer = not all(map(before.is_public, chosen))
+        if domain not in closed and (has_new_answer or with_subdomains.is_public(domain)):
             domains.append(domain)
             continue
-        chosen = [host for host, answer in group.answers.items() if answer == "publish"]
-        domains += [host for host in chosen if host not in closed]
-        alone += [host for host in chosen if host in closed]
+        for host in chosen:
+            was_alone = before.is_public(host) and not with_subdomains.is_public(host)
+            if was_alone or host in closed:
+                alone.append(host)
+            else:
+                domains.append(host)
     return domains, alone
