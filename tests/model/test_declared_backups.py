@@ -266,6 +266,12 @@ def test_a_cron_job_is_a_backup_if_it_runs_a_dump(objects, tools, tmp_path):
         ("backup", "restic backup --repo /data /etc", {}, 0),
         ("backup", "kopia repository create filesystem --path /data", {}, 0),
         ("backup", "rclone sync cloud:orders /data -v", {}, 0),
+        ("backup", "rsync -a root@nas.lan:/photos /data", {}, 0),
+        ("backup", "rsync -a /data root@nas.lan:/photos", {}, 1),
+        ("backup", "cp -r /data /to", {}, 1),
+        ("backup", "cp -r /from /data", {}, 0),
+        ("backup", "restic backup -r /data /etc", {}, 0),
+        ("backup", "cp -r export /data > /tmp/log", {}, 0),
         ("backup", "tar xzf /a.tgz -C /data .", {}, 0),
         ("publish", "rsync -a /data/ web:/srv", {}, 0),
         ("backup-restore", "rsync -a /data/ web:/srv", {}, 0),
@@ -315,3 +321,8 @@ def test_an_operator_or_a_chart_declares_a_backup_if_it_has_a_schedule(objects, 
     facts = read_repository(tmp_path, objects)
     assert [tool for found in list_tools(facts).values() for tool in found] == tools
     assert not any(count_covered_claims(facts, application) for application in applications(facts))
+
+
+def test_a_job_does_not_run_the_script_of_a_config_map_that_it_does_not_mount(tmp_path):
+    other = thing("v1", "ConfigMap", "shop/b") | {"data": {"tidy.sh": "pg_dump orders"}}
+    assert list_tools(read_repository(tmp_path, [*shop(), *job("/scripts/tidy.sh"), other])) == {}

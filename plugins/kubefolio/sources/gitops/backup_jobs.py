@@ -2,7 +2,9 @@
 
 import posixpath
 import re
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
 from kubefolio.facts.backups import DeclaredBackup
@@ -12,6 +14,7 @@ from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.operated import find_operator
 from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, strings, text
 
+_MAX_PATH = 256
 _LONG_RUNNING = ("Deployment", "StatefulSet", "DaemonSet", "Rollout")
 _DUMP = re.compile(
     r"(?<![\w.-])(pg_dump(?:all)?|pg_basebackup|mysqldump|mariadb-dump|mongodump|sqlite3(?=.{0,200}\.backup)"
@@ -27,14 +30,14 @@ _COPIER = re.compile(
     r"|cp(?= -\w{0,5}[arR])) (?P<arguments>.*)"
 )
 """These only make a backup in a job that's named so."""
-_ARGUMENT = re.compile(r"(?<!\S)(?<!-r )(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w-]+[:/]\S*)")
+_ARGUMENT = re.compile(r"(?<!\S)(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w.@-]+[:/]\S*)")
 _TAR_FOLDER = re.compile(r"-C (\S+) (?:--\S+ )*")
 _OTHER_TASK = re.compile(r"restore|verif|refresh|clone")
 _COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
 """Text that names a program and doesn't run it."""
 _PATH_SETTING = re.compile(r"(?<!\S)(\w+)=(/[\w./-]{0,100})(?!\S)")
 _VARIABLE = re.compile(r"\$(\w+)|\$[{(](\w+)[)}]")
-_END_OF_COMMAND = re.compile(r"&&|[;|]")
+_END_OF_COMMAND = re.compile(r"&&|[;|>]")
 
 
 class _Job(NamedTuple):
@@ -55,10 +58,11 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
     has_program = any(map(_runs_program, values)) or any(
         obj.kind in _LONG_RUNNING or find_operator(obj) for obj in objects
     )
+    scripts = _index_scripts(objects)
     for job in (*_list_jobs(objects, place), *_list_chart_jobs(values, place)):
         if _OTHER_TASK.search(job.name):
             continue
-        code = _read_code(job, objects)
+        code = _split_commands(_read_code(job, scripts), job)
         dumps = ((program, "") for program in _DUMP.findall(code))
         for program, claim in (*dumps, *_list_copies(job, code)):
             claims = (text(place.fill(claim)),) if claim else ()
@@ -89,18 +93,32 @@ def _list_chart_jobs(values: Sequence[Any], place: Place) -> Iterator[_Job]:
                 yield _Job("CronJob", f"{place.name}-{name}", place.namespace, list(nested(controller)))
 
 
-def _read_code(job: _Job, objects: Sequence[Obj]) -> str:
-    """Return what a job runs, one command on a line."""
+def _index_scripts(objects: Sequence[Obj]) -> dict[str, dict[str, str]]:
+    """Return the files of ConfigMaps, by their name and then the ConfigMap's."""
+    scripts = defaultdict[str, dict[str, str]](dict)
+    for obj in objects:
+        if obj.kind == "ConfigMap":
+            for name, script in mapping(obj.body.get("data")).items():
+                scripts[name][obj.name] = string(script)
+    return scripts
+
+
+def _read_code(job: _Job, scripts: Mapping[str, Mapping[str, str]]) -> str:
+    """Return a job's commands, and the scripts that they name. A chart's job doesn't show what it mounts."""
     lines = []
     for section in job.sections:
         entrypoint = parse_image(string(section.get("image"))).name  # as in restic/restic
         words = (*(strings(section.get("command")) or [entrypoint]), *strings(section.get("args")))
         lines += [" ".join(words), string(section.get("source"))]
-    named = set(re.findall(r"[\w.-]+", "\n".join(lines)))
-    for obj in objects:
-        if obj.kind == "ConfigMap":
-            lines += [string(script) for name, script in mapping(obj.body.get("data")).items() if name in named]
-    code = _COMMENT.sub("", re.sub(r"\\\n\s*", "", "\n".join(lines)))
+    mounted = {string(dotted(section, "configMap.name")) for section in job.sections} - {""}
+    for word in dict.fromkeys(re.findall(r"[\w.-]+", "\n".join(lines))):
+        lines += [script for owner, script in scripts.get(word, {}).items() if owner in mounted or not mounted]
+    return "\n".join(lines)
+
+
+def _split_commands(code: str, job: _Job) -> str:
+    """Return code with one command on a line, without comments and quotes."""
+    code = _COMMENT.sub("", re.sub(r"\\\n\s*", "", code))
     code = _END_OF_COMMAND.sub("\n", re.sub("[\"']", "", code))
     return _fill_paths(code, job) + "\n"
 
@@ -114,20 +132,31 @@ def _fill_paths(code: str, job: _Job) -> str:
 
 def _list_copies(job: _Job, code: str) -> Iterator[tuple[str, str]]:
     """Yield each program that reads from a claim, with the claim's name if it copies all of it."""
+    for program, paths in _list_sources(job, code).items():
+        parents = {str(parent) for path in paths for parent in PurePosixPath(path).parents}
+        for claim, mount in _list_mounts(job):
+            folder = posixpath.normpath(string(mount.get("mountPath")))
+            if folder in paths and not mount.get("subPath"):
+                yield program, claim
+            elif folder in paths or folder in parents:
+                yield program, ""
+
+
+def _list_sources(job: _Job, code: str) -> dict[str, set[str]]:
+    """Return the paths that each program copies."""
     matches = list(_ARCHIVER.finditer(code))
     if JOB_NAME.search(job.name):
         matches += _COPIER.finditer(code)
+    sources = defaultdict[str, set[str]](set)
     for match in matches:
-        paths = _ARGUMENT.findall(_TAR_FOLDER.sub(r"\1/", match["arguments"]))
+        arguments = _TAR_FOLDER.sub(r"\1/", match["arguments"])
+        if match[1] == "restic":
+            arguments = arguments.replace("-r ", "--repo ")
+        paths = _ARGUMENT.findall(arguments)
         if match.re is _COPIER and match[1] != "tar":
-            paths = paths[:1]  # then comes the destination
-        sources = {posixpath.normpath(path.removesuffix("*")) for path in paths}
-        for claim, mount in _list_mounts(job):
-            folder = posixpath.normpath(string(mount.get("mountPath")))
-            if folder in sources and not mount.get("subPath"):
-                yield match[1], claim
-            elif any(f"{source}/".startswith(f"{folder}/") for source in sources):
-                yield match[1], ""
+            paths = paths[:1] if len(paths) > 1 else []  # a path on its own may be the destination
+        sources[match[1]].update(posixpath.normpath(path[:_MAX_PATH].removesuffix("*")) for path in paths)
+    return sources
 
 
 def _list_mounts(job: _Job) -> Iterator[tuple[str, Body]]:
