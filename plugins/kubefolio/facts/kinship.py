@@ -40,6 +40,10 @@ _COLLECTION = re.compile(
 _STORE = re.compile(
     "postgres|postgresql|pg|cnpg|pgbouncer|mysql|mariadb|mongo|mongodb|redis|valkey|dragonfly|memcached|db|database"
 )
+_ACCESSORY = re.compile(
+    r"\b(?:http)?(route|secret|resource|manifest|object|certificate|polic(?=y|ies)|dashboard(?=s)|crd|pvc|config)"
+    r"(?:s|y|ies)?$"
+)
 _STAGE_NAMES = frozenset[str]().union(*STAGES)
 _ORDINAL = re.compile(r"^\d+[-_.]")
 
@@ -67,6 +71,12 @@ def is_companion(name: str, *applications: str) -> bool:
     words = COMPANIONS.intersection(_split_words(name))
     own_names = " ".join(applications).lower()
     return any(word not in own_names for word in words)
+
+
+def is_accessory(chart: str, *applications: str) -> bool:
+    """Return whether a chart only makes objects such as routes, and the application isn't named after those."""
+    match = _ACCESSORY.search(chart)
+    return match is not None and match[1] not in " ".join(applications)
 
 
 def name_folder(folder: str) -> str:

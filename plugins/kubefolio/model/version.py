@@ -8,7 +8,14 @@ from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, Untrusted, need
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.image import list_origins, parse_image
-from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion, is_same_name, is_similar_name
+from kubefolio.facts.kinship import (
+    GENERAL_CHARTS,
+    is_accessory,
+    is_collection,
+    is_companion,
+    is_same_name,
+    is_similar_name,
+)
 from kubefolio.facts.repository import Chart, DeclaredApplication
 from kubefolio.facts.software import Software, find_known
 from kubefolio.integrations.evidence import Reference
@@ -24,6 +31,8 @@ MOVING = frozenset({"", "latest", "main", "master", "edge", "nightly", "dev", "d
 """Tags that change."""
 EXACT = re.compile(r"v?\d+\.\d+\.\d+([-+_].*)?")
 """An exact chart version; any other text is a range."""
+_GENERAL_WORDS = frozenset({"generic", "universal", "template", "library", "monochart", "microservice"})
+"""Words in the names of charts that install anything."""
 NO_VERSION = NotKnown(Missing(mark("no image, label or chart names its version"), "not-reported"))
 
 
@@ -190,20 +199,27 @@ def _find_declared_version(
     return "" if COMMIT.fullmatch(tag) else tag
 
 
-def find_own_chart(name: str, charts: Sequence[Chart], software: Software | None) -> Chart | None:
-    """Return the chart whose version is an application's: not that of its database, or one that installs anything."""
+def find_own_chart(
+    name: str, charts: Sequence[Chart], software: Software | None, images: Sequence[str] = ()
+) -> Chart | None:
+    """Return the chart whose version is an application's: not its database's, its routes' or a general one."""
     own = [chart for chart in charts if our_software().is_chart_of(chart.name, software)]
     own = own or [chart for chart in charts if is_same_name(chart.name, name)]
-    if not own and len(charts) == 1 and not _is_other_program(charts[0], name, software):
+    if not own and len(charts) == 1 and not _is_other_program(charts[0], name, software, images):
         own = list(charts)
     own = [chart for chart in own if "crd" not in chart.name] or own
     return own[0] if len({chart.version for chart in own}) == 1 else None
 
 
-def _is_other_program(chart: Chart, name: str, software: Software | None) -> bool:
+def _is_other_program(chart: Chart, name: str, software: Software | None, images: Sequence[str]) -> bool:
     product = software.id if software else ""
-    if chart.name in GENERAL_CHARTS:
+    if chart.name in GENERAL_CHARTS or is_collection(chart.name):
         return not product.endswith(f"-{chart.name}")  # Istio's is called `base`
     if not (chart.repository or is_similar_name(chart.name, name)):
         return True  # the owner's chart for many programs
+    if is_accessory(chart.name, name, product) or _GENERAL_WORDS.intersection(chart.name.split("-")):
+        return True
+    programs = filter(None, (name, product, *(parse_image(image).name for image in images)))
+    if images and not any(is_similar_name(chart.name, program) for program in programs):
+        return True  # nothing says that it installs these images
     return is_companion(chart.name, name, product) or (software is not None and find_known(chart.name) is not None)

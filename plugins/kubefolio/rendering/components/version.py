@@ -16,5 +16,5 @@ def label_version(application: Application) -> str:
     """Return an application's version, else that of its own chart, as in `chart 88.5.3`."""
     if application.version:
         return application.version
-    chart = find_own_chart(application.name, application.charts, application.software)
+    chart = find_own_chart(application.name, application.charts, application.software, application.images)
     return tr("chart {version}", version=chart.version) if chart and _NUMBERED.fullmatch(chart.version) else ""

@@ -9,6 +9,7 @@ from kubefolio.facts.image import is_image_of, parse_image, repository_path
 from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
     RUNTIMES,
+    is_accessory,
     is_companion,
     is_product,
     is_same_name,
@@ -69,7 +70,7 @@ def find_main_images(name: str, build: Build) -> MainImages:
     if containers or build.unrendered:
         operated = [container for container in operated if _is_own_image(container.image, list_runs(name))]
     containers += operated
-    if own_charts or not all(is_companion(chart.name, name) for chart in build.unrendered):
+    if own_charts or not all(_is_helper(chart, name) for chart in build.unrendered):
         containers = [container for container in containers if _is_named_exactly(container, names)]
     elif not any(_is_similar_image(container.image, names) for container in containers):
         jobs = _list_containers(build.objects, SHORT_LIVED)  # a job often runs a general tool
@@ -137,6 +138,11 @@ def _name_own_charts(name: str, build: Build) -> set[str]:
     return same or similar | (charts & GENERAL_CHARTS)
 
 
+def _is_helper(chart: UnrenderedChart, name: str) -> bool:
+    """Return whether a chart runs beside the application, or runs nothing. Known software may be called like that."""
+    return is_companion(chart.name, name) or (is_accessory(chart.name, name) and not find_known(chart.name))
+
+
 def _list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[_Container]:
     containers = []
     for obj in objects:
@@ -196,13 +202,20 @@ def _list_containers_in_values(chart: UnrenderedChart, names: Sequence[str]) -> 
 
 
 def _list_namesakes(chart: UnrenderedChart, names: Sequence[str]) -> list[_Container]:
-    """Return the images under any key that are called like it: `shop/api` for `shop-api`, given to a library chart."""
+    """Return the images under any key that are its software's, or called like it: `shop/api` for `shop-api`."""
     namesakes = []
     for image in chart.images:
         *_, project, name = f"/{image.name}".split("/")
-        if image.path[1:] in ((), ("image",)) and (_is_among(name, names) or _is_among(project + name, names)):
+        is_named = image.path[1:] in ((), ("image",)) and (_is_among(name, names) or _is_among(project + name, names))
+        is_in_own_section = [key for key in image.path if key not in MAIN_SECTIONS] == [name]
+        if is_named or (is_in_own_section and is_image_of(image.name, *_list_upstream_images(names[0]))):
             namesakes.append(_Container(image.reference))
     return namesakes
+
+
+def _list_upstream_images(name: str) -> tuple[str, ...]:
+    software = find_known(name)
+    return software.images if software else ()
 
 
 def _narrow(containers: list[_Container], names: Sequence[str]) -> list[_Container]:
@@ -210,7 +223,7 @@ def _narrow(containers: list[_Container], names: Sequence[str]) -> list[_Contain
     for name in names:
         if same := [container for container in containers if is_same_name(parse_image(container.image).name, name)]:
             return _prefer_main_place(same, names)
-    upstream = software.images if (software := find_known(names[0])) else ()
+    upstream = _list_upstream_images(names[0])
     if listed := [container for container in containers if is_image_of(container.image, *upstream)]:
         return _prefer_main_place(listed, names)
     own = [container for container in containers if not is_companion(parse_image(container.image).name, *names)]
