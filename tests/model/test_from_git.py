@@ -476,3 +476,80 @@ def test_a_claim_that_both_a_manifest_and_values_describe_counts_once(tmp_path):
         (tmp_path / f"{name}.yaml").write_text(json.dumps(body))
     (declared,) = read(GitopsSettings(url=str(tmp_path)), None).declared
     assert [claim.requested_bytes for claim in declared.claims] == [3 * 2**30]
+
+
+@pytest.mark.parametrize(
+    ("chart", "image", "version"),
+    [
+        ("k8s-http-routes", "", ""),
+        ("shop-secrets", "", ""),
+        ("k8s-http-routes", "acme/till:2.4", "2.4"),
+        ("app", "", ""),
+        ("universal-chart", "", ""),
+        ("storefront", "", "chart 1.0.0"),
+        ("doorway", "acme/shop:160e609", ""),
+        ("storefront", "acme/storefront:160e609", "chart 1.0.0"),
+    ],
+)
+def test_a_lone_chart_gives_the_version_only_if_it_installs_the_program(tmp_path, chart, image, version):
+    unit = yaml.safe_load(application("shop", of_chart(chart)))
+    unit["spec"]["sources"] = [unit["spec"].pop("source"), yaml.safe_load(f"{{{in_folder('shop')}}}")]
+    manifests = program("web/shop", image) if image else [thing("v1", "ConfigMap", "web/shop")]
+    facts = read_files(tmp_path, {"argo/shop.yaml": yaml.safe_dump(unit), "shop/a.yaml": yaml.safe_dump_all(manifests)})
+    assert [label_version(one) for one in applications(facts)] == [version]
+
+
+def test_a_chart_is_read_with_the_arguments_that_a_plugin_gives_to_helm(declare, tmp_path):
+    needed = [{"name": "gatus", "version": "1.2.0", "repository": "https://charts.example.org"}]
+    files = {
+        "status/Chart.yaml": f"name: status\ndependencies: {needed}",
+        "status/kustomization.yaml": "resources: [rendered.yaml]",
+        "status/north.yaml": "gatus: {ingress: {enabled: true, hosts: [status.example.org]}}",
+    }
+    write(tmp_path, files)
+    variable = "{name: helm_args, value: '-f north.yaml --set gatus.persistence.size=2Gi'}"
+    (status,) = listed = declare(status=in_folder("status", f", plugin: {{env: [{variable}]}}"))
+    assert name_with_version(listed) == [("gatus", "chart 1.2.0")]
+    assert [route.hosts for route in status.routes] == [("status.example.org",)]
+    assert [claim.requested_bytes for claim in status.claims] == [2 * 2**30]
+
+
+@pytest.mark.parametrize("cluster", ["core", "north-sea"])
+def test_the_name_of_a_cluster_does_not_hide_the_software(tmp_path, cluster):
+    names = ["gatus", "headlamp", "kube-prometheus-stack", "loki"]
+    files = {"all/a.yaml": yaml.safe_dump(thing("v1", "ConfigMap", "web/settings"))}
+    for prefix in (cluster, "load-trial"):
+        for name in names:
+            unit = application(f"{prefix}-{name}", in_folder("all"))
+            files[f"argo/{prefix}-{name}.yaml"] = unit.replace(
+                'server: "https://kubernetes.default.svc"', f"name: {cluster}"
+            )
+    known = {one.name: one.software.id for one in applications(read_files(tmp_path, files)) if one.software}
+    assert known == {f"{cluster}-{name}": name for name in names}
+
+
+def test_an_argo_cd_that_declares_itself_is_listed(tmp_path):
+    base = "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.1/manifests/install.yaml"
+    files = {
+        "argocd/kustomization.yaml": f"resources: [self.yaml, '{base}']",
+        "argocd/self.yaml": application("argocd", in_folder("argocd")),
+    }
+    assert name_with_version(applications(read_files(tmp_path, files))) == [("argo-cd", "v3.5.1")]
+
+
+@pytest.mark.parametrize(("section", "version"), [("runner", "2.0.1"), ("cleanup", "chart 1.0.0")])
+def test_the_image_of_its_software_may_have_a_section_of_its_own(declare, section, version):
+    values = f"statefulset: {{{section}: {{repository: gitea/runner, tag: 2.0.1}}}}"
+    source = of_chart("actions", more=f", helm: {{valuesObject: {{{values}}}}}")
+    assert name_with_version(declare(**{"gitea-actions": source})) == [("gitea-runner", version)]
+
+
+def test_gitopssets_are_reported_as_unread_and_what_is_deferred_is_not_deployed(tmp_path):
+    files = {
+        "argo/sets.yaml": application("sets", in_folder("sets")),
+        "sets/a.yaml": yaml.safe_dump(thing("templates.weave.works/v1alpha1", "GitOpsSet", "web/stacks")),
+        "deferred/wiki.yaml": application("wiki", of_chart("wiki")),
+    }
+    result = read(GitopsSettings(url=str(write(tmp_path, files))), None)
+    assert [one.name for one in result.declared if one.is_application] == ["sets"]
+    assert [unread.tool for unread in result.repository.unread] == ["GitOpsSets"]

@@ -14,14 +14,13 @@ from kubefolio.model.unlisted import name_unlisted
 from kubefolio.model.version import list_charts, list_telling_images
 
 SHARED_BY = 4
-"""If so many names have the same first word, it's the owner's prefix."""
+"""If so many names have the same first words, those are the owner's prefix."""
 
 
 def recognise_software(drafts: Sequence[Draft], facts: FactSet) -> list[Software | None]:
     """Return the software of each draft."""
     catalogue = software_catalogue(facts)
-    prefixes = Counter(_name_prefix(draft.name) for draft in drafts)
-    shared = {prefix for prefix, count in prefixes.items() if count >= SHARED_BY}
+    shared = _find_shared_prefixes(drafts)
     found = [_find_listed(draft, facts, shared) for draft in drafts]
     for position in _list_namesakes(drafts, found, catalogue):
         found[position] = catalogue.find("", _list_packages(drafts[position]), list_telling_images(drafts[position]))
@@ -58,14 +57,17 @@ def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Sof
     has_evidence = images or list_charts(draft) or catalogue.is_stated(draft.name)
     if not has_evidence and _is_in_owners_other_repository(draft, facts):
         return None  # it may as well hold the settings for software that runs elsewhere
-    prefix = _name_prefix(draft.name) if _name_prefix(draft.name) in shared_prefixes else ""
+    prefix = next((f"{words}-" for words in list_prefixes(draft.name)[1:] if words in shared_prefixes), "")
     return catalogue.find(draft.name, _list_packages(draft), images, prefix, is_ordered=bool(draft.workloads))
 
 
-def _name_prefix(name: str) -> str:
-    """Return a name's first word, or all those that only name a group, as in `my-apps-`."""
-    groups = filter(is_collection, list_prefixes(name)[1:])
-    return next(groups, name.partition("-")[0]) + "-"
+def _find_shared_prefixes(drafts: Sequence[Draft]) -> set[str]:
+    """Return what many names begin with: a word, a group such as `my-apps`, or a cluster such as `north-sea`."""
+    counts = Counter(prefix for draft in drafts for prefix in list_prefixes(draft.name)[1:])
+    clusters = {draft.declared.application.destination for draft in drafts if draft.declared}
+    clusters.update(draft.gitops.destination_cluster for draft in drafts if draft.gitops)
+    shared = (prefix for prefix, count in counts.items() if count >= SHARED_BY)
+    return {prefix for prefix in shared if "-" not in prefix or is_collection(prefix) or prefix in clusters}
 
 
 def _is_in_owners_other_repository(draft: Draft, facts: FactSet) -> bool:

@@ -32,6 +32,9 @@ from kubefolio.sources.gitops.values import Values, parse_parameter
 OVERRIDES = ("kustomize", "helm", "directory", "plugin")
 IMAGE_UPDATER = "argocd-image-updater.argoproj.io"
 _FOR_SECRETS = re.compile(r"(?:AVP|SECRETS?|SOPS|VAULT)_")
+_HELM_ARGUMENTS = re.compile(r"helm_(\w+_)?(args|arguments)", re.IGNORECASE)
+_VALUES_ARGUMENT = re.compile(r"(?<!\S)(?:-f|--values)[\s=]+[\"']?([^\s\"']+)")
+_SET_ARGUMENT = re.compile(r"(?<!\S)--set(-string)?[\s=]+[\"']?([^\s=]+)=[\"']?([^\s\"',]*)[\"']?(?!\S)")
 HELM_SECRETS = re.compile(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
 """How the helm-secrets plugin names an encrypted file, whose keys can still be read."""
 BUILD_VARIABLE = re.compile(r"\$(?:(ARGOCD_\w+)|\{(ARGOCD_\w+)\})")
@@ -61,6 +64,17 @@ def _may_change_images(plugin: Body) -> bool:
     """Return whether a plugin is told more than where it finds secrets."""
     settings = [*mappings(plugin.get("env")), *mappings(plugin.get("parameters"))]
     return not all(_FOR_SECRETS.match(string(setting.get("name"))) for setting in settings)
+
+
+def _read_helm_arguments(plugin: Body) -> Body:
+    """Return what a plugin passes to Helm as a source's `helm`; empty if it's given no such arguments."""
+    variables = {string(item.get("name")): string(item.get("value")) for item in mappings(plugin.get("env"))}
+    line = " ".join(value for name, value in variables.items() if _HELM_ARGUMENTS.fullmatch(name))
+    parameters = [
+        {"name": name, "value": value, "forceString": bool(as_text)}
+        for as_text, name, value in _SET_ARGUMENT.findall(line)
+    ]
+    return {"valueFiles": _VALUES_ARGUMENT.findall(line), "parameters": parameters} if line else {}
 
 
 class ArgoCD:
@@ -138,6 +152,8 @@ class ArgoCD:
             self.repo.problem(obj.file, obj.line, "not-found", message)
             return Build(unknown=[NO_PATH])
         source = self.overridden(obj, folder, source)
+        if folder in self.repo.charts and (helm := _read_helm_arguments(mapping(source.get("plugin")))):
+            source = source | {"helm": helm}
         kind = self.kind_of(folder, source)
         build = Build()
         if kind == "kustomize":

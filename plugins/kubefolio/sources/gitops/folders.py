@@ -11,7 +11,7 @@ RETIRED = re.compile(
     r"|^(archived?|disabled|deprecated|retired|obsolete|unused)[-_.]"
     r"|^_?(examples?|samples?|skeletons?|testdata|fixtures|tests|docs|node_modules|vendor)$"
     r"|^\.(?!(k8s|kubernetes|deploy|helm|argocd|flux)$)"
-    r"|^_*(decommissioned|inactive|trash)$",
+    r"|^_*(decommissioned|deferred|inactive|parked|trash)$",
     re.IGNORECASE,
 )
 HOMES = frozenset({"clusters", "environments", "envs", "env", "overlays", "stages"})

@@ -140,6 +140,9 @@ def _installs_software(node: Node, application: DeclaredApplication) -> bool:
     """Return whether an app-of-apps is an application too, like an Argo CD that manages itself."""
     if any(chart.repository and chart.name not in _CARRIERS for chart in application.charts):
         return True
+    bases = [base.name for base in node.build.unrendered if not base.release]
+    if "argo-cd" in bases and "argo" in application.name:
+        return True
     declares_its_parent = any(f"{child.kind}/{child.name}" == node.parent for child in node.children)
     has_namesake = any(child.name == application.name for child in node.children)
     return (declares_its_parent or is_remote(application)) and is_product(application.name, ()) and not has_namesake

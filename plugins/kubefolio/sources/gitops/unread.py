@@ -75,6 +75,8 @@ _CONTROLLERS = {
     ("helm.crossplane.io", "Release"): "Crossplane",
     ("config.projectsveltos.io", "ClusterProfile"): "Sveltos",
     ("core.oam.dev", "Application"): "KubeVela",
+    ("templates.weave.works", "GitOpsSet"): "GitOpsSets",
+    ("sets.gitops.pro", "GitOpsSet"): "GitOpsSets",
     ("serving.knative.dev", "Service"): "Knative",
 }
 
