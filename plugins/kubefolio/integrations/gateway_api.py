@@ -57,7 +57,17 @@ class _RuleWire(Wire):
     backend_refs: list[TargetWire] | None = None
 
 
+class _HeaderWire(Wire):
+    name: str = ""
+    value: str = ""
+
+
+class _MatchWire(Wire):
+    headers: list[_HeaderWire] | None = None
+
+
 class _HttpRuleWire(_RuleWire):
+    matches: list[_MatchWire] | None = None
     filters: list[_FilterWire] | None = None
 
 
@@ -125,16 +135,25 @@ def _lacks_grant(status: _ParentStatusWire) -> bool:
 def _read_rules(
     namespace: str | None, hosts: list[str], rules: list[_HttpRuleWire] | None, statuses: list[_ParentStatusWire] | None
 ) -> tuple[RouteRule, ...]:
-    """Return the rules of a route, joined unless Traefik's middlewares make them differ."""
+    """Return the rules of a route, joined unless their hosts or Traefik's middlewares make them differ."""
     permitted = _read_backends(namespace, rules, statuses)
-    by_middlewares = defaultdict[tuple[Text, ...], list[TargetWire]](list)
+    joined = defaultdict[tuple[tuple[Text, ...], tuple[Text, ...]], list[TargetWire]](list)
     for rule in rules or ():
-        by_middlewares[_name_middlewares(namespace, rule)] += rule.backend_refs or ()
+        joined[_list_matched_hosts(hosts, rule), _name_middlewares(namespace, rule)] += rule.backend_refs or ()
     read = []
-    for middlewares, references in by_middlewares.items():
+    for (matched, middlewares), references in joined.items():
         own = tuple(backend for backend in backends(namespace, [*references]) if backend in permitted)
-        read.append(RouteRule(tuple(map(Text, hosts)), own, middlewares, targets=read_targets(namespace, references)))
+        read.append(RouteRule(matched, own, middlewares, targets=read_targets(namespace, references)))
     return tuple(read)
+
+
+def _list_matched_hosts(hosts: list[str], rule: _HttpRuleWire) -> tuple[Text, ...]:
+    """Return the hosts of a route, or those of them that a rule asks for in the header `host`."""
+    asked: set[str] = set()
+    for match in rule.matches or [_MatchWire()]:
+        named = {header.value for header in match.headers or () if header.name.lower() == "host"}
+        asked.update(named.intersection(hosts) or hosts)
+    return tuple(Text(host) for host in hosts if host in asked)
 
 
 def _name_middlewares(namespace: str | None, rule: _HttpRuleWire) -> tuple[Text, ...]:

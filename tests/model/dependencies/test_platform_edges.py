@@ -342,3 +342,19 @@ def test_tailscale_takes_the_host_from_the_certificate(tmp_path, source, class_n
     assert [host for way in shop.ways for host in way.hosts] == hosts
     assert [file.path for file in render(public(facts), SITE) if "diary" in file.content] == []
     assert suggest_address(facts) == ""
+
+
+@pytest.mark.parametrize(("chart", "used"), [("tailscale-operator", {"vpn"}), ("tailscale-subnet-router", set())])
+@pytest.mark.parametrize(
+    "service", [{"loadBalancerClass": "tailscale"}, {"annotations": {"tailscale.com/expose": "true"}}]
+)
+def test_a_service_on_a_tailnet_uses_the_operator(tmp_path, service, chart, used):
+    facts = read_repository(tmp_path, routed(service=service), release("net/vpn", chart))
+    assert {name for _, name, _ in edges(facts)} == used
+
+
+@pytest.mark.parametrize(("host", "used"), [(HOST, {("wiki", "login", "sign-in")}), ("other.example.com", set())])
+def test_a_path_to_an_outpost_tells_that_its_host_uses_authentik(tmp_path, host, used):
+    callback = {"hostnames": [host], "rules": [{"backendRefs": [{"name": "ak-outpost-proxy", "port": 9000}]}]}
+    login = release("sso/login", "authentik", route=callback)
+    assert edges(read_repository(tmp_path, routed(route={"hostnames": [HOST]}), login)) == used

@@ -8,8 +8,9 @@ import pytest
 
 from kubefolio.facts.base import Missing
 from kubefolio.sources.gitops import network, volumes
+from kubefolio.sources.gitops.main_images import find_main_images
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.repository import Body, Obj
+from kubefolio.sources.gitops.repository import Body, Build, Obj
 
 SHOP = Place("shop", "web")
 GIBIBYTE = 1024**3
@@ -35,6 +36,9 @@ IN_VALUES = {"route": {"app": {"hostnames": ["shop.example"], "parentRefs": [{"n
         ([TRAEFIK], {}, "web"),
         ([], BY_HELM, "nginx"),
         ([], IN_VALUES, "b/a"),
+        ([], {"routes": [{"hostnames": ["shop.example"], "gateway": {"name": "a", "namespace": "b"}}]}, "b/a"),
+        ([], {"ports": [{"port": 80, **BY_HELM}]}, "nginx"),
+        ([], {"extraIngresses": [{"className": "nginx", "hosts": ["shop.example"]}]}, "nginx"),
         ([], {"route": {"dashboard": {"host": {"name": "shop.example"}, "parentRefs": [{"name": "lan"}]}}}, "web/lan"),
         ([], {"ingressRoute": {"enabled": True, "entryPoints": ["web"], "routes": [{"host": "shop.example"}]}}, "web"),
         ([], {"ingress": {"enabled": True, "className": "nginx", "tls": [{"hosts": ["shop.example"]}]}}, "nginx"),
@@ -52,8 +56,11 @@ def test_routes_come_from_manifests_and_values(objects: list[Obj], values: Body,
     [
         {"ingress": {"enabled": False, "hosts": ["shop.example"]}},
         {"networkPolicy": {"ingress": [{"from": [{"podSelector": {}}]}]}},
+        {"routes": [{"enabled": False, "hostnames": ["shop.example"]}]},
+        {"hostAliases": [{"ip": "192.0.2.1", "hostnames": ["nas.example"]}]},
+        {"ingress": [{"hostname": "shop.example", "service": "http://shop"}]},
     ],
-    ids=["switched off", "rules of a network policy"],
+    ids=["switched off", "rules of a network policy", "switched off in a list", "a pod's aliases", "a tunnel"],
 )
 def test_values_without_a_route(values: Body) -> None:
     assert network.routes([], [values], SHOP) == ()
@@ -107,3 +114,29 @@ def test_a_standalone_database_has_no_volume_for_replicas(architecture: str, cou
     part = {"persistence": {"enabled": True, "size": "8Gi"}}
     values = {"architecture": architecture, "primary": part, "readReplicas": part}
     assert len(volumes.claims([], [values], SHOP)) == count
+
+
+def test_a_rule_that_asks_for_a_host_leads_only_that_one_to_its_service() -> None:
+    def rule(service: str, *matches: Body) -> Body:
+        return {"backendRefs": [{"name": service}], "matches": list(matches)}
+
+    only_a = {"headers": [{"name": "Host", "value": "a.example"}]}
+    rules = [rule("one", only_a), rule("also-by-path", only_a, {"path": {"value": "/b"}}), rule("any")]
+    both = ("a.example", "b.example")
+    (route,) = network.routes([manifest("HTTPRoute", hostnames=list(both), rules=rules)], [], SHOP)
+    served = {service: hosts for (_, service), hosts in route.list_served()}
+    assert served == {"one": ("a.example",), "also-by-path": both, "any": both}
+
+
+@pytest.mark.parametrize(
+    ("kind", "more", "runs"),
+    [("Sandbox", {}, True), ("SandboxTemplate", {}, False), ("Search", {"version": "9.1.0"}, False)],
+)
+def test_any_custom_resource_may_have_pods_and_claims(kind: str, more: Body, *, runs: bool) -> None:
+    claim = {"metadata": {"name": "home"}, "spec": {"resources": {"requests": {"storage": "2Gi"}}}}
+    pod = {"spec": {"containers": [{"image": "example/desk:1.1.0"}]}}
+    obj = manifest(kind, podTemplate=pod, volumeClaimTemplates=[claim], **more)
+    obj = obj.with_body(obj.body | {"apiVersion": "example.com/v1"})
+    claims = [(each.name, each.requested_bytes) for each in volumes.claims([obj], [], SHOP)]
+    assert claims == ([("home-shop", 2 * GIBIBYTE)] if runs else [])
+    assert find_main_images("shop", Build([obj])).images == (("example/desk:1.1.0",) if runs else ())

@@ -177,6 +177,11 @@ class Classes:
         """Return the applications that install the software with this ID."""
         return self._runners[software]
 
+    def list_tailscale_operators(self) -> Collection[Connection]:
+        """Return the applications that install Tailscale's operator, and not only a router."""
+        named = {runner for runner in self._runners["tailscale"] if "operator" in runner.name}
+        return self._drivers["tailscale-operator"] or named
+
     def index_storage(self) -> Mapping[Connection, list[str]]:
         """Return the storage classes of each driver. The default class has an empty name."""
         by_driver = defaultdict[Connection, list[str]](list)

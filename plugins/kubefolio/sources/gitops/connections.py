@@ -67,6 +67,8 @@ class _Directory:
         self._classes = Classes()
         self._routes = defaultdict[Connection, list[Route]](list)
         self._backends = defaultdict[Connection, set[Backend]](set)
+        self._outposts: dict[str, Mention] = {}
+        """By each host of which a path leads to one."""
         self._middlewares: dict[str, Mention] = {}
         self._chains: dict[str, Middleware] = {}
         self._policies = SecurityPolicies()
@@ -95,6 +97,8 @@ class _Directory:
         """Note each route for the applications that it leads to, else for the one that declares it."""
         for route in declarer.routes:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
+                if service[1].startswith(_OUTPOST):
+                    self._outposts |= dict.fromkeys(hosts, Mention("guard", *service))
                 servers = self._find_servers(service, declarer)
                 for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))
@@ -155,10 +159,15 @@ class _Directory:
         for route in self._routes[_as_target(application)]:
             for candidates in self._classes.list_entrances(route):
                 yield from _choose(self._keep_nearest(candidates, application), "gateway", application)
+            hosts = [host for _, served in route.list_served() for host in served] or route.hosts
+            mentions += [self._outposts[host] for host in hosts if host in self._outposts]
             guards = list(self._policies.list_inherited(route))
             for rule in route.rules:
                 guards += follow_chains(rule.middlewares, self._chains)
             mentions += [self._middlewares[name] for name in guards if name in self._middlewares]
+        if any(service.on_tailnet for service in (application.network or DeclaredNetwork()).services):
+            operators = self._classes.list_tailscale_operators()
+            yield from _choose(self._keep_nearest(operators, application), "gateway", application)
         for mention in mentions:
             yield from _choose(self._find(mention, application), mention.rule, application)
 

@@ -10,7 +10,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import is_product, is_same_name
 from kubefolio.sources.gitops.budget import spend, spend_on_values
 from kubefolio.sources.gitops.documents import Plain
-from kubefolio.sources.gitops.operated import name_operated_image
+from kubefolio.sources.gitops.operated import name_operated_image, read_own_pod
 from kubefolio.sources.gitops.repository import (
     Body,
     Build,
@@ -67,6 +67,7 @@ def read_image(value: Plain) -> str:
 def pod_specs(obj: Obj) -> Iterator[Body]:
     """Yield the specification of a workload's pods."""
     if obj.kind not in POD_PARENTS:
+        yield from filter(None, [read_own_pod(obj)])
         return
     for path in ("spec", "template.spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"):
         spec = mapping(dotted(obj.body, path))

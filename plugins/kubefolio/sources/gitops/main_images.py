@@ -21,7 +21,7 @@ from kubefolio.facts.kinship import (
 from kubefolio.facts.repository import DeclaredSource
 from kubefolio.facts.software import find_known
 from kubefolio.sources.gitops.images import describe_remote_base, pod_specs, read_image
-from kubefolio.sources.gitops.operated import find_operator, name_operated_image
+from kubefolio.sources.gitops.operated import find_operator, name_operated_image, read_own_pod
 from kubefolio.sources.gitops.repository import (
     OTHER_REPOSITORY,
     Build,
@@ -67,6 +67,8 @@ def find_main_images(name: str, build: Build) -> MainImages:
     operated = [
         _Container(read_image(name_operated_image(obj)), obj.name) for obj in build.objects if find_operator(obj)
     ]
+    custom_kinds = frozenset(obj.kind for obj in build.objects if read_own_pod(obj)) - LONG_RUNNING
+    operated += _list_containers(build.objects, custom_kinds)
     if containers or build.unrendered:
         operated = [container for container in operated if _is_own_image(container.image, list_runs(name))]
     containers += operated

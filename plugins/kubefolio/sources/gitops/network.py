@@ -33,6 +33,7 @@ KINDS = frozenset(kind.name for kind in integrations.KINDS if kind.fact is Route
 _BY_FIELD = {kind.field: kind for kind in integrations.KINDS}
 _INGRESS_KEY = re.compile(r"ingress(es)?|[a-z]+Ingress")
 _ROUTE_KEY = re.compile(r"httproute|gatewayapi", re.IGNORECASE)
+_ROUTE_LIST_KEY = re.compile(r"(extra|additional)?(http)?routes?", re.IGNORECASE)
 _OWN_HOSTS = ("hostname", "host", "global.domain", "nextcloud.host")
 
 
@@ -102,6 +103,8 @@ def _routes_in_values(values: Body, own_host: str, place: Place) -> Iterator[Rou
         yield _ingress(values, [host], place)
     app_host = "".join(list_url_hosts(string(values.get("appUrl")))[:1])
     for key, section in values.items():
+        for entry in mappings(section):
+            yield from _routes_in_values(_as_section(key, entry), "", place)
         if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
             continue
         is_route = _ROUTE_KEY.fullmatch(key) or "parentRefs" in section
@@ -118,6 +121,17 @@ def _routes_in_values(values: Body, own_host: str, place: Place) -> Iterator[Rou
             yield parse_declared(_BY_FIELD["ingress_routes"], {"name": f"{place.name}-{key}"}, spec, place)
         else:
             yield from _routes_in_values(section, own_host if key == "server" else "", place)
+
+
+def _as_section(list_key: str, entry: Body) -> Body:
+    """Return an entry of a list as a chart with only one of them would have it."""
+    if list_key.lower().endswith("ingresses"):  # a list called `ingress` has a tunnel's or a network policy's rules
+        return {"ingress": entry}
+    if not (_ROUTE_LIST_KEY.fullmatch(list_key) or "parentRefs" in entry):
+        return {"entry": entry | {"hostnames": None}}  # as of `hostAliases`
+    gateway = mapping(entry.get("gateway"))
+    parents: Body = {"parentRefs": [gateway]} if gateway.get("name") else {}
+    return {"route": parents | entry}
 
 
 def _list_traefik_rules(key: str, section: Body) -> list[Body]:

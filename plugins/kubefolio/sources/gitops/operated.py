@@ -7,7 +7,9 @@ from kubefolio.facts.grouping.operated import OPERATED, Operated
 from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart, dotted, mapping, mappings, string
 
 _IMAGE_PATHS = ("imageName", "image", "dockerImage", "kubernetesConfig.image", "image.repository")
-_PROGRAM_PATHS = ("image", "env", "template.spec.containers", "workflowSpec")
+_PROGRAM_PATHS = ("image", "env", "template.spec.containers", "podTemplate.spec.containers", "workflowSpec")
+_NOT_LASTING = ("Template", "Job", "Run")
+"""How the kinds end whose pods run once, or only if something else asks for them."""
 _POSTGRES_INSTANCES = 3
 """The default of CloudNativePG's chart."""
 
@@ -22,6 +24,16 @@ def describes_program(obj: Obj) -> bool:
     if obj.is_delivery or "." not in obj.group:
         return False
     return bool(find_operator(obj)) or any(dotted(obj.spec, path) for path in _PROGRAM_PATHS)
+
+
+def read_own_pod(obj: Obj) -> Body:
+    """Return the specification of the lasting pods of any custom resource, unless it only adjusts an operator's."""
+    if "." not in obj.group or obj.kind.endswith(_NOT_LASTING) or obj.spec.keys() & {"image", "version"}:
+        return {}
+    pod = mapping(dotted(obj.spec, "podTemplate.spec") or dotted(obj.spec, "template.spec"))
+    images = [container.get("image") for container in mappings(pod.get("containers"))]
+    is_lasting = pod.get("restartPolicy") in (None, "Always")
+    return pod if images and all(images) and is_lasting and not find_operator(obj) else {}
 
 
 def name_operated_image(obj: Obj) -> str:

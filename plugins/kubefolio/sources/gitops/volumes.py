@@ -10,7 +10,7 @@ from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import KINDS
 from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.network import Place, parse_declared
-from kubefolio.sources.gitops.operated import find_operator
+from kubefolio.sources.gitops.operated import find_operator, read_own_pod
 from kubefolio.sources.gitops.repository import Body, Obj, UnrenderedChart, dotted, mapping, mappings, nested, string
 
 _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
@@ -102,7 +102,7 @@ def claims(
 
 def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> set[str]:
     """Return the names of the claims that workloads, releases and charts mount."""
-    settings = [obj.spec for obj in objects if obj.kind in (*WORKLOADS, *RELEASE_KINDS)]
+    settings = [obj.spec for obj in objects if obj.kind in (*WORKLOADS, *RELEASE_KINDS) or read_own_pod(obj)]
     settings += [chart.values for chart in charts]
     sections = (section for section in nested(settings) if section.get("enabled") is not False)
     return {string(section.get("claimName") or section.get("existingClaim")) for section in sections} - {""}
@@ -154,11 +154,13 @@ def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) ->
 def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
     if obj.kind == "PersistentVolumeClaim":
         yield obj.name, obj.spec
-    elif obj.kind == "StatefulSet":
+    elif obj.kind == "StatefulSet" or ("volumeClaimTemplates" in obj.spec and read_own_pod(obj)):
+        count = _count(obj.spec.get("replicas"))
+        suffixes = [f"-{number}" for number in range(count)] if obj.kind == "StatefulSet" or count > 1 else [""]
         for template in mappings(obj.spec.get("volumeClaimTemplates")):
             prefix = string(dotted(template, "metadata.name"))
-            for number in range(_count(obj.spec.get("replicas"))):
-                yield f"{prefix}-{obj.name}-{number}", mapping(template.get("spec"))
+            for suffix in suffixes:
+                yield f"{prefix}-{obj.name}{suffix}", mapping(template.get("spec"))
     elif operated := find_operator(obj):
         yield from _list_of_operator(obj, operated.replicas)
     elif obj.kind in _OTHER_OWNERS:
