@@ -358,3 +358,18 @@ def test_a_path_to_an_outpost_tells_that_its_host_uses_authentik(tmp_path, host,
     callback = {"hostnames": [host], "rules": [{"backendRefs": [{"name": "ak-outpost-proxy", "port": 9000}]}]}
     login = release("sso/login", "authentik", route=callback)
     assert edges(read_repository(tmp_path, routed(route={"hostnames": [HOST]}), login)) == used
+
+
+@pytest.mark.parametrize(("server", "used"), [({}, {"data"}), ({"url": "https://elsewhere.example.com"}, set())])
+@pytest.mark.parametrize("copied", ["data-app", "tenant"])
+def test_a_secret_copied_from_another_namespace_leads_to_its_database(tmp_path, copied, server, used):
+    version = "external-secrets.io/v1"
+    provider = {"kubernetes": {"remoteNamespace": "db", "server": server}}
+    database = [
+        manifest("postgresql.cnpg.io/v1", "Cluster", "db/data", spec={"instances": 1}),
+        manifest(version, "ClusterSecretStore", "copier", spec={"provider": provider}),
+        manifest(version, "ExternalSecret", "db/tenant", spec={"target": {"template": {"data": {"host": "data-rw"}}}}),
+    ]
+    spec = {"secretStoreRef": {"kind": "ClusterSecretStore", "name": "copier"}}
+    copy = manifest(version, "ExternalSecret", "shop/wiki", spec=spec | {"dataFrom": [{"extract": {"key": copied}}]})
+    assert {name for _, name, _ in edges(read_repository(tmp_path, [*routed(), copy], database))} == used

@@ -98,7 +98,7 @@ class _Directory:
         for route in declarer.routes:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
                 if service[1].startswith(_OUTPOST):
-                    self._outposts |= dict.fromkeys(hosts, Mention("guard", *service))
+                    self._outposts |= dict.fromkeys(hosts, Mention("guard", "", _OUTPOST))
                 servers = self._find_servers(service, declarer)
                 for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))

@@ -35,6 +35,7 @@ from kubefolio.sources.gitops.main_images import (
 from kubefolio.sources.gitops.mentions import (
     ConfigMapUse,
     list_config_map_uses,
+    list_copied,
     list_mentions,
     list_offers,
     list_referenced,
@@ -59,6 +60,7 @@ MAX_NODES = 20_000
 SOURCE_KINDS = frozenset(
     {"GitRepository", "OCIRepository", "HelmRepository", "HelmChart", "Bucket", "ConfigMap", "Secret"}
 )
+_COPIERS = frozenset({"ExternalSecret", "SecretStore", "ClusterSecretStore"})
 
 
 @dataclass(slots=True)
@@ -187,9 +189,11 @@ class Delivery:
             node.parent = parent
             seen[key] = node
             for source in node.build.objects:
-                if source.kind in SOURCE_KINDS and source.group in ("", FLUX_SOURCE):
+                if (source.kind in SOURCE_KINDS and source.group in ("", FLUX_SOURCE)) or source.kind in _COPIERS:
                     namespace = source.namespace or string(mapping(obj.spec.get("destination")).get("namespace"))
-                    self.deployed[source.kind, namespace, source.name] = source
+                    self.deployed[
+                        source.kind, "" if source.kind == "ClusterSecretStore" else namespace, source.name
+                    ] = source
             queue.extend((child, f"{obj.kind}/{obj.name}") for child in node.children)
         return list(seen.values())
 
@@ -233,9 +237,11 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     application, uses = delivery.repo.cache.results.recall(_declare, obj, node.build.without_paths(), specific)
     # The file of an ApplicationSet is all its children's, so no one's own.
     own_file = set() if node.parent.startswith("ApplicationSet/") and obj.line != 1 else {obj.file}
+    home = network.Place(obj.name, application.runs_in or application.namespace)
+    copied = list_copied(node.build, home, delivery.deployed)
     return msgspec.structs.replace(
         application,
-        mentions=(*application.mentions, *list_referenced(uses, delivery.deployed)),
+        mentions=(*application.mentions, *list_referenced(uses, delivery.deployed), *copied),
         team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
         parent=Untrusted(node.parent),
         paths=tuple(map(Untrusted, sorted(node.build.paths | own_file))),

@@ -89,6 +89,25 @@ def list_referenced(uses: Iterable[ConfigMapUse], deployed: Mapping[tuple[str, s
             yield from find_mentions({use.variable: data.get(use.key)} if use.key else data, use.namespace)
 
 
+def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
+    """Yield the names in the Secrets that ExternalSecrets copy from another namespace of the cluster."""
+    for obj in (obj for obj in build.objects if obj.kind == "ExternalSecret"):
+        kind = string(dotted(obj.spec, "secretStoreRef.kind")) or "SecretStore"
+        home = place.of(obj).namespace if kind == "SecretStore" else ""
+        store = deployed.get((kind, home, string(dotted(obj.spec, "secretStoreRef.name"))))
+        provider = mapping(dotted(store.spec, "provider.kubernetes")) if store else {}
+        namespace = string(provider.get("remoteNamespace"))
+        if not namespace or "kubernetes.default" not in string(dotted(provider, "server.url") or "kubernetes.default"):
+            continue
+        for entry in mappings(obj.spec.get("data")):
+            yield from find_mentions(dotted(entry, "remoteRef.key"), namespace, "secret")
+        for entry in mappings(obj.spec.get("dataFrom")):
+            name = string(dotted(entry, "extract.key"))
+            yield from find_mentions(name, namespace, "secret")
+            if original := deployed.get(("ExternalSecret", namespace, name)):
+                yield from find_mentions(_read_settings(original), namespace)
+
+
 def _read_settings(obj: Obj) -> Plain:
     if obj.kind == "ConfigMap" and "grafana_dashboard" not in mapping(obj.metadata.get("labels")):
         files = mapping(obj.body.get("data"))
