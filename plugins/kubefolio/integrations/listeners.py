@@ -202,7 +202,12 @@ def attach_to_listeners(
     names = tuple(listener.name for listener in listeners)
     own_ports = {listener.port for listener in listeners}
     other_ports = find_other_ports((listener.port for listener in offered), own_ports)
-    rules = (structs.replace(rule, hosts=tuple(sorted(served))) for rule in list_rules(route))
+    rules = []
+    for rule in list_rules(route):
+        asks_for_some = rule.hosts and set(rule.hosts) < set(hosts)
+        own = [host for host in served if not asks_for_some or host in rule.hosts]
+        if own:
+            rules.append(structs.replace(rule, hosts=tuple(sorted(own))))
     ports = frozenset(_PORT_NAMES.get(port, str(port)) for port in own_ports)
     return [Attachment(route, rule, entrance, tls, names, other_ports, ports) for rule in rules]
 

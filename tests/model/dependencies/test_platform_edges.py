@@ -373,3 +373,20 @@ def test_a_secret_copied_from_another_namespace_leads_to_its_database(tmp_path, 
     spec = {"secretStoreRef": {"kind": "ClusterSecretStore", "name": "copier"}}
     copy = manifest(version, "ExternalSecret", "shop/wiki", spec=spec | {"dataFrom": [{"extract": {"key": copied}}]})
     assert {name for _, name, _ in edges(read_repository(tmp_path, [*routed(), copy], database))} == used
+
+
+def test_rules_that_ask_for_a_host_give_each_application_only_its_own(tmp_path):
+    version = "gateway.networking.k8s.io/v1"
+    hosts = {name: f"{name}.example.com" for name in ("shop", "wiki")}
+    rules = [
+        {"matches": [{"headers": [{"name": "host", "value": host}]}], "backendRefs": [{"name": name, "port": 80}]}
+        for name, host in hosts.items()
+    ]
+    spec = {"hostnames": list(hosts.values()), "parentRefs": [{"name": "edge"}], "rules": rules}
+    edge = [
+        manifest(version, "Gateway", "web/edge", spec={"listeners": [{"name": "a", "port": 80, "protocol": "HTTP"}]}),
+        manifest(version, "HTTPRoute", "web/both", spec=spec),
+    ]
+    facts = read_repository(tmp_path, edge, application("web/shop"), application("web/wiki"))
+    found = {each.name: {host for way in each.ways for host in way.hosts} for each in applications(facts)}
+    assert found == {name: {host} for name, host in hosts.items()}

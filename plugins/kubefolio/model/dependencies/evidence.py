@@ -9,7 +9,7 @@ from kubefolio.facts.dependencies import STORAGE_DRIVERS, Connection, list_neare
 from kubefolio.facts.exposure import Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.integrations import cloudflare_tunnel
+from kubefolio.integrations import cloudflare_tunnel, tailscale
 from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.edges import Dependency, Kind, Resource, Source, Target, software_id
@@ -52,8 +52,9 @@ class Evidence:
         yield from declared
         yield from self._read_volumes(user)
         yield from self._read_repositories(user)
-        knows_gateway = any(edge.reason == "gateway" for edge in declared)
+        gateways = {software_id(edge.used) for edge in declared if edge.reason == "gateway"}
         for way in user.ways:
+            knows_gateway = gateways if way.entrance == tailscale.CLASS else gateways - {"tailscale"}
             for edge in self._read_way(user, way):
                 if isinstance(edge.used, Application) or not knows_gateway:
                     yield edge
