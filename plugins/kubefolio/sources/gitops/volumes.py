@@ -50,7 +50,8 @@ _QUORUM = 3
 _STATEFUL = re.compile(
     r"\b(alertmanager|cassandra|clickhouse|consul|elasticsearch|etcd|garage|kafka|loki|mariadb|mimir|mongodb|nats|"
     r"openbao|openldap|opensearch|postgresql|psmdb|pxc|qdrant|rabbitmq|redis|redpanda|seaweedfs|tempo|thanos|vault|"
-    r"victoria-(logs|metrics)-(single|cluster)|zookeeper|statefulset|sts|volumeclaimtemplates?|pools)\b(?!.*grafana)"
+    r"victoria-(logs|metrics)-(single|cluster)|zookeeper|statefulset|sts|volumeclaimtemplates?|pools)\b"
+    r"(?!.*grafana|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
 )
 """Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one."""
 _PROMETHEUS_STACK_KEY = re.compile(
@@ -145,8 +146,9 @@ def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) ->
     pod = request.pod
     kinds = (pod.get("kind"), pod.get("type"), dotted(pod, "deployment.kind"), request.settings.get("type"))
     modes = (pod.get("mode"), pod.get("architecture"))
+    is_standalone = "standalone" in modes or (chart_name == "mongodb" and "replicaset" not in modes)
     description = " ".join((chart_name, *map(string, kinds), *request.path)).lower()
-    if "Deployment" in kinds or "standalone" in modes or not _STATEFUL.search(description):
+    if "Deployment" in kinds or is_standalone or not _STATEFUL.search(description):
         return 1
     return 0 if is_part and chart_name == "loki" and _read_pods(pod) == 0 else _count_claims(pod, 1)
 
