@@ -1,5 +1,7 @@
 """A backup in Git covers a volume only if it selects it, and has a way to copy its data."""
 
+import json
+
 import pytest
 
 from kubefolio.model.applications import applications
@@ -326,3 +328,12 @@ def test_an_operator_or_a_chart_declares_a_backup_if_it_has_a_schedule(objects, 
 def test_a_job_does_not_run_the_script_of_a_config_map_that_it_does_not_mount(tmp_path):
     other = thing("v1", "ConfigMap", "shop/b") | {"data": {"tidy.sh": "pg_dump orders"}}
     assert list_tools(read_repository(tmp_path, [*shop(), *job("/scripts/tidy.sh"), other])) == {}
+
+
+def test_jobs_that_share_a_long_script_are_read_up_to_a_limit(tmp_path):
+    cron_job, script = job("/scripts/long.sh")[:2]
+    script["data"] = {"long.sh": "pg_dump orders\n" + "true\n" * 3000}
+    jobs = [cron_job | {"metadata": {"name": f"nightly-{number}", "namespace": "shop"}} for number in range(200)]
+    facts = read_repository(tmp_path, [*shop(), script, *json.loads(json.dumps(jobs))])
+    (application,) = applications(facts)
+    assert 30 < len(list_declared_backups(facts, application)) < 50

@@ -4,12 +4,15 @@ import posixpath
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import chain
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
 from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.image import parse_image
 from kubefolio.integrations.other_backups import JOB_NAME
+from kubefolio.sources.gitops.budget import ASSURED_WORK, LimitError, limited_to, spend_on_text, spend_on_values
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.operated import find_operator
 from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, strings, text
@@ -50,7 +53,15 @@ class _Job(NamedTuple):
     """All mappings in its settings."""
 
 
-def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
+def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> list[DeclaredBackup]:
+    """Return the backups that jobs make. Many jobs may share a template or a script, so the work is limited."""
+    backups: list[DeclaredBackup] = []
+    with suppress(LimitError), limited_to(ASSURED_WORK):
+        backups.extend(_read_jobs(objects, values, place))
+    return backups
+
+
+def _read_jobs(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
     """Yield the backups that jobs make, by their commands and the scripts that these name.
 
     Unless it copies a whole claim, a job only counts beside a program: on its own, it saves another application's data.
@@ -59,10 +70,10 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
         obj.kind in _LONG_RUNNING or find_operator(obj) for obj in objects
     )
     scripts = _index_scripts(objects)
-    for job in (*_list_jobs(objects, place), *_list_chart_jobs(values, place)):
+    for job in chain(_list_jobs(objects, place), _list_chart_jobs(values, place)):
         if _OTHER_TASK.search(job.name):
             continue
-        code = _split_commands(_read_code(job, scripts), job)
+        code = _split_commands(spend_on_text(_read_code(job, scripts)), job)
         dumps = ((program, "") for program in _DUMP.findall(code))
         for program, claim in (*dumps, *_list_copies(job, code)):
             claims = (text(place.fill(claim)),) if claim else ()
@@ -81,6 +92,7 @@ def _list_jobs(objects: Sequence[Obj], place: Place) -> Iterator[_Job]:
     for obj in objects:
         if obj.kind in ("CronJob", "CronWorkflow") and obj.spec.get("suspend") is not True:
             template = templates.get(string(dotted(obj.spec, "workflowSpec.workflowTemplateRef.name")))
+            spend_on_values(template)
             yield _Job(obj.kind, obj.name, place.of(obj).namespace, list(nested([obj.spec, template])))
 
 
