@@ -11,6 +11,7 @@ from kubefolio.model.declared_backups import list_declared_backups
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.model.software import our_software
 from kubefolio.rendering.components.version import label_version
+from kubefolio.rendering.pages.delivery.differences import list_other_differences
 from kubefolio.rendering.pages.parts import describe_total_size
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.manifests import thing
@@ -556,3 +557,19 @@ def test_gitopssets_are_reported_as_unread_and_what_is_deferred_is_not_deployed(
     result = read(GitopsSettings(url=str(write(tmp_path, files))), None)
     assert [one.name for one in result.declared if one.is_application] == ["sets"]
     assert [unread.tool for unread in result.repository.unread] == ["GitOpsSets"]
+
+
+@pytest.mark.parametrize(("kind", "is_told"), [("Other", True), ("GitOpsSet", False)])
+def test_nothing_is_called_not_deployed_if_an_unread_tool_may_deploy_it(tmp_path, kind, is_told):
+    files = {
+        "argo/sets.yaml": application("sets", in_folder("sets")),
+        "sets/a.yaml": yaml.safe_dump(thing("templates.weave.works/v1alpha1", kind, "web/stacks")),
+        "archive/wiki.yaml": application("wiki", of_chart("wiki")),
+    }
+    result = read(GitopsSettings(url=str(write(tmp_path, files))), None)
+    facts = FactSet(
+        repository=found(result.repository, source="gitops"),
+        retired_applications=found(*result.retired, source="gitops"),
+    )
+    titles = [listed.title for listed in list_other_differences(facts, has_git=False)]
+    assert titles == (["In Git, but not deployed"] if is_told else [])

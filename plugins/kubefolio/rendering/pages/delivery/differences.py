@@ -18,6 +18,7 @@ from kubefolio.facts.merge import WORKLOAD_FIELDS, gitops_applications, seen
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
+from kubefolio.model.declared import list_unread
 from kubefolio.model.drift import list_generators, list_uncompared
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.privacy.aliases import is_hidden
@@ -190,8 +191,9 @@ def list_other_differences(facts: FactSet, *, has_git: bool) -> Iterator[NameLis
         names = [f"{orphan.kind} {orphan.namespace}/{orphan.name}" for orphan in orphans]
         yield from _list_names(tr("Orphaned resources"), names)
 
-    retired = [application.name for application in seen(facts.retired_applications)]
-    yield from _list_names(tr("In Git, but not deployed"), retired)
+    if not list_unread(facts):  # what wasn't read may deploy them
+        retired = [application.name for application in seen(facts.retired_applications)]
+        yield from _list_names(tr("In Git, but not deployed"), retired)
 
     generators = seen(facts.declared_application_sets)
     unexpanded = [generator.name for generator in generators if isinstance(generator.children, Missing)]
