@@ -60,6 +60,7 @@ class _RuleWire(Wire):
 class _HeaderWire(Wire):
     name: str = ""
     value: str = ""
+    type: str = "Exact"
 
 
 class _MatchWire(Wire):
@@ -151,7 +152,8 @@ def _list_matched_hosts(hosts: list[str], rule: _HttpRuleWire) -> tuple[Text, ..
     """Return the hosts of a route, or those of them that a rule asks for in the header `host`."""
     asked: set[str] = set()
     for match in rule.matches or [_MatchWire()]:
-        named = {header.value for header in match.headers or () if header.name.lower() == "host"}
+        exact = (header for header in match.headers or () if header.type == "Exact")
+        named = {header.value for header in exact if header.name.lower() == "host"}
         asked.update(named.intersection(hosts) or hosts)
     return tuple(Text(host) for host in hosts if host in asked)
 

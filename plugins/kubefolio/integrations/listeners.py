@@ -204,8 +204,8 @@ def attach_to_listeners(
     other_ports = find_other_ports((listener.port for listener in offered), own_ports)
     rules = []
     for rule in list_rules(route):
-        asks_for_some = rule.hosts and set(rule.hosts) < set(hosts)
-        own = [host for host in served if not asks_for_some or host in rule.hosts]
+        asked = rule.hosts if set(rule.hosts) < set(hosts) else ()
+        own = {host for pattern in served for host in _intersect(pattern, asked)}
         if own:
             rules.append(structs.replace(rule, hosts=tuple(sorted(own))))
     ports = frozenset(_PORT_NAMES.get(port, str(port)) for port in own_ports)

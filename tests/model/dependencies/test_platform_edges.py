@@ -14,7 +14,7 @@ from kubefolio.scaffold.entrances import suggest_address
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository
 from tests.model.manifests import deployment
 from tests.model.programs import request
-from tests.model.reach import HOST, TRAEFIK, cluster, gateway, ingress, ingress_route, listener, route
+from tests.model.reach import HOST, TRAEFIK, cluster, gateway, ingress, ingress_route, listener, route, shop
 from tests.privacy import public
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
@@ -360,11 +360,18 @@ def test_a_path_to_an_outpost_tells_that_its_host_uses_authentik(tmp_path, host,
     assert edges(read_repository(tmp_path, routed(route={"hostnames": [HOST]}), login)) == used
 
 
-@pytest.mark.parametrize(("server", "used"), [({}, {"data"}), ({"url": "https://elsewhere.example.com"}, set())])
+@pytest.mark.parametrize(
+    ("access", "used"),
+    [
+        ({}, {"data"}),
+        ({"server": {"url": "https://elsewhere.example.com"}}, set()),
+        ({"authRef": {"name": "kubeconfig"}}, set()),
+    ],
+)
 @pytest.mark.parametrize("copied", ["data-app", "tenant"])
-def test_a_secret_copied_from_another_namespace_leads_to_its_database(tmp_path, copied, server, used):
+def test_a_secret_copied_from_another_namespace_leads_to_its_database(tmp_path, copied, access, used):
     version = "external-secrets.io/v1"
-    provider = {"kubernetes": {"remoteNamespace": "db", "server": server}}
+    provider = {"kubernetes": {"remoteNamespace": "db", **access}}
     database = [
         manifest("postgresql.cnpg.io/v1", "Cluster", "db/data", spec={"instances": 1}),
         manifest(version, "ClusterSecretStore", "copier", spec={"provider": provider}),
@@ -390,3 +397,26 @@ def test_rules_that_ask_for_a_host_give_each_application_only_its_own(tmp_path):
     facts = read_repository(tmp_path, edge, application("web/shop"), application("web/wiki"))
     found = {each.name: {host for way in each.ways for host in way.hosts} for each in applications(facts)}
     assert found == {name: {host} for name, host in hosts.items()}
+
+
+@pytest.mark.parametrize(
+    ("listening", "header", "served"),
+    [
+        ("*.example.com", {"value": "shop.example.com"}, {"shop.example.com"}),
+        ("wiki.example.com", {"value": "shop.example.com"}, set()),
+        ("", {"value": "shop.example.com", "type": "RegularExpression"}, {"*.example.com", "shop.example.com"}),
+    ],
+)
+def test_a_rule_that_asks_for_a_host_beside_a_wildcard_is_served(listening, header, served):
+    asking = route()
+    asking["spec"]["hostnames"] = ["*.example.com", "shop.example.com"]
+    asking["spec"]["rules"][0]["matches"] = [{"headers": [{"name": "host", **header}]}]
+    ways = shop(cluster(gateway(listener(hostname=listening)), asking)).ways
+    assert {host for way in ways if way.zone == "internet" for host in way.hosts} == served
+
+
+def test_an_outpost_on_a_shared_host_does_not_tell_which_application_it_guards(tmp_path):
+    callback = {"hostnames": [HOST], "rules": [{"backendRefs": [{"name": "ak-outpost-proxy", "port": 9000}]}]}
+    blog = release("shop/blog", "blog", route={"hostnames": [HOST]})
+    login = release("sso/login", "authentik", route=callback)
+    assert edges(read_repository(tmp_path, routed(route={"hostnames": [HOST]}), blog, login)) == set()

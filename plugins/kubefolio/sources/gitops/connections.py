@@ -67,8 +67,10 @@ class _Directory:
         self._classes = Classes()
         self._routes = defaultdict[Connection, list[Route]](list)
         self._backends = defaultdict[Connection, set[Backend]](set)
-        self._outposts: dict[str, Mention] = {}
-        """By each host of which a path leads to one."""
+        self._outpost_hosts = set[str]()
+        """Those of which a path leads to an outpost."""
+        self._names_by_host = defaultdict[str, set[str]](set)
+        """The applications that the other paths lead to."""
         self._middlewares: dict[str, Mention] = {}
         self._chains: dict[str, Middleware] = {}
         self._policies = SecurityPolicies()
@@ -97,8 +99,9 @@ class _Directory:
         """Note each route for the applications that it leads to, else for the one that declares it."""
         for route in declarer.routes:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
-                if service[1].startswith(_OUTPOST):
-                    self._outposts |= dict.fromkeys(hosts, Mention("guard", "", _OUTPOST))
+                is_outpost = service[1].startswith(_OUTPOST)
+                if is_outpost:
+                    self._outpost_hosts.update(hosts)
                 servers = self._find_servers(service, declarer)
                 for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))
@@ -106,6 +109,8 @@ class _Directory:
                     self._routes[target].append(_narrow(route, service))
                     for host in hosts:
                         self._hosts[host].add(target)
+                        if not is_outpost:
+                            self._names_by_host[host].add(target.name)
 
     def add_tunnels(self, declarer: DeclaredApplication) -> None:
         """Note the Services that a tunnel leads to without a proxy, and their hosts unless a route has those."""
@@ -160,7 +165,8 @@ class _Directory:
             for candidates in self._classes.list_entrances(route):
                 yield from _choose(self._keep_nearest(candidates, application), "gateway", application)
             hosts = [host for _, served in route.list_served() for host in served] or route.hosts
-            mentions += [self._outposts[host] for host in hosts if host in self._outposts]
+            if any(host in self._outpost_hosts and len(self._names_by_host[host]) <= 1 for host in hosts):
+                mentions.append(Mention("guard", "", _OUTPOST))
             guards = list(self._policies.list_inherited(route))
             for rule in route.rules:
                 guards += follow_chains(rule.middlewares, self._chains)

@@ -191,9 +191,8 @@ class Delivery:
             for source in node.build.objects:
                 if (source.kind in SOURCE_KINDS and source.group in ("", FLUX_SOURCE)) or source.kind in _COPIERS:
                     namespace = source.namespace or string(mapping(obj.spec.get("destination")).get("namespace"))
-                    self.deployed[
-                        source.kind, "" if source.kind == "ClusterSecretStore" else namespace, source.name
-                    ] = source
+                    scope = "" if source.kind == "ClusterSecretStore" else namespace
+                    self.deployed[source.kind, scope, source.name] = source
             queue.extend((child, f"{obj.kind}/{obj.name}") for child in node.children)
         return list(seen.values())
 

@@ -91,21 +91,30 @@ def list_referenced(uses: Iterable[ConfigMapUse], deployed: Mapping[tuple[str, s
 
 def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
     """Yield the names in the Secrets that ExternalSecrets copy from another namespace of the cluster."""
-    for obj in (obj for obj in build.objects if obj.kind == "ExternalSecret"):
-        kind = string(dotted(obj.spec, "secretStoreRef.kind")) or "SecretStore"
-        home = place.of(obj).namespace if kind == "SecretStore" else ""
-        store = deployed.get((kind, home, string(dotted(obj.spec, "secretStoreRef.name"))))
-        provider = mapping(dotted(store.spec, "provider.kubernetes")) if store else {}
-        namespace = string(provider.get("remoteNamespace"))
-        if not namespace or "kubernetes.default" not in string(dotted(provider, "server.url") or "kubernetes.default"):
-            continue
-        for entry in mappings(obj.spec.get("data")):
-            yield from find_mentions(dotted(entry, "remoteRef.key"), namespace, "secret")
-        for entry in mappings(obj.spec.get("dataFrom")):
-            name = string(dotted(entry, "extract.key"))
-            yield from find_mentions(name, namespace, "secret")
-            if original := deployed.get(("ExternalSecret", namespace, name)):
-                yield from find_mentions(_read_settings(original), namespace)
+    copied_whole = set[tuple[str, str]]()
+    for obj in build.objects:
+        if obj.kind == "ExternalSecret" and (namespace := _find_origin(obj, place, deployed)):
+            for entry in mappings(obj.spec.get("data")):
+                yield from find_mentions(dotted(entry, "remoteRef.key"), namespace, "secret")
+            for entry in mappings(obj.spec.get("dataFrom")):
+                copied_whole.add((namespace, string(dotted(entry, "extract.key"))))
+    for namespace, name in sorted(copied_whole):
+        yield from find_mentions(name, namespace, "secret")
+        if original := deployed.get(("ExternalSecret", namespace, name)):
+            yield from find_mentions(_read_settings(original), namespace)
+
+
+def _find_origin(secret: Obj, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> str:
+    """Return the namespace that an ExternalSecret copies from; empty if its store may be outside the cluster."""
+    kind = string(dotted(secret.spec, "secretStoreRef.kind")) or "SecretStore"
+    home = place.of(secret).namespace if kind == "SecretStore" else ""
+    store = deployed.get((kind, home, string(dotted(secret.spec, "secretStoreRef.name"))))
+    provider = mapping(dotted(store.spec, "provider.kubernetes")) if store else {}
+    server = string(dotted(provider, "server.url"))
+    has_kubeconfig = bool(provider.get("authRef"))
+    if has_kubeconfig or (server and "kubernetes.default" not in server):
+        return ""
+    return string(provider.get("remoteNamespace"))
 
 
 def _read_settings(obj: Obj) -> Plain:
