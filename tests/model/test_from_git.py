@@ -113,6 +113,17 @@ def test_a_variable_may_come_from_the_config_map_of_another_unit(declare):
     assert [connection.name for connection in notes.declared.application.connections] == ["postgres"]
 
 
+@pytest.mark.parametrize(("variables", "used"), [(10, ["postgres"]), (50, [])])
+def test_the_config_maps_of_other_units_are_read_up_to_a_limit(declare, variables, used):
+    filler = {f"TEXT_{number}": "x " * 9000 for number in range(variables)}
+    notes, *_ = declare(
+        notes=with_values("envFrom: [{configMapRef: {name: shared}}]"),
+        postgres=program("web/postgres", "postgres:17"),
+        settings=[thing("v1", "ConfigMap", "/shared") | {"data": {"DB_HOST": "postgres", **filler}}],
+    )
+    assert [connection.name for connection in notes.declared.application.connections] == used
+
+
 @pytest.mark.parametrize(
     ("name", "images", "software"),
     [

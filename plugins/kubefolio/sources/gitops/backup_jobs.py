@@ -4,7 +4,6 @@ import posixpath
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from itertools import chain
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
@@ -12,7 +11,7 @@ from typing import Any, NamedTuple
 from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.image import parse_image
 from kubefolio.integrations.other_backups import JOB_NAME
-from kubefolio.sources.gitops.budget import ASSURED_WORK, LimitError, limited_to, spend_on_text, spend_on_values
+from kubefolio.sources.gitops.budget import spend_on_text, spend_on_values
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.operated import find_operator
 from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, strings, text
@@ -53,15 +52,7 @@ class _Job(NamedTuple):
     """All mappings in its settings."""
 
 
-def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> list[DeclaredBackup]:
-    """Return the backups that jobs make. Many jobs may share a template or a script, so the work is limited."""
-    backups: list[DeclaredBackup] = []
-    with suppress(LimitError), limited_to(ASSURED_WORK):
-        backups.extend(_read_jobs(objects, values, place))
-    return backups
-
-
-def _read_jobs(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
+def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
     """Yield the backups that jobs make, by their commands and the scripts that these name.
 
     Unless it copies a whole claim, a job only counts beside a program: on its own, it saves another application's data.

@@ -5,9 +5,10 @@ Whatever can grow faster than its input calls `spend` first.
 """
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
+from typing import TypeVar
 
 from kubefolio.core.bounded_yaml import MAX_DEPTH
 
@@ -23,6 +24,7 @@ MAX_EXTRA_WORK = 10_000_000
 MAX_RENDER_S = 20.0
 """Helm's work can't be counted, so all its charts share this CPU time by default."""
 _WORK_PER_SECOND = 1_000_000
+_Result = TypeVar("_Result")
 
 
 class LimitError(Exception):
@@ -69,6 +71,14 @@ def limited_to(limit: int) -> Iterator[Budget]:
         if outer:
             outer.spent += budget.spent
             outer.matching_s = budget.matching_s
+
+
+def take_assured(results: Iterator[_Result]) -> list[_Result]:
+    """Return the results that are found with an application's assured work: many may read what's stored once."""
+    taken: list[_Result] = []
+    with suppress(LimitError), limited_to(ASSURED_WORK):
+        taken.extend(results)
+    return taken
 
 
 @dataclass(slots=True)

@@ -16,6 +16,7 @@ from kubefolio.integrations.argocd import cluster, name_generators
 from kubefolio.sources.gitops import applicationset, flux, network, storage, volumes
 from kubefolio.sources.gitops.applicationset import selected
 from kubefolio.sources.gitops.argocd import ArgoCD, chart_name, sources_of
+from kubefolio.sources.gitops.budget import take_assured
 from kubefolio.sources.gitops.checkout import OwnRepository, join
 from kubefolio.sources.gitops.classes import list_classes
 from kubefolio.sources.gitops.documents import Plain, is_object
@@ -237,10 +238,11 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     # The file of an ApplicationSet is all its children's, so no one's own.
     own_file = set() if node.parent.startswith("ApplicationSet/") and obj.line != 1 else {obj.file}
     home = network.Place(obj.name, application.runs_in or application.namespace)
-    copied = list_copied(node.build, home, delivery.deployed)
+    referenced = take_assured(list_referenced(uses, delivery.deployed))
+    copied = take_assured(list_copied(node.build, home, delivery.deployed))
     return msgspec.structs.replace(
         application,
-        mentions=(*application.mentions, *list_referenced(uses, delivery.deployed), *copied),
+        mentions=(*application.mentions, *referenced, *copied),
         team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
         parent=Untrusted(node.parent),
         paths=tuple(map(Untrusted, sorted(node.build.paths | own_file))),

@@ -11,6 +11,7 @@ from kubefolio.facts.network import Route
 from kubefolio.integrations.mentions import find_mentions, list_url_hosts
 from kubefolio.integrations.routes import name_external_auth
 from kubefolio.sources.gitops import documents
+from kubefolio.sources.gitops.budget import spend_on_values
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.images import POD_PARENTS
 from kubefolio.sources.gitops.network import Place
@@ -86,7 +87,9 @@ def list_referenced(uses: Iterable[ConfigMapUse], deployed: Mapping[tuple[str, s
     for use in uses:
         if holder := deployed.get(("ConfigMap", use.namespace, use.name)):
             data = mapping(holder.body.get("data"))
-            yield from find_mentions({use.variable: data.get(use.key)} if use.key else data, use.namespace)
+            variables = {use.variable: data.get(use.key)} if use.key else data
+            spend_on_values(variables)
+            yield from find_mentions(variables, use.namespace)
 
 
 def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
@@ -101,6 +104,7 @@ def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, st
     for namespace, name in sorted(copied_whole):
         yield from find_mentions(name, namespace, "secret")
         if original := deployed.get(("ExternalSecret", namespace, name)):
+            spend_on_values(original.spec)
             yield from find_mentions(_read_settings(original), namespace)
 
 

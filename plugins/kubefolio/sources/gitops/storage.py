@@ -11,6 +11,7 @@ from kubefolio.facts.repository import Chart
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.evidence import Manifest
 from kubefolio.sources.gitops.backup_jobs import list_job_backups
+from kubefolio.sources.gitops.budget import take_assured
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, mappings, nested, string, text
 
@@ -27,7 +28,7 @@ def find_backups(
         for integration in INTEGRATIONS:
             declared = integration.declare_backups(manifest)
             backups.extend(structs.replace(backup, namespace=manifest.namespace) for backup in declared)
-    backups.extend(list_job_backups(objects, values, place))
+    backups.extend(take_assured(list_job_backups(objects, values, place)))
     return tuple(dict.fromkeys(backups))
 
 
