@@ -584,3 +584,69 @@ def test_nothing_is_called_not_deployed_if_an_unread_tool_may_deploy_it(tmp_path
     )
     titles = [listed.title for listed in list_other_differences(facts, has_git=False)]
     assert titles == (["In Git, but not deployed"] if is_told else [])
+
+
+@pytest.mark.parametrize(
+    ("has_root", "aside", "names"),
+    [(True, "notes", ["wiki"]), (True, "velero", ["velero", "wiki"]), (False, "notes", ["notes", "wiki"])],
+)
+def test_a_backup_folder_that_the_root_passes_by_is_not_deployed(tmp_path, has_root, aside, names):
+    files = {
+        "addons/wiki.yaml": application("wiki", of_chart("wiki")),
+        "backup/one.yaml": application(aside, of_chart(aside)),
+    }
+    if has_root:
+        files["root.yaml"] = application("root", in_folder("addons"))
+    assert [one.name for one in applications(read_files(tmp_path, files))] == names
+
+
+def test_a_template_that_fails_doubles_no_volume(tmp_path):
+    claim = thing("v1", "PersistentVolumeClaim", "web/files") | {"spec": request(2)}
+    files = {
+        "shop/Chart.yaml": "{name: shop, dependencies: [{name: mysql, version: 1.0.0, repository: 'https://c.test'}]}",
+        "shop/values.yaml": "{persistence: {size: 2Gi}, mysql: {primary: {persistence: {size: 5Gi}}}}",
+        "shop/templates/claim.yaml": yaml.safe_dump(claim),
+        "shop/templates/job.yaml": '{{ include "mysql.fullname" . }}',
+    }
+    (shop,) = applications(read_files(tmp_path, files))
+    assert sorted(claim.requested_bytes / 2**30 for claim in shop.claims) == [2, 5]
+
+
+def test_what_runs_nothing_is_not_the_software_that_a_neighbour_installs(declare):
+    listed = declare(grafana=[route("web/grafana", grafana="grafana")], graphs=of_chart("grafana"))
+    assert {one.name: one.software and one.software.id for one in listed} == {"grafana": None, "graphs": "grafana"}
+
+
+@pytest.mark.parametrize(("host", "hosts"), [("n1.example.com", []), ("s3.home.test", ["s3.home.test"])])
+def test_a_local_chart_of_routes_tells_no_software_and_no_placeholder(tmp_path, host, hosts):
+    ingress = thing("networking.k8s.io/v1", "Ingress", "web/s3") | {"spec": {"rules": [{"host": host}]}}
+    files = {"ceph/Chart.yaml": "{name: ceph, version: 0.1.0}", "ceph/templates/in.yaml": yaml.safe_dump(ingress)}
+    (ceph,) = applications(read_files(tmp_path, files))
+    assert ceph.software is None
+    assert [host for one in ceph.routes for host in one.hosts] == hosts
+
+
+def test_a_size_at_the_top_of_the_values_is_a_volume(declare):
+    (notes,) = declare(notes=with_values("dataStorage: 15Gi, storageClassName: gp3"))
+    assert [(claim.requested_bytes, claim.storage_class) for claim in notes.claims] == [(15 * 2**30, "gp3")]
+
+
+@pytest.mark.parametrize(("secret", "version"), [("auth: {user: x}", "2.0.1"), ("image: {tag: x}", "chart 1.0.0")])
+def test_secret_values_by_url_hide_a_tag_only_if_they_may_set_it(tmp_path, secret, version):
+    url = "secrets://https://raw.githubusercontent.com/me/home/main/secrets/notes.yaml"
+    source = {"repoURL": "https://c.test", "chart": "grafana", "targetRevision": "1.0.0"}
+    source["helm"] = {"valueFiles": ["$own/values/notes.yaml", url]}
+    sources = [source, {"repoURL": "https://github.com/me/home", "ref": "own"}]
+    notes = thing("argoproj.io/v1alpha1", "Application", "argocd/grafana") | {"spec": {"sources": sources}}
+    files = {
+        "argo/notes.yaml": yaml.safe_dump(notes),
+        "values/notes.yaml": "image: {repository: grafana/grafana, tag: 2.0.1}",
+        "secrets/notes.yaml": secret,
+    }
+    assert name_with_version(applications(read_files(tmp_path, files))) == [("grafana", version)]
+
+
+def test_a_custom_resource_beside_its_operator_keeps_its_software(declare):
+    cache = thing("dragonflydb.io/v1alpha1", "Dragonfly", "web/cache")
+    listed = declare(dragonfly=[cache], operators=of_chart("dragonfly-operator"))
+    assert listed[0].software.id == "dragonfly"

@@ -9,7 +9,7 @@ from kubefolio.facts.kinship import is_collection, list_prefixes
 from kubefolio.facts.merge import seen
 from kubefolio.facts.software import Software
 from kubefolio.model.draft import Draft
-from kubefolio.model.software import SoftwareCatalogue, software_catalogue
+from kubefolio.model.software import SoftwareCatalogue, plain, software_catalogue
 from kubefolio.model.unlisted import name_unlisted
 from kubefolio.model.version import list_charts, list_telling_images
 
@@ -26,7 +26,44 @@ def recognise_software(drafts: Sequence[Draft], facts: FactSet) -> list[Software
         found[position] = catalogue.find("", _list_packages(drafts[position]), list_telling_images(drafts[position]))
     unknown = {position: drafts[position] for position, software in enumerate(found) if software is None}
     unlisted = name_unlisted(unknown, facts)
+    for position in _list_accessories(drafts, found, catalogue):
+        found[position] = None
     return [software or unlisted.get(position) for position, software in enumerate(found)]
+
+
+def _list_accessories(
+    drafts: Sequence[Draft], found: Sequence[Software | None], catalogue: SoftwareCatalogue
+) -> list[int]:
+    """Return the positions of those that run nothing, and are named after a local chart or a neighbour's software."""
+    idle = [position for position, draft in enumerate(drafts) if _runs_nothing(draft)]
+    others = [(draft, software) for draft, software in zip(drafts, found, strict=True) if not _runs_nothing(draft)]
+    accessories = []
+    for position in idle:
+        draft = drafts[position]
+        software = found[position]
+        if software is None or catalogue.is_stated(draft.name):
+            continue
+        if any(_may_operate(other, software) for other in drafts):
+            continue  # its custom resources may be what runs
+        installers = (its == software or catalogue.is_chart_of(other.name, software) for other, its in others)
+        if list_charts(draft) or any(installers):
+            accessories.append(position)
+    return accessories
+
+
+def _may_operate(draft: Draft, software: Software) -> bool:
+    """Return whether its name, a chart, an image or a file is called after the operator of this software."""
+    paths = draft.declared.application.paths if draft.declared else ()
+    names = (draft.name, *_list_packages(draft), *list_telling_images(draft), *paths)
+    return any("operator" in name and plain(software.id) in plain(name) for name in names)
+
+
+def _runs_nothing(draft: Draft) -> bool:
+    """Return whether all its manifests were read, and neither they nor the cluster show a program or its data."""
+    if draft.declared is None or draft.workloads or draft.pods or draft.pod_owners or draft.claims:
+        return False
+    application = draft.declared.application
+    return application.is_rendered is True and not (application.images or application.charts)
 
 
 def _list_namesakes(

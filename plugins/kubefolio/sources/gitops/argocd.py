@@ -22,6 +22,7 @@ from kubefolio.sources.gitops.repository import (
     chart,
     mapping,
     mappings,
+    nested,
     string,
     strings,
 )
@@ -37,6 +38,10 @@ _VALUES_ARGUMENT = re.compile(r"(?<!\S)(?:-f|--values)[\s=]+[\"']?([^\s\"']+)")
 _SET_ARGUMENT = re.compile(r"(?<!\S)--set(-string)?[\s=]+[\"']?([^\s=]+)=[\"']?([^\s\"',]*)[\"']?(?!\S)")
 HELM_SECRETS = re.compile(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
 """How the helm-secrets plugin names an encrypted file, whose keys can still be read."""
+_RAW_FILE = re.compile(
+    r"https://raw\.githubusercontent\.com/(?P<repository>[^/]+/[^/]+)/(refs/heads/)?(main|master|HEAD)/(?P<path>.+)"
+)
+_IMAGE_KEY = re.compile(r"image|tag|version|digest", re.IGNORECASE)
 BUILD_VARIABLE = re.compile(r"\$(?:(ARGOCD_\w+)|\{(ARGOCD_\w+)\})")
 MANIFESTS = (".yaml", ".yml", ".json")
 
@@ -218,7 +223,8 @@ class ArgoCD:
                 values.add(repo.value(path))
                 build.paths.add(path)
             if files is None or not (files or helm.get("ignoreMissingValueFiles") is True):
-                values.add_unread()
+                if not self._sets_no_image(name):
+                    values.add_unread()
                 shown = repository_path(name) if "://" in name else name.split("?")[0]
                 build.unknown.append(f"a values file isn't in the repository: {shown[:200]}")
         values.add(mapping(helm.get("valuesObject")) or parse_values(string(helm.get("values"))))
@@ -230,6 +236,14 @@ class ArgoCD:
                 build.paths.add(path)
             values.set(string(parameter.get("name")), content)
         return values
+
+    def _sets_no_image(self, name: str) -> bool:
+        """Return whether a URL is of an encrypted file in this repository, none of whose keys is about an image."""
+        raw = _RAW_FILE.fullmatch(HELM_SECRETS.sub("", name)) if HELM_SECRETS.match(name) else None
+        if not raw or not self.own.is_own(f"https://github.com/{raw['repository']}", raw["path"]):
+            return False
+        values = self.repo.value(raw["path"]) if raw["path"] in self.repo.tree.files else {}
+        return bool(values) and not any(any(map(_IMAGE_KEY.search, section)) for section in nested(values))
 
     def _find_files(self, name: str, folder: str | None, sources: list[Body]) -> list[tuple[Repo, str]] | None:
         """Return the files of a name or a glob, in order; None if they're somewhere that we can't look."""

@@ -201,7 +201,9 @@ class Helm:
         build.add(printed)
         lacks_templates = not (build.charts or any(name.endswith(YAML) for name in library.defined))
         if printed.unknown or (lacks_templates and not printed.objects):  # they're in a library that we don't have
-            self._add_unrendered(build, name, under(self.repo.value(posixpath.join(folder, "values.yaml")), values))
+            all_values = under(self.repo.value(posixpath.join(folder, "values.yaml")), values)
+            added = {dependency.alias for dependency in build.unrendered}
+            self._add_unrendered(build, name, {key: value for key, value in all_values.items() if key not in added})
         _set_release(build, release, posixpath.join(folder, "values.yaml"))
         return build
 

@@ -5,7 +5,8 @@
 3. A patch, an object without a source or with placeholders, and everything in a folder that's named as retired, an
    example or a catalogue isn't a root.
 4. If a deployed source reads an object's folder but skips the object, the object is retired, unless it leads to that
-   source. So is what a kustomization comments out, or doesn't list beside others of its kind.
+   source. So is what a kustomization comments out, or doesn't list beside others of its kind,
+   and what's in a folder `backup` beside that of an app-of-apps, unless something there is about backups.
 5. Flux needs a Kustomization to apply a HelmRelease, so a HelmRelease is only a root if there are none. If `flux
    bootstrap` or Flux Operator created one, nothing else of Flux is a root, except in another cluster's folder, or
    what that one depends on.
@@ -26,7 +27,7 @@ from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.environments import TEMPORARY, Start
 from kubefolio.sources.gitops.flux import BOOTSTRAPPED
 from kubefolio.sources.gitops.flux_instances import list_synced
-from kubefolio.sources.gitops.folders import HOMES, is_retired_path
+from kubefolio.sources.gitops.folders import HOMES, is_retired_path, is_within
 from kubefolio.sources.gitops.helm import Release, embedded_objects
 from kubefolio.sources.gitops.repository import (
     ARGO,
@@ -81,6 +82,8 @@ CATALOGUE = re.compile(r"(catalog(?:ue)?s?)/([^/]+)/")
 PLACEHOLDER = re.compile(r"\{\{|\$\{|<[\w -]+>")
 UNFILLED = re.compile(r"\$\{\{|<[\w -]+>")
 APPLICATION_TEMPLATE = re.compile(r"^\s*kind:\s*[\"']?Application(Set)?[\"']?\s*$", re.MULTILINE)
+_BACKUP_FOLDER = re.compile(r"_?(backups?|bak)", re.IGNORECASE)
+_ABOUT_BACKUPS = re.compile(r"backup|snap|dump|velero|volsync|k8up|kopia|restic|borg|barman|k10|stash", re.IGNORECASE)
 
 _ARGO_CHARTS = ("argocd-apps", "argo-cd")
 """Charts that make Applications from their values."""
@@ -267,6 +270,8 @@ class Roots:
         folder = posixpath.dirname(obj.file)
         if not own.places and self.is_unlisted(obj, folder):
             return True
+        if self._is_put_aside(folder, readers):
+            return True
         if any(f"{obj.file}/".startswith(f"{path}/") for path in self.commented_out) or self.is_passed_over(obj):
             return True
         is_other_cluster = _find_cluster_folder(obj.file) not in {"", *self._bootstrapped_clusters}
@@ -279,6 +284,18 @@ class Roots:
                 return True
             folder = posixpath.dirname(folder)
         return False
+
+    def _is_put_aside(self, folder: str, readers: dict[str, list[Obj]]) -> bool:
+        """Return whether a folder keeps former applications beside the folder that a root takes its own from."""
+        parent, name = posixpath.split(folder)
+        if not _BACKUP_FOLDER.fullmatch(name) or folder in readers:
+            return False
+        inside = (obj for obj in self.written if is_within(obj.file, folder))
+        if any(_ABOUT_BACKUPS.search(f"{obj.name} {obj.spec}") for obj in inside):
+            return False
+        roots = (top for tops in readers.values() for top in tops if not is_within(top.file, folder))
+        folders = {posixpath.dirname(file) for top in roots for file, _ in self.reaches[top.place].places}
+        return any(other and posixpath.dirname(other) == parent for other in folders)
 
     def is_unlisted(self, obj: Obj, folder: str) -> bool:
         """Return whether the folder's kustomization lists other objects of its kind, but not this one."""

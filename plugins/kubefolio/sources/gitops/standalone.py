@@ -1,10 +1,13 @@
 """Read what's applied without Argo CD or Flux: kustomizations, charts and plain manifests."""
 
 import posixpath
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
+
+import msgspec
 
 from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication
@@ -16,8 +19,10 @@ from kubefolio.sources.gitops.grouping import divide
 from kubefolio.sources.gitops.helm import Release
 from kubefolio.sources.gitops.inventory import declare_group, declare_manifests
 from kubefolio.sources.gitops.kustomize import REMOTE
-from kubefolio.sources.gitops.repository import Build, Obj, string, strings
+from kubefolio.sources.gitops.repository import Body, Build, Obj, string, strings
 from kubefolio.sources.gitops.roots import PLACEHOLDER
+
+_EXAMPLE_HOST = re.compile(r"(.+\.)?example\.com|chart-example\.local")
 
 
 class _Unit(NamedTuple):
@@ -157,7 +162,19 @@ class _Reader:
             build.objects = [_without_default_namespace(obj) for obj in build.objects]
             is_root = any(obj.is_delivery for obj in build.objects)
             if not is_root and (build.objects or build.charts or build.unknown):
-                yield _Unit(environment, [declare_manifests(head, build, self._delivery)])
+                application = declare_manifests(head, build, self._delivery)
+                yield _Unit(environment, [_without_example_routes(application, given)])
+
+
+def _without_example_routes(application: DeclaredApplication, given: Body) -> DeclaredApplication:
+    """Remove the routes that only have a chart's placeholders: the real hosts are on a command line, not in Git."""
+    stated = str(given)
+
+    def is_placeholder(host: str) -> bool:
+        return bool(_EXAMPLE_HOST.fullmatch(host)) and host not in stated
+
+    routes = (route for route in application.routes if not (route.hosts and all(map(is_placeholder, route.hosts))))
+    return msgspec.structs.replace(application, routes=tuple(routes))
 
 
 def _without_default_namespace(obj: Obj) -> Obj:

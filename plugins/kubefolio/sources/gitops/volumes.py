@@ -125,6 +125,8 @@ def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
 
 
 def _list_of_chart(values: Body, chart_name: str, prefix: str) -> Iterator[tuple[str, _Request]]:
+    if isinstance(values.get("dataStorage"), str):  # the older form of Atlantis's `volumeClaim`
+        values = {"volumeClaim": {key: values.get(key) for key in ("dataStorage", "storageClassName")}} | values
     for request in _find_requests(values, (), 1, values):
         if chart_name == "kube-prometheus-stack" and not _PROMETHEUS_STACK_KEY.match(".".join(request.path)):
             continue
