@@ -16,6 +16,7 @@
 import posixpath
 import re
 from collections.abc import Iterable, Iterator
+from functools import cached_property
 from itertools import chain
 from typing import NamedTuple
 
@@ -285,13 +286,16 @@ class Roots:
             folder = posixpath.dirname(folder)
         return False
 
+    @cached_property
+    def _files_about_backups(self) -> set[str]:
+        return {obj.file for obj in self.written if _ABOUT_BACKUPS.search(f"{obj.name} {obj.spec}")}
+
     def _is_put_aside(self, folder: str, readers: dict[str, list[Obj]]) -> bool:
         """Return whether a folder keeps former applications beside the folder that a root takes its own from."""
         parent, name = posixpath.split(folder)
         if not _BACKUP_FOLDER.fullmatch(name) or folder in readers:
             return False
-        inside = (obj for obj in self.written if is_within(obj.file, folder))
-        if any(_ABOUT_BACKUPS.search(f"{obj.name} {obj.spec}") for obj in inside):
+        if any(is_within(file, folder) for file in self._files_about_backups):
             return False
         roots = (top for tops in readers.values() for top in tops if not is_within(top.file, folder))
         folders = {posixpath.dirname(file) for top in roots for file, _ in self.reaches[top.place].places}
