@@ -37,13 +37,14 @@ def _list_accessories(
     """Return the positions of those that run nothing, and are named after a local chart or a neighbour's software."""
     idle = [position for position, draft in enumerate(drafts) if _runs_nothing(draft)]
     others = [(draft, software) for draft, software in zip(drafts, found, strict=True) if not _runs_nothing(draft)]
+    operators = {name for draft in drafts for name in _list_operators(draft)} if idle else set()
     accessories = []
     for position in idle:
         draft = drafts[position]
         software = found[position]
         if software is None or catalogue.is_stated(draft.name):
             continue
-        if any(_may_operate(other, software) for other in drafts):
+        if any(plain(software.id) in name for name in operators):
             continue  # its custom resources may be what runs
         installers = (its == software or catalogue.is_chart_of(other.name, software) for other, its in others)
         if list_charts(draft) or any(installers):
@@ -51,11 +52,11 @@ def _list_accessories(
     return accessories
 
 
-def _may_operate(draft: Draft, software: Software) -> bool:
-    """Return whether its name, a chart, an image or a file is called after the operator of this software."""
+def _list_operators(draft: Draft) -> list[str]:
+    """Return the plain names of those that are called after an operator: itself, its charts, images and files."""
     paths = draft.declared.application.paths if draft.declared else ()
     names = (draft.name, *_list_packages(draft), *list_telling_images(draft), *paths)
-    return any("operator" in name and plain(software.id) in plain(name) for name in names)
+    return [plain(name) for name in names if "operator" in name]
 
 
 def _runs_nothing(draft: Draft) -> bool:

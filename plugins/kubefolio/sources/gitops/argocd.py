@@ -5,7 +5,7 @@ import re
 
 from kubefolio.facts.image import repository_path
 from kubefolio.sources.gitops import documents, globs, patches
-from kubefolio.sources.gitops.budget import spend, spend_on_text
+from kubefolio.sources.gitops.budget import spend, spend_on_text, spend_on_values
 from kubefolio.sources.gitops.checkout import OwnRepository, join
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.helm import Helm, Release
@@ -243,6 +243,7 @@ class ArgoCD:
         if not raw or not self.own.is_own(f"https://github.com/{raw['repository']}", raw["path"]):
             return False
         values = self.repo.value(raw["path"]) if raw["path"] in self.repo.tree.files else {}
+        spend_on_values(values)
         return bool(values) and not any(any(map(_IMAGE_KEY.search, section)) for section in nested(values))
 
     def _find_files(self, name: str, folder: str | None, sources: list[Body]) -> list[tuple[Repo, str]] | None:

@@ -84,7 +84,7 @@ def list_config_map_uses(build: Build, place: Place) -> Iterator[ConfigMapUse]:
 
 def list_referenced(uses: Iterable[ConfigMapUse], deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
     """Yield the names in the variables from ConfigMaps, whoever declares those."""
-    for use in uses:
+    for use in dict.fromkeys(uses):
         if holder := deployed.get(("ConfigMap", use.namespace, use.name)):
             data = mapping(holder.body.get("data"))
             variables = {use.variable: data.get(use.key)} if use.key else data
