@@ -123,7 +123,8 @@ def test_a_joined_site_draws_its_diagrams_and_our_map_after_instant_navigation(t
     (site.folder / "out").mkdir()
     (site.folder / "built/current").resolve().rename(site.folder / "out/current")
     with browser.page() as page:
-        page.goto(url, wait_until="networkidle")
+        page.goto(url)
+        page.wait_for_load_state("networkidle")
         page.evaluate("window.isFirstPage = true")
         page.get_by_role("link", name="un clúster en casa").click()
         page.locator("div.mermaid").wait_for()

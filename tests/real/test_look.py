@@ -77,7 +77,8 @@ def test_search_loads_on_demand_and_works_with_the_keyboard(
     with browser.page() as page:
         asked: list[str] = []
         page.on("request", lambda request: asked.append(request.url))
-        page.goto(f"{home}{path}", wait_until="networkidle")
+        page.goto(f"{home}{path}")
+        page.wait_for_load_state("networkidle")
         assert [url for url in asked if "search" in url] == []
         page.keyboard.press("/")
         page.keyboard.type(words)
@@ -105,7 +106,8 @@ def test_a_site_with_another_theme_keeps_it(tmp_path: Path, serve_site: ServeSit
     sitemap = site / "sitemap.xml"  # Material's instant navigation needs it
     sitemap.write_text(sitemap.read_text("utf-8").replace("http://127.0.0.1", nginx.url), encoding="utf-8")
     with browser.page() as page:
-        page.goto(nginx.url, wait_until="networkidle")
+        page.goto(nginx.url)
+        page.wait_for_load_state("networkidle")
         page.locator(".md-typeset__table").wait_for()  # Material's script wraps tables
         with_ours = page.evaluate(STYLES)
         page.evaluate("document.querySelector('link[href$=\"kubefolio.css\"]').disabled = true")

@@ -68,7 +68,8 @@ def click_through(browser, url, pages):
     with browser.page() as page:
         page.on("pageerror", lambda error: errors.append(str(error)))
         page.on("console", lambda line: line.type == "error" and errors.append(f"{line.text} {line.location}"))
-        page.goto(url, wait_until="networkidle")
+        page.goto(url)
+        page.wait_for_load_state("networkidle")
         page.evaluate("window.stayed = true")
         heading = page.locator("article h1").first
         for name in pages:

@@ -166,7 +166,8 @@ def test_no_page_scrolls_horizontally(nginx: Nginx, browser: Browser, path: str,
 
 def test_pages_are_prefetched_on_hover(nginx: Nginx, browser: Browser) -> None:
     with browser.page() as page:
-        page.goto(nginx.url, wait_until="networkidle")
+        page.goto(nginx.url)
+        page.wait_for_load_state("networkidle")
         page.get_by_role("link", name="Projects", exact=True).first.hover()
         deadline = time.monotonic() + 10
         while '"/projects/"' not in nginx.log.read_text() and time.monotonic() < deadline:
