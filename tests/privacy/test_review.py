@@ -154,3 +154,40 @@ def test_a_public_repository_publishes_only_its_own_names():
 def test_a_review_without_answers_publishes_no_further_host(host, before):
     decisions = review({}, cluster(ingress(hosts={host: "shop"})), **before)
     assert (decisions.domains, decisions.names.publish) == (before["domains"], before.get("names", Choice()).publish)
+
+
+@pytest.mark.parametrize("away", NESTED)
+def test_a_refused_host_that_is_away_during_a_review_stays_private(away):
+    facts = cluster(ingress(hosts=dict.fromkeys(NESTED, "shop")))
+    present = [host for host in NESTED if host != away]
+    meanwhile = cluster(ingress(hosts=dict.fromkeys(present, "shop")))
+    for choices in product(("publish", "alias"), repeat=len(present)):
+        first = review({away: "alias", **dict(zip(present, choices, strict=True))}, facts)
+        second = review(dict.fromkeys(present, "publish"), meanwhile, **asdict(first))
+        (route,) = public(facts, **asdict(second)).ingresses.value
+        assert set(route.hosts) & set(NESTED) == set(present)
+
+
+@pytest.mark.parametrize("published_before", [(), ("wibble-1",)])
+def test_a_refused_node_that_is_away_during_a_review_stays_private(published_before):
+    here, away = (thing("v1", "Node", f"/{name}") for name in ("wibble-1", "wobble-2"))
+    before = {"nodes": "alias", "names": Choice(published_before)}
+    decisions = review({"one": "publish", "wibble-1": "publish"}, cluster(here), **before)
+    shown = {node.name for node in public(cluster(here, away), **asdict(decisions)).nodes.value}
+    assert shown & {"wibble-1", "wobble-2"} == {"wibble-1"}
+
+
+@pytest.mark.parametrize("kind", ["software", "objects"])
+def test_publishing_some_names_keeps_the_refusal_of_their_kind(kind):
+    facts = cluster(thing("v1", "Namespace", "/kube-system"), thing("v1", "PersistentVolumeClaim", "shop/wibble"))
+    decisions = review({"kube-system": "publish", "wibble": "publish"}, facts, **{kind: "alias"})
+    assert getattr(decisions, kind) == "alias"
+    assert {"software": "kube-system", "objects": "wibble"}[kind] in decisions.names.publish
+
+
+def test_hiding_all_public_software_gives_a_file_that_can_be_read(tmp_path):
+    (software,) = (group for group in list_groups(redactor(FACTS).names) if group.kind == "software")
+    write_decisions(review(dict.fromkeys(software.answers, "hide")), tmp_path)
+    decisions = read_decisions(tmp_path)
+    assert decisions.software == "alias"
+    assert ALIAS_OF("immich") in decisions.names.hide

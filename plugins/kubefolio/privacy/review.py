@@ -3,14 +3,13 @@
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
-from typing import Any
 
 import msgspec
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.model.zones import locate
-from kubefolio.privacy.decisions import Choice, Decisions
+from kubefolio.privacy.decisions import Answer, Choice, Decisions
 from kubefolio.privacy.hosts import SHARED_SUFFIX, Publisher, image_host, list_domains, plain, url_host
 from kubefolio.privacy.names import Names, name_image
 from kubefolio.privacy.patterns import is_private_address
@@ -116,13 +115,16 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
     """Return the decisions in these groups; those on names that are gone stay."""
     decisions = names.decisions
     kinds = {other_group.kind: other_group.answers for other_group in groups if other_group.kind != "domains"}
-    whole = {kind: next(iter(said)) for kind, every in kinds.items() if len(said := set(every.values())) == 1}
-    single = {  # what the answer for its whole kind doesn't say already
-        name: answer
-        for kind, default in (("names", "ask"), ("software", "publish"), ("nodes", "alias"), ("objects", "alias"))
-        for name, answer in kinds.get(kind, {}).items()
-        if answer != default and (kind == "names" or whole.get(kind) not in ("publish", "alias"))
+    whole = {
+        "names": "ask",
+        "software": _decide_whole(kinds.get("software"), decisions.software, if_mixed="publish"),
+        "nodes": _decide_whole(kinds.get("nodes"), decisions.nodes),
+        "objects": _decide_whole(kinds.get("objects"), decisions.objects),
     }
+    single = {name: answer for kind in whole for name, answer in kinds.get(kind, {}).items() if answer != whole[kind]}
+    commits = decisions.commits
+    if "commits" in kinds:
+        commits = "publish" if set(kinds["commits"].values()) == {"publish"} else "hide"
     known = {name for every in kinds.values() for name in every}
     codes = {names.alias_of(name) for name in known}
     refused = [name.lower() for name, answer in single.items() if answer != "publish"]
@@ -147,9 +149,6 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
         said = (names.alias_of(name) for name, choice in single.items() if choice == answer)
         return tuple(sorted({*said, *(code for code in before if names.alias_of(code) not in codes)}))
 
-    def decide(kind: str, default: str, before: str) -> Any:  # noqa: ANN401  # one of the field's answers
-        return whole.get(kind, default) if kind in kinds else before
-
     earlier = [pattern for pattern in decisions.domains.publish if pattern not in hosts]
     open_, alone = _choose_domains(domains, earlier, decisions)
     publish += alone
@@ -163,7 +162,7 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
 
     return msgspec.structs.replace(
         decisions,
-        software=decide("software", "publish", decisions.software),
+        software=whole["software"],
         domains=Choice(tuple(open_), others="publish" if is_all_public else "alias"),
         names=Choice(
             tuple(map(write, publish)),
@@ -171,11 +170,21 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
             list_codes("hide", decisions.names.hide),
             decisions.names.others,
         ),
-        nodes=decide("nodes", "alias", decisions.nodes),
-        objects=decide("objects", "alias", decisions.objects),
-        commits=decide("commits", "hide", decisions.commits),
+        nodes=whole["nodes"],
+        objects=whole["objects"],
+        commits=commits,
         key=names.key,
     )
+
+
+def _decide_whole(answers: dict[str, str] | None, before: Answer, if_mixed: Answer = "alias") -> Answer:
+    """Return the answer for a whole kind. An earlier refusal stays, since a name that it was for may just be away."""
+    if not answers or before == "alias":
+        return before
+    said = set(answers.values())
+    if said == {"publish"}:
+        return "publish"
+    return if_mixed if "publish" in said else "alias"
 
 
 def _choose_domains(
@@ -183,25 +192,29 @@ def _choose_domains(
 ) -> tuple[list[str], list[str]]:
     """Return the domains to publish with their subdomains, and the hosts to publish without.
 
-    Only a new answer publishes more than before: the host for which a domain was kept private may just be away.
+    Only the first review opens a domain: `public.yml` doesn't list refused hosts, and one may just be away.
     """
+    is_first = decisions.domains.others == "ask"
     before = Publisher(decisions)
     with_subdomains = Publisher(Decisions(domains=decisions.domains))
     refused = [host for group in groups for host, answer in group.answers.items() if answer != "publish"]
     closed = {domain for host in refused for domain in list_domains(host)}
+
+    def may_open(domain: str, hosts: Iterable[str]) -> bool:
+        has_new_answer = not all(map(before.is_public, hosts))
+        return domain not in closed and (with_subdomains.is_public(domain) or (is_first and has_new_answer))
+
     domains = [pattern for pattern in earlier if plain(pattern).removeprefix("*.") not in closed]
     alone = []
     for group in groups:
         domain = group.title.removeprefix("*.")
         chosen = [host for host, answer in group.answers.items() if answer == "publish"]
-        has_new_answer = not all(map(before.is_public, chosen))
-        if domain not in closed and (has_new_answer or with_subdomains.is_public(domain)):
+        if may_open(domain, chosen):
             domains.append(domain)
             continue
         for host in chosen:
-            was_alone = before.is_public(host) and not with_subdomains.is_public(host)
-            if was_alone or host in closed:
-                alone.append(host)
-            else:
+            if may_open(host, [host]):
                 domains.append(host)
+            else:
+                alone.append(host)
     return domains, alone
