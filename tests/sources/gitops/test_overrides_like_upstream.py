@@ -1,5 +1,7 @@
 """Each way to override a value or an image, judged by the real Helm and kustomize."""
 
+import json
+import shlex
 import subprocess
 
 import pytest
@@ -211,3 +213,21 @@ def test_argo_cd_edits_images_as_kustomize_does(world, tmp_path, image):
     kustomize(tmp_path / "infra/web", "edit", "set", "image", image)
     _, images = summary(kustomize(tmp_path / "infra/web", "build"))
     assert set(declared.images) == images
+
+
+def test_the_arguments_of_a_plugin_are_parsed_as_by_helm(tmp_path, world, monkeypatch):
+    line = r"-f a.yaml,b.yaml --set a=1,b.c=x,l={p,2},e=,u=x=y --set-string=s=1,t='a b' --set 'k\.1=x\,y,m[0]=z'"
+    digest = "c{{ toJson .Values | sha256sum }}"
+    plugin = json.dumps({"env": [{"name": "HELM_ARGS", "value": line}]})
+    facts = world(
+        {
+            "web.yaml": application("web", in_folder("web", f", plugin: {plugin}")),
+            "web/Chart.yaml": WEB,
+            "web/a.yaml": "{a: 0, f: 1}",
+            "web/b.yaml": "g: 2",
+            "web/templates/c.yaml": CONFIG.replace("ConfigMap", "PersistentVolumeClaim").replace("NAME", digest),
+        }
+    )
+    monkeypatch.chdir(tmp_path / "infra/web")
+    [printed] = parse_all(helm.run("template", ".", *shlex.split(line)))
+    assert [claim.name for claim in facts.declared[0].claims] == [printed["metadata"]["name"]]

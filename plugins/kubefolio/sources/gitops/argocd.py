@@ -28,14 +28,15 @@ from kubefolio.sources.gitops.repository import (
 )
 from kubefolio.sources.gitops.template_functions import map_strings
 from kubefolio.sources.gitops.uncertain import forget_tags, forget_versions
-from kubefolio.sources.gitops.values import Values, parse_parameter
+from kubefolio.sources.gitops.values import Values, parse_parameter, split_parameters
 
 OVERRIDES = ("kustomize", "helm", "directory", "plugin")
 IMAGE_UPDATER = "argocd-image-updater.argoproj.io"
 _FOR_SECRETS = re.compile(r"(?:AVP|SECRETS?|SOPS|VAULT)_")
 _HELM_ARGUMENTS = re.compile(r"helm_(\w+_)?(args|arguments)", re.IGNORECASE)
 _VALUES_ARGUMENT = re.compile(r"(?<!\S)(?:-f|--values)[\s=]+[\"']?([^\s\"']+)")
-_SET_ARGUMENT = re.compile(r"(?<!\S)--set(-string)?[\s=]+[\"']?([^\s=]+)=[\"']?([^\s\"',]*)[\"']?(?!\S)")
+_SET_ARGUMENT = re.compile(r"(?<!\S)--set(-string)?[\s=]+((?:\"[^\"]*\"|'[^']*'|\S)+)")
+_QUOTED = re.compile(r"([\"'])(.*?)\1")
 HELM_SECRETS = re.compile(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
 """How the helm-secrets plugin names an encrypted file, whose keys can still be read."""
 _RAW_FILE = re.compile(
@@ -77,9 +78,11 @@ def _read_helm_arguments(plugin: Body) -> Body:
     line = " ".join(value for name, value in variables.items() if _HELM_ARGUMENTS.fullmatch(name))
     parameters = [
         {"name": name, "value": value, "forceString": bool(as_text)}
-        for as_text, name, value in _SET_ARGUMENT.findall(line)
+        for as_text, argument in _SET_ARGUMENT.findall(line)
+        for name, value in split_parameters(_QUOTED.sub(r"\2", argument))
     ]
-    return {"valueFiles": _VALUES_ARGUMENT.findall(line), "parameters": parameters} if line else {}
+    files = [name for names in _VALUES_ARGUMENT.findall(line) for name in names.split(",")]
+    return {"valueFiles": files, "parameters": parameters} if line else {}
 
 
 class ArgoCD:

@@ -11,6 +11,8 @@ from kubefolio.sources.gitops.repository import Body, mapping, sequence
 from kubefolio.sources.gitops.template_functions import merged
 
 PATH_PART = re.compile(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")
+_PARAMETER = re.compile(r"((?:\\.|[^=,\\])+)(=)?(\{[^}]*\}?|(?:\\.|[^,\\])*)")
+_ESCAPED = re.compile(r"\\(.)")
 
 
 @dataclass
@@ -41,7 +43,7 @@ class Values:
 
     def set(self, path: str, value: Plain) -> None:
         """Set the value at a path such as `hosts[0].name`, like `--set`."""
-        keys = [int(index) if index else re.sub(r"\\(.)", r"\1", key) for index, key in PATH_PART.findall(path)]
+        keys = [int(index) if index else _ESCAPED.sub(r"\1", key) for index, key in PATH_PART.findall(path)]
         if not keys or isinstance(keys[0], int):
             return
         self.known = _with_value(self.known, keys, value)
@@ -68,6 +70,11 @@ def as_nulls(defaults: Body) -> Body:
     """Return the values that remove these defaults."""
     spend(len(defaults))
     return {key: as_nulls(value) if isinstance(value, dict) else None for key, value in defaults.items()}
+
+
+def split_parameters(argument: str) -> list[tuple[str, str]]:
+    """Return the paths and values in one argument of `--set`, such as `a=1,b={2,3}`."""
+    return [(path, _ESCAPED.sub(r"\1", value)) for path, equals, value in _PARAMETER.findall(argument) if equals]
 
 
 def parse_parameter(text: str, *, is_text: bool = False) -> Plain:
