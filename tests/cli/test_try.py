@@ -30,6 +30,7 @@ from tests.real.servers.ports import free_port
 from tests.scenarios import scenario
 from tests.scenarios.objects import U, found
 from tests.scenarios.small_example import SMALL, write_small_example
+from tests.sources.gitops.conftest import write
 
 pytestmark = pytest.mark.usefixtures("own_cache")
 
@@ -189,3 +190,11 @@ def test_an_old_dump_is_not_renewed_by_a_snapshot(folder: Path, capfd: pytest.Ca
         assert "Save a new dump with kubectl" in capfd.readouterr().err
     said = CliRunner().invoke(main, ["doctor", "--from", str(dump)]).output
     assert "Save a new dump with kubectl" in " ".join(said.split())
+
+
+def test_a_strict_build_of_a_repository_without_applications_warns_and_passes(folder: Path) -> None:
+    files = {"lab/main.jsonnet": "{apiVersion: 'v1'}", "docs/index.md": "# Lab"}
+    write(folder, files | {"mkdocs.yml": "site_name: x\nplugins: [kubefolio: {sources: {gitops: {url: lab}}}]"})
+    result = CliRunner().invoke(main, ["build", "--strict"])
+    assert result.exit_code == 0
+    assert "found no applications in the repository. Not read: what's deployed with Jsonnet" in result.output

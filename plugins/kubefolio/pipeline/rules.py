@@ -9,15 +9,18 @@ from enum import IntEnum
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import describe
 from kubefolio.core.errors import PublishError
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import list_failed_queries, list_problems
+from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Remark
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.pipeline.policy import Policy
 from kubefolio.privacy.gate import SHOWN, Report, summarise
 from kubefolio.rendering.components.notice import Site, describe_old_facts, has_old_dump
+from kubefolio.rendering.components.unread import explain_no_applications
 
 
 class Severity(IntEnum):
@@ -88,6 +91,14 @@ def judge_sources(edition: Edition) -> Iterator[Problem]:
             failures[NOTHING_LISTED] = Severity.FAULT
         for failure, severity in failures.items():
             yield Problem(severity, f"{prefix}{failure}. To see why: kubefolio doctor")
+        if has_only_git(facts) and _declares_nothing(facts):
+            text = f"gitops: found no applications in the repository. {explain_no_applications(facts)}"
+            yield Problem(Severity.ADVICE, f"{prefix}{text}")
+
+
+def _declares_nothing(facts: FactSet) -> bool:
+    declared = facts.declared_applications.value
+    return isinstance(declared, tuple) and not any(application.is_application for application in declared)
 
 
 def judge_names(edition: Edition) -> Iterator[Problem]:

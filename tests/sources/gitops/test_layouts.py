@@ -219,3 +219,9 @@ def test_only_the_readme_of_its_own_folder_is_an_applications(world):
     applications = listed(world(FLUX | files | {"apps/notes/Readme.md": "Mine", "apps/README.md": "Everyone's"}))
     assert applications["notes"].readme.text == "Mine"
     assert applications["wiki"].readme is None
+
+
+def test_what_jsonnet_may_deploy_is_not_called_unreached(world):
+    files = {"root.yaml": application("root", in_folder("apps")), "apps/all.jsonnet": "{apiVersion: 'v1'}"}
+    files |= {f"k8s/{name}/all.yaml": deployment(name) for name in ("chat", "mail", "notes")}
+    assert list(unread(world(files))) == ["Jsonnet"]

@@ -28,6 +28,12 @@ def describe_unread(facts: FactSet) -> list[str]:
     return [tr(_SENTENCES[part.kind], tool=part.tool, places=_format_places(part)) for part in list_unread(facts)]
 
 
+def explain_no_applications(facts: FactSet) -> str:
+    """Return why a repository may have given no applications, and what to do."""
+    reasons = " ".join(describe_unread(facts)) or "Check 'url' and 'path' in sources.gitops."
+    return f"{reasons} To see what runs, add the cluster as sources.kubernetes"
+
+
 def _format_places(part: Unread) -> str:
     named = [place for place in part.places if not ALIAS.search(place)][:MAX_PLACES]
     if not named:

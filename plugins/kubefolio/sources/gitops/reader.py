@@ -45,7 +45,7 @@ from kubefolio.sources.gitops.history import read_history
 from kubefolio.sources.gitops.inventory import list_applications
 from kubefolio.sources.gitops.readmes import add_readmes
 from kubefolio.sources.gitops.remote_charts import RemoteCharts
-from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, BlobCache, Obj, Repo, text
+from kubefolio.sources.gitops.repository import NO_JSONNET, OTHER_REPOSITORY, BlobCache, Obj, Repo, text
 from kubefolio.sources.gitops.revisions import Revisions
 from kubefolio.sources.gitops.roots import Roots, find_retired, named_paths
 from kubefolio.sources.gitops.settings import GitopsSettings
@@ -182,8 +182,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     deployed_sets = tuple(dict.fromkeys(chain.from_iterable(walk.sets for walk in choice.walks)))
     rest = [delivery.node(obj) for obj in find_retired(roots.written, nodes)]
     dead_ends = list(find_dead_ends(repo, applications, deployed_sets))
-    if any(part.kind == "generator" for part in dead_ends):
-        unread = []  # the generators may well lead there
+    if any(part.kind == "generator" for part in dead_ends) or any(NO_JSONNET in node.build.unknown for node in nodes):
+        unread = []  # generators and Jsonnet may well lead there
     return GitopsFacts(
         repository=msgspec.structs.replace(
             repository,
