@@ -338,3 +338,8 @@ def test_an_application_without_a_team_has_that_of_its_namespace() -> None:
 
 def test_a_key_has_the_deployer_and_the_namespace() -> None:
     assert find(deployment("shop/web", annotations=HELM))["shop"].key == ("Helm", "shop", "shop")
+
+
+def test_the_label_that_helm_gives_a_new_chart_is_no_version() -> None:
+    (shop,) = find(deployment("web/shop", "acme/shop:latest", labels=labels(version="1.16.0"))).values()
+    assert shop.version == "latest"

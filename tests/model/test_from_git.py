@@ -421,6 +421,15 @@ RAFT = {"enabled": True, "raft": {"enabled": True}}
         ("nats", {"config": {"cluster": {"enabled": True}, "jetstream": {"fileStore": {"pvc": request(2)}}}}, [2] * 3),
         ("vaultwarden", {"replicas": 2, **KEPT}, [2]),
         ("kafka-ui", {"replicas": 2, **KEPT}, [2]),
+        ("openldap", {"replicaCount": 2, **KEPT}, [2]),
+        ("openldap-stack-ha", {"replicaCount": 2, **KEPT}, [2, 2]),
+        ("opensearch", {"dashboards": {"replicaCount": 2, **KEPT}}, [2]),
+        ("mongodb", {"replicaCount": 2, "architecture": "replicaset", "backup": KEPT}, [2]),
+        ("etcd", {"replicaCount": 3, "disasterRecovery": {"pvc": {"size": "2Gi"}}}, [2]),
+        ("victoria-metrics-cluster", {"vmselect": {"replicaCount": 2, **KEPT}}, [2]),
+        ("victoria-logs-single", {"server": {"replicaCount": 2, "mode": "deployment", **KEPT}}, [2]),
+        ("mysql", {"architecture": "replication", "secondary": {"replicaCount": 2, **KEPT}}, [2, 2]),
+        ("valkey", {"replica": {"replicaCount": 2, **KEPT}}, [2, 2]),
         ("mongodb", {"replicaCount": 2, **KEPT}, [2]),
         ("mongodb", {"replicaCount": 2, "architecture": "replicaset", **KEPT}, [2, 2]),
         ("wiki", {"replicaCount": 3, "redis": {"master": KEPT, "replica": {"replicaCount": 2, **KEPT}}}, [2, 2, 2]),
@@ -650,3 +659,25 @@ def test_a_custom_resource_beside_its_operator_keeps_its_software(declare):
     cache = thing("dragonflydb.io/v1alpha1", "Dragonfly", "web/cache")
     listed = declare(dragonfly=[cache], operators=of_chart("dragonfly-operator"))
     assert listed[0].software.id == "dragonfly"
+
+
+def test_a_template_that_fails_loses_no_volume_of_the_same_size(tmp_path):
+    claim = thing("v1", "PersistentVolumeClaim", "web/media") | {"spec": request(2)}
+    files = {
+        "shop/Chart.yaml": "name: shop",
+        "shop/values.yaml": "persistence: {data: {size: 2Gi}, media: {size: 2Gi}}",
+        "shop/templates/media.yaml": yaml.safe_dump(claim),
+        "shop/templates/data.yaml": '{{ include "library.claim" . }}',
+    }
+    (shop,) = applications(read_files(tmp_path, files))
+    assert sorted(claim.name for claim in shop.claims) == ["media", "shop-data"]
+
+
+@pytest.mark.parametrize(("number", "version"), [("0.1.0", ""), ("2.3.0", "chart 2.3.0")])
+def test_the_version_that_helm_gives_a_new_chart_is_none(tmp_path, number, version):
+    files = {
+        "shop/Chart.yaml": f"{{name: shop, version: {number}}}",
+        "shop/templates/all.yaml": yaml.safe_dump_all(program("web/shop", "shop:0123abc")),
+        "wiki.yaml": application("wiki", of_chart("wiki", "0.1.0")),
+    }
+    assert list(map(label_version, applications(read_files(tmp_path, files)))) == [version, "chart 0.1.0"]

@@ -33,6 +33,9 @@ EXACT = re.compile(r"v?\d+\.\d+\.\d+([-+_].*)?")
 """An exact chart version; any other text is a range."""
 _GENERAL_WORDS = frozenset({"generic", "universal", "template", "library", "monochart", "microservice"})
 """Words in the names of charts that install anything."""
+_UNSET_CHART = "0.1.0"
+_UNSET_LABEL = "1.16.0"
+"""What `helm create` writes as `version` and `appVersion`. Most owners never change them."""
 NO_VERSION = NotKnown(Missing(mark("no image, label or chart names its version"), "not-reported"))
 
 
@@ -151,8 +154,8 @@ def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCat
     labelled = {workload.tracking.version for workload in draft.workloads if workload.tracking.version}
     is_rolled_out = all(running.image == running.asked for running in draft.images)  # else labels are ahead
     if len(labelled) == 1 and is_rolled_out:
-        candidates.extend(labelled)
-    if draft.gitops and is_rolled_out:
+        candidates.extend(labelled - {_UNSET_LABEL})
+    if draft.gitops and is_rolled_out and draft.gitops.app_version != _UNSET_LABEL:
         candidates.append(draft.gitops.app_version)
     versions = [candidate for candidate in candidates if candidate and not COMMIT.fullmatch(candidate)]
     for version in versions:
@@ -208,6 +211,7 @@ def find_own_chart(
     if not own and len(charts) == 1 and not _is_other_program(charts[0], name, software, images):
         own = list(charts)
     own = [chart for chart in own if "crd" not in chart.name] or own
+    own = [chart for chart in own if chart.repository or chart.version != _UNSET_CHART]
     return own[0] if len({chart.version for chart in own}) == 1 else None
 
 

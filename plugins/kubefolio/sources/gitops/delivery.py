@@ -262,16 +262,15 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     runs_in = find_home(build, place.namespace)
     home = place._replace(namespace=runs_in or place.namespace)
     routes = network.routes(build.objects, (), place)
-    claims = volumes.claims(build.objects, (), place)
+    claims = rendered = volumes.claims(build.objects, (), place)
     written = {(claim.namespace, claim.name) for claim in claims}
-    rendered_sizes = [claim.requested_bytes for claim in claims]
     for chart in build.unrendered:
         extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
         routes += network.routes(extra, [chart.values], place.of_chart(chart))
         of_chart = place.of_chart(chart)._replace(name=chart.full_name)
         asked_for = volumes.claims(extra, [chart.values], of_chart, chart.name)
         if not chart.alias and any(local.name == chart.name for local in build.local_charts):  # partly rendered
-            asked_for = tuple(claim for claim in asked_for if claim.requested_bytes not in rendered_sizes)
+            asked_for = tuple(volumes.list_unrendered(asked_for, rendered))
         claims += tuple(claim for claim in asked_for if (claim.namespace, claim.name) not in written)
     mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
     destination = _name_destination(obj)

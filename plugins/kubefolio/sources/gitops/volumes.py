@@ -1,7 +1,8 @@
 """Find the volume claims that manifests, operators' objects and Helm values ask for."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import Any, NamedTuple
 
@@ -48,12 +49,13 @@ _COUNTS = ("replicas", "replicaCount", "count", "servers", "deployment.replicaCo
 _QUORUM = 3
 """The default of charts whose servers elect a leader."""
 _STATEFUL = re.compile(
-    r"\b(alertmanager|cassandra|clickhouse|consul|elasticsearch|etcd|garage|kafka|loki|mariadb|mimir|mongodb|nats|"
-    r"openbao|openldap|opensearch|postgresql|psmdb|pxc|qdrant|rabbitmq|redis|redpanda|seaweedfs|tempo|thanos|vault|"
-    r"victoria-(logs|metrics)-(single|cluster)|zookeeper|statefulset|sts|volumeclaimtemplates?|pools)\b"
-    r"(?!.*grafana|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
+    r"\b(alertmanager|cassandra|clickhouse|consul|elasticsearch|etcd|garage|kafka|loki|mariadb|mimir|mongodb|mysql|"
+    r"nats|openbao|openldap-stack-ha|opensearch|postgresql|psmdb|pxc|qdrant|rabbitmq|redis|redpanda|seaweedfs|tempo|"
+    r"thanos|valkey|vault|victoria-\w+-(single|cluster)|zookeeper|statefulset|sts|volumeclaimtemplates?|pools)\b"
+    r"(?!.*\b(backup|dashboards|disasterrecovery|grafana|snapshots|vmselect)\b"
+    r"|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
 )
-"""Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one."""
+"""Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one, as do their backups."""
 _PROMETHEUS_STACK_KEY = re.compile(
     r"grafana\.|.*\.(prometheusSpec\.storageSpec|(alertmanager|thanosRuler)Spec\.storage)\.volumeClaimTemplate"
 )
@@ -99,6 +101,16 @@ def claims(
         for name, request in _list_of_chart(chart_values, chart_name, place.name):
             declared.append(_parse(name, request.spec, place))
     return tuple(dict.fromkeys(declared))
+
+
+def list_unrendered(asked_for: Iterable[VolumeClaim], rendered: Sequence[VolumeClaim]) -> Iterator[VolumeClaim]:
+    """Yield the claims of values that weren't rendered. A rendered claim is one of its size, best a namesake."""
+    sizes = Counter(claim.requested_bytes for claim in rendered)
+    endings = {claim.name.rpartition("-")[2] for claim in rendered}
+    for claim in sorted(asked_for, key=lambda claim: claim.name.rpartition("-")[2] not in endings):
+        sizes[claim.requested_bytes] -= 1
+        if sizes[claim.requested_bytes] < 0:
+            yield claim
 
 
 def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> set[str]:
@@ -150,7 +162,7 @@ def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) ->
     modes = (pod.get("mode"), pod.get("architecture"))
     is_standalone = "standalone" in modes or (chart_name == "mongodb" and "replicaset" not in modes)
     description = " ".join((chart_name, *map(string, kinds), *request.path)).lower()
-    if "Deployment" in kinds or is_standalone or not _STATEFUL.search(description):
+    if "Deployment" in kinds or "deployment" in modes or is_standalone or not _STATEFUL.search(description):
         return 1
     return 0 if is_part and chart_name == "loki" and _read_pods(pod) == 0 else _count_claims(pod, 1)
 
