@@ -14,7 +14,7 @@ from benchmarks.building import Built
 from benchmarks.inventory import FILTERED
 from benchmarks.table import Line, Report
 from benchmarks.world import list_approved
-from tests.real.servers.chromium import Browser, running_browser
+from tests.real.servers.chromium import Browser, running_browser, settle
 from tests.real.servers.nginx import running_nginx
 
 SLOWER = 4
@@ -94,8 +94,7 @@ def _visit(browser: Browser, folder: Path, site: Path, applications: int) -> Vis
         session = page.context.new_cdp_session(page)
         wire = _count(session)
         session.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
-        page.goto(nginx.url, wait_until="networkidle")
-        page.wait_for_timeout(SETTLE_MS)
+        settle(page, nginx.url)
         home = sum(wire)
         requests = len(wire)
         names = list_approved(applications)

@@ -17,6 +17,8 @@ from pathlib import Path
 import click
 from playwright.sync_api import Browser, sync_playwright
 
+from tests.real.servers.chromium import settle
+
 WIDTHS = (390, 820, 1440)
 SCHEMES = ("light", "dark")
 PAGES = {
@@ -78,7 +80,7 @@ def _photograph(browser: Browser, url: str, name: Path, *, top: bool) -> Iterato
                 color_scheme="dark" if scheme == "dark" else "light",
                 reduced_motion="reduce",
             )
-            page.goto(url, wait_until="networkidle")
+            settle(page, url)
             full = 0 if top else min(MAX_HEIGHT, page.evaluate("document.documentElement.scrollHeight"))
             page.set_viewport_size({"width": width, "height": max(height, full)})
             file = name.with_name(f"{name.name}-{width}-{scheme}.png")

@@ -12,6 +12,7 @@ from kubefolio.core.mermaid import LIBRARY, is_our_copy, read_mermaid
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.scaffold.starter import Answers, build_starter
 from tests.engines.sites import SmallSite
+from tests.real.servers.chromium import settle
 from tests.scaffold.join.existing import copy_existing_site
 
 NGINX = Path(__file__).parents[2] / "nginx.conf"
@@ -123,8 +124,7 @@ def test_a_joined_site_draws_its_diagrams_and_our_map_after_instant_navigation(t
     (site.folder / "out").mkdir()
     (site.folder / "built/current").resolve().rename(site.folder / "out/current")
     with browser.page() as page:
-        page.goto(url)
-        page.wait_for_load_state("networkidle")
+        settle(page, url)
         page.evaluate("window.isFirstPage = true")
         page.get_by_role("link", name="un clúster en casa").click()
         page.locator("div.mermaid").wait_for()

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 
 from tests.engines.mkdocs.test_plugins import build_site, write_site
 from tests.real.conftest import ServeSite
-from tests.real.servers.chromium import Browser
+from tests.real.servers.chromium import Browser, settle
 
 LIGHT, DARK, WHITE = "rgb(252, 251, 248)", "rgb(15, 18, 22)", "rgb(255, 255, 255)"
 
@@ -77,8 +77,7 @@ def test_search_loads_on_demand_and_works_with_the_keyboard(
     with browser.page() as page:
         asked: list[str] = []
         page.on("request", lambda request: asked.append(request.url))
-        page.goto(f"{home}{path}")
-        page.wait_for_load_state("networkidle")
+        settle(page, f"{home}{path}")
         assert [url for url in asked if "search" in url] == []
         page.keyboard.press("/")
         page.keyboard.type(words)
@@ -106,8 +105,7 @@ def test_a_site_with_another_theme_keeps_it(tmp_path: Path, serve_site: ServeSit
     sitemap = site / "sitemap.xml"  # Material's instant navigation needs it
     sitemap.write_text(sitemap.read_text("utf-8").replace("http://127.0.0.1", nginx.url), encoding="utf-8")
     with browser.page() as page:
-        page.goto(nginx.url)
-        page.wait_for_load_state("networkidle")
+        settle(page, nginx.url)
         page.locator(".md-typeset__table").wait_for()  # Material's script wraps tables
         with_ours = page.evaluate(STYLES)
         page.evaluate("document.querySelector('link[href$=\"kubefolio.css\"]').disabled = true")

@@ -12,6 +12,7 @@ from playwright.sync_api import expect
 
 from kubefolio.facts.snapshot import write_snapshot
 from tests.engines.sites import SmallSite
+from tests.real.servers.chromium import settle
 from tests.real.servers.ports import free_port
 from tests.rendering.pages.test_environments import world_of
 from tests.scenarios.objects import U, found
@@ -68,8 +69,7 @@ def click_through(browser, url, pages):
     with browser.page() as page:
         page.on("pageerror", lambda error: errors.append(str(error)))
         page.on("console", lambda line: line.type == "error" and errors.append(f"{line.text} {line.location}"))
-        page.goto(url)
-        page.wait_for_load_state("networkidle")
+        settle(page, url)
         page.evaluate("window.stayed = true")
         heading = page.locator("article h1").first
         for name in pages:

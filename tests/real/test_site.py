@@ -14,7 +14,7 @@ import pytest
 import urllib3
 
 from kubefolio.privacy.scripts import policy
-from tests.real.servers.chromium import Browser
+from tests.real.servers.chromium import Browser, settle
 from tests.real.servers.nginx import Nginx
 from tests.real.site import ROOT, publish
 from tests.real.test_accessibility import PAGES
@@ -166,8 +166,7 @@ def test_no_page_scrolls_horizontally(nginx: Nginx, browser: Browser, path: str,
 
 def test_pages_are_prefetched_on_hover(nginx: Nginx, browser: Browser) -> None:
     with browser.page() as page:
-        page.goto(nginx.url)
-        page.wait_for_load_state("networkidle")
+        settle(page, nginx.url)
         page.get_by_role("link", name="Projects", exact=True).first.hover()
         deadline = time.monotonic() + 10
         while '"/projects/"' not in nginx.log.read_text() and time.monotonic() < deadline:

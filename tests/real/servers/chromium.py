@@ -23,6 +23,7 @@ _ARGUMENTS = (
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
 )
 _TIMEOUT_MS = 20_000
+_QUIET_MS = 500
 
 
 @dataclass(frozen=True)
@@ -69,6 +70,26 @@ def running_browser() -> Iterator[Browser]:
             yield Browser(engine)
         finally:
             engine.close()
+
+
+def settle(page: api.Page, url: str) -> None:
+    """Go to `url`, and wait until it has loaded and then asked for nothing for half a second.
+
+    Playwright's "networkidle" can't do that on a busy machine. After a pause in the loading it comes before the
+    scripts have run, and if the loading then goes on, it's withdrawn for good.
+    """
+    asked: set[api.Request] = set()
+    ended: set[api.Request] = set()
+    page.on("request", lambda request: asked.add(request))  # noqa: PLW0108  # Playwright refuses built-in functions
+    page.on("requestfinished", lambda request: ended.add(request))  # noqa: PLW0108
+    page.on("requestfailed", lambda request: ended.add(request))  # noqa: PLW0108
+    page.goto(url)
+    for _ in range(_TIMEOUT_MS // _QUIET_MS):
+        ended_before = set(ended)
+        page.evaluate("delay => new Promise(done => setTimeout(done, delay))", _QUIET_MS)
+        if asked <= ended_before:
+            return
+    raise ServerFailed(f"{url} still loads {sorted(request.url for request in asked - ended_before)}")
 
 
 def screenshot(browser: Browser, url: str, path: Path, width: int = 1280, *, dark: bool = False) -> Path:
