@@ -95,6 +95,7 @@ def _visit(browser: Browser, folder: Path, site: Path, applications: int) -> Vis
         wire = _count(session)
         session.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
         settle(page, nginx.url)
+        page.wait_for_timeout(SETTLE_MS)
         home = sum(wire)
         requests = len(wire)
         names = list_approved(applications)
