@@ -184,8 +184,8 @@ class Flux:
         complete = True
         for item in mappings(post.get("substituteFrom")):
             source = self.find(item, obj.namespace)
-            data = mapping(source.body.get("data")) if source is not None and source.kind == "ConfigMap" else {}
-            variables |= {key: string(value) for key, value in data.items()}
+            data = _read_variables(source) if source is not None else {}
+            variables |= data
             complete = complete and (bool(data) or (source is None and _may_be_absent(item)))
         variables |= {key: string(value) for key, value in mapping(post.get("substitute")).items()}
         filled = (substituted(item, variables, complete=complete) for item in build.objects)
@@ -288,6 +288,13 @@ class Flux:
         if ref.get("kind") == "GitRepository" and (not url or self.own.is_own(url)):
             return ChartSource(unpackaged, join("", path), file=file, revision=_pinned_revision(source))
         return ChartSource(unpackaged, known=source is not None, file=file, tag=find_tag(source))
+
+
+def _read_variables(source: Obj) -> dict[str, str]:
+    """Return the variables of a ConfigMap, or those of an encrypted Secret as placeholders."""
+    if source.kind == "ConfigMap":
+        return {key: string(value) for key, value in mapping(source.body.get("data")).items()}
+    return {key: f"${{{key}}}" for key in strings(source.body.get("keys"))}
 
 
 def _may_be_absent(reference: Body) -> bool:
