@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from kubefolio.facts.grouping.members import Bond, Group, Member, is_telling
-from kubefolio.facts.kinship import is_component, is_similar_name, is_store
+from kubefolio.facts.kinship import COMPANIONS, is_component, is_similar_name, is_store
 from kubefolio.facts.software import Software, find_known
 
 _TASKS = ("CronJob", "Job")
@@ -81,8 +81,9 @@ def unite(families: Sequence[Family], name: str, bond: Bond) -> list[Family]:
     mains = list_mains(loose)
     if len(loose) == 1 or (list_mains(applications) and not mains):
         return list(families)
-    loose.sort(key=lambda family: (family.is_store, family.is_auxiliary, not is_similar_name(family.name, name)))
-    keeps_name = bond not in ("name", "label") and len(mains) == 1 and is_telling(mains[0].name)
+    helpers = {family for family in loose if family.is_store or family.name in COMPANIONS - {name}}
+    loose.sort(key=lambda family: (family in helpers, family.is_auxiliary, not is_similar_name(family.name, name)))
+    keeps_name = bond not in ("name", "label") and mains == loose[:1] and is_telling(mains[0].name)
     if keeps_name and not mains[0].name.startswith(f"{name}-"):
         name = mains[0].name
     return [*applications, _combine(loose, name, bond)]

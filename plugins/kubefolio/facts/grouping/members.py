@@ -14,6 +14,8 @@ WORKLOADS = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Rollout", "Dep
 """A Job or a Pod alone is a task, not an application."""
 RELEASE_KINDS = frozenset({"HelmRelease", "Application"})
 _KIND_SUFFIX = re.compile(r"-(deployment|deploy|statefulset|daemonset|cronjob)$")
+_UNNAMED_RELEASE = "release-name"
+"""What `helm template` calls a release by default."""
 
 Bond = Literal["unit", "release", "label", "name", "folder", "use", "namespace", "stated"]
 """Why objects are one application. unit: they're synced together; use: one is the only user of another."""
@@ -74,10 +76,13 @@ def is_telling(name: str) -> bool:
 def describe_workload(key: MemberKey, pod_labels: Mapping[str, str], part_of: str, images: tuple[str, ...]) -> Member:
     """Return a workload as a member. Its instance is that of its pods: Argo CD may overwrite its own label."""
     label = pod_labels.get("app", "")
+    instance = pod_labels.get("app.kubernetes.io/instance") or pod_labels.get("release", "")
+    if instance == _UNNAMED_RELEASE:
+        instance = pod_labels.get("app.kubernetes.io/name", "")
     return Member(
         key,
-        title=_KIND_SUFFIX.sub("", label if is_telling(label) else key.name),
-        instance=pod_labels.get("app.kubernetes.io/instance") or pod_labels.get("release", ""),
+        title=_KIND_SUFFIX.sub("", label if is_telling(label) else key.name).removeprefix(f"{_UNNAMED_RELEASE}-"),
+        instance=instance,
         part_of="" if is_collection(part_of) else part_of,
         images=images,
     )

@@ -224,6 +224,8 @@ def _name_after_place(families: Sequence[Family], namespace: str) -> Iterator[Fa
             names.insert(0, family.head.instance)
         if len(families) == 1:
             names.insert(0 if namespace in list_prefixes(family.name) else -1, namespace)
+        if family.software:
+            names.append(family.software.id)
         if family.head.is_application or is_store(family.name):
             names = []
         elif family.is_store:
