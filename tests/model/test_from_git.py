@@ -5,6 +5,7 @@ import json
 import pytest
 import yaml
 
+from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.declared_backups import list_declared_backups
@@ -429,6 +430,7 @@ RAFT = {"enabled": True, "raft": {"enabled": True}}
         ("victoria-metrics-cluster", {"vmselect": {"replicaCount": 2, **KEPT}}, [2]),
         ("victoria-logs-single", {"server": {"replicaCount": 2, "mode": "deployment", **KEPT}}, [2]),
         ("mysql", {"architecture": "replication", "secondary": {"replicaCount": 2, **KEPT}}, [2, 2]),
+        ("victoria-metrics-k8s-stack", {"vmagent": KEPT, "grafana": KEPT}, [2]),
         ("valkey", {"replica": {"replicaCount": 2, **KEPT}}, [2, 2]),
         ("mongodb", {"replicaCount": 2, **KEPT}, [2]),
         ("mongodb", {"replicaCount": 2, "architecture": "replicaset", **KEPT}, [2, 2]),
@@ -681,3 +683,39 @@ def test_the_version_that_helm_gives_a_new_chart_is_none(tmp_path, number, versi
         "wiki.yaml": application("wiki", of_chart("wiki", "0.1.0")),
     }
     assert list(map(label_version, applications(read_files(tmp_path, files)))) == [version, "chart 0.1.0"]
+
+
+def test_the_older_annotation_names_the_class_of_a_claim(declare):
+    older = {"volume.beta.kubernetes.io/storage-class": "nfs"}
+    claim = thing("v1", "PersistentVolumeClaim", "web/files", request(1), annotations=older)
+    (notes,) = declare(notes=[*program("web/notes", "notes:1"), claim])
+    assert [one.storage_class for one in (*notes.claims, *read_objects([claim]).volume_claims.known)] == ["nfs", "nfs"]
+
+
+@pytest.mark.parametrize(
+    ("secret", "classes"),
+    [
+        ({"stringData": {"DOMAIN": "ENC[x]"}, "sops": {"mac": "ENC[x]"}}, ["fast"]),
+        ({"data": {"CLASS": "ENC[x]"}, "sops": {"mac": "ENC[x]"}}, ["${CLASS}"]),
+        ({"stringData": {"DOMAIN": "change me"}}, ["${CLASS:=fast}"]),
+    ],
+)
+def test_a_default_holds_if_the_encrypted_secret_lacks_the_variable(tmp_path, secret, classes):
+    claim = thing("v1", "PersistentVolumeClaim", "web/files", {"storageClassName": "${CLASS:=fast}"})
+    files = {
+        "ks.yaml": kustomization("notes", "./notes", "  postBuild: {substituteFrom: [{kind: Secret, name: vars}]}"),
+        "vars.yaml": yaml.safe_dump(thing("v1", "Secret", "flux-system/vars") | secret),
+        "notes/all.yaml": yaml.safe_dump_all([*program("web/notes", "notes:1"), claim]),
+    }
+    (notes,) = applications(read_files(tmp_path, files))
+    assert [one.storage_class for one in notes.claims] == classes
+
+
+def test_names_that_tell_nothing_give_way(tmp_path):
+    unnamed = {"app.kubernetes.io/instance": "release-name", "app.kubernetes.io/name": "wiki"}
+    shared = [thing("monitoring.coreos.com/v1", "Alertmanager", "web/main")]
+    shared += program("web/release-name-wiki", "wiki:1", labels=unnamed)
+    shop = [*program("shop/app", "acme/app:2"), *program("shop/rabbitmq", "rabbitmq:3")]
+    files = {"ks.yaml": kustomization("apps", "./apps"), "apps/all.yaml": yaml.safe_dump_all(shared)}
+    listed = applications(read_files(tmp_path, files | {"apps/shop/all.yaml": yaml.safe_dump_all(shop)}))
+    assert {one.name: one.version for one in listed} == {"alertmanager": "", "shop": "2", "wiki": "1"}

@@ -16,6 +16,8 @@ from kubefolio.integrations.velero_schedules import EXCLUDE_LABEL
 NODE_KEY = re.compile(r".*/(hostname|node|nodename|nodeid)|metadata\.name")
 """Topology keys that name a node, unlike those for a zone."""
 ATTRIBUTES = "spec.csi.volumeAttributes"
+OLDER_CLASS = "volume.beta.kubernetes.io/storage-class"
+"""This annotation on a claim takes precedence over its `storageClassName`."""
 
 
 def _is_node_bound(terms: list[TermWire] | None, host_path: Wire | None) -> bool:
@@ -34,6 +36,10 @@ def _is_node_bound(terms: list[TermWire] | None, host_path: Wire | None) -> bool
 def _name_driver(driver: str | None, migrated_to: str | None) -> str:
     """Return the CSI driver of a volume, also of one in an older format, such as those of EKS' class `gp2`."""
     return driver or migrated_to or ""
+
+
+def _name_class(annotated: str | None, specified: str | None) -> str:
+    return annotated or specified or ""
 
 
 def _name_pool(filesystem: str | None, data_pool: str | None, pool: str | None) -> str:
@@ -60,7 +66,7 @@ KINDS = (
     Kind(
         "volume_claims",
         "v1 PersistentVolumeClaim",
-        storage_class="spec.storageClassName",
+        storage_class=convert(_name_class, f"metadata.annotations[{OLDER_CLASS}]", "spec.storageClassName"),
         volume="spec.volumeName",
         requested_bytes=stored_bytes("spec.resources.requests"),
         capacity_bytes=stored_bytes("status.capacity"),

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import KINDS
+from kubefolio.integrations.kubernetes.storage import OLDER_CLASS
 from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.network import Place, parse_declared
 from kubefolio.sources.gitops.operated import find_operator, read_own_pod
@@ -56,10 +57,13 @@ _STATEFUL = re.compile(
     r"|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
 )
 """Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one, as do their backups."""
-_PROMETHEUS_STACK_KEY = re.compile(
-    r"grafana\.|.*\.(prometheusSpec\.storageSpec|(alertmanager|thanosRuler)Spec\.storage)\.volumeClaimTemplate"
-)
-"""Where kube-prometheus-stack reads volumes. It ignores the keys of similar charts, which people often try."""
+_VOLUME_KEYS = {
+    "kube-prometheus-stack": (
+        r"grafana\.|.*\.(prometheusSpec\.storageSpec|(alertmanager|thanosRuler)Spec\.storage)\.volumeClaimTemplate"
+    ),
+    "victoria-metrics-k8s-stack": r"grafana\.|\w+\.spec\.",
+}
+"""Where these charts read volumes. They ignore the keys of similar charts, which people often try."""
 _OTHER_OWNERS = frozenset(
     {"KafkaNodePool", "PerconaServerMongoDB", "PerconaXtraDBCluster", "ThanosRuler", "VMAlertmanager", "VMCluster"}
 )
@@ -140,7 +144,7 @@ def _list_of_chart(values: Body, chart_name: str, prefix: str) -> Iterator[tuple
     if isinstance(values.get("dataStorage"), str):  # the older form of Atlantis's `volumeClaim`
         values = {"volumeClaim": {key: values.get(key) for key in ("dataStorage", "storageClassName")}} | values
     for request in _find_requests(values, (), 1, values):
-        if chart_name == "kube-prometheus-stack" and not _PROMETHEUS_STACK_KEY.match(".".join(request.path)):
+        if not re.match(_VOLUME_KEYS.get(chart_name, ""), ".".join(request.path)):
             continue
         name = _read_claim_name(request) or "-".join((prefix, *request.words))
         count = _count_chart_claims(request, chart_name, is_part=request.pod is not values)
@@ -169,18 +173,23 @@ def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) ->
 
 def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
     if obj.kind == "PersistentVolumeClaim":
-        yield obj.name, obj.spec
+        yield obj.name, _read_claim(obj.body)
     elif obj.kind == "StatefulSet" or ("volumeClaimTemplates" in obj.spec and read_own_pod(obj)):
         count = _count(obj.spec.get("replicas"))
         suffixes = [f"-{number}" for number in range(count)] if obj.kind == "StatefulSet" or count > 1 else [""]
         for template in mappings(obj.spec.get("volumeClaimTemplates")):
             prefix = string(dotted(template, "metadata.name"))
             for suffix in suffixes:
-                yield f"{prefix}-{obj.name}{suffix}", mapping(template.get("spec"))
+                yield f"{prefix}-{obj.name}{suffix}", _read_claim(template)
     elif operated := find_operator(obj):
         yield from _list_of_operator(obj, operated.replicas)
     elif obj.kind in _OTHER_OWNERS:
         yield from _list_of_operator(obj, "replicas")
+
+
+def _read_claim(claim: Body) -> Body:
+    older_class = mapping(dotted(claim, "metadata.annotations")).get(OLDER_CLASS)
+    return mapping(claim.get("spec")) | ({"storageClassName": older_class} if older_class else {})
 
 
 def _list_of_operator(obj: Obj, replicas_key: str) -> Iterator[tuple[str, Body]]:
