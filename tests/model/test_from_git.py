@@ -719,3 +719,9 @@ def test_names_that_tell_nothing_give_way(tmp_path):
     files = {"ks.yaml": kustomization("apps", "./apps"), "apps/all.yaml": yaml.safe_dump_all(shared)}
     listed = applications(read_files(tmp_path, files | {"apps/shop/all.yaml": yaml.safe_dump_all(shop)}))
     assert {one.name: one.version for one in listed} == {"alertmanager": "", "shop": "2", "wiki": "1"}
+
+
+@pytest.mark.parametrize(("image", "version"), [("acme/shipper:2", ""), ("acme/trail-api:2", "2")])
+def test_an_image_beside_a_known_product_gives_the_version_only_by_its_name(declare, image, version):
+    (trail,) = declare(trail=[*program("web/one", image), *program("web/two", "fluent/fluent-bit:4")])
+    assert trail.version == version

@@ -195,8 +195,11 @@ def _find_declared_version(
     own = [image for image in images if catalogue.is_image_of(image, software)]
     if not own:
         own = [image for image in images if catalogue.may_run(image, software, name)]
-        if software and len(own) < len(images):  # among other products, it's just one more part
-            own = [image for image in own if is_similar_name(parse_image(image).name, software.id)]
+        has_others = len(own) < len(images) if software else any(map(catalogue.of_image, images))
+        if has_others:  # among other products, it's just one more part
+            own = [
+                image for image in own if is_similar_name(parse_image(image).name, software.id if software else name)
+            ]
     tags = {parse_image(image).tag for image in own}
     tag = tags.pop() if len(tags) == 1 else ""
     return "" if COMMIT.fullmatch(tag) else tag
