@@ -12,6 +12,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod
 from kubefolio.pipeline.read import read_example
+from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.application.view import build_pages
 from kubefolio.rendering.pages.base import World
@@ -193,3 +194,15 @@ def test_a_finished_job_has_no_pod_on_an_unknown_node() -> None:
 def test_a_commit_in_a_tag_is_cut_to_seven_characters() -> None:
     (page,) = build_pages(World(read_objects([deployment("shop/shop", f"example/shop:v1.2-{'ab' * 20}")]), SITE))
     assert page.view.slice.floors[0].parts[0].note == "v1.2-abababa"
+
+
+def test_in_another_theme_an_application_links_to_the_list() -> None:
+    facts = read_objects([deployment("shop/shop")])
+
+    def render(*, look: bool) -> str:
+        world = World(facts, Site("private", look=look, places=Places("cluster/")))
+        (page,) = build_pages(world)
+        return render_page(page, world).content
+
+    assert '<a href="../">Applications</a> <span aria-current="page">shop</span>' in render(look=False)
+    assert "kf-cluster" not in render(look=True)

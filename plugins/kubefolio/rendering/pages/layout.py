@@ -21,6 +21,7 @@ from kubefolio.measures.fleet import SUMS
 from kubefolio.rendering.components.encode import encode, fill, front_matter, page_meta, sentence
 from kubefolio.rendering.components.icons import FOLDER, SLUGS
 from kubefolio.rendering.components.links import (
+    APPLICATIONS,
     CLUSTERS,
     relative,
 )
@@ -39,6 +40,7 @@ from kubefolio.rendering.pages.templating import remove_blank_lines, render_temp
 _HEADING = re.compile(r"^(#{1,6}) (.*)$", re.MULTILINE)
 _HARMLESS = {f"&#{ord(char)};": char for char in ".,:/-"}
 """Encoded for Markdown only. Sections don't pass through it, and get 6% smaller."""
+_NAV = '<nav class="kf-cluster" data-search-exclude aria-label="{}">{}</nav>'
 OUR_MARK = b"---\ngenerated: kubefolio\n"
 """First bytes of every generated page, which hand-written pages don't have."""
 
@@ -143,7 +145,7 @@ def render_page(page: Page, world: World, menu: Menu = ()) -> Document:
 
 def lay_out(page: Page, world: World, notices: Markup, as_of: Markup, menu: Menu = ()) -> Document:
     """Return a rendered page, with its notices and the time of its facts."""
-    above = _render_menu(world.site, page.address, menu)
+    above = _render_menu(world.site, page.address, menu) or _render_way_up(world.site, page)
     cluster = world.site.cluster if world.site.cluster != page.title else ""
     title = f"{page.title} ({cluster})" if cluster else page.title
     meta = page_meta(title, page.description, hide=page.hide)
@@ -183,8 +185,17 @@ def _render_menu(site: Site, page: str, menu: Menu) -> Markup:
         current = "page" if address == page else "true"
         mark = fill(' aria-current="{}"', current) if address.partition("/")[0] == here else ""
         links.append(fill('<a href="{}"{}>{}</a>', relative(page, address), mark, encode(title)))
-    nav = '<nav class="kf-cluster" data-search-exclude aria-label="{}">{}</nav>'
-    return fill(nav, encode(site.cluster), Markup(" ").join(links))
+    return fill(_NAV, encode(site.cluster), Markup(" ").join(links))
+
+
+def _render_way_up(site: Site, page: Page) -> Markup:
+    """Return a link to the list of applications, for its pages in another theme, whose menu doesn't have them."""
+    is_guest = site.places.folder and not site.look
+    if not is_guest or not page.address.startswith(APPLICATIONS) or page.address == APPLICATIONS:
+        return Markup()
+    link = fill('<a href="{}">{}</a>', relative(page.address, APPLICATIONS), sentence("Applications"))
+    here = fill('<span aria-current="page">{}</span>', encode(page.title))
+    return fill(_NAV, sentence("Applications"), Markup(" ").join((link, here)))
 
 
 def write_tree(files: tuple[File, ...], folder: Path) -> None:
