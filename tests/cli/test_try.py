@@ -138,7 +138,7 @@ def test_without_a_cluster_only_declared_hosts_are_shown(capsys: pytest.CaptureF
     show_exposure(applications(FactSet(declared_applications=found(*both))))
     said = capsys.readouterr().out
     assert "2 applications. 1 has a route or an open port." in said
-    assert re.search(" 1 Route or open port +1 No route in Git", said)
+    assert re.search(" 1 With a route or open port +1 No route in Git", said)
 
 
 def test_serve_shows_the_private_edition_of_this_folder(folder: Path) -> None:

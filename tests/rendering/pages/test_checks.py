@@ -248,7 +248,11 @@ HOST_NETWORK["spec"]["template"]["spec"]["hostNetwork"] = True
     ("others", "state", "told"),
     [
         ([], "works", "1 of 1 exposed applications"),
-        ([reach.TUNNEL], "partly", "1 of 3 applications that are or may be exposed; exposure isn't known for 2"),
+        (
+            [reach.TUNNEL],
+            "partly",
+            "1 of 3 applications that are or may be exposed; 2 with no known route or port, not checked",
+        ),
         ([HOST_NETWORK], "partly", "1 of 2 exposed applications; 1 with host ports, not checked"),
     ],
 )

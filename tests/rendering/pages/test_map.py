@@ -187,7 +187,7 @@ def test_gateway_without_a_tunnel_is_not_on_the_internet() -> None:
 def test_without_zones_the_map_groups_by_entrance() -> None:
     html = draw(cluster(TUNNEL, TRAEFIK, ingress_route()))
     assert "2 applications. 1 has a route or an open port." in html
-    assert re.findall(r'class="sky"><b>1</b> <span>(.*?)<', html) == ["Route or open port", "No exposure found"]
+    assert re.findall(r'class="sky"><b>1</b> <span>(.*?)<', html) == ["With a route or open port", "No exposure found"]
     assert "<h4>Traefik websecure</h4>" in html
     assert "Colours show" not in html
 

@@ -58,7 +58,7 @@ def place_applications(applications: Sequence[Application], *, has_cluster: bool
         names["inside"] = mark("No exposure found") if has_cluster else mark("No route in Git")
     if all(application.has_address for application in by_zone["unknown"]):
         if not (by_zone["internet"] or by_zone["network"]):
-            names["unknown"] = mark("Route or open port")
+            names["unknown"] = mark("With a route or open port")
         elif not has_cluster:
             names["unknown"] = mark("Other addresses")
     return {zone: Place(names[zone], members) for zone, members in by_zone.items() if members}

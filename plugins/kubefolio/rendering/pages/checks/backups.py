@@ -31,7 +31,8 @@ def find_backups(world: World) -> Proof | None:
     step = None
     if copied.lacking:
         title = counted("Back up {count} more volume", "Back up {count} more volumes", copied.lacking)
-        step = Note(title, sentence("No backup was found."))
+        reason = counted("No backup of it was found.", "No backup of them was found.", copied.lacking)
+        step = Note(title, reason)
     elif any(volume.archiving_fails_since for volume in volumes):
         step = Note(sentence("Repair WAL archiving"), sentence("Recent changes of a database aren't saved."))
     return Proof.of(copied, Markup("; ").join([how, *_qualify(volumes)]), step)

@@ -17,7 +17,7 @@ from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_covera
 from kubefolio.rendering.pages.parts import Note
 
 _DOUBTS = {
-    "exposure": mark("exposure isn't known for {count}"),
+    "exposure": mark("{count} with no known route or port, not checked"),
     "tls": mark("TLS can't be seen for {count}"),
     "host-ports": mark("{count} with host ports, not checked"),
     "exempt": mark("{count} exempt from the check"),
