@@ -1,10 +1,14 @@
 """Edges that only Git shows."""
 
 import pytest
+import yaml
 
+from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.dependencies.worlds import application, edges, manifest, read_repository, route
 from tests.model.manifests import thing
 from tests.sources.gitops import test_storage
+from tests.sources.gitops.conftest import write
+from tests.sources.gitops.manifests import URL
 
 GUARDED = route("shop/wiki", "wiki.example.com")
 GUARDED["spec"]["rules"][0]["filters"] = [{"type": "ExternalAuth", "externalAuth": {"backendRef": {"name": "store"}}}]
@@ -47,3 +51,13 @@ def test_a_name_is_looked_up_in_its_own_remote_cluster(tmp_path):
     facts = test_storage.read_repository(tmp_path, releases)
     assert {(user, used) for user, used, _ in edges(facts)} == {("loki", "west")}
     assert "planted" not in repr(facts)
+
+
+def test_a_workload_without_a_namespace_runs_in_the_destination_and_not_beside_its_route(tmp_path):
+    source = {"repoURL": URL, "path": "wiki"}
+    root = thing("argoproj.io/v1alpha1", "Application", "argocd/wiki", {"source": source})
+    root["spec"]["destination"] = {"name": "in-cluster", "namespace": "shop"}
+    objects = [*application("wiki"), route("edge/wiki", "wiki.example.com")]
+    write(tmp_path, {"root.yaml": yaml.safe_dump(root), "wiki/all.yaml": yaml.safe_dump_all(objects)})
+    facts = read(GitopsSettings(url=str(tmp_path)), None)
+    assert [wiki.runs_in or wiki.namespace for wiki in facts.declared] == ["shop"]

@@ -9,6 +9,7 @@ import msgspec
 
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.delivery import REMOTE, parse_wave
+from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, DeclaredSource, WaveStep
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
@@ -220,6 +221,8 @@ def find_home(build: Build, destination: str) -> str:
     """Return the namespace of most manifests, if nothing is in the destination; else, or if it's unclear, empty."""
     of_charts = [chart.namespace for chart in build.unrendered if chart.namespace == destination]
     namespace_counts = Counter(filter(None, (*(obj.namespace for obj in build.objects), *build.places, *of_charts)))
+    if destination and namespace_counts and any(obj.kind in WORKLOADS and not obj.namespace for obj in build.objects):
+        return ""  # it runs in the destination
     namespace_counts = namespace_counts or Counter(obj.name for obj in build.objects if obj.kind == "Namespace")
     is_clear = destination not in namespace_counts and (destination or len(namespace_counts) == 1)
     return namespace_counts.most_common(1)[0][0] if namespace_counts and is_clear else ""
