@@ -183,6 +183,10 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
         """Return `listed`, or what its role says where that wasn't recorded."""
         return self.role == "app" if isinstance(self.listed, Missing) else self.listed
 
+    def may_serve(self, route: Route, namespace: str) -> bool:
+        """Return whether a Service that its route names, and that Git lacks, may be its own."""
+        return self.is_rendered is not True or namespace in ("", route.namespace, self.namespace, self.runs_in)
+
 
 class EnvironmentVersion(msgspec.Struct, frozen=True, order=True):
     environment: Name[Untrusted]

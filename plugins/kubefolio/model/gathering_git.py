@@ -64,7 +64,8 @@ class _Users:
             reached = defaultdict[Draft | None, set[Backend]](set)
             for backend in route.backends:
                 servers = self._by_backend[application.cluster, backend]
-                for server in servers if servers and declarer not in servers else [declarer]:
+                fallback = declarer if servers or application.may_serve(route, backend.namespace) else None
+                for server in servers if servers and declarer not in servers else [fallback]:
                     reached[server].add(backend)
             for owner in filter(None, reached or [declarer]):
                 owner.routes.append(_narrow(route, reached[owner]) if len(reached) > 1 else route)

@@ -105,7 +105,8 @@ class _Directory:
                 servers = self._find_servers(service, declarer)
                 for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))
-                for target in servers or ([_as_target(declarer)] if declarer.listed is True else []):
+                may_be_own = declarer.listed is True and (is_outpost or declarer.may_serve(route, service[0]))
+                for target in servers or ([_as_target(declarer)] if may_be_own else []):
                     self._routes[target].append(_narrow(route, service))
                     for host in hosts:
                         self._hosts[host].add(target)
