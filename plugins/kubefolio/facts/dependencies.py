@@ -10,9 +10,9 @@ import msgspec
 from kubefolio.facts.base import Namespaced, Untrusted
 from kubefolio.facts.editions import Name, Private, Public
 
-Rule = Literal["address", "issuer", "guard", "credentials", "gateway"]
+Rule = Literal["address", "issuer", "guard", "credentials", "gateway", "endpoint"]
 """address: a setting names its Service; issuer: an OIDC setting names it; guard: it approves a route's requests;
-credentials: a pod gets the Secret of a database; gateway: a route attaches to it."""
+credentials: a pod gets the Secret of a database; gateway: a route attaches to it; endpoint: a setting has its host."""
 Store = Literal["", "database", "cache"]
 ClassKind = Literal["IngressClass", "GatewayClass", "Gateway", "StorageClass"]
 STORAGE_DRIVERS = {

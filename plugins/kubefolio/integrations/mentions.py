@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from kubefolio.facts.dependencies import Mention, Rule
+from kubefolio.facts.software import find_known
 
 _HOST = r"[a-z0-9][a-z0-9.-]{0,252}"
 _URL = re.compile(
@@ -19,11 +20,14 @@ _COMMENT = re.compile(r"(?:^|\s)(?:#|//|;\s).*")
 _TEMPLATE = re.compile(r"\{\{[^{}]{0,200}\}\}")
 _DATABASE_SECRET = re.compile(rf"({_HOST})-(?:app|superuser)")
 
-_HOST_KEY = re.compile(r"(host|hostname|server|addr|address|endpoint|broker|url|uri)s?$")
+_HOST_KEY = re.compile(r"(host|hostname|server|addr|address|endpoint|broker|url|uri|_ip)s?$")
 _ISSUER_KEY = re.compile(
-    r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization)[_-]?(ur[li]|endpoint)"
-    r"|(oidc|openid|oauth2?|sso)[_-]?((provider|server|base|idp)[_-]?)?(ur[li]|endpoint|host)$"
+    r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization|jwks|jwk.?set)[_-]?(ur[li]|endpoint)"
+    r"|(oidc|openid|oauth2?|sso)[_-]?((provider|server|base|idp|discovery|application)[_-]?){0,2}(ur[li]|endpoint|host)$"
 )
+_ENDPOINT_KEY = re.compile(r"(endpoint|(?<![a-z])addr|homeserver)(.?ur[li])?$|(api(.?base)?|backend|instance).?ur[li]$")
+"""Keys of what a program calls. Under others, such as `url`, a route's host is mostly a link, or its own."""
+_NAMED_URL_KEY = re.compile(r"([a-z0-9]{1,30}?)[_-]?(base[_-]?|server[_-]?)?ur[li]$")
 _ISSUER_PATH = re.compile(r"/\.well-known/openid-configuration|/application/o/|/protocol/openid-connect")
 _SECRET_KEY = re.compile(r"secret(key)?(ref|name)?$")
 _IGNORED_KEY = re.compile(
@@ -93,6 +97,15 @@ def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
         yield from (("issuer", host) for host in list_url_hosts(value) or _list_addresses(value, key))
     else:
         yield from (("address", host) for host in (*servers, *_list_addresses(value, key)))
+        if "://" in value and _names_endpoint(key):
+            yield from (("endpoint", host) for host in list_url_hosts(value))
+
+
+@lru_cache(maxsize=4096)
+def _names_endpoint(key: str) -> bool:
+    """Return whether a key says that its URL is called, or whose it is, like `KEYCLOAK_URL`."""
+    named = _NAMED_URL_KEY.search(key)
+    return bool(_ENDPOINT_KEY.search(key) or (named and find_known(named[1])))
 
 
 def list_url_hosts(text: str) -> list[str]:
@@ -116,6 +129,8 @@ def _list_addresses(value: str, key: str) -> Iterator[str]:
 
 def list_services_meant(mention: Mention) -> list[tuple[str, str]]:
     """Return namespace and name of each Service that a name may mean, in the order of a pod's DNS search path."""
+    if mention.rule == "endpoint":
+        return []
     if mention.rule == "credentials":
         return [(mention.namespace, f"{mention.name}-rw")]
     match mention.name.split("."):

@@ -33,6 +33,7 @@ OTHERS = (POSTGRES, KEYCLOAK, application("shop/redis"), application("ai/ollama"
 DATABASE = {("wiki", "postgres", "database")}
 CACHE = {("wiki", "redis", "cache")}
 SIGN_IN = {("wiki", "keycloak", "sign-in")}
+CALL = {("wiki", "keycloak", "application")}
 WIKI = application("shop/wiki", DB_HOST="postgres.data")
 
 
@@ -51,11 +52,19 @@ def read(request, tmp_path):
         ("DSN", "jdbc:postgresql://postgres-0.postgres.data.svc/wiki", DATABASE),
         ("CACHE", "nowhere:6379,redis:6379", CACHE),
         ("CACHE_HOST", "redis", CACHE),
+        ("DB_IP", "postgres.data", DATABASE),
         ("DSN", "Server=postgres.data;Port=5432", DATABASE),
         ("DSN", "user=me host=postgres.data dbname=wiki", DATABASE),
         ("OIDC_ISSUER", "https://id.example.com/realms/home", SIGN_IN),
         ("OIDC_PROVIDER_URL", "https://id.example.com", SIGN_IN),
+        ("OAUTH2_OIDC_DISCOVERY_ENDPOINT", "https://id.example.com/wiki", SIGN_IN),
+        ("JWT_JWK_SET_URI", "https://id.example.com/keys", SIGN_IN),
         ("OIDC_REDIRECT_URL", "https://id.example.com", set()),
+        ("ADMIN_API_URL", "https://id.example.com/admin", CALL),
+        ("WIKI_KEYCLOAK_URL", "https://id.example.com", CALL),
+        ("STORE_ENDPOINT", "https://id.example.com", CALL),
+        ("STORE_ENDPOINT", "https://ollama.ai", set()),
+        ("BASE_URL", "https://id.example.com", set()),
         ("DB_HOST", "postgres", set()),  # in another namespace
         ("CACHE_DRIVER", "redis", set()),
         ("BASE", "redis:7", set()),

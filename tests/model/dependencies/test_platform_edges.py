@@ -420,3 +420,35 @@ def test_an_outpost_on_a_shared_host_does_not_tell_which_application_it_guards(t
     blog = release("shop/blog", "blog", route={"hostnames": [HOST]})
     login = release("sso/login", "authentik", route=callback)
     assert edges(read_repository(tmp_path, routed(route={"hostnames": [HOST]}), blog, login)) == set()
+
+
+@pytest.mark.parametrize(("namespace", "hosts"), [("edge", {"own", "other"}), ("elsewhere", {"own"})])
+def test_a_shared_route_keeps_no_host_of_a_service_in_another_namespace(tmp_path, namespace, hosts):
+    rules = [
+        {"match": "Host(`own`)", "services": [{"name": "status", "port": 80}]},
+        {"match": "Host(`other`)", "services": [{"name": "absent", "namespace": namespace, "port": 80}]},
+    ]
+    shared = manifest("traefik.io/v1alpha1", "IngressRoute", "edge/shared", spec={"routes": rules})
+    (status,) = applications(read_repository(tmp_path, [*application("edge/status"), shared]))
+    assert {host for route in status.routes for host in route.hosts} == hosts
+
+
+def test_a_controller_is_known_by_its_image_whatever_it_is_called(tmp_path):
+    proxy = application("edge/front", {"image": "registry.k8s.io/ingress-nginx/controller:v1.11.2"})
+    assert edges(read_repository(tmp_path, [*application("shop/shop"), ingress()], proxy)) == {
+        ("shop", "front", "gateway")
+    }
+
+
+@pytest.mark.parametrize(
+    ("server", "service"),
+    [
+        (release("net/relay", "cilium"), "hubble-relay"),
+        (release("net/relay", "connect"), "onepassword-connect"),
+        ([*application("net/relay"), manifest("a.example/v1", "Proxy", "net/llm", spec={"image": "a:1"})], "llm-http"),
+        ([manifest("monitoring.coreos.com/v1", "Prometheus", "net/relay", spec={})], "prometheus-relay"),
+    ],
+)
+def test_a_service_that_git_lacks_leads_to_what_makes_it(tmp_path, server, service):
+    facts = read_repository(tmp_path, application("shop/wiki", URL=f"http://{service}.net"), server)
+    assert {used for _, used, _ in edges(facts)} == {"relay"}

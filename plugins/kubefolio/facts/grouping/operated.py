@@ -56,10 +56,10 @@ OPERATED = {
     ("awx.ansible.com", "AWX"): Operated("ansible/awx", "image_version", ("{}-service",)),
     ("grafana.integreatly.org", "Grafana"): Operated("grafana/grafana", "version", services=("{}-service",)),
     ("monitoring.coreos.com", "Prometheus"): Operated(
-        "prometheus/prometheus", "version", services=("prometheus-operated",)
+        "prometheus/prometheus", "version", services=("prometheus-operated", "prometheus-{}")
     ),
     ("monitoring.coreos.com", "Alertmanager"): Operated(
-        "prometheus/alertmanager", "version", services=("alertmanager-operated",)
+        "prometheus/alertmanager", "version", services=("alertmanager-operated", "alertmanager-{}")
     ),
     ("opentelemetry.io", "OpenTelemetryCollector"): Operated("opentelemetry-collector", services=("{}-collector",)),
     (_VICTORIA, "VMSingle"): Operated("victoriametrics/victoria-metrics", "image.tag", ("vmsingle-{}",)),

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from kubefolio.facts.base import need
 from kubefolio.facts.dependencies import STORAGE_DRIVERS, ClassKind, Connection, DeclaredClass
-from kubefolio.facts.image import parse_image
+from kubefolio.facts.image import list_origins
 from kubefolio.facts.network import Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.software import find_known
@@ -120,7 +120,7 @@ def _read_storage_chart(values: Body, software: str) -> Iterator[DeclaredClass]:
 def _list_software(application: DeclaredApplication) -> set[str]:
     """Return the IDs of what it installs: by its charts, its main images, and its name."""
     names: list[str] = [chart.name.rpartition("/")[2] for chart in application.charts]
-    names += [parse_image(image).name for image in need(application.main_images)]
+    names += [origin for image in need(application.main_images) for origin in list_origins(image)]
     if names or application.images or not application.is_rendered:
         names.append(application.name)
     known = (find_known(name) for name in names if "crd" not in name)

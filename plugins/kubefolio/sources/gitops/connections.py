@@ -194,7 +194,7 @@ class _Directory:
                 return self._keep_nearest(guessed, user)
         if mention.name.startswith(_OUTPOST):
             return self._classes.list_runners("authentik")
-        return self._hosts[mention.name] if mention.rule in ("issuer", "guard") else ()
+        return self._hosts[mention.name] if mention.rule in ("issuer", "guard", "endpoint") else ()
 
     def _find_release(self, namespace: str, service: str) -> Collection[Connection]:
         """Return the release whose name is the longest beginning of a Service's: charts name them so."""

@@ -36,12 +36,15 @@ _CLIENT_KINDS = frozenset(
     | {"ClusterSecretStore", "ObjectStore", "SecretStore"}
 )
 """Custom resources with the addresses that a program connects to."""
-_OPERATED_BY_CHART = {
+_SERVICES_BY_CHART = {
     "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
     "tenant": {"tenant": "minio"},
     "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw", "cephClusterSpec": "rook-ceph-mgr"},
+    "cilium": {"hubble": "hubble"},
+    "connect": {"connect": "onepassword-connect"},
+    "external-secrets": {"bitwarden-sdk-server": "bitwarden-sdk-server"},
 }
-"""What the Services begin with that an operator makes for a chart, by the section of its values."""
+"""What a chart's Services begin with if it isn't the release's name, by the section of its values."""
 
 
 def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[Mention, ...]:
@@ -199,10 +202,12 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
                 yield Offer(namespace, service.format(obj.name), operated.store, obj.name)
         elif obj.group == _VICTORIA and obj.kind.endswith(("Agent", "Alert", "Alertmanager", "Auth")):
             yield Offer(namespace, f"{obj.kind.lower()}-{obj.name}")
+        elif describes_program(obj):
+            yield Offer(namespace, obj.name, is_prefix=True)
     for chart in build.unrendered:
         namespace = place.of_chart(chart).namespace
         names = {chart.full_name, chart.release or chart.name.replace("-", "")}
-        for section, service in _OPERATED_BY_CHART.get(chart.name, {}).items():
+        for section, service in _SERVICES_BY_CHART.get(chart.name, {}).items():
             if dotted(chart.values, f"{section}.enabled") is not False:
                 names.add(service)
         for name in sorted(names):

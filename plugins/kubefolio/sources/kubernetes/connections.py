@@ -55,6 +55,6 @@ class _Directory:
     def _find(self, mention: Mention) -> Iterator[Service]:
         places = list_services_meant(mention)
         backends = self._by_host.get(mention.name, set())
-        if mention.rule == "issuer" and len(backends) == 1:
+        if mention.rule in ("issuer", "endpoint") and len(backends) == 1:
             places += [(backend.namespace, backend.service) for backend in backends]
         return (self._services[place] for place in places if place in self._services)

@@ -24,6 +24,7 @@ MAX_LINKS = 100
 MAX_AWAITED = 8
 _REASONS: Mapping[Reason, str] = {
     "address": mark("{role}, by its Service"),
+    "endpoint": mark("{role}, by its host name"),
     "issuer": mark("{role}, by OIDC or OAuth"),
     "guard": mark("{role}, in front of a route"),
     "credentials": mark("{role}, by the name of its Secret"),
