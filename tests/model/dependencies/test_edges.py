@@ -298,3 +298,8 @@ def test_an_issuer_is_found_by_the_address_that_its_operator_gives_it(tmp_path):
     provider = [manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "auth/login", spec=spec)]
     facts = read_repository(tmp_path, application("shop/wiki", OIDC_ISSUER="https://id.example.com"), provider)
     assert ("wiki", "login", "sign-in") in edges(facts)
+
+
+def test_a_host_under_its_own_name_is_no_call_to_another_instance(read):
+    second = application("test/keycloak", KEYCLOAK_URL="https://id.example.com")
+    assert edges(read([manifest("v1", "Namespace", "test"), *second], KEYCLOAK)) == set()

@@ -53,12 +53,18 @@ def find_dependencies(facts: FactSet) -> Dependencies:
     for edge in sorted(candidates, key=_rank):
         ends = (edge.user, edge.used)
         is_tunnel_rule = edge.reason == "address" and ends in tunnelled
-        if edge.user is edge.used or is_tunnel_rule or (*_place(edge.user), *_place(edge.used)) in removed:
+        if _is_own(edge) or is_tunnel_rule or (*_place(edge.user), *_place(edge.used)) in removed:
             continue
         first = merged.setdefault(ends, edge)
         if first.sources != edge.sources:
             merged[ends] = replace(first, sources=tuple(sorted({*first.sources, *edge.sources})))
     return Dependencies(merged.values())
+
+
+def _is_own(edge: Dependency) -> bool:
+    """Return whether an application names itself. Its own URL may be copied from another instance's settings."""
+    software = software_id(edge.user) if edge.reason == "endpoint" else ""
+    return edge.user is edge.used or bool(software and software == software_id(edge.used))
 
 
 def _place(target: Target) -> tuple[str, str]:
