@@ -191,3 +191,18 @@ def test_hiding_all_public_software_gives_a_file_that_can_be_read(tmp_path):
     decisions = read_decisions(tmp_path)
     assert decisions.software == "alias"
     assert ALIAS_OF("immich") in decisions.names.hide
+
+
+def test_publishing_a_node_keeps_the_application_of_that_name_hidden():
+    facts = cluster(deployment("zorg/zorg"), thing("v1", "Node", "/zorg"))
+    names = redactor(facts, nodes="alias", names=Choice(hide=(ALIAS_OF("zorg"),))).names
+    groups = list_groups(names, [facts])
+    (nodes,) = (group for group in groups if group.kind == "nodes")
+    nodes.decide("publish", ["zorg"])
+    assert make_decisions(groups, names).names.hide == (ALIAS_OF("zorg"),)
+
+
+def test_a_refusal_ends_a_pattern_although_its_kind_is_refused_anyway():
+    facts = cluster(thing("v1", "Namespace", "/monitoring"), thing("v1", "Namespace", "/kube-system"))
+    decisions = review({"monitoring": "alias"}, facts, software="alias", names=Choice(("mon*", "kube-system")))
+    assert decisions.names.publish == ("kube-system",)

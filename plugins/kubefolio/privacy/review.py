@@ -16,6 +16,7 @@ from kubefolio.privacy.patterns import is_private_address
 
 INSTEAD = {"commits": {"alias": "hide"}, "names": {}, "software": {}}
 """Answers that a group doesn't have, and their replacements; by default, `hide` means `alias`."""
+_BY_STRICTNESS = ("ask", "publish", "alias", "hide")
 
 
 @dataclass
@@ -121,13 +122,15 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
         "nodes": _decide_whole(kinds.get("nodes"), decisions.nodes),
         "objects": _decide_whole(kinds.get("objects"), decisions.objects),
     }
-    single = {name: answer for kind in whole for name, answer in kinds.get(kind, {}).items() if answer != whole[kind]}
+    given = [(kind, name, answer) for kind in whole for name, answer in kinds.get(kind, {}).items()]
+    given.sort(key=lambda one: _BY_STRICTNESS.index(one[2]))  # for a name of several kinds, the strictest counts
+    single = {name: answer for kind, name, answer in given if answer != whole[kind]}
     commits = decisions.commits
     if "commits" in kinds:
         commits = "publish" if set(kinds["commits"].values()) == {"publish"} else "hide"
     known = {name for every in kinds.values() for name in every}
     codes = {names.alias_of(name) for name in known}
-    refused = [name.lower() for name, answer in single.items() if answer != "publish"]
+    refused = [name.lower() for _, name, answer in given if answer in ("alias", "hide")]
     domains = [other_group for other_group in groups if other_group.kind == "domains"]
     hosts = {host for domain_group in domains for host in (domain_group.title[2:], *domain_group.answers)}
     kept = [
