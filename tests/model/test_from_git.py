@@ -428,6 +428,8 @@ RAFT = {"enabled": True, "raft": {"enabled": True}}
         ("mongodb", {"replicaCount": 2, "architecture": "replicaset", "backup": KEPT}, [2]),
         ("etcd", {"replicaCount": 3, "disasterRecovery": {"pvc": {"size": "2Gi"}}}, [2]),
         ("victoria-metrics-cluster", {"vmselect": {"replicaCount": 2, **KEPT}}, [2]),
+        ("victoria-metrics-cluster", {"vmselect": {"replicaCount": 2, "mode": "statefulSet", **KEPT}}, [2, 2]),
+        ("victoria-metrics-agent", {"replicaCount": 2, "statefulSet": {"enabled": True}, **KEPT}, [2, 2]),
         ("victoria-logs-single", {"server": {"replicaCount": 2, "mode": "deployment", **KEPT}}, [2]),
         ("mysql", {"architecture": "replication", "secondary": {"replicaCount": 2, **KEPT}}, [2, 2]),
         ("victoria-metrics-k8s-stack", {"vmagent": KEPT, "grafana": KEPT}, [2]),
@@ -725,3 +727,18 @@ def test_names_that_tell_nothing_give_way(tmp_path):
 def test_an_image_beside_a_known_product_gives_the_version_only_by_its_name(declare, image, version):
     (trail,) = declare(trail=[*program("web/one", image), *program("web/two", "fluent/fluent-bit:4")])
     assert trail.version == version
+
+
+def test_a_patch_adds_to_the_variables_of_an_encrypted_secret(tmp_path):
+    secret = thing("v1", "Secret", "flux-system/vars") | {"sops": {"mac": "ENC[x]"}}
+    claim = thing("v1", "PersistentVolumeClaim", "web/files", {"storageClassName": "${CLASS:=fast}"})
+    files = {
+        "ks.yaml": kustomization("notes", "./notes", "  postBuild: {substituteFrom: [{kind: Secret, name: vars}]}"),
+        "ks-vars.yaml": kustomization("vars", "./vars"),
+        "vars/kustomization.yaml": "{resources: [vars.yaml], patches: [{path: more.yaml}]}",
+        "vars/vars.yaml": yaml.safe_dump(secret | {"stringData": {"CLASS": "ENC[x]"}}),
+        "vars/more.yaml": yaml.safe_dump(secret | {"stringData": {"DOMAIN": "ENC[x]"}}),
+        "notes/all.yaml": yaml.safe_dump_all([*program("web/notes", "notes:1"), claim]),
+    }
+    (notes,) = applications(read_files(tmp_path, files))
+    assert [one.storage_class for one in notes.claims] == ["${CLASS}"]

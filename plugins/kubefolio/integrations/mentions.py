@@ -27,6 +27,8 @@ _ISSUER_KEY = re.compile(
 )
 _ENDPOINT_KEY = re.compile(r"(endpoint|(?<![a-z])addr|homeserver)(.?ur[li])?$|(api(.?base)?|backend|instance).?ur[li]$")
 """Keys of what a program calls. Under others, such as `url`, a route's host is mostly a link, or its own."""
+_ROUTED_URL = re.compile(r"\b(?:http|ws)s?://(?:[^\s,\"'/]{0,256}@)?([\w${}.-]{1,253})(?::80|:443)?(?=[/?\s\"',;)]|$)")
+"""A URL that a route answers. With another scheme or port, another program may listen at that host."""
 _NAMED_URL_KEY = re.compile(r"([a-z0-9]{1,30}?)[_-]?(base[_-]?|server[_-]?)?ur[li]$")
 _ISSUER_PATH = re.compile(r"/\.well-known/openid-configuration|/application/o/|/protocol/openid-connect")
 _SECRET_KEY = re.compile(r"secret(key)?(ref|name)?$")
@@ -98,14 +100,15 @@ def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
     else:
         yield from (("address", host) for host in (*servers, *_list_addresses(value, key)))
         if "://" in value and _names_endpoint(key):
-            yield from (("endpoint", host) for host in list_url_hosts(value))
+            yield from (("endpoint", host) for host in _ROUTED_URL.findall(value))
 
 
 @lru_cache(maxsize=4096)
 def _names_endpoint(key: str) -> bool:
     """Return whether a key says that its URL is called, or whose it is, like `KEYCLOAK_URL`."""
     named = _NAMED_URL_KEY.search(key)
-    return bool(_ENDPOINT_KEY.search(key) or (named and find_known(named[1])))
+    names_software = named and named[1] != "homepage" and find_known(named[1])  # that one is mostly a link
+    return bool(_ENDPOINT_KEY.search(key) or names_software)
 
 
 def list_url_hosts(text: str) -> list[str]:

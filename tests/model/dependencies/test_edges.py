@@ -63,6 +63,10 @@ def read(request, tmp_path):
         ("ADMIN_API_URL", "https://id.example.com/admin", CALL),
         ("WIKI_KEYCLOAK_URL", "https://id.example.com", CALL),
         ("STORE_ENDPOINT", "https://id.example.com", CALL),
+        ("STORE_ENDPOINT", "https://me@id.example.com:443/", CALL),
+        ("STORE_ENDPOINT", "https://id.example.com:9000", set()),
+        ("STORE_ENDPOINT", "tcp://id.example.com", set()),
+        ("HOMEPAGE_URL", "https://id.example.com", set()),
         ("STORE_ENDPOINT", "https://ollama.ai", set()),
         ("BASE_URL", "https://id.example.com", set()),
         ("DB_HOST", "postgres", set()),  # in another namespace

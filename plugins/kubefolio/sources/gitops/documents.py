@@ -105,7 +105,7 @@ def cut(body: dict[str, Plain]) -> dict[str, Plain]:
         kept: dict[str, Plain] = {key: body[key] for key in ("apiVersion", "kind", "metadata") if key in body}
         if kind == "Secret" and is_encrypted(body):  # SOPS leaves the keys readable
             sections = (body.get("data"), body.get("stringData"))
-            kept["keys"] = [key for section in sections if isinstance(section, dict) for key in section]
+            kept["keys"] = {key: "" for section in sections if isinstance(section, dict) for key in section}
         return kept | ({"spec": {"template": spec["template"]}} if "template" in spec else {})
     if kind == "ConfigMap":
         data = body["data"] if isinstance(body.get("data"), dict) else {}

@@ -294,7 +294,7 @@ def _read_variables(source: Obj) -> dict[str, str]:
     """Return the variables of a ConfigMap, or those of an encrypted Secret as placeholders."""
     if source.kind == "ConfigMap":
         return {key: string(value) for key, value in mapping(source.body.get("data")).items()}
-    return {key: f"${{{key}}}" for key in strings(source.body.get("keys"))}
+    return {key: f"${{{key}}}" for key in mapping(source.body.get("keys"))}
 
 
 def _may_be_absent(reference: Body) -> bool:

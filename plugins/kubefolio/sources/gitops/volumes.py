@@ -166,7 +166,8 @@ def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) ->
     modes = (pod.get("mode"), pod.get("architecture"))
     is_standalone = "standalone" in modes or (chart_name == "mongodb" and "replicaset" not in modes)
     description = " ".join((chart_name, *map(string, kinds), *request.path)).lower()
-    if "Deployment" in kinds or "deployment" in modes or is_standalone or not _STATEFUL.search(description):
+    is_stateful = "statefulSet" in modes or dotted(pod, "statefulSet.enabled") is True or _STATEFUL.search(description)
+    if "Deployment" in kinds or "deployment" in modes or is_standalone or not is_stateful:
         return 1
     return 0 if is_part and chart_name == "loki" and _read_pods(pod) == 0 else _count_claims(pod, 1)
 
