@@ -694,6 +694,17 @@ def test_the_older_annotation_names_the_class_of_a_claim(declare):
     assert [one.storage_class for one in (*notes.claims, *read_objects([claim]).volume_claims.known)] == ["nfs", "nfs"]
 
 
+def list_classes(folder, others):
+    """Return the classes of a claim that has a default, if variables come from the Secret `vars`."""
+    claim = thing("v1", "PersistentVolumeClaim", "web/files", {"storageClassName": "${CLASS:=fast}"})
+    files = {
+        "ks.yaml": kustomization("notes", "./notes", "  postBuild: {substituteFrom: [{kind: Secret, name: vars}]}"),
+        "notes/all.yaml": yaml.safe_dump_all([*program("web/notes", "notes:1"), claim]),
+    }
+    (notes,) = applications(read_files(folder, files | others))
+    return [one.storage_class for one in notes.claims]
+
+
 @pytest.mark.parametrize(
     ("secret", "classes"),
     [
@@ -703,14 +714,8 @@ def test_the_older_annotation_names_the_class_of_a_claim(declare):
     ],
 )
 def test_a_default_holds_if_the_encrypted_secret_lacks_the_variable(tmp_path, secret, classes):
-    claim = thing("v1", "PersistentVolumeClaim", "web/files", {"storageClassName": "${CLASS:=fast}"})
-    files = {
-        "ks.yaml": kustomization("notes", "./notes", "  postBuild: {substituteFrom: [{kind: Secret, name: vars}]}"),
-        "vars.yaml": yaml.safe_dump(thing("v1", "Secret", "flux-system/vars") | secret),
-        "notes/all.yaml": yaml.safe_dump_all([*program("web/notes", "notes:1"), claim]),
-    }
-    (notes,) = applications(read_files(tmp_path, files))
-    assert [one.storage_class for one in notes.claims] == classes
+    files = {"vars.yaml": yaml.safe_dump(thing("v1", "Secret", "flux-system/vars") | secret)}
+    assert list_classes(tmp_path, files) == classes
 
 
 def test_names_that_tell_nothing_give_way(tmp_path):
@@ -731,14 +736,27 @@ def test_an_image_beside_a_known_product_gives_the_version_only_by_its_name(decl
 
 def test_a_patch_adds_to_the_variables_of_an_encrypted_secret(tmp_path):
     secret = thing("v1", "Secret", "flux-system/vars") | {"sops": {"mac": "ENC[x]"}}
-    claim = thing("v1", "PersistentVolumeClaim", "web/files", {"storageClassName": "${CLASS:=fast}"})
     files = {
-        "ks.yaml": kustomization("notes", "./notes", "  postBuild: {substituteFrom: [{kind: Secret, name: vars}]}"),
         "ks-vars.yaml": kustomization("vars", "./vars"),
         "vars/kustomization.yaml": "{resources: [vars.yaml], patches: [{path: more.yaml}]}",
         "vars/vars.yaml": yaml.safe_dump(secret | {"stringData": {"CLASS": "ENC[x]"}}),
         "vars/more.yaml": yaml.safe_dump(secret | {"stringData": {"DOMAIN": "ENC[x]"}}),
-        "notes/all.yaml": yaml.safe_dump_all([*program("web/notes", "notes:1"), claim]),
     }
-    (notes,) = applications(read_files(tmp_path, files))
-    assert [one.storage_class for one in notes.claims] == ["${CLASS}"]
+    assert list_classes(tmp_path, files) == ["${CLASS}"]
+
+
+@pytest.mark.parametrize(
+    ("target", "storage_class"),
+    [
+        ({"template": {"data": {"DOMAIN": "{{ .domain }}"}}}, "fast"),
+        ({"template": {"data": {"CLASS": "{{ .class }}"}}}, "${CLASS}"),
+        ({"template": {"data": {"DOMAIN": "{{ .domain }}"}, "mergePolicy": "Merge"}}, "${CLASS:=fast}"),
+        ({"template": {"data": {"DOMAIN": "{{ .domain }}"}}, "creationPolicy": "Merge"}, "${CLASS:=fast}"),
+        ({"template": {"data": {"DOMAIN": "{{ .domain }}"}}, "name": "other"}, "${CLASS:=fast}"),
+        ({}, "${CLASS:=fast}"),
+    ],
+)
+def test_a_default_holds_if_an_external_secrets_template_lacks_the_variable(tmp_path, target, storage_class):
+    maker = thing("external-secrets.io/v1", "ExternalSecret", "flux-system/vars", {"target": target})
+    files = {"a-ks.yaml": kustomization("a-vars", "./vars"), "vars/vars.yaml": yaml.safe_dump(maker)}
+    assert list_classes(tmp_path, files) == [storage_class]

@@ -183,7 +183,7 @@ class Flux:
         variables: dict[str, str] = {}
         complete = True
         for item in mappings(post.get("substituteFrom")):
-            source = self.find(item, obj.namespace)
+            source = self.find(item, obj.namespace) or self._find_maker(item, obj.namespace)
             data = _read_variables(source) if source is not None else {}
             variables |= data
             complete = complete and (bool(data) or (source is None and _may_be_absent(item)))
@@ -191,6 +191,13 @@ class Flux:
         filled = (substituted(item, variables, complete=complete) for item in build.objects)
         build.objects = [item for item in filled if item.name]  # an unset variable can leave it without one
         return build
+
+    def _find_maker(self, reference: Body, namespace: str) -> Obj | None:
+        """Return the deployed ExternalSecret that makes the referenced Secret, if it has the same name."""
+        if reference.get("kind") != "Secret":
+            return None
+        maker = self.find(reference | {"kind": "ExternalSecret"}, namespace)
+        return maker if maker and dotted(maker.spec, "target.name") in (None, maker.name) else None
 
     def release(self, obj: Obj) -> Build:
         """Render a HelmRelease, and apply its post-renderers."""
@@ -291,10 +298,19 @@ class Flux:
 
 
 def _read_variables(source: Obj) -> dict[str, str]:
-    """Return the variables of a ConfigMap, or those of an encrypted Secret as placeholders."""
+    """Return the variables of a ConfigMap, or those of a Secret as placeholders. Empty if they aren't known."""
     if source.kind == "ConfigMap":
         return {key: string(value) for key, value in mapping(source.body.get("data")).items()}
-    return {key: f"${{{key}}}" for key in mapping(source.body.get("keys"))}
+    keys = _read_template(source) if source.kind == "ExternalSecret" else mapping(source.body.get("keys"))
+    return {key: f"${{{key}}}" for key in keys}
+
+
+def _read_template(external_secret: Obj) -> Body:
+    """Return the template of its Secret's data; empty if the Secret may have other keys too."""
+    target = mapping(external_secret.spec.get("target"))
+    template = mapping(target.get("template"))
+    is_merged = "Merge" in string(target.get("creationPolicy")) or template.get("mergePolicy") == "Merge"
+    return {} if is_merged or template.get("templateFrom") else mapping(template.get("data"))
 
 
 def _may_be_absent(reference: Body) -> bool:
