@@ -206,3 +206,10 @@ def test_a_refusal_ends_a_pattern_although_its_kind_is_refused_anyway():
     facts = cluster(thing("v1", "Namespace", "/monitoring"), thing("v1", "Namespace", "/kube-system"))
     decisions = review({"monitoring": "alias"}, facts, software="alias", names=Choice(("mon*", "kube-system")))
     assert decisions.names.publish == ("kube-system",)
+
+
+def test_a_review_without_answers_keeps_a_pattern_for_a_name_of_a_public_repository():
+    facts = cluster(thing("v1", "PersistentVolumeClaim", "shop/wibble"))
+    names = redactor(facts, listed=("wibble",), objects="alias", names=Choice(("wib*",))).names
+    assert "wibble" in names.approved
+    assert make_decisions(list_groups(names, [facts]), names).names.publish == ("wib*",)

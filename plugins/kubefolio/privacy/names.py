@@ -342,9 +342,12 @@ class Names:
         """Return whether a name is approved, or public already. `alias` and `hide` win over both."""
         if self.is_kept_private(name):
             return False
-        if name in self.approved or name.lower() in self._patterns:
-            return True
-        return any(fnmatchcase(name.lower(), pattern) for pattern in self._wildcards)
+        return name in self.approved or self.is_listed(name)
+
+    def is_listed(self, name: str) -> bool:
+        """Return whether `names.publish` has a name, or a pattern for it."""
+        lower = name.lower()
+        return lower in self._patterns or any(fnmatchcase(lower, pattern) for pattern in self._wildcards)
 
     def is_public(self, name: str) -> bool:
         """Return whether one of the owner's names may be shown."""

@@ -45,7 +45,7 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         for name in dict.fromkeys(every):
             if names.is_kept_private(name):
                 answers[name] = "hide" if names.is_hidden(name) else "alias"
-            elif names.is_approved(name) and name not in names.approved:
+            elif names.is_listed(name):
                 answers[name] = "publish"
             elif decided != "ask":
                 answers[name] = decided
@@ -123,7 +123,7 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
         "objects": _decide_whole(kinds.get("objects"), decisions.objects),
     }
     given = [(kind, name, answer) for kind in whole for name, answer in kinds.get(kind, {}).items()]
-    given.sort(key=lambda one: _BY_STRICTNESS.index(one[2]))  # for a name of several kinds, the strictest counts
+    given.sort(key=lambda one: _BY_STRICTNESS.index(one[2]))  # of a name's own answers, the strictest counts
     single = {name: answer for kind, name, answer in given if answer != whole[kind]}
     commits = decisions.commits
     if "commits" in kinds:
