@@ -753,6 +753,7 @@ def test_a_patch_adds_to_the_variables_of_an_encrypted_secret(tmp_path):
         ({"template": {"data": {"DOMAIN": "{{ .domain }}"}, "mergePolicy": "Merge"}}, "${CLASS:=fast}"),
         ({"template": {"data": {"DOMAIN": "{{ .domain }}"}}, "creationPolicy": "Merge"}, "${CLASS:=fast}"),
         ({"template": {"data": {"DOMAIN": "{{ .domain }}"}}, "name": "other"}, "${CLASS:=fast}"),
+        ({"template": {"data": {"DOMAIN": "{{ .domain }}"}}, "creationPolicy": "None"}, "${CLASS:=fast}"),
         ({}, "${CLASS:=fast}"),
     ],
 )

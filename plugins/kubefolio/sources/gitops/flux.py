@@ -309,8 +309,9 @@ def _read_template(external_secret: Obj) -> Body:
     """Return the template of its Secret's data; empty if the Secret may have other keys too."""
     target = mapping(external_secret.spec.get("target"))
     template = mapping(target.get("template"))
-    is_merged = "Merge" in string(target.get("creationPolicy")) or template.get("mergePolicy") == "Merge"
-    return {} if is_merged or template.get("templateFrom") else mapping(template.get("data"))
+    makes_secret = target.get("creationPolicy") in (None, "Owner", "Orphan") and "manifest" not in target
+    has_only_data = template.get("mergePolicy") in (None, "Replace") and not template.get("templateFrom")
+    return mapping(template.get("data")) if makes_secret and has_only_data else {}
 
 
 def _may_be_absent(reference: Body) -> bool:
