@@ -9,10 +9,11 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
 from kubefolio.privacy.names import in_repository
+from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.review import list_groups, make_decisions
 from tests.model.manifests import deployment, thing
 from tests.model.reach import HOME, PUBLIC, cluster, ingress
-from tests.privacy import public, redactor
+from tests.privacy import KEY, public, redactor
 from tests.scenarios.objects import found
 
 ALIAS_OF = redactor().names.alias_of
@@ -210,6 +211,6 @@ def test_a_refusal_ends_a_pattern_although_its_kind_is_refused_anyway():
 
 def test_a_review_without_answers_keeps_a_pattern_for_a_name_of_a_public_repository():
     facts = cluster(thing("v1", "PersistentVolumeClaim", "shop/wibble"))
-    names = redactor(facts, listed=("wibble",), objects="alias", names=Choice(("wib*",))).names
-    assert "wibble" in names.approved
+    before = Decisions(objects="alias", names=Choice(("wib*",)))
+    names = Redactor(before, KEY, [facts], approved=["wibble"]).names
     assert make_decisions(list_groups(names, [facts]), names).names.publish == ("wib*",)
