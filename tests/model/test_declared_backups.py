@@ -242,6 +242,10 @@ CONTROLLER = {"type": "cronjob", "containers": {"app": {"command": ["pg_dump", "
         (shop() + job("/scripts/tidy.sh"), {}),
         (shop() + job("pg_dump orders", suspend=True), {}),
         (job("pg_dump -h elsewhere"), {}),
+        (shop() + job("document_exporter --help"), {}),
+        (shop() + job("pg_dump --schema-only orders"), {}),
+        (shop() + job("pg_dump --version; pg_dump orders || exit 1"), {"shop": ["pg_dump"]}),
+        (shop() + job("pg_dump -h elsewhere orders | psql orders"), {}),
         (shop() + job("echo 'no pg_dump today'; apk add mysqldump curl"), {}),
         (shop() + job("echo start && bao operator raft snapshot save /a"), {"shop": ["raft/snapshot"]}),
         (shop() + job('curl -o /a "$VAULT/v1/sys/storage/raft/snapshot"'), {"shop": ["raft/snapshot"]}),
@@ -449,7 +453,9 @@ def test_a_job_on_its_own_dumps_the_only_such_database_that_it_connects_to(hosts
     assert list_tools(worlds.read_repository(tmp_path, *databases, [dump])) == tools
 
 
-@pytest.mark.parametrize(("name", "tools"), [("seed", {}), ("nightly-snapshot", {"postgres": ["pg_dump"]})])
+@pytest.mark.parametrize(
+    ("name", "tools"), [("fill", {}), ("seed-from-snapshot", {}), ("nightly-snapshot", {"postgres": ["pg_dump"]})]
+)
 def test_a_job_on_its_own_must_be_named_as_a_backup(name, tools, tmp_path):
     dump = job_with(image="example/tools:1.0", command=["pg_dump", "-h", "postgres.data.svc"])
     dump["metadata"]["name"] = name
@@ -463,6 +469,21 @@ def test_a_dump_is_not_of_the_namesake_in_another_clusters_folder(tmp_path):
     facts = worlds.read_folders(tmp_path, folders)
     saved = [found.declared.application.file for found in applications(facts) if list_declared_backups(facts, found)]
     assert saved == ["north/db/all.yaml"]
+
+
+@pytest.mark.parametrize(
+    ("of_job", "of_database", "tools"),
+    [
+        ("north", "south", {}),
+        ("clusters/north", "clusters/south", {}),
+        ("apps/production", "apps/staging", {}),
+        ("apps/jobs", "apps/data", {"postgres": ["pg_dump"]}),
+    ],
+)
+def test_a_dump_is_not_of_a_lone_database_in_another_clusters_folder(of_job, of_database, tools, tmp_path):
+    dump = job_with(image="example/tools:1.0", command=["pg_dump", "-h", "postgres.data.svc"])
+    folders = {f"{of_database}/db": worlds.remote_release("far", "data/postgres"), f"{of_job}/dump": [dump]}
+    assert list_tools(worlds.read_folders(tmp_path, folders)) == tools
 
 
 def test_a_dump_is_of_the_release_and_not_of_the_step_with_its_name(tmp_path):
@@ -510,3 +531,4 @@ def test_a_job_in_its_own_release_covers_the_claim_that_it_copies(version, volum
     (owner,) = (application for application in applications(facts) if application.name == "wiki")
     assert count_covered_claims(facts, owner) == count
     assert [backup.name for backup in list_declared_backups(facts, owner)] == ["nightly"] * count
+    assert "nightly" not in list_tools(facts)

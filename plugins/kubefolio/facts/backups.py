@@ -145,7 +145,7 @@ class DeclaredBackup(msgspec.Struct, frozen=True, omit_defaults=True):
     is_limited: Public[bool] = False
     """Whether it covers no volume that it doesn't name, like the dump of a database."""
     is_remote: Public[bool] = False
-    """Whether it dumps a database of another application than the one that declares it."""
+    """Whether it saves the data of another application than the one that declares it."""
 
 
 class StatedBackups(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

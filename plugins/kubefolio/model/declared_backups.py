@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 
 from kubefolio.core.language import tr
 from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup, Trait, VolumeTraits
@@ -10,6 +11,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import list_nearest
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.stages import stage
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations.evidence import is_included
 from kubefolio.model.applications import Application
@@ -106,7 +108,8 @@ class _Plan:
             for backup in self._by_namespace[namespace]:
                 named = self._list_named(backup, claims)
                 is_mounted = namespace == home and not set(backup.claims).isdisjoint(declared.mounts)
-                if (named or is_mounted) and self._can_copy(backup, []):
+                is_only_copier = backup.is_remote and backup in _backups_of(declared) and not declared.claims
+                if (named or is_mounted) and not is_only_copier and self._can_copy(backup, []):
                     yield backup, named
 
     def _list_named(self, backup: DeclaredBackup, claims: Sequence[VolumeClaim]) -> list[VolumeClaim]:
@@ -158,7 +161,7 @@ def _index_dumps(applications: Sequence[DeclaredApplication]) -> dict[tuple[_Add
     files = defaultdict[_Address, dict[str, str]](dict)
     mounters = defaultdict[tuple[str, str], set[_Address]](set)
     for declared in applications:
-        if declared.listed is True:  # the step that installs it may have its name
+        if declared.is_application:  # the step that installs it may have its name
             address = _locate(declared)
             files[address][declared.file] = declared.file
             for claim in declared.mounts:
@@ -168,9 +171,15 @@ def _index_dumps(applications: Sequence[DeclaredApplication]) -> dict[tuple[_Add
         for backup in _backups_of(declarer):
             if backup.is_remote and (dumped := _find_dumped(backup, declarer, mounters)):
                 nearest = list_nearest(declarer.file, files[dumped])
-                if len(nearest) == 1:
+                if len(nearest) == 1 and _name_site(nearest[0]) == _name_site(declarer.file):
                     dumps[dumped, nearest[0]].append(backup)
     return dumps
+
+
+def _name_site(file: str) -> list[str]:
+    """Return the folders of a file that may tell its cluster: Git may call several clusters alike."""
+    folders = pairwise(("", *file.split("/")[:-1]))
+    return [folder for parent, folder in folders if parent in ("", "clusters") or stage(folder) is not None]
 
 
 def _find_dumped(

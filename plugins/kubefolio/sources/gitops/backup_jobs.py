@@ -5,7 +5,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from itertools import chain
+from itertools import chain, filterfalse
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
@@ -52,12 +52,14 @@ _COPIER = re.compile(
 """These only make a backup in a job that's named so."""
 _ARGUMENT = re.compile(r"(?<!\S)(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w.@-]+[:/]\S*)")
 _TAR_FOLDER = re.compile(r"-C (\S+) (?:--\S+ )*")
-_OTHER_TASK = re.compile(r"restore|verif|refresh|clone")
+_OTHER_TASK = re.compile(r"restore|verif|refresh|clone|\b(seed|from-(back-?up|dump|snapshot))\b")
 _COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
 """Text that names a program and doesn't run it."""
 _PATH_SETTING = re.compile(r"(?<!\S)(\w+)=((?:\w{1,30}\.pxar:)?/[\w./-]{0,100})(?!\S)")
 _VARIABLE = re.compile(r"\$(\w+)|\$[{(](\w+)[)}]")
-_END_OF_COMMAND = re.compile(r"&&|[;|>]")
+_END_OF_COMMAND = re.compile(r"&&|[;>]|\|(?!\s{0,20}(?:psql|pg_restore|mysql|mariadb|mongorestore)\s)")
+_SAVES_NOTHING = re.compile(r"\|| --(?:help|version|dry-run|schema-only|globals-only|no-data)(?!\S)")
+"""A pipe that doesn't end a command fills another database."""
 
 
 class _Job(NamedTuple):
@@ -97,7 +99,8 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
         for program, paths in _list_sources(job, code).items():
             copied = set(_list_copied(job, paths))
             if whole := sorted(copied - {""}):
-                yield declare(program, claims=tuple(text(place.fill(claim)) for claim in whole))
+                claims = tuple(text(place.fill(claim)) for claim in whole)
+                yield declare(program, claims=claims, is_remote=not has_program)
             if "" in copied and has_program:
                 yield declare(program)
 
@@ -191,10 +194,11 @@ def _read_code(job: _Job, scripts: Mapping[str, Mapping[str, str]]) -> str:
 
 
 def _split_commands(code: str, job: _Job) -> str:
-    """Return code with one command on a line, without comments and quotes."""
+    """Return the commands that may save data, one on a line, without comments and quotes."""
     code = _COMMENT.sub("", re.sub(r"\\\n\s*", "", code))
     code = _END_OF_COMMAND.sub("\n", re.sub("[\"']", "", code))
-    return _fill_paths(code, job) + "\n"
+    commands = filterfalse(_SAVES_NOTHING.search, _fill_paths(code, job).splitlines())
+    return "\n".join(commands) + "\n"
 
 
 def _fill_paths(code: str, job: _Job) -> str:
