@@ -357,6 +357,10 @@ MOVED_NAMES = {
     "sources.gitops.images": {
         "compat.sources": "of_values with_image",
     },
+    "sources.gitops.main_images": {
+        "sources.gitops.container_choice": "MAIN_CONTAINERS",
+        "sources.gitops.value_images": "MAIN_SECTIONS",
+    },
     "sources.gitops.network": {
         "sources.gitops.volumes": "claims",
     },

@@ -33,13 +33,7 @@ from kubefolio.sources.gitops.images import of_build
 from kubefolio.sources.gitops.k3s import install_helm_charts
 from kubefolio.sources.gitops.keda import follow_interceptor
 from kubefolio.sources.gitops.kustomize import Kustomize
-from kubefolio.sources.gitops.main_images import (
-    find_main_images,
-    find_release_tag,
-    has_only_jobs,
-    list_remote_software,
-    with_remote_sources,
-)
+from kubefolio.sources.gitops.main_images import find_main_images, find_release_tag, has_only_jobs
 from kubefolio.sources.gitops.mentions import (
     ConfigMapUse,
     list_config_map_uses,
@@ -49,6 +43,7 @@ from kubefolio.sources.gitops.mentions import (
     list_referenced,
 )
 from kubefolio.sources.gitops.operated import expand_database_charts
+from kubefolio.sources.gitops.remote_bases import list_remote_software, with_remote_sources
 from kubefolio.sources.gitops.repository import (
     FLUX_SOURCE,
     HOLDERS,

@@ -7,8 +7,7 @@ from functools import partial
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.kinship import is_numbered_apart, is_product, is_same_name
-from kubefolio.facts.software import find_known
+from kubefolio.facts.kinship import is_same_name
 from kubefolio.sources.gitops.budget import spend, spend_on_values
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.operated import name_operated_image, read_own_pod
@@ -33,14 +32,7 @@ POD_PARENTS = frozenset(
 REFERENCE = re.compile(r"[a-zA-Z0-9][\w.\-/:]*(@sha256:[0-9a-f]{64})?\Z")
 TAG = re.compile(r"\w[\w.+-]*")
 DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
-_RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
-_NAMED_RELEASE = re.compile(
-    r"(?:/download/|[?&]ref=)(?P<name>[a-z][a-z-]{0,62})-(?P<version>v?\d+\.\d+\.\d+)(?=[/&]|$)"
-)
-_DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
 _VALUE = re.compile(r"\{\{ ?\.Values\.([\w.]{1,200}) ?\}\}")
-_TEKTON = re.compile(r"^tekton(?:cd|-releases)$")
-"""Its account on GitHub, and its bucket."""
 _MAX_TAG = 128
 
 Change = Callable[[str], str]
@@ -99,31 +91,6 @@ def of_objects(objects: Iterable[Obj]) -> set[Untrusted]:
 def of_build(build: Build) -> set[Untrusted]:
     """Return the images in manifests, and those that values pin for charts that weren't rendered."""
     return of_objects(build.objects).union(*(list_pinned(chart.images) for chart in build.unrendered))
-
-
-def name_project(maker: str, project: str) -> str:
-    """Return a repository's name, with its maker's if it's known only by both, like `rabbitmq/cluster-operator`."""
-    with_maker = f"{_TEKTON.sub('tekton', maker)}-{project}"
-    return with_maker if find_known(with_maker) and not find_known(project) else project
-
-
-def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
-    """Return a remote base. Where a repository holds several programs, a tag such as `name-1.5.1` tells which."""
-    named = _NAMED_RELEASE.search(url)
-    if named and is_product(named["name"], ()) and f"/{named['name']}/" in url.replace("?", "/"):
-        project = named["name"]
-        url = url[: named.start("name")] + url[named.start("version") :]
-    return describe_release(url, project, file)
-
-
-def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
-    """Return remote manifests. Those of a release, or at a tag of known software, run that version."""
-    release = _RELEASE.search(url)
-    is_program = "crd" not in url.lower() or project.endswith("-api")
-    is_released = "/releases/download/" in url or is_product(project, ())
-    if release and is_program and is_released and not is_numbered_apart(project):
-        return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
-    return UnrenderedChart(project, file=file, is_definitions=not is_program and bool(_DEFINITIONS.search(url)))
 
 
 def list_pinned(images: Iterable[ValueImage]) -> set[Untrusted]:

@@ -19,8 +19,9 @@ from kubefolio.sources.gitops.checkout import OwnRepository, join
 from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.field_specs import OPTIONS, edit_fields
 from kubefolio.sources.gitops.helm import Helm, Release
-from kubefolio.sources.gitops.images import apply_rules, describe_remote_base, name_project
+from kubefolio.sources.gitops.images import apply_rules
 from kubefolio.sources.gitops.name_references import follow_renamed, list_references
+from kubefolio.sources.gitops.remote_bases import describe_remote_base, name_project
 from kubefolio.sources.gitops.remote_charts import Archive
 from kubefolio.sources.gitops.repository import (
     Body,

@@ -1,0 +1,108 @@
+"""Tell the software and the release of manifests in other repositories from their addresses."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from kubefolio.facts.base import Untrusted
+from kubefolio.facts.image import repository_path
+from kubefolio.facts.kinship import (
+    is_numbered_apart,
+    is_product,
+    is_similar_name,
+)
+from kubefolio.facts.repository import DeclaredSource
+from kubefolio.facts.software import find_known
+from kubefolio.sources.gitops.containers import (
+    SHORT_LIVED,
+    has_lasting_workloads,
+)
+from kubefolio.sources.gitops.operated import (
+    describes_program,
+)
+from kubefolio.sources.gitops.repository import (
+    OTHER_REPOSITORY,
+    Build,
+    UnrenderedChart,
+    ValueImage,
+)
+from kubefolio.sources.gitops.subscriptions import find_subscribed
+
+_RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
+_NAMED_RELEASE = re.compile(
+    r"(?:/download/|[?&]ref=)(?P<name>[a-z][a-z-]{0,62})-(?P<version>v?\d+\.\d+\.\d+)(?=[/&]|$)"
+)
+_DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
+_TEKTON = re.compile(r"^tekton(?:cd|-releases)$")
+"""Its account on GitHub, and its bucket."""
+
+
+_ONLY_DEFINITIONS = Untrusted("custom-resource-definitions")
+
+
+def name_project(maker: str, project: str) -> str:
+    """Return a repository's name, with its maker's if it's known only by both, like `rabbitmq/cluster-operator`."""
+    with_maker = f"{_TEKTON.sub('tekton', maker)}-{project}"
+    return with_maker if find_known(with_maker) and not find_known(project) else project
+
+
+def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
+    """Return a remote base. Where a repository holds several programs, a tag such as `name-1.5.1` tells which."""
+    named = _NAMED_RELEASE.search(url)
+    if named and is_product(named["name"], ()) and f"/{named['name']}/" in url.replace("?", "/"):
+        project = named["name"]
+        url = url[: named.start("name")] + url[named.start("version") :]
+    return describe_release(url, project, file)
+
+
+def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
+    """Return remote manifests. Those of a release, or at a tag of known software, run that version."""
+    release = _RELEASE.search(url)
+    is_program = "crd" not in url.lower() or project.endswith("-api")
+    is_released = "/releases/download/" in url or is_product(project, ())
+    if release and is_program and is_released and not is_numbered_apart(project):
+        return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
+    return UnrenderedChart(project, file=file, is_definitions=not is_program and bool(_DEFINITIONS.search(url)))
+
+
+def describe_source(source: DeclaredSource) -> UnrenderedChart:
+    """Return a source in another repository as a remote base."""
+    path = repository_path(source.repository)
+    maker, _, project = path.rpartition("/")
+    name = name_project(maker, project)
+    return describe_release(f"{path}/{source.path}?ref={source.revision}", name, "")
+
+
+def with_remote_sources(build: Build, sources: Sequence[DeclaredSource]) -> Build:
+    """Return a build whose manifests are all in other repositories as if it named those as remote bases."""
+    if OTHER_REPOSITORY not in build.unknown or build.unrendered or has_lasting_workloads(build):
+        return build
+    return replace(build, unrendered=list(map(describe_source, sources)))
+
+
+def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
+    """Return the known software whose remote bases, or charts in other Git repositories, are all that a build runs.
+
+    Owners call their repositories `argocd`, too, so it takes a release or a similar name.
+    """
+    subscribed = find_subscribed(name, build.objects)
+    if subscribed and subscribed.software and not build.unrendered:
+        return (Untrusted(subscribed.software.id),)
+    if has_lasting_workloads(build) or build.charts:
+        return ()
+    bases = build.unrendered
+    is_named_as_such = "crd" in name and find_known(name)
+    if _has_only_definitions(build) and not is_named_as_such:
+        return (_ONLY_DEFINITIONS,)
+    are_all_known = all(find_known(base.name) for base in bases)  # else it may only be what the other one needs
+    released = [base for base in bases if base.images and not base.release and are_all_known]
+    telling = released + [base for base in bases if is_similar_name(base.name, name)]
+    known = (find_known(base.name) for base in telling)
+    return tuple(sorted({Untrusted(software.id) for software in known if software}))
+
+
+def _has_only_definitions(build: Build) -> bool:
+    """Return whether all that wasn't read are remote CRDs, and nothing else may start a program."""
+    may_run = any(obj.is_delivery or describes_program(obj) or obj.kind in SHORT_LIVED for obj in build.objects)
+    are_definitions = {base.is_definitions for base in build.unrendered} == {True}
+    return are_definitions and len(build.unknown) <= len(build.unrendered) and not may_run
