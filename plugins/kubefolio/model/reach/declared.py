@@ -96,10 +96,10 @@ def locate_applications(facts: FactSet, survey: Survey) -> Iterator[DeclaredAppl
         located[cluster] = _locate_in_cluster(own, own_survey)
     for application in seen(facts.declared_applications):
         copies = [next(located[cluster]) for cluster in application.clusters]
-        yield reduce(_join_copies, copies)
+        yield reduce(_merge_ways, copies)
 
 
-def _join_copies(first: DeclaredApplication, other: DeclaredApplication) -> DeclaredApplication:
+def _merge_ways(first: DeclaredApplication, other: DeclaredApplication) -> DeclaredApplication:
     """Return an application with the ways that another cluster adds."""
     routes = []
     for route, same in zip(first.routes, other.routes, strict=True):

@@ -250,11 +250,11 @@ def _connect(choice: _Choice) -> tuple[DeclaredApplication, ...]:
     copies = defaultdict[object, list[DeclaredApplication]](list)
     for application in connected:
         copies[_identify(application)].append(application)
-    return ordered(map(_join_copies, copies.values()))
+    return ordered(map(_merge_connections, copies.values()))
 
 
-def _join_copies(copies: list[DeclaredApplication]) -> DeclaredApplication:
-    """Return one application for its copies in several clusters."""
+def _merge_connections(copies: list[DeclaredApplication]) -> DeclaredApplication:
+    """Return one application with the connections of its copies in several clusters."""
     connections = set[Connection]()
     for copy in copies:
         if not isinstance(copy.connections, Missing):
