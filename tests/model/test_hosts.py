@@ -60,6 +60,7 @@ def with_service(annotations, **spec):
         (BY_DNS | {"external-dns.kubernetes.io/controller": "dns-controller"}, "LoadBalancer", "a b"),
         (BY_DNS | ON_TAILNET, "ClusterIP", "a"),
         ({"tailscale.com/hostname": "a"}, "LoadBalancer", ""),
+        ({"load-balancer.hetzner.cloud/hostname": HOST}, "LoadBalancer", ""),
     ],
 )
 def test_a_service_has_the_same_hosts_in_git_and_in_a_cluster(declare, annotations, service_type, hosts):
@@ -71,7 +72,7 @@ def test_a_service_has_the_same_hosts_in_git_and_in_a_cluster(declare, annotatio
 @pytest.mark.parametrize(
     ("selector", "hosts"), [({"workload": "notes"}, "a"), ({"k8s-app": "kube-apiserver"}, ""), ({}, "")]
 )
-def test_any_prefix_names_a_host_unless_the_service_leads_elsewhere(declare, selector, hosts):
+def test_any_dns_prefix_names_a_host_unless_the_service_leads_elsewhere(declare, selector, hosts):
     manifests = with_service({"dns.example.org/hostname": HOST}, type="LoadBalancer", selector=selector)
     assert list_hosts(declare(notes=manifests)) == {"notes": hosts}
 

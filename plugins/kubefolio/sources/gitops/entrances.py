@@ -64,8 +64,8 @@ def _with_own_hosts(obj: Obj, objects: Sequence[Obj]) -> Obj:
 
 
 def _with_usual_prefix(annotations: Body) -> Body:
-    """Return annotations with the hosts for each external-dns under one key, whatever its `--annotation-prefix` is."""
-    keys = (key for key in annotations if key.endswith(_HOSTNAME) and key != tailscale.HOSTNAME)
+    """Return annotations with the hosts for each external-dns under one key, if its `--annotation-prefix` has "dns"."""
+    keys = (key for key in annotations if key.endswith(_HOSTNAME) and "dns" in key)
     hosts = ",".join(string(annotations[key]) for key in keys)
     return annotations | {external_dns.HOSTNAME: hosts}
 
