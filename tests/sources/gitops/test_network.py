@@ -10,7 +10,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.sources.gitops import network, volumes
 from kubefolio.sources.gitops.main_images import find_main_images
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.repository import Body, Build, Obj
+from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart
 
 SHOP = Place("shop", "web")
 GIBIBYTE = 1024**3
@@ -64,6 +64,31 @@ def test_routes_come_from_manifests_and_values(objects: list[Obj], values: Body,
 )
 def test_values_without_a_route(values: Body) -> None:
     assert network.routes([], [values], SHOP) == ()
+
+
+ON = {"enabled": True}
+
+
+@pytest.mark.parametrize(
+    ("version", "routes", "names"),
+    [
+        ("3.7.3", {"a": {}}, ["shop"]),
+        ("3.7.3", {"a": {}, "b": {}}, ["shop-a", "shop-b"]),
+        ("^3.5.0", {"a": {}, "b": {"primary": True}}, ["shop-a", "shop"]),
+        ("3.7.3", {"a": {"nameOverride": "o"}}, ["shop-o"]),
+        ("3.7.2", {"a": {}}, ["shop-a"]),
+        ("2.6.0", {"a": ON, "b": {}}, ["shop", "shop-b"]),
+        ("3.5.1", {"a": ON, "b": ON}, ["shop (a)", "shop (b)"]),
+        ("5.1.0", {"a": {"suffix": "Web"}}, ["shop-web"]),
+        ("5.1.0", {"a": {"forceRename": "${APP}-Web"}}, ["${APP}-web"]),
+        ("${VERSION}", {"a": {}, "b": {"primary": True}}, ["shop-a", "shop"]),
+        ("${VERSION}", {"a": {"prefix": "p"}}, ["p-shop"]),
+    ],
+)
+def test_app_template_names_its_routes_by_its_version(version: str, routes: Body, names: list[str]) -> None:
+    values = {"route": {key: route | {"hostnames": [f"{key}.example"]} for key, route in routes.items()}}
+    chart = UnrenderedChart("app-template", values=values, release="shop", version=version)
+    assert [route.name for route in network.routes([], [network.read_route_values(chart)], SHOP)] == names
 
 
 def test_claims_come_from_manifests_templates_and_values() -> None:

@@ -91,7 +91,7 @@ ALWAYS = {"global": {"alwaysAppendIdentifierToResourceName": True}}
     ],
 )
 def test_app_template_names_its_claims_by_its_version(values, in_2, in_3, in_4):
-    for version, names in {"2.6.0": in_2, "3.7.3": in_3, "^3": in_3, "4.1.1": in_4, "5.1.0": in_4, "": in_4}.items():
+    for version, names in {"2.6.0": in_2, "3.7.3": in_3, "^3": in_3, "4.1.1": in_4, "5.1.0": in_4}.items():
         assert [claim.name for claim in volumes.claims([], [values], SHOP, "app-template", version)] == names.split()
 
 

@@ -5,18 +5,21 @@ from collections.abc import Iterator
 
 from kubefolio.sources.gitops.repository import Body, dotted, mapping, mappings, string
 
-_OLDER_MAJOR = re.compile(r"[v^~= ]*([0-3])(\.|$)")
+_MAJOR = re.compile(r"[v^~= ]*(\d{1,3})(\.|$)")
 _UPPER_BOUND = re.compile(r"<(?P<inclusive>=?) ?v?(?P<major>\d{1,3})(?P<rest>[.\d]*)")
+_WORD_OR_PLACEHOLDER = re.compile(r"\{[^{}]*\}|[A-Z]+")
 _LAST_WITH_MAIN = 2
 """Up to this version, the controller `main` has the release's name."""
 _NEWER_MAJOR = 4
-"""It changed the names. A version that isn't known counts as this one."""
+"""It changed the names, and the later ones kept them."""
+_WITH_PRIMARY_ROUTE = re.compile(r"[v^~= ]*[0-2](\.|$)|[v~= ]*3\.[0-6](\.|$)|[v= ]*3\.7\.[0-2]$")
+"""The versions in which one of the routes with `enabled: true` is the primary one, even if none says so."""
 
 
 def name_claim(values: Body, key: str, full_name: str, version: str) -> str:
     """Return the name of the claim that an entry of `persistence` makes."""
     volumes = _list_enabled(values, "persistence")
-    major = _read_major(version)
+    major = _read_major(version, values)
     if major < _NEWER_MAJOR:
         needs_key = key != full_name or major <= _LAST_WITH_MAIN
         return _name_in_older(key, volumes.get(key, {}), full_name, needs_key=needs_key)
@@ -27,7 +30,7 @@ def name_claim(values: Body, key: str, full_name: str, version: str) -> str:
 def name_controller(values: Body, key: str, full_name: str, version: str = "") -> str:
     """Return the name of the workload that an entry of `controllers` makes."""
     controllers = _list_enabled(values, "controllers")
-    major = _read_major(version)
+    major = _read_major(version, values)
     if major < _NEWER_MAJOR:
         needs_key = key != "main" if major <= _LAST_WITH_MAIN else len(controllers) > 1 and key != full_name
         return _name_in_older(key, controllers.get(key, {}), full_name, needs_key=needs_key)
@@ -36,11 +39,31 @@ def name_controller(values: Body, key: str, full_name: str, version: str = "") -
 
 def name_routes(values: Body, full_name: str, version: str) -> Body:
     """Return values with each route's name under `forceRename`. A policy only guards the route that it names."""
-    if _read_major(version) < _NEWER_MAJOR:
-        return values
     routes = _list_enabled(values, "route")
-    named = {key: route | {"forceRename": _name(values, key, routes, full_name)} for key, route in routes.items()}
+    if _read_major(version, values) < _NEWER_MAJOR:
+        names = _name_older_routes(routes, full_name, version)
+    else:
+        names = {key: _name(values, key, routes, full_name) for key in routes}
+    named = {key: route | {"forceRename": names[key]} for key, route in routes.items()}
     return values | {"route": mapping(values.get("route")) | named}
+
+
+def _name_older_routes(routes: dict[str, Body], full_name: str, version: str) -> dict[str, str]:
+    """Return the names by key. One that Helm leaves to chance gets a name that no policy can have."""
+    marked = {key for key, route in routes.items() if route.get("primary")}
+    by_chance = set[str]()
+    if _WITH_PRIMARY_ROUTE.match(version):
+        enabled = {key for key, route in routes.items() if route.get("enabled")}
+        primary = set(sorted(marked & enabled)[-1:]) or enabled
+        by_chance = primary if len(primary) > 1 else set()
+    else:
+        primary = marked if len(routes) > 1 else set(routes)
+    names = {}
+    for key, route in routes.items():
+        names[key] = _name_in_older(key, route, full_name, needs_key=key not in primary and key != full_name)
+        if key in by_chance and not route.get("nameOverride"):
+            names[key] = f"{full_name} ({key})"
+    return names
 
 
 def list_existing_mounts(values: Body, controller: str) -> Iterator[tuple[str, Body]]:
@@ -59,13 +82,16 @@ def list_existing_mounts(values: Body, controller: str) -> Iterator[tuple[str, B
             yield claim, {"mountPath": mount.get("path") or f"/{key}", "subPath": part}
 
 
-def _read_major(version: str) -> int:
-    """Return the major version; of a range, the highest that it allows."""
+def _read_major(version: str, values: Body) -> int:
+    """Return the major version; of a range, the highest that it allows. Without one, the keys of the values tell."""
     if bound := _UPPER_BOUND.search(version.rpartition("||")[2]):
         is_allowed = bound["inclusive"] or bound["rest"].strip(".0")
         return int(bound["major"]) if is_allowed else int(bound["major"]) - 1
-    match = _OLDER_MAJOR.match(version)
-    return int(match[1]) if match else _NEWER_MAJOR
+    if match := _MAJOR.match(version):
+        return int(match[1])
+    sections = (_list_enabled(values, section) for section in ("controllers", "persistence", "route"))
+    has_older_keys = any(entry.keys() & {"nameOverride", "primary"} for each in sections for entry in each.values())
+    return _NEWER_MAJOR - 1 if has_older_keys else _NEWER_MAJOR
 
 
 def _list_enabled(values: Body, section: str) -> dict[str, Body]:
@@ -84,13 +110,18 @@ def _makes_claim(volume: Body) -> bool:
 def _name(values: Body, key: str, siblings: dict[str, Body], full_name: str) -> str:
     settings = siblings.get(key, {})
     if forced := string(settings.get("forceRename")):
-        return forced
+        return _lower(forced)
     prefix = string(settings.get("prefix"))
     name = full_name if prefix in ("", full_name) else f"{prefix}-{full_name}"
     needs_key = len(siblings) > 1 or dotted(values, "global.alwaysAppendIdentifierToResourceName") is True
     if needs_key and name != key:
-        name = _append(name, key.lower())
-    return _append(name, string(settings.get("suffix")))
+        name = _append(name, key)
+    return _lower(_append(name, string(settings.get("suffix"))))
+
+
+def _lower(name: str) -> str:
+    """Return a name in lower case, except for its templates and variables."""
+    return _WORD_OR_PLACEHOLDER.sub(lambda match: match[0] if "{" in match[0] else match[0].lower(), name)
 
 
 def _append(name: str, ending: str) -> str:
@@ -99,5 +130,5 @@ def _append(name: str, ending: str) -> str:
 
 def _name_in_older(key: str, settings: Body, full_name: str, *, needs_key: bool) -> str:
     if override := string(settings.get("nameOverride")):
-        return full_name if override == "-" else f"{full_name}-{override}"
+        return full_name if override in ("-", full_name) else f"{full_name}-{override}"
     return f"{full_name}-{key}" if needs_key else full_name
