@@ -113,3 +113,13 @@ def test_a_long_list_is_sorted_as_a_whole_and_keeps_its_filter(published_site, t
         expect(page.locator(NAMES)).to_have_text([needs_attention, *others])
         page.get_by_label("Find an application").fill("app-0001")
         expect(page.locator(NAMES)).to_have_text(["app-0001"])
+
+
+@pytest.mark.parametrize("hosts", ["a.example", "<br>".join(["a-long-name.of-a-long-domain.example.org"] * 3)])
+def test_on_a_phone_the_hosts_sit_on_their_pod_and_cover_no_text(url: str, browser: Browser, hosts: str) -> None:
+    with browser.page(width=320) as page:
+        page.goto(f"{url}immich/")
+        page.locator(".kf-door p").last.evaluate("(box, hosts) => { box.innerHTML = hosts }", hosts)
+        figure, door, pod = (page.locator(name).first.bounding_box() for name in (".kf-slice", ".kf-door", ".kf-pod"))
+    assert door["y"] >= figure["y"]
+    assert door["y"] + door["height"] == pytest.approx(pod["y"], abs=1)
