@@ -33,7 +33,7 @@ unsupported: a feature we do not evaluate."""
 UnreadKind = Literal["tool", "values", "repository", "generator", "unrendered", "unreached", "environment"]
 """tool: files of a tool that isn't read; values: Helm values without a chart; repository: manifests of another one;
 generator: needs more than Git; unrendered: a missing path or a failed template; unreached: no root leads there;
-environment: clusters beside production that aren't shown."""
+environment: clusters other than production, which aren't shown."""
 
 
 class Unread(msgspec.Struct, frozen=True):

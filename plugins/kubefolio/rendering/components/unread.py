@@ -20,9 +20,7 @@ _SENTENCES: dict[UnreadKind, str] = {
         "Most of this repository seems not to be deployed{places}. "
         "If it is, set sources.gitops.path to the folder that's applied first."
     ),
-    "environment": mark(
-        "Not shown: the clusters beside production{places}. Set sources.gitops.environment to choose one."
-    ),
+    "environment": mark("Not shown: the other clusters{places}. Set sources.gitops.environment to choose one."),
 }
 
 

@@ -188,17 +188,17 @@ def common(found: Mapping[str, Sequence[DeclaredApplication]]) -> list[DeclaredA
     same: dict[tuple[str, ...], list[DeclaredApplication]] = defaultdict(list)
     for applications in found.values():
         for declared in applications:
-            same[_identify(declared)].append(declared)
+            same[_identify_across_stages(declared)].append(declared)
     return [merge(several) if len(several) > 1 else several[0] for several in same.values()]
 
 
 def select(shown: Iterable[DeclaredApplication], own: Iterable[DeclaredApplication]) -> list[DeclaredApplication]:
     """Return those of the merged applications that one environment has."""
-    identities = set(map(_identify, own))
-    return [application for application in shown if _identify(application) in identities]
+    identities = set(map(_identify_across_stages, own))
+    return [application for application in shown if _identify_across_stages(application) in identities]
 
 
-def _identify(application: DeclaredApplication) -> tuple[str, ...]:
+def _identify_across_stages(application: DeclaredApplication) -> tuple[str, ...]:
     return application.kind, application.namespace, application.name, application.own_namespace
 
 
