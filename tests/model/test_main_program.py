@@ -163,11 +163,13 @@ TOOLBOX = job("approve", "me/toolbox:1.0")
         ("quay", [TOOLBOX, subscription("project-quay", "quay-operator.v3.9.1")], ("quay", "v3.9.1")),
         ("quay", [subscription("project-quay", "quay-operator.v3.9.1", "Automatic")], ("quay", "")),
         ("prometheus", [subscription("prometheus", "prometheusoperator.0.56.3")], ("prometheus", "")),
+        ("nfd", [subscription("nfd", "nfd.v0.6.0")], ("node-feature-discovery", "")),
+        ("nmstate", [subscription("nmstate-operator", "nmstate-operator.4.18.0-202501020304")], ("nmstate", "")),
         ("loki", [TOOLBOX, subscription("loki-operator", "loki-operator.v0.8.0")], ("loki", "")),
         (
             "imagepuller",
             [subscription("kubernetes-imagepuller-operator", "kubernetes-imagepuller-operator.v1.0.6")],
-            ("kubernetes-image-puller", "v1.0.6"),
+            ("kubernetes-image-puller", ""),
         ),
         (
             "intel-device-plugins",
@@ -188,7 +190,7 @@ def test_what_runs_counts_more_than_the_name(tmp_path, name, objects, expected):
 @pytest.mark.parametrize(
     ("releases", "version"),
     [
-        (["tektoncd/operator/releases/download/v0.70.0"], "v0.70.0"),
+        (["tektoncd/operator/releases/download/v0.70.0"], ""),
         (["tekton-releases/pipeline/previous/v0.60.0"], "v0.60.0"),
         (["tekton-releases/triggers/previous/v0.30.0", "tekton-releases/pipeline/previous/v0.60.0"], ""),
     ],

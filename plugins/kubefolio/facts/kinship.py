@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable
 from functools import lru_cache
 
-from kubefolio.facts.software import PARTS, find_known, list_known_names, plain
+from kubefolio.facts.software import PARTS, Software, find_known, list_known_names, plain
 from kubefolio.facts.stages import STAGES
 
 GENERAL_CHARTS = frozenset({"app-template", "common", "base", "raw", "generic", "application", "onechart"})
@@ -49,10 +49,10 @@ _ACCESSORY = re.compile(
     r"(?:s|y|ies)?$"
 )
 _RELEASED_AS_OPERATOR = re.compile(
-    "amd-gpu|cloudnative-pg|intel-device-plugins|keda|knative|kuberay|kubernetes-image-puller|kubevirt|kubevirt-cdi"
-    "|nmstate|open-data-hub|openshift-logging|piraeus|quay|rook-ceph|stackgres|strimzi|tailscale|tekton"
+    "cloudnative-pg|kuberay|piraeus|rook-ceph|stackgres|strimzi"
+    "|intel-device-plugins|kubevirt|kubevirt-cdi|nmstate|quay|tailscale"
 )
-"""Products that have the version of their operator."""
+"""Products that are an operator, and in the second line those that are released with theirs."""
 _STAGE_NAMES = frozenset[str]().union(*STAGES)
 _ORDINAL = re.compile(r"^\d+[-_.]")
 
@@ -123,12 +123,18 @@ def is_product(name: str, parts: Iterable[str]) -> bool:
     return product in list_known_names() or any(plain(part).startswith(product) for part in parts)
 
 
-def is_numbered_apart(package: str) -> bool:
-    """Return whether a package is an operator whose releases may not be its product's, like Tigera's for Calico."""
-    software = find_known(package)
-    if software is None or "operator" not in package:
-        return False
-    return "operator" not in software.id and not _RELEASED_AS_OPERATOR.fullmatch(software.id)
+def has_operator_version(software: Software) -> bool:
+    """Return whether software has the version of its operator. Calico, for one, doesn't have that of Tigera's."""
+    return "operator" in software.id or bool(_RELEASED_AS_OPERATOR.fullmatch(software.id))
+
+
+def name_with_maker(maker: str, package: str) -> str:
+    """Return a chart's or a project's name, with its maker's if it's only known by both, like `redpanda-operator`."""
+    if find_known(package):
+        return package
+    product = find_known(maker)
+    candidates = (f"{maker}-{package}", f"{product.id if product else maker}-{package}", f"{package}-{maker}")
+    return next(filter(find_known, candidates), package)
 
 
 def has_hidden_alias(name: str) -> bool:

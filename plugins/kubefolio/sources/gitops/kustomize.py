@@ -10,6 +10,7 @@ from itertools import product
 from urllib.parse import parse_qsl
 
 from kubefolio.facts.image import repository_path
+from kubefolio.facts.kinship import name_with_maker
 from kubefolio.sources.gitops import documents, patches
 from kubefolio.sources.gitops.budget import (
     spend,
@@ -21,7 +22,7 @@ from kubefolio.sources.gitops.field_specs import OPTIONS, edit_fields
 from kubefolio.sources.gitops.helm import Helm, Release
 from kubefolio.sources.gitops.images import apply_rules
 from kubefolio.sources.gitops.name_references import follow_renamed, list_references
-from kubefolio.sources.gitops.remote_bases import describe_remote_base, name_project
+from kubefolio.sources.gitops.remote_bases import describe_remote_base
 from kubefolio.sources.gitops.remote_charts import Archive
 from kubefolio.sources.gitops.repository import (
     Body,
@@ -163,7 +164,7 @@ class Kustomize:
             self.repo.problem(file, 0, "not-read", f"a remote base belongs to another repository: {shown}")
             build.unknown.append(f"a remote base isn't read: {shown}")
             maker, _, path = shown.partition("/")
-            project = name_project(maker, path.partition("/")[0].removesuffix(".git"))
+            project = name_with_maker(maker, path.partition("/")[0].removesuffix(".git"))
             build.unrendered.append(describe_remote_base(entry, project, file))
         elif not entry.endswith((".enc.yaml", ".sops.yaml")):
             self.repo.problem(file, 0, "not-found", f"a resource isn't in the repository: {entry}")

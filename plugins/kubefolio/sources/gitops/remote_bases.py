@@ -7,9 +7,10 @@ from dataclasses import replace
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import (
-    is_numbered_apart,
+    has_operator_version,
     is_product,
     is_similar_name,
+    name_with_maker,
 )
 from kubefolio.facts.repository import DeclaredSource
 from kubefolio.facts.software import find_known
@@ -33,17 +34,7 @@ _NAMED_RELEASE = re.compile(
     r"(?:/download/|[?&]ref=)(?P<name>[a-z][a-z-]{0,62})-(?P<version>v?\d+\.\d+\.\d+)(?=[/&]|$)"
 )
 _DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
-_TEKTON = re.compile(r"^tekton(?:cd|-releases)$")
-"""Its account on GitHub, and its bucket."""
-
-
 _ONLY_DEFINITIONS = Untrusted("custom-resource-definitions")
-
-
-def name_project(maker: str, project: str) -> str:
-    """Return a repository's name, with its maker's if it's known only by both, like `rabbitmq/cluster-operator`."""
-    with_maker = f"{_TEKTON.sub('tekton', maker)}-{project}"
-    return with_maker if find_known(with_maker) and not find_known(project) else project
 
 
 def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
@@ -60,7 +51,9 @@ def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
     release = _RELEASE.search(url)
     is_program = "crd" not in url.lower() or project.endswith("-api")
     is_released = "/releases/download/" in url or is_product(project, ())
-    if release and is_program and is_released and not is_numbered_apart(project):
+    software = find_known(project)
+    is_other_version = software and "operator" in project and not has_operator_version(software)
+    if release and is_program and is_released and not is_other_version:
         return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
     return UnrenderedChart(project, file=file, is_definitions=not is_program and bool(_DEFINITIONS.search(url)))
 
@@ -69,7 +62,7 @@ def describe_source(source: DeclaredSource) -> UnrenderedChart:
     """Return a source in another repository as a remote base."""
     path = repository_path(source.repository)
     maker, _, project = path.rpartition("/")
-    name = name_project(maker, project)
+    name = name_with_maker(maker, project)
     return describe_release(f"{path}/{source.path}?ref={source.revision}", name, "")
 
 
@@ -96,7 +89,7 @@ def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
         return (_ONLY_DEFINITIONS,)
     are_all_known = all(find_known(base.name) for base in bases)  # else it may only be what the other one needs
     released = [base for base in bases if base.images and not base.release and are_all_known]
-    telling = released + [base for base in bases if is_similar_name(base.name, name)]
+    telling = released + [base for base in bases if is_similar_name(base.name.removesuffix("-operator"), name)]
     known = (find_known(base.name) for base in telling)
     return tuple(sorted({Untrusted(software.id) for software in known if software}))
 

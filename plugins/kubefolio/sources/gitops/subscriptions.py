@@ -4,11 +4,13 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from kubefolio.facts.kinship import is_component, is_numbered_apart, is_same_name, list_runs
+from kubefolio.facts.kinship import has_operator_version, is_component, is_same_name, list_runs
 from kubefolio.facts.software import Software, find_known
 from kubefolio.sources.gitops.repository import Obj, string
 
 _CSV = re.compile(r"(?P<name>[a-z0-9-]{1,100})\.(?P<version>v?\d+\.\d+[\w.+-]{0,60})")
+_OPENSHIFT_BUILD = re.compile(r"v?4\.\d+\.0-\d{12}")
+"""Red Hat gives the operators that come with OpenShift its version, and the time of their build."""
 
 
 class Subscribed(NamedTuple):
@@ -48,6 +50,8 @@ def _read_subscription(subscription: Obj) -> Subscribed:
     software = find_known(string(subscription.spec.get("name")))
     csv = _CSV.fullmatch(string(subscription.spec.get("startingCSV")))
     is_pinned = subscription.spec.get("installPlanApproval") == "Manual"
-    if csv and is_pinned and find_known(csv["name"]) is software and not is_numbered_apart(csv["name"]):
-        return Subscribed(software, csv["version"])
-    return Subscribed(software, "")
+    if not (csv and is_pinned) or find_known(csv["name"]) is not software:
+        return Subscribed(software, "")
+    if software and (_OPENSHIFT_BUILD.match(csv["version"]) or not has_operator_version(software)):
+        return Subscribed(software, "")
+    return Subscribed(software, csv["version"])
