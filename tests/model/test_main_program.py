@@ -3,11 +3,13 @@
 import pytest
 import yaml
 
+from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.manifests import thing
 from tests.model.programs import program
+from tests.model.upstream import synced
 from tests.scenarios.objects import found as reading
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart
@@ -57,10 +59,54 @@ def job(name, image):
             ("clickhouse", "25.8"),
         ),
         ("events", [thing("cluster.redpanda.com/v1alpha2", "Redpanda", "web/events", {})], ("redpanda", "")),
+        ("crowd", program("web/es", "me/es-with-plugins-crowd:6.8.9"), (None, "")),
+        ("plex-image-cleanup", [job("clean", "kometateam/imagemaid:v1.2.0")], ("imagemaid", "v1.2.0")),
+        (
+            "maps-main",
+            [thing("postgresql.cnpg.io/v1", "Cluster", "web/maps", {"imageName": "cloudnative-pg/postgis:17"})],
+            ("postgresql", "17"),
+        ),
     ],
 )
 def test_manifests_name_the_program(tmp_path, name, objects, expected):
     assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+
+
+@pytest.mark.parametrize(
+    ("group", "kind", "spec", "expected"),
+    [
+        ("operator.knative.dev", "KnativeServing", {"version": "1.20"}, ("knative", "1.20")),
+        ("garage.example.org", "GarageCluster", {"image": "dxflrs/garage:v2.3.0"}, ("garage", "v2.3.0")),
+        ("victoriametrics.com", "VMCluster", {"vmstorage": {"image": {"tag": "v1.9"}}}, ("victoria-metrics", "v1.9")),
+        (
+            "clickhouse.altinity.com",
+            "ClickHouseInstallation",
+            {"pods": [{"containers": [{"image": "clickhouse/clickhouse-server:25.8"}, {"image": "me/logs:1"}]}]},
+            ("clickhouse", "25.8"),
+        ),
+        ("garage.example.org", "GarageCluster", {"metrics": {"exporter": {"image": {"tag": "v9"}}}}, (None, "")),
+        ("cloud.example.org", "GarageInstance", {"version": "2"}, (None, "")),
+    ],
+)
+def test_a_resource_of_an_unknown_operator_names_the_program(tmp_path, group, kind, spec, expected):
+    resource = thing(f"{group}/v1", kind, "web/first", spec)
+    assert identify(tmp_path, "first", files={"app/all.yaml": yaml.safe_dump(resource)}) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "images", "expected"),
+    [
+        ("shop-shared", ["me/till:7", "me/stock:7"], (None, "7")),
+        ("shop-shared", ["me/till:7", "me/stock:8"], (None, "")),
+        ("shop", ["me/shop-frontend:1.1", "me/shop-api:2.0"], (None, "2.0")),
+        ("photos", ["ghcr.io/ente-io/server:v1.2", "me/ente-web-albums:7"], ("ente", "v1.2")),
+    ],
+)
+def test_git_and_the_cluster_choose_the_same_of_several_images(tmp_path, name, images, expected):
+    objects = [obj for number, image in enumerate(images) for obj in program(f"web/part{number}", image)]
+    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+    (running,) = applications(read_objects(synced(name, objects)))
+    assert (running.software and running.software.id, running.version) == expected
 
 
 @pytest.mark.parametrize(

@@ -40,13 +40,15 @@ _STORE_IMAGES = {
 }
 """The catalogue doesn't list these: beside an application, they don't say what it is."""
 _OF_A_STORE = re.compile(
-    r"sql|postgres|^pg|vectorchord|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
+    r"sql|postg(?:res|is)|^pg|vectorchord|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
 )
 """Names of databases, and of the helpers that run beside them."""
 _PACKAGING = re.compile(
     r"^(?:docker|helm)-|(?:-(?:app|backend|ce|chart|cluster|controller|core|crds?|docker|frontend|helm|server))+$"
 )
 """What the name of a chart or an image adds to that of its product. An operator, a UI or an exporter is another."""
+_SEARCH_ENGINE = re.compile(r"(?:es|elasticsearch|opensearch)(?=-)")
+"""Owners build one with an application's plugins, and name the image after both."""
 _EVERYDAY = frozenset(
     {"actual", "argus", "capsule", "conduit", "echo", "element", "firefly", "fusion", "ghost", "glance", "helloworld"}
     | {"homepage", "karma", "kite", "maybe", "outline", "phoenix", "photon", "plane", "radar", "send", "shelf", "spark"}
@@ -218,6 +220,8 @@ class SoftwareCatalogue:
         image_name = parse_image(image).name
         if software and (_is_addition(image_name, software) or _is_controller_for(image_name, software)):
             return False
+        if engine := _SEARCH_ENGINE.match(image_name):
+            return engine[0] in name.split("-")
         return image_name not in RUNTIMES or plain(image_name) == plain(name)
 
     def is_chart_of(self, chart: str, software: Software | None) -> bool:
@@ -287,7 +291,8 @@ def _choose_image(name: str, of_images: Mapping[str, Software | None], *, is_ord
     for image in of_images.keys() - known.keys():
         maker, _, image_name = parse_image(image).repository.rpartition("/")
         is_helper = image_name in RUNTIMES or is_companion(image_name, name) or (maker and maker in makers)
-        if not (is_helper or is_main_program) or plain(name) in plain(image_name):
+        is_part = any(image_name.startswith(f"{software.id}-") for software in known.values())
+        if not (is_helper or is_part or is_main_program) or plain(name) in plain(image_name):
             return None
     products = set(known.values())
     return products.pop() if len(products) == 1 else None

@@ -1,5 +1,6 @@
 """The images, charts and version of an application."""
 
+import posixpath
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -37,7 +38,6 @@ EXACT = re.compile(r"v?\d+\.\d+\.\d+([-+_].*)?")
 _GENERAL_WORDS = frozenset({"generic", "universal", "template", "library", "monochart", "microservice"})
 """Words in the names of charts that install anything."""
 _FRONTEND = re.compile(r"\b(?:frontend|ui)$")
-"""A project may number its web pages apart from its server."""
 _UNSET_CHART = "0.1.0"
 _UNSET_LABEL = "1.16.0"
 """What `helm create` writes as `version` and `appVersion`. Most owners never change them."""
@@ -217,15 +217,26 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     upstream_names = {parse_image(image).name for image in software.images} if software else set()
     listed = listed or [image for image in images if upstream_names.intersection(list_origins(image))]
     if listed:
-        return listed
+        return _without_frontend(listed)
     # The version of Grafana isn't that of a bundle which contains it.
     own = [image for image in images if catalogue.may_run(image, software, draft.name)]
     name = plain(draft.name)
     named_after_it = [image for image in own if name in plain(parse_image(image).repository)]
     if similar := named_after_it or [image for image in own if _is_in_name(image, name)]:
-        return similar
-    repositories = {parse_image(image).repository for image in images}
-    return own if len(repositories) == 1 else []
+        return _without_frontend(similar)
+    parts = [parse_image(image) for image in images]
+    is_one_program = len({part.repository for part in parts}) == 1
+    is_one_release = own == images and len({(posixpath.dirname(part.repository), part.tag) for part in parts}) == 1
+    return own if is_one_program or is_one_release else []
+
+
+def _without_frontend(images: list[str]) -> list[str]:
+    """Leave out web pages beside a server of the same maker: a project may number them apart."""
+    servers = [image for image in images if not _FRONTEND.search(parse_image(image).name)]
+    makers = {posixpath.dirname(parse_image(image).repository) for image in servers}
+    return [
+        image for image in images if image in servers or posixpath.dirname(parse_image(image).repository) not in makers
+    ]
 
 
 def _is_in_name(image: str, name: str) -> bool:
@@ -238,7 +249,6 @@ def _find_declared_tag(draft: Draft, software: Software | None, catalogue: Softw
     name = draft.name
     images = list_telling_images(draft)
     own = [image for image in images if catalogue.is_image_of(image, software)]
-    own = [image for image in own if not _FRONTEND.search(parse_image(image).name)] or own
     if not own:
         own = [image for image in images if catalogue.may_run(image, software, name)]
         has_others = len(own) < len(images) if software else any(map(catalogue.of_image, images))
@@ -246,7 +256,9 @@ def _find_declared_tag(draft: Draft, software: Software | None, catalogue: Softw
             own = [
                 image for image in own if is_similar_name(parse_image(image).name, software.id if software else name)
             ]
-    tags = {parse_image(image).tag for image in own}
+        if software is None:
+            own = [image for image in own if plain(name) in plain(parse_image(image).repository)] or own
+    tags = {parse_image(image).tag for image in _without_frontend(own)}
     return tags.pop() if len(tags) == 1 else ""
 
 

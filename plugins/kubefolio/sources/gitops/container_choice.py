@@ -72,8 +72,9 @@ def _is_client(container: Container, name: str) -> bool:
     """Return whether a job runs a product's image only to look after that product, as `vault-backup` does."""
     image = parse_image(container.image).name
     is_for_chores = image in _CHORE_TOOLS or _CHORE.search(image)
-    is_known = find_known(image) or is_store(image)
-    return bool(container.is_job and _CHORE.search(name) and is_known and not is_for_chores)
+    software = find_known(image)
+    is_other = is_store(image) or (software and software is not find_known(name))
+    return bool(container.is_job and _CHORE.search(name) and is_other and not is_for_chores)
 
 
 def _narrow(containers: list[Container], names: Sequence[str]) -> list[Container]:

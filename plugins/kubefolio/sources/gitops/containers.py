@@ -1,9 +1,13 @@
 """List the containers of workloads and custom resources."""
 
+import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from kubefolio.sources.gitops.images import pod_specs, read_image
+from kubefolio.facts.image import is_image_of
+from kubefolio.facts.software import find_known, plain
+from kubefolio.sources.gitops.budget import spend_on_values
+from kubefolio.sources.gitops.images import TAG, find_in_values, pod_specs, read_image
 from kubefolio.sources.gitops.operated import (
     find_operator,
     name_operated_image,
@@ -18,6 +22,9 @@ from kubefolio.sources.gitops.repository import (
 
 LONG_RUNNING = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Rollout", "ReplicaSet", "ReplicationController"})
 SHORT_LIVED = frozenset({"CronJob", "Job", "Pod"})
+_INSTANCE_KIND = re.compile(r"(?:Cluster|Installation|Instance|Server)$")
+_PART_DEPTH = 2
+"""`image` and `storage.image` are the program's. Deeper ones are those of sidecars."""
 
 
 class Container(NamedTuple):
@@ -52,4 +59,25 @@ def list_operated_containers(objects: Sequence[Obj]) -> list[Container]:
     """Return the containers that known operators run, and those in the pod templates of custom resources."""
     operated = [Container(read_image(name_operated_image(obj)), obj.name) for obj in objects if find_operator(obj)]
     custom_kinds = frozenset(obj.kind for obj in objects if read_own_pod(obj)) - LONG_RUNNING
-    return operated + list_containers(objects, custom_kinds)
+    told = [Container(image, obj.name) for obj in objects for image in _list_product_images(obj)]
+    return operated + told + list_containers(objects, custom_kinds)
+
+
+def name_subject(obj: Obj) -> str:
+    """Return what a custom resource of an unknown operator is an instance of, made plain: `neo4j` for Neo4jCluster."""
+    return plain(_INSTANCE_KIND.sub("", obj.kind)) if "." in obj.group and not find_operator(obj) else ""
+
+
+def _list_product_images(obj: Obj) -> set[str]:
+    """Return the versioned images of the known software that both a resource's kind and its API group name."""
+    subject = name_subject(obj)
+    software = subject and (find_known(obj.kind) or find_known(subject))
+    if not software or not software.images or obj.is_delivery or plain(software.id) not in plain(obj.group):
+        return set()
+    spend_on_values(obj.spec)
+    written = [image for image in find_in_values(obj.spec) if image.tag]
+    named = {image.reference for image in written if is_image_of(image.name, *software.images)}
+    tags = {image.tag for image in written if not image.name and len(image.path) <= _PART_DEPTH}
+    if TAG.fullmatch(version := string(obj.spec.get("version"))):
+        tags = {version}
+    return named or {f"{software.images[0]}:{tag}" for tag in tags}

@@ -1,11 +1,10 @@
 """Tell an application's own images from those of its databases, sidecars and jobs."""
 
-import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
-from kubefolio.facts.image import parse_image
+from kubefolio.facts.image import is_image_of, parse_image
 from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
     is_accessory,
@@ -23,6 +22,7 @@ from kubefolio.sources.gitops.container_choice import (
     is_named_exactly,
     is_own_image,
     is_similar_image,
+    list_upstream_images,
 )
 from kubefolio.sources.gitops.containers import (
     LONG_RUNNING,
@@ -31,6 +31,7 @@ from kubefolio.sources.gitops.containers import (
     has_lasting_workloads,
     list_containers,
     list_operated_containers,
+    name_subject,
 )
 from kubefolio.sources.gitops.images import read_image
 from kubefolio.sources.gitops.operated import (
@@ -47,8 +48,6 @@ from kubefolio.sources.gitops.repository import (
 )
 from kubefolio.sources.gitops.subscriptions import find_subscribed, is_subscription
 from kubefolio.sources.gitops.value_images import find_bare_tag, list_value_containers
-
-_INSTANCE_KIND = re.compile(r"(?:Cluster|Installation|Instance|Server)$")
 
 
 class MainImages(NamedTuple):
@@ -86,8 +85,13 @@ def _list_lasting_containers(name: str, build: Build) -> list[Container]:
     containers = list_containers(build.objects, LONG_RUNNING)
     operated = list_operated_containers(build.objects)
     if containers or build.unrendered:
-        operated = [container for container in operated if is_own_image(container.image, list_runs(name))]
+        operated = [container for container in operated if _is_in_name(container.image, name)]
     return containers + operated + _list_custom_programs(name, build.objects)
+
+
+def _is_in_name(image: str, name: str) -> bool:
+    runs = list_runs(name)
+    return is_own_image(image, runs) or any(is_image_of(image, *list_upstream_images(run)) for run in runs)
 
 
 def _list_custom_programs(name: str, objects: Sequence[Obj]) -> list[Container]:
@@ -104,7 +108,9 @@ def _has_similar_image(containers: Sequence[Container], names: Sequence[str]) ->
 def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[str]) -> list[Container]:
     """Return the jobs whose image is called like the application, else the containers. Most jobs run general tools."""
     is_own = is_own_image if containers else is_similar_image
-    return [job for job in list_containers(build.objects, SHORT_LIVED) if is_own(job.image, names)] or containers
+    upstream = () if containers else list_upstream_images(names[0])
+    jobs = list_containers(build.objects, SHORT_LIVED)
+    return [job for job in jobs if is_own(job.image, names) or is_image_of(job.image, *upstream)] or containers
 
 
 def _find_in_values(charts: Sequence[UnrenderedChart], names: Sequence[str]) -> MainImages:
@@ -147,12 +153,7 @@ def has_only_jobs(name: str, objects: Sequence[Obj]) -> bool:
 def _list_products_run_by_others(name: str, objects: Sequence[Obj]) -> set[str]:
     """Return the known software in a name that an unknown operator runs, or an application that this one declares."""
     products = {plain(run) for run in list_runs(name) if is_product(run, ())}
-    subjects: set[str] = set()
-    for obj in objects:
-        if obj.is_delivery:
-            subjects.add(plain(obj.name.partition("-")[0]))
-        elif "." in obj.group and not find_operator(obj):
-            subjects.add(plain(_INSTANCE_KIND.sub("", obj.kind)))
+    subjects = {plain(obj.name.partition("-")[0]) if obj.is_delivery else name_subject(obj) for obj in objects}
     return products & subjects
 
 
