@@ -5,12 +5,12 @@ from collections.abc import Sequence
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image, repository_path
-from kubefolio.facts.kinship import is_collection, is_similar_name, list_prefixes
+from kubefolio.facts.kinship import is_collection, is_similar_name, list_prefixes, name_with_maker
 from kubefolio.facts.merge import seen
 from kubefolio.facts.software import Software
 from kubefolio.model.draft import Draft
 from kubefolio.model.software import SoftwareCatalogue, plain, software_catalogue
-from kubefolio.model.unlisted import name_unlisted, name_web_server
+from kubefolio.model.unlisted import find_publisher, name_unlisted, name_web_server
 from kubefolio.model.version import list_charts, list_telling_images
 
 SHARED_BY = 4
@@ -88,7 +88,7 @@ def _list_namesakes(
 
 def _list_packages(draft: Draft) -> list[str]:
     remote = draft.declared.application.remote_software if draft.declared else ()
-    return [*(chart.name for chart in list_charts(draft)), *remote]
+    return [*(name_with_maker(find_publisher(chart), chart.name) for chart in list_charts(draft)), *remote]
 
 
 def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Software | None:

@@ -1,8 +1,10 @@
 """Software that the catalogue lacks: somebody else's public chart or image names it."""
 
+import posixpath
 import re
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from kubefolio.facts.factset import FactSet
@@ -12,9 +14,11 @@ from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
     RUNTIMES,
     WEB_SERVERS,
+    is_accessory,
     is_collection,
     is_companion,
     is_component,
+    is_same_name,
     is_similar_name,
 )
 from kubefolio.facts.merge import seen
@@ -29,10 +33,15 @@ _OPEN_REGISTRIES = frozenset(
     | {"mirror.gcr.io"}
 )
 """Where makers publish under their account."""
-_NAME = re.compile(r"[a-z0-9]+(?:[-_][a-z0-9]+)*")
+_NAME = re.compile(r"[a-z0-9]+(?:[-_.][a-z0-9]+)*")
 _ARCHITECTURE = re.compile(r"(?:-linux)?-(?:amd64|arm64|aarch64)$")
 _RELEASE = re.compile(r"v?\d+\.\d+")
-_PUBLIC_CHARTS = re.compile(r"(?:charts?|helm)\.(?P<maker>[^.]+)\.[a-z]{2,4}|(?P<account>[^.]+)\.git(?:hub|lab)\.io")
+_CACHED = re.compile(r"(?:^|/)(?P<registry>ghcr|quay|docker)(?:\.io|hub)?/(?P<repository>[^/]+/.+)")
+"""The path of an image in a pull-through cache."""
+_CHART_HOST = re.compile(r"(?:(?P<purpose>charts?|helm)\.|(?:[^.]+\.)*)(?P<maker>[^.]+)\.[a-z]{2,4}")
+_PAGES_HOST = re.compile(r"(?P<account>[^.]+)\.git(?:hub|lab)\.io")
+_FILE_TOOLS = re.compile("curl|git|git-sync|rclone")
+"""They fetch what a web server serves."""
 _SHARED_LETTERS = 5
 """People shorten and turn their names round. Two accounts that share so many letters in a row may be one person's."""
 
@@ -56,14 +65,19 @@ def name_unlisted(drafts: Mapping[int, Draft], facts: FactSet) -> dict[int, Soft
     owners = _list_own_accounts(facts)
     if not owners:
         return {}
-    packages = {key: package for key, draft in drafts.items() if (package := _find_package(draft))}
-    by_account = defaultdict[str, set[str]](set)
+    by_account = defaultdict[str, set[frozenset[str]]](set)
     for draft in drafts.values():
-        for image in map(parse_image, list_telling_images(draft)):
-            by_account[image.repository.partition("/")[0]].add(image.name)
+        images = _list_public_images(draft)
+        for account in set(map(_name_account, images)):
+            by_account[account].add(frozenset(image.name for image in images if _name_account(image) == account))
+    has_own_account = any(_may_be_one(account, owner) for account in by_account if account for owner in owners)
     named: dict[int, Software] = {}
-    for key, (account, name, group) in packages.items():
-        is_tenant = account == drafts[key].namespace and not is_similar_name(account, name)
+    for key, draft in drafts.items():
+        package = _find_package(draft, has_own_account=has_own_account)
+        if package is None:
+            continue
+        account, name, group = package
+        is_tenant = account == draft.namespace and not is_similar_name(account, name)
         is_foreign = account in list_publishers() or (len(by_account[account]) <= 1 and not is_tenant)
         if is_foreign and not any(_may_be_one(account, owner) for owner in owners):
             named[key] = UnlistedSoftware(name, name, group=group)
@@ -72,13 +86,18 @@ def name_unlisted(drafts: Mapping[int, Draft], facts: FactSet) -> dict[int, Soft
 
 def name_web_server(draft: Draft) -> Software | None:
     """Return the web server that is all an application runs. It serves the owner's site, so it isn't platform."""
-    programs = [image for image in list_telling_images(draft) if not is_companion(parse_image(image).name)]
+    programs = [image for image in list_telling_images(draft) if not _serves_web_server(image)]
     names = {parse_image(image).name for image in programs}
-    others = {parse_image(image).name for image in list_images(draft)} - RUNTIMES
-    if len(names) != 1 or not names <= WEB_SERVERS or not all(map(is_companion, others)):
+    others = {parse_image(image).name for image in list_images(draft) if not _serves_web_server(image)} - RUNTIMES
+    if len(names) != 1 or not names <= WEB_SERVERS or others:
         return None
     server = our_software().of_namesake(programs[0])
     return server and UnlistedSoftware(server.id, server.name, what=server.what, que=server.que, icon=server.icon)
+
+
+def _serves_web_server(image: str) -> bool:
+    name = parse_image(image).name
+    return is_companion(name) or bool(_FILE_TOOLS.fullmatch(name))
 
 
 def _list_own_accounts(facts: FactSet) -> set[str]:
@@ -97,46 +116,89 @@ def _may_be_one(account: str, owner: str) -> bool:
     return any(shorter[start : start + _SHARED_LETTERS] in longer for start in starts)
 
 
-def _find_package(draft: Draft) -> _Package | None:
-    """Return the public chart, else the public image, that an application is called after."""
-    charts = [chart for chart in list_charts(draft) if chart.repository and _names_program(chart.name, draft)]
-    telling = dict.fromkeys(map(parse_image, list_telling_images(draft)))
-    images = [image for image in telling if not is_companion(image.name, draft.name)]
-    if len(charts) == 1:
-        account = _find_publisher(charts[0])
-        runs_its_own = not images or any(is_similar_name(charts[0].name, image.name) for image in images)
-        group: Group = "people" if draft.routes else "platform"
-        return _Package(account, charts[0].name, group) if account and runs_its_own else None
-    programs = [image for image in images if image.name not in RUNTIMES]
-    if charts or len(programs) != 1 or not _names_program(programs[0].name, draft):
-        return None
-    account = _find_maker(programs[0])
-    return _Package(account, _ARCHITECTURE.sub("", programs[0].name), "people") if account else None
+def _list_public_images(draft: Draft) -> list[Image]:
+    """Return its telling images, those from a pull-through cache under their public names."""
+    images = []
+    for image in dict.fromkeys(map(parse_image, list_telling_images(draft))):
+        cached = image.registry not in _OPEN_REGISTRIES and _CACHED.search(image.repository)
+        if cached:
+            images.append(replace(image, registry=f"{cached['registry']}.io", repository=cached["repository"]))
+        else:
+            images.append(image)
+    return images
 
 
-def _names_program(package: str, draft: Draft) -> bool:
-    is_general = package in GENERAL_CHARTS or is_collection(package) or is_component(package)
-    is_new = _NAME.fullmatch(package) and not (find_known(package) or ALIASED.search(package))
-    return bool(is_new) and not is_general and is_similar_name(package, draft.name)
-
-
-def _find_maker(image: Image) -> str:
-    """Return the account that publishes an image; empty if it may be a private build.
-
-    Those are rarely numbered. On Docker Hub, the owner may have any name, so the account must be the product's.
-    """
+def _name_account(image: Image) -> str:
     account, slash, _ = image.repository.partition("/")
-    if not slash or image.registry not in _OPEN_REGISTRIES or ALIASED.search(account):
-        return ""
-    is_comparable = image.registry == "ghcr.io" or is_similar_name(account, image.name)
-    return account if account in list_publishers() or (is_comparable and _RELEASE.match(image.tag)) else ""
+    return account if slash else ""
 
 
-def _find_publisher(chart: Chart) -> str:
+def _find_package(draft: Draft, *, has_own_account: bool) -> _Package | None:
+    """Return the public chart, else the public images, that an application installs."""
+    charts = [chart for chart in list_charts(draft) if chart.repository and _is_program_chart(chart, draft)]
+    images = [image for image in _list_public_images(draft) if not is_companion(image.name, draft.name)]
+    if len(charts) == 1:
+        account = find_publisher(charts[0])
+        names = [name for image in images for name in image.repository.split("/")]
+        runs_its_own = not images or any(is_similar_name(charts[0].name, name) for name in names)
+        group: Group = "people" if draft.routes else "platform"
+        if account or not images:
+            return _Package(account, charts[0].name, group) if account and runs_its_own else None
+    programs = [image for image in images if image.name not in RUNTIMES]
+    if len(charts) > 1 or len({posixpath.dirname(image.repository) for image in programs}) != 1:
+        return None
+    name = _name_program(programs, draft)
+    is_public = name and all(_is_public(image, name, has_own_account=has_own_account) for image in programs)
+    return _Package(_name_account(programs[0]), name, "people") if is_public else None
+
+
+def _is_program_chart(chart: Chart, draft: Draft) -> bool:
+    """Return whether an application is called after a chart, or only has this one, from a project's own repository."""
+    is_only_one = len(list_charts(draft)) == 1 and not is_accessory(chart.name)
+    is_of_project = is_only_one and is_similar_name(find_publisher(chart), chart.name)
+    return _is_new_name(chart.name) and (is_similar_name(chart.name, draft.name) or is_of_project)
+
+
+def _name_program(images: Sequence[Image], draft: Draft) -> str:
+    """Return what the names of one maker's images begin with, or their folder: `tidewatch` for `tidewatch/server`.
+
+    The application must be called after it, unless a project of that name publishes them.
+    """
+    names = {_ARCHITECTURE.sub("", image.name) for image in images}
+    shared = min(names) if len(names) == 1 else re.sub(r"[-_]?[^-_]*$", "", posixpath.commonprefix(list(names)))
+    folder = posixpath.basename(posixpath.dirname(images[0].repository))
+    if _is_new_name(shared) and (is_similar_name(shared, draft.name) or is_similar_name(shared, folder)):
+        return shared
+    are_releases = all(_RELEASE.match(image.tag) for image in images)
+    return folder if are_releases and _is_new_name(folder) and is_same_name(folder, draft.name) else ""
+
+
+def _is_new_name(package: str) -> bool:
+    is_general = package in GENERAL_CHARTS or is_collection(package) or is_component(package)
+    return bool(_NAME.fullmatch(package)) and not (is_general or find_known(package) or ALIASED.search(package))
+
+
+def _is_public(image: Image, name: str, *, has_own_account: bool) -> bool:
+    """Return whether an image can't be a private build. Those are rarely numbered.
+
+    On Docker Hub, the owner may have any name. So the account must be the product's, unless we know the owner's.
+    """
+    account = _name_account(image)
+    if not account or image.registry not in _OPEN_REGISTRIES or ALIASED.search(account):
+        return False
+    is_comparable = has_own_account or image.registry == "ghcr.io" or is_similar_name(account, name)
+    return account in list_publishers() or bool(is_comparable and _RELEASE.match(image.tag))
+
+
+def find_publisher(chart: Chart) -> str:
     """Return the account or the maker behind a public chart repository; empty if it may be a private one."""
     host, _, path = chart.repository.rpartition("://")[2].partition("/")
-    if match := _PUBLIC_CHARTS.fullmatch(host):
-        account = match["maker"] or match["account"]
-    else:
-        account = path.partition("/")[0] if host in _OPEN_REGISTRIES else ""
+    account = ""
+    if host in _OPEN_REGISTRIES or host == "raw.githubusercontent.com":
+        account = path.partition("/")[0]
+    elif pages := _PAGES_HOST.fullmatch(host):
+        account = pages["account"]
+    elif site := _CHART_HOST.fullmatch(host):
+        is_project = site["maker"] in list_publishers() or is_similar_name(site["maker"], chart.name)
+        account = site["maker"] if site["purpose"] or is_project else ""
     return "" if ALIASED.search(account) else account
