@@ -1,5 +1,7 @@
 """An application is named after its own program: not a sidecar, a job's client or the owner's build."""
 
+import json
+
 import pytest
 import yaml
 
@@ -59,6 +61,7 @@ def job(name, image):
             ("clickhouse", "25.8"),
         ),
         ("events", [thing("cluster.redpanda.com/v1alpha2", "Redpanda", "web/events", {})], ("redpanda", "")),
+        ("notes-mcp", program("web/notes-mcp", "supercorp/supergateway:3.4.3"), (None, "")),
         ("crowd", program("web/es", "me/es-with-plugins-crowd:6.8.9"), (None, "")),
         ("plex-image-cleanup", [job("clean", "kometateam/imagemaid:v1.2.0")], ("imagemaid", "v1.2.0")),
         (
@@ -128,10 +131,40 @@ def test_values_name_the_program(tmp_path, name, kind, images, expected):
 
 
 @pytest.mark.parametrize(
+    ("chart", "images", "version"),
+    [
+        ("tides", {"back": "me/tides-store:2.1", "front": "me/tides-pages:2.1", "proxy": "nginx:1.29"}, "2.1"),
+        ("tides", {"back": "me/tides-store:2.1", "front": "me/tides-pages:0.4"}, ""),
+        ("tides", {"collector": "tides/collector:0.9"}, ""),
+        ("tailscale-operator", {"operatorConfig": "tailscale/k8s-operator:v1.90.0"}, "v1.90.0"),
+    ],
+)
+def test_the_parts_in_a_charts_values_tell_its_version(tmp_path, chart, images, version):
+    values = {section: {"image": {"repository": image}} for section, image in images.items()}
+    helm = json.dumps({"valuesObject": values})
+    assert identify(tmp_path, chart, of_chart(chart, more=f", helm: {helm}"))[1] == version
+
+
+@pytest.mark.parametrize(("chart", "version"), [("nvidia-device-plugin", "7.1"), ("postgresql", "")])
+def test_a_chart_with_a_helpers_name_is_the_program_if_nothing_else_runs(tmp_path, chart, version):
+    charts = [
+        {"name": chart, "repo": "https://example.org", "version": "1.0.0", "valuesInline": {"image": {"tag": "7.1"}}}
+    ]
+    files = {"app/kustomization.yaml": yaml.safe_dump({"helmCharts": charts, "resources": ["more.yaml"]})}
+    files["app/more.yaml"] = yaml.safe_dump(thing("v1", "ConfigMap", "web/settings", {}))
+    assert identify(tmp_path, "first", files=files)[1] == version
+
+
+@pytest.mark.parametrize(
     ("name", "base", "expected"),
     [
         ("snapshot-controller", f"{SNAPSHOTTER}/client/config/crd?ref=v8.5.0", ("custom-resource-definitions", "")),
         ("shop", "https://example.org/maker/shop/install-with-crds.yaml", (None, "")),
+        (
+            "olm",
+            "https://example.org/maker/operator-lifecycle-manager/releases/download/v0.45.0/olm.yaml",
+            ("olm", "v0.45.0"),
+        ),
         ("shop", "https://example.org/maker/shop/crdb.yaml", (None, "")),
         (
             "vpa",

@@ -23,7 +23,7 @@ RUNTIMES = WEB_SERVERS | frozenset(
     {"alpine", "busybox", "bash", "curl", "debian", "ubuntu", "kubectl", "k8s", "python", "node", "php", "ruby"}
     | {"golang", "openjdk", "eclipse-temurin", "amazoncorretto", "perl", "fedora", "ubi", "ubi-minimal", "ose-cli"}
     | {"pause", "netshoot", "aws-cli", "azure-cli", "cloud-sdk", "git-sync", "uv", "bun", "deno", "docker", "talosctl"}
-    | {"terraform", "opentofu"}
+    | {"terraform", "opentofu", "git", "supergateway", "kubanetics"}
 )
 """Images that run the owner's scripts or serve the owner's files."""
 ALIASED = re.compile(r"\b(name|hidden)-[b-df-hjkmnp-tv-xz2-9]{7,}\b")
@@ -125,7 +125,7 @@ def is_product(name: str, parts: Iterable[str]) -> bool:
 
 def has_operator_version(software: Software) -> bool:
     """Return whether software has the version of its operator. Calico, for one, doesn't have that of Tigera's."""
-    return "operator" in software.id or bool(_RELEASED_AS_OPERATOR.fullmatch(software.id))
+    return "operator" in f"{software.id} {software.name.lower()}" or bool(_RELEASED_AS_OPERATOR.fullmatch(software.id))
 
 
 def name_with_maker(maker: str, package: str) -> str:

@@ -12,6 +12,7 @@ from kubefolio.facts.kinship import (
     is_product,
     is_same_name,
     is_similar_name,
+    is_store,
     list_prefixes,
     list_runs,
 )
@@ -161,11 +162,17 @@ def _name_own_charts(name: str, build: Build) -> set[str]:
     """Return the charts that install the application, rather than something that it needs."""
     charts = {str(chart.name) for chart in build.charts} | {chart.name for chart in build.unrendered}
     is_alone = len(charts) == 1 and not (build.unrendered and has_lasting_workloads(build))
-    if is_alone and not (build.objects and is_companion(min(charts), name)):
+    if is_alone and not (is_companion(min(charts), name) and _may_serve_objects(min(charts), build)):
         return charts
     same = {chart for chart in charts if is_same_name(chart, name)}
     similar = {chart for chart in charts if is_similar_name(chart, name) and not is_companion(chart, name)}
     return same or similar | (charts & GENERAL_CHARTS) or _name_own_bases(name, build)
+
+
+def _may_serve_objects(chart: str, build: Build) -> bool:
+    """Return whether a chart with a helper's name has something to help. Alone, a device plugin is the program."""
+    may_run = any(obj.kind in LONG_RUNNING or obj.is_delivery or describes_program(obj) for obj in build.objects)
+    return may_run or bool(build.objects and is_store(chart))
 
 
 def _name_own_bases(name: str, build: Build) -> set[str]:

@@ -6,6 +6,7 @@ from kubefolio.facts.image import is_image_of
 from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
 )
+from kubefolio.facts.software import plain
 from kubefolio.sources.gitops.container_choice import is_among, is_own_image, list_upstream_images
 from kubefolio.sources.gitops.containers import (
     Container,
@@ -39,7 +40,7 @@ def find_bare_tag(chart: UnrenderedChart, names: Sequence[str]) -> str:
 
 def list_value_containers(chart: UnrenderedChart, names: Sequence[str]) -> list[Container]:
     """Return the containers in a chart's values that may be the application."""
-    return list(_list_main_containers(chart, names)) or _list_namesakes(chart, names)
+    return list(_list_main_containers(chart, names)) or _list_namesakes(chart, names) or _list_parts(chart, names)
 
 
 def _list_used_images(chart: UnrenderedChart) -> list[ValueImage]:
@@ -71,11 +72,21 @@ def _list_main_containers(chart: UnrenderedChart, names: Sequence[str]) -> Itera
 
 def _list_namesakes(chart: UnrenderedChart, names: Sequence[str]) -> list[Container]:
     """Return the images under any key that are its software's, or called like it: `shop/api` for `shop-api`."""
+    upstream = [image for name in names for image in list_upstream_images(name)]
     namesakes = []
     for image in _list_used_images(chart):
         *_, project, name = f"/{image.name}".split("/")
         is_named = image.path[1:] in ((), ("image",)) and (is_among(name, names) or is_among(project + name, names))
         is_in_own_section = [key for key in image.path if key not in MAIN_SECTIONS] == [name]
-        if is_named or (is_in_own_section and is_image_of(image.name, *list_upstream_images(names[0]))):
+        is_in_top_section = image.path[1:] == ("image",)
+        if is_named or ((is_in_own_section or is_in_top_section) and is_image_of(image.name, *upstream)):
             namesakes.append(Container(image.reference))
     return namesakes
+
+
+def _list_parts(chart: UnrenderedChart, names: Sequence[str]) -> list[Container]:
+    """Return the images of a product's parts if there are several with one tag, like `shop/api:2` and `shop/web:2`."""
+    images = _list_used_images(chart)
+    parts = [image for image in images if image.tag and any(plain(name) in plain(image.name) for name in names)]
+    is_one_release = len({image.name for image in parts}) > 1 and len({image.tag for image in parts}) == 1
+    return [Container(image.reference) for image in parts] if is_one_release else []
