@@ -136,6 +136,8 @@ def test_a_service_with_a_host_is_stated_by_its_name(declare):
         ("notes", {"ingress": {"enabled": True, "httpRoute": ROUTE}}, "a"),
         ("notes", {"ingress": {"httpRoute": ROUTE | {"enabled": False}}}, ""),
         ("notes", {"httpRoute": {"enabled": True, "backend": {"host": HOST}}}, ""),
+        ("gitlab", {"global": {"hosts": {"domain": "example.org"}, "ingress": {"class": "b"}}}, "gitlab"),
+        ("gitlab", {"global": {"hosts": {"domain": "example.org"}, "ingress": {"class": "b", "enabled": False}}}, ""),
         ("rancher", {"hostname": HOST}, "a"),
         ("rancher", {"hostname": HOST, "ingress": {"enabled": False}}, ""),
         ("harbor", {"expose": {"ingress": {"hosts": {"core": HOST}}}}, "a"),

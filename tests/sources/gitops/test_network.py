@@ -11,6 +11,7 @@ from kubefolio.sources.gitops import network, volumes
 from kubefolio.sources.gitops.main_images import find_main_images
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.value_routes import read_route_values
 
 SHOP = Place("shop", "web")
 GIBIBYTE = 1024**3
@@ -42,6 +43,21 @@ IN_VALUES = {"route": {"app": {"hostnames": ["shop.example"], "parentRefs": [{"n
         ([], {"route": {"dashboard": {"host": {"name": "shop.example"}, "parentRefs": [{"name": "lan"}]}}}, "web/lan"),
         ([], {"ingressRoute": {"enabled": True, "entryPoints": ["web"], "routes": [{"host": "shop.example"}]}}, "web"),
         ([], {"ingress": {"enabled": True, "className": "nginx", "tls": [{"hosts": ["shop.example"]}]}}, "nginx"),
+        ([], {"ingress": {"class": "nginx", "hostnames": ["shop.example"]}}, "nginx"),
+        ([], {"ingress": {"className": "nginx", "hosts": "shop.example"}}, "nginx"),
+        ([], {"ingress": {"className": "nginx", "host": {"hostname": "shop.example"}}}, "nginx"),
+        ([], {"ingress": {"className": "nginx", "subdomain": "shop", "domain": "example"}}, "nginx"),
+        ([], {"ingress": {"className": "nginx", "host": "shop.example", "domain": "example"}}, "nginx"),
+        ([], {"ingress": {"spec": {"ingressClassName": "nginx", "rules": [{"host": "shop.example"}]}}}, "nginx"),
+        ([], {"ingress": {"enabled": True, "class": "nginx", "appHost": "shop.example", "dbHost": "a.b"}}, "nginx"),
+        ([], {"externalUrl": "https://shop.example", "ingress": {"enabled": True, "class": "nginx"}}, "nginx"),
+        ([], {"ingress": {"className": "nginx"}, "web": {"ingress": {"host": "shop.example"}}}, "nginx"),
+        ([], {"ingress": {"className": "nginx", "web": {"host": "shop.example"}}}, "nginx"),
+        ([], {"global": {"ingress": {"class": "other"}}, **BY_HELM}, "nginx"),
+        ([], {"ingress": {"gateway": IN_VALUES["route"]["app"]}}, "b/a"),
+        ([], {"hooks": {"enabled": True, "hostname": "shop.example", "gateway": {"name": "lan"}}}, "web/lan"),
+        ([], {"virtualService": {"enabled": True, "hosts": ["shop.example"], "gateways": ["b/a"]}}, "b/a"),
+        ([manifest("Shop", ingress={"className": "nginx", "host": "shop.example"})], {}, "nginx"),
         ([], BY_COOKIE | {"ingress": {"enabled": True, "className": "nginx"}}, "nginx"),
         ([], BY_COOKIE | {"ingress": {"gatewayAPI": {"enabled": True, "parentRefs": [{"name": "lan"}]}}}, "web/lan"),
     ],
@@ -59,11 +75,29 @@ def test_routes_come_from_manifests_and_values(objects: list[Obj], values: Body,
         {"routes": [{"enabled": False, "hostnames": ["shop.example"]}]},
         {"hostAliases": [{"ip": "192.0.2.1", "hostnames": ["nas.example"]}]},
         {"ingress": [{"hostname": "shop.example", "service": "http://shop"}]},
+        {"virtualService": {"enabled": True, "hosts": ["shop.example"]}},
     ],
-    ids=["switched off", "rules of a network policy", "switched off in a list", "a pod's aliases", "a tunnel"],
+    ids=["switched off", "rules of a network policy", "switched off in a list", "a pod's aliases", "a tunnel", "mesh"],
 )
 def test_values_without_a_route(values: Body) -> None:
     assert network.routes([], [values], SHOP) == ()
+
+
+@pytest.mark.parametrize(
+    ("route", "kind", "hosts"),
+    [
+        ({"enabled": True, "host": "shop.example"}, "Route", ("shop.example",)),
+        ({"a": {"kind": "GRPCRoute", "hostnames": ["shop.example"]}}, "GRPCRoute", ("shop.example",)),
+        ({"a": {"kind": "TCPRoute", "parentRefs": [{"name": "lan"}]}}, "TCPRoute", ()),
+    ],
+)
+def test_values_tell_the_kind_of_a_route(route: Body, kind: str, hosts: tuple[str, ...]) -> None:
+    assert [(each.kind, each.hosts) for each in network.routes([], [{"route": route}], SHOP)] == [(kind, hosts)]
+
+
+def test_an_ingress_with_hosts_keeps_its_class_to_itself() -> None:
+    values = BY_HELM | {"files": {"ingress": {"host": "files.example"}}}
+    assert [route.parents for route in network.routes([], [values], SHOP)] == [("nginx",), ()]
 
 
 ON = {"enabled": True}
@@ -88,7 +122,7 @@ ON = {"enabled": True}
 def test_app_template_names_its_routes_by_its_version(version: str, routes: Body, names: list[str]) -> None:
     values = {"route": {key: route | {"hostnames": [f"{key}.example"]} for key, route in routes.items()}}
     chart = UnrenderedChart("app-template", values=values, release="shop", version=version)
-    assert [route.name for route in network.routes([], [network.read_route_values(chart)], SHOP)] == names
+    assert [route.name for route in network.routes([], [read_route_values(chart)], SHOP)] == names
 
 
 def test_claims_come_from_manifests_templates_and_values() -> None:

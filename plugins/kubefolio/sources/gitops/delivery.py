@@ -59,6 +59,7 @@ from kubefolio.sources.gitops.repository import (
     text,
 )
 from kubefolio.sources.gitops.uncertain import UNREAD_REVISION, forget_versions
+from kubefolio.sources.gitops.value_routes import read_route_values
 from kubefolio.sources.gitops.volume_traits import find_volume_traits
 
 MAX_NODES = 20_000
@@ -319,7 +320,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     written = {(claim.namespace, claim.name) for claim in claims}
     for chart in build.unrendered:
         extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
-        routes += network.routes(extra, [network.read_route_values(chart)], place.of_chart(chart))
+        routes += network.routes(extra, [read_route_values(chart)], place.of_chart(chart))
         of_chart = place.of_chart(chart)._replace(name=chart.full_name)
         asked_for = volumes.claims(extra, [chart.values], of_chart, chart.name, chart.version)
         if not chart.alias and any(local.name == chart.name for local in build.local_charts):  # partly rendered
