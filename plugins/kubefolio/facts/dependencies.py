@@ -78,7 +78,7 @@ class Mention(msgspec.Struct, frozen=True, order=True):
     """Where a short name is looked up."""
     name: Private[str]
     middleware: Private[str] = ""
-    """Set if it holds for the routes with this middleware, as `namespace-name`, or policy, as `namespace/name`."""
+    """Set if it holds for the routes with this host, middleware (`namespace-name`) or policy (`namespace/name`)."""
     software: Public[str] = ""
     """Its ID in the catalogue, if an object only tells the product."""
     caller: Public[str] = ""

@@ -164,7 +164,7 @@ class Route(Tracked, frozen=True):
     delegates: Private[tuple[Untrusted, ...]] = ()
     """Of a VirtualService, as `namespace/name`."""
     class_name: Private[Untrusted] = Untrusted("")
-    """Of an IngressRoute; of an Ingress only if `ingressClassName` has it."""
+    """Of an IngressRoute or a kind that only Git shows; of an Ingress only if `ingressClassName` has it."""
     entry_points: Private[tuple[Untrusted, ...]] = ()
     """Traefik's, of an Ingress."""
     sign_in: Private[str] = ""

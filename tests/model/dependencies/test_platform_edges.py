@@ -334,6 +334,23 @@ def test_a_dns_record_leads_to_a_tunnel_whose_rules_are_elsewhere(tmp_path, sour
     assert {user for user, used, _ in edges(facts) if used == "cloudflared"} == users
 
 
+@pytest.mark.parametrize(
+    ("host", "target", "users"),
+    [
+        (HOST, "https://traefik.edge.svc.cluster.local:443", {"shop"}),
+        ("other.example.org", "https://traefik.edge.svc.cluster.local:443", set()),
+        ("other.example.org", "http://shop.shop.svc:8080", {"shop"}),
+        (HOST, "https://192.0.2.1", set()),
+    ],
+)
+def test_a_tunnel_binding_leads_to_its_operator(tmp_path, host, target, users):
+    binding = manifest("networking.cfargotunnel.com/v1alpha1", "TunnelBinding", "edge/door")
+    binding["subjects"] = [{"name": "door", "spec": {"fqdn": host, "target": target}}]
+    operator = release("edge/cloudflare-operator", "cloudflare-operator")
+    facts = read_repository(tmp_path, [*application("shop/shop"), route()], [binding], operator)
+    assert {user for user, used, _ in edges(facts) if used == "cloudflare-operator"} == users
+
+
 ENVOY_GATEWAY = {"gatewayClassName": "envoy", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80}]}
 
 

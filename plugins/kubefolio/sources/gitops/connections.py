@@ -205,7 +205,7 @@ class _Directory:
             hosts = [host for _, served in route.list_served() for host in served] or route.hosts
             if any(host in self._outpost_hosts and len(self._names_by_host[host]) <= 1 for host in hosts):
                 mentions.append(Mention("guard", "", "", software="authentik"))
-            guards = list(self._policies.list_inherited(route))
+            guards = [*self._policies.list_inherited(route), *hosts]
             for rule in route.rules:
                 guards += follow_chains(rule.middlewares, self._chains)
             mentions += [self._middlewares[name] for name in guards if name in self._middlewares]

@@ -17,6 +17,7 @@ from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.images import POD_PARENTS
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.operated import describes_program, find_operator
+from kubefolio.sources.gitops.other_routes import list_tunnel_mentions
 from kubefolio.sources.gitops.repository import (
     Body,
     Build,
@@ -225,6 +226,8 @@ def _list_guards(obj: Obj, routes: Sequence[Route], namespace: str) -> Iterator[
             yield replace(mention, middleware=f"{namespace}/{obj.name}")
             if _targets_any(obj.spec, routes):
                 yield mention
+    elif obj.kind == "TunnelBinding":
+        yield from list_tunnel_mentions(obj, namespace)
     elif obj.kind == "IstioOperator":
         yield from _list_istio_providers(mapping(obj.spec.get("meshConfig")))
     elif obj.kind == "AuthorizationPolicy" and obj.spec.get("action") == "CUSTOM" and _may_guard(obj.spec, routes):

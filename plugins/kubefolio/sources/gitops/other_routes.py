@@ -2,8 +2,11 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
+from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Backend, Route
 from kubefolio.facts.routing import RouteRule
+from kubefolio.integrations import cloudflare_tunnel
+from kubefolio.integrations.entrances import is_controller_of
 from kubefolio.sources.gitops.repository import Obj, dotted, mapping, mappings, string, strings, text
 
 
@@ -43,10 +46,27 @@ def _read_apisix_route(obj: Obj, namespace: str) -> Iterator[RouteRule]:
 
 
 def _read_tunnel_binding(obj: Obj, namespace: str) -> Iterator[RouteRule]:
-    """Yield nothing for a subject with a `target`, which replaces its Service."""
+    """Yield nothing for a proxy, whose own routes tell where the host leads."""
+    for host, backend in _list_bound(obj, namespace):
+        if not is_controller_of("", backend.service):
+            yield RouteRule((text(host),), (backend,))
+
+
+def _list_bound(obj: Obj, namespace: str) -> Iterator[tuple[str, Backend]]:
+    """Yield each host of a TunnelBinding with its Service. A subject's `target` replaces the one that it names."""
     for subject in mappings(obj.body.get("subjects")):
-        if not dotted(subject, "spec.target"):
-            yield _make_rule([dotted(subject, "spec.fqdn")], namespace, [subject.get("name")])
+        host = string(dotted(subject, "spec.fqdn"))
+        target = string(dotted(subject, "spec.target")) or f"http://{string(subject.get('name'))}"
+        (rule,) = cloudflare_tunnel.parse_rules({"ingress": [{"service": target}]}, namespace)
+        if host and rule.service:
+            yield host, rule.service
+
+
+def list_tunnel_mentions(obj: Obj, namespace: str) -> Iterator[Mention]:
+    """Yield the tunnel's operator for the routes of each host that a TunnelBinding sends to a proxy."""
+    for host, backend in _list_bound(obj, namespace):
+        if is_controller_of("", backend.service):
+            yield Mention("gateway", "", "", middleware=host, software="cloudflare-operator")
 
 
 _READERS: dict[tuple[str, str], tuple[str, Callable[[Obj, str], Iterator[RouteRule]]]] = {
@@ -76,6 +96,7 @@ def read_other_route(obj: Obj, namespace: str) -> Route | None:
         kind=text(obj.kind),
         hosts=tuple(sorted({host for rule in rules for host in rule.hosts})),
         parents=(text(class_name),),
+        class_name=text(class_name),
         backends=tuple(sorted({backend for rule in rules for backend in rule.backends})),
         tls=bool(obj.spec.get("tls") or dotted(obj.spec, "virtualhost.tls")),
         rules=rules,
