@@ -4,7 +4,7 @@ import pytest
 
 from kubefolio.sources.gitops import volumes
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.repository import Obj
+from kubefolio.sources.gitops.repository import Obj, UnrenderedChart
 from tests.model.manifests import thing
 from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder
 
@@ -48,6 +48,11 @@ STATEFUL = {"type": "statefulset", "statefulset": {"volumeClaimTemplates": [{"na
         ("nats", {"natsBox": {"homePvc": SIZE}}, ""),
         ("postgresql", {"primary": {"persistence": {"selector": {"matchLabels": {"disk": "a"}}}}}, "shop-primary"),
         ("player", {"persistence": {"config": {"enabled": True, "storageClass": "fast"}}}, "shop-config"),
+        ("chat", {"media": {"storage": {"storageClassName": "fast"}}}, "shop-media"),
+        ("chat", {"media": {"storage": {"storageClass": "GLACIER"}}}, ""),
+        ("chat", {"global": {"storage": {"storageClass": "fast"}}}, ""),
+        ("chat", {"cache": SIZE | {"enabled": True, "storageClass": "fast"}}, "shop-cache"),
+        ("chat", {"defaults": SIZE | {"storageClass": "fast"}}, ""),
         ("player", {"persistence": {"config": {"enabled": True, "mountPath": "/config"}}}, ""),
         ("app-template", {"persistence": {"primary": SIZE, "secondary": SIZE}}, "shop-primary shop-secondary"),
         ("app-template", {"controllers": {"main": STATEFUL}}, "data-shop-0"),
@@ -100,6 +105,7 @@ CLICKHOUSE = {
     "defaults": {"templates": {"dataVolumeClaimTemplate": "data"}},
     "templates": {"volumeClaimTemplates": [{"name": "data", "spec": REQUEST}, {"name": "spare", "spec": REQUEST}]},
 }
+ON_CLASS = SIZE | {"storageClassName": "fast"}
 DISK = {"metadata": {"name": "root"}, "spec": {"pvc": REQUEST}}
 
 
@@ -117,11 +123,34 @@ DISK = {"metadata": {"name": "root"}, "spec": {"pvc": REQUEST}}
         ("cdi.kubevirt.io/v1beta1", "DataVolume", {"storage": REQUEST}, "shop"),
         ("kubevirt.io/v1", "VirtualMachine", {"dataVolumeTemplates": [DISK]}, "root"),
         ("operator.victoriametrics.com/v1", "VTSingle", {"storage": REQUEST}, "shop-0"),
+        ("a.example/v1", "Store", {"replicas": 2, "storage": {"data": ON_CLASS}}, "shop-data-0 shop-data-1"),
+        ("a.example/v1", "Store", PART, "shop-0"),
+        ("a.example/v1", "CloudDatabase", {"storage": SIZE}, ""),
+        ("a.example/v1", "StoreTemplate", {"storage": ON_CLASS}, ""),
+        ("a.example/v1", "StoreBackup", {"storage": ON_CLASS}, ""),
     ],
 )
 def test_an_operator_makes_claims(api, kind, spec, names):
     claims = volumes.claims([Obj(thing(api, kind, "web/shop", spec), "shop.yaml", 1)], [], SHOP)
     assert [(claim.name, claim.requested_bytes) for claim in claims] == [(name, 2**30) for name in names.split()]
+
+
+@pytest.mark.parametrize(("version", "count"), [("2025.8.4", 1), ("2025.10.0", 0), ("*", 0)])
+def test_a_part_has_a_claim_only_in_the_versions_that_have_it(version, count):
+    values = {"redis": {"master": {"persistence": {"storageClass": "fast"}}}}
+    assert len(volumes.claims([], [values], SHOP, "authentik", version)) == count
+
+
+@pytest.mark.parametrize(
+    ("persistence", "names"),
+    [
+        ({"existingClaim": "{{ .Release.Name }}-data"}, {"shop-data"}),
+        ({"existingClaim": "{{ .Values.claim }}"}, set()),
+        ({"useExisting": True, "name": "series"}, {"series"}),
+    ],
+)
+def test_a_chart_mounts_an_existing_claim(persistence, names):
+    assert volumes.list_mounts([], [UnrenderedChart("a", values={"persistence": persistence}, release="shop")]) == names
 
 
 def claim(name, storage_class="fast"):

@@ -10,19 +10,22 @@ _VOLUME_KEYS = {
         r"grafana\.|(prometheus\.prometheusSpec\.storageSpec|(alertmanager|thanosRuler)\.\2Spec\.storage)"
         r"\.volumeClaimTemplate"
     ),
-    "authentik": r"(?!redis\.)",  # it has had none since 2025.10
+    "authentik": r"(?!redis\.)",
     "nats": r"(?!natsBox\.)",
     "redis": r"(?!primary\.)",
     "victoria-metrics-k8s-stack": r"grafana\.|\w+\.spec\.",
 }
 """Where these charts read volumes. They ignore the keys of similar charts, which people often try."""
+_WITH_OTHER_KEYS = re.compile(r"authentik (202[1-4]|2025\.[1-9])\.")
+"""The versions for which that doesn't hold."""
 _OFF_BY_DEFAULT = frozenset({"grafana", "nextcloud", "tempo", "traefik"})
 """Charts in which a size or an existing claim alone doesn't switch `persistence` on."""
 
 
-def is_unused(chart_name: str, values: Body, path: tuple[str, ...]) -> bool:
+def is_unused(chart_name: str, values: Body, path: tuple[str, ...], version: str = "") -> bool:
     """Return whether a chart is known to make no claim for the settings at a path."""
-    if not re.match(_VOLUME_KEYS.get(chart_name, ""), ".".join(path)):
+    is_read = re.match(_VOLUME_KEYS.get(chart_name, ""), ".".join(path))
+    if not is_read and not _WITH_OTHER_KEYS.match(f"{chart_name} {version}"):
         return True
     if chart_name == "harbor" and "persistentVolumeClaim" in path:
         return not _list_harbor_parts_without_claim(values).isdisjoint(path)

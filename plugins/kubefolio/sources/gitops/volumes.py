@@ -31,6 +31,7 @@ _SIZES = (
     "size",
     "Size",
     "storageSize",
+    "volumeSize",
     "storage",
     "requestedSize",
     "storageRequest",
@@ -58,11 +59,12 @@ _STATEFUL = re.compile(
     r"|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
 )
 """Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one, as do their backups."""
-_OTHER_OWNERS = frozenset(
-    {"KafkaNodePool", "PerconaPGCluster", "PerconaServerMongoDB", "PerconaXtraDBCluster"}
-    | {"VLCluster", "VLogs", "VMAlertmanager", "VMCluster", "VTSingle"}
+_NOT_AN_OWNER = re.compile(
+    r"Template|Polic(y|ies)|Backup|Restore|Snapshot|Schedule|Replication(Source|Destination)|Composition|Machine|Helm"
+    r"|(Class|Claim|Config|Definition|Job|Profile|Quota|Repository|Run|Release|Pipeline|Task|Workflow|Sensor)$"
 )
-"""Further kinds for which an operator makes claims."""
+"""Custom resources that describe the volumes of others, or ones that don't last."""
+_CLAIM_WORDS = re.compile(r"persist|pvc|claim", re.IGNORECASE)
 _MONITORS = {
     "Prometheus": ("prometheus", "db"),
     "Alertmanager": ("alertmanager", "db"),
@@ -89,7 +91,7 @@ class _Request(NamedTuple):
 
 
 class ChartVolume(NamedTuple):
-    """Where a chart's values describe a volume."""
+    """Where a chart's values or an operator's object describe a volume."""
 
     claim: str
     name: str
@@ -126,13 +128,13 @@ def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> se
     """Return the names of the claims that workloads, releases and charts mount."""
     names: set[str] = set()
     for obj in objects:
-        if obj.kind in (*WORKLOADS, *RELEASE_KINDS) or read_own_pod(obj) or find_operator(obj):
+        if obj.kind in (*WORKLOADS, *RELEASE_KINDS) or read_own_pod(obj) or _may_own_volumes(obj):
             names.update({name for name, _ in _find_mounts(obj.spec)} - _list_replaced(obj))
     for chart in charts:
         for name, path in _find_mounts(chart.values):
             is_in_pod_spec = path[-1:] == ("persistentVolumeClaim",)  # charts pass those on as they are
-            if is_in_pod_spec or not is_unused(chart.name, chart.values, path):
-                names.add(name)
+            if is_in_pod_spec or not is_unused(chart.name, chart.values, path, chart.version):
+                names.add(Place(chart.release, chart.namespace).fill(name) if chart.release else name)
     return names
 
 
@@ -151,12 +153,18 @@ def _find_mounts(section: Body, path: tuple[str, ...] = ()) -> Iterator[tuple[st
     if section.get("enabled", section.get("enable")) is False or kind in _OTHER_TYPES:
         return
     names = [section.get("existingClaim"), section.get("existingClaimName")]
+    if section.get("useExisting") is True and path[-1:] == ("persistence",):
+        names.append(section.get("name"))
     if "claimName" in section and any(map(_MOUNT_KEY.search, (kind, *path))):
         names.append(section["claimName"])
-    yield from ((name, path) for name in names if isinstance(name, str) and _CLAIM_NAME.fullmatch(name))
+    yield from ((name, path) for name in names if isinstance(name, str) and _is_claim_name(name))
     for key, value in section.items():
         for child in [value] if isinstance(value, dict) else mappings(value):
             yield from _find_mounts(child, (*path, key))
+
+
+def _is_claim_name(name: str) -> bool:
+    return bool(_CLAIM_NAME.fullmatch(Place("release", "namespace").fill(name)))
 
 
 def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
@@ -166,6 +174,9 @@ def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
         for key in takewhile(lambda key: not _STORAGE_KEY.search(key), request.path):
             component = mapping(component.get(key))
         name = "" if _STORAGE_KEY.search(request.path[-1]) else request.path[-1]
+        if "persistentVolumeClaim" in request.path[:-1] and request.words:  # listed by the parts that mount them
+            name = ""
+            component = mapping(component.get(request.words[0])) or component
         yield ChartVolume(claim, name, request.settings, component)
     for component in nested(chart.values):
         persistence = mapping(component.get("persistence"))
@@ -174,12 +185,18 @@ def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
                 yield ChartVolume(claim, name, settings, component)
 
 
+def list_operator_volumes(obj: Obj) -> Iterator[ChartVolume]:
+    """Yield the claims that an operator makes for an object."""
+    for claim, request in _list_of_operator(obj) if _may_own_volumes(obj) else ():
+        yield ChartVolume(claim, "", request.settings, request.pod)
+
+
 def _list_of_chart(values: Body, chart_name: str, version: str, prefix: str) -> Iterator[tuple[str, _Request]]:
     if isinstance(values.get("dataStorage"), str):  # the older form of Atlantis's `volumeClaim`
         values = {"volumeClaim": {key: values.get(key) for key in ("dataStorage", "storageClassName")}} | values
     template_version = version if chart_name == "app-template" else ""  # other charts use its library
     for request in _find_requests(values, (), 1, values):
-        if is_unused(chart_name, values, request.path):
+        if is_unused(chart_name, values, request.path, version):
             continue
         is_numbered = False
         match request.path:
@@ -240,10 +257,13 @@ def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
             )
     elif obj.group == "monitoring.coreos.com" and obj.kind in _MONITORS:
         yield from _list_of_monitor(obj)
-    elif operated := find_operator(obj):
-        yield from _list_of_operator(obj, operated.replicas)
-    elif obj.kind in _OTHER_OWNERS:
-        yield from _list_of_operator(obj, "replicas")
+    elif _may_own_volumes(obj):
+        yield from ((name, request.spec) for name, request in _list_of_operator(obj))
+
+
+def _may_own_volumes(obj: Obj) -> bool:
+    is_custom = "." in obj.group and not obj.is_delivery
+    return bool(find_operator(obj)) or (is_custom and not _NOT_AN_OWNER.search(obj.kind))
 
 
 def _list_of_clickhouse(obj: Obj) -> Iterator[tuple[str, Body]]:
@@ -276,12 +296,22 @@ def _read_claim(claim: Body) -> Body:
     return mapping(claim.get("spec")) | ({"storageClassName": older_class} if older_class else {})
 
 
-def _list_of_operator(obj: Obj, replicas_key: str) -> Iterator[tuple[str, Body]]:
-    is_cloudnative_pg = obj.kind == "Cluster"
-    for request in _find_requests(obj.spec, (), _count(obj.spec.get(replicas_key)), obj.spec):
+def _list_of_operator(obj: Obj) -> Iterator[tuple[str, _Request]]:
+    operated = find_operator(obj)
+    is_cloudnative_pg = operated and obj.kind == "Cluster"
+    replicas = _count(obj.spec.get(operated.replicas)) if operated else 1
+    for request in _find_requests(obj.spec, (), replicas, obj.spec):
+        if not operated and not _is_surely_claim(request):
+            continue
         for number in range(request.replicas):
             words = (str(number + 1), *request.words) if is_cloudnative_pg else (*request.words, str(number))
-            yield "-".join((obj.name, *(("pvc",) if obj.kind == "Grafana" else words))), request.spec
+            yield "-".join((obj.name, *(("pvc",) if obj.kind == "Grafana" else words))), request
+
+
+def _is_surely_claim(request: _Request) -> bool:
+    """Return whether settings have the marks of a claim. A size alone may be that of a cloud's disk."""
+    words = " ".join((*request.path, string(request.settings.get("type"))))
+    return bool(request.spec["storageClassName"] or "resources" in request.settings or _CLAIM_WORDS.search(words))
 
 
 def _count(replicas: Plain, default: int = 1) -> int:
@@ -313,8 +343,7 @@ def _find_requests(
 ) -> Iterator[_Request]:
     if section.get("type") == "jbod":  # Strimzi's word for several disks
         section = {f"disk{number}": disk for number, disk in enumerate(mappings(section.get("volumes")))}
-    is_volume = _is_about_storage(path) or (bool(path) and string(section.get("type")).lower() in _CLAIM_KINDS)
-    is_volume = is_volume or (bool(path) and "volumesPerServer" in section and "size" in section)
+    is_volume = _is_about_storage(path) or (bool(path) and _looks_like_volume(section))
     is_other_volume = is_volume and not _makes_claim(section)
     if is_other_volume or (path and section.get("enabled") is False) or is_object(section):
         return
@@ -322,7 +351,6 @@ def _find_requests(
     if _read_pods(section) is not None or (path and not is_volume and path[-1] not in _POD_PARTS):
         pod = section
     spec = _read_spec(section)
-    is_asked_for = section.get("enabled") is True or spec["storageClassName"] or section.get("selector")
     if spec["storageClassName"] is None:
         spec["storageClassName"] = usual_class or None
     if spec["resources"] and is_volume:
@@ -334,10 +362,29 @@ def _find_requests(
     for key, child in _list_children(section):
         inner += _find_requests(child, (*path, *key), replicas, pod, usual_class)
     yield from inner
-    is_named_claim = section.get("enabled") is True and section.get("storageClass") and path[-2:-1] == ("persistence",)
-    is_claim = is_named_claim or (is_asked_for and path and _CLAIM_KEY.fullmatch(path[-1]))
-    if is_claim and not inner and not _has_existing_part(section):
+    if path and not inner and _asks_without_size(section, path) and not _has_existing_part(section):
         yield _Request(_name_path(path), spec, replicas, path, section, pod)
+
+
+def _looks_like_volume(section: Body) -> bool:
+    """Return whether settings are those of a volume, whatever their key is."""
+    if string(section.get("type")).lower() in _CLAIM_KINDS or section.keys() >= {"volumesPerServer", "size"}:
+        return True
+    has_size = "storageSize" in section or ("size" in section and section.get("enabled") is True)
+    return has_size and _names_class(section)
+
+
+def _names_class(section: Body) -> bool:
+    """Return whether settings name a storage class. Those of buckets are in capitals."""
+    return any(_CLAIM_NAME.fullmatch(string(section.get(key))) for key in ("storageClass", "storageClassName"))
+
+
+def _asks_without_size(volume: Body, path: tuple[str, ...]) -> bool:
+    is_on = volume.get("enabled") is True
+    if _CLAIM_KEY.fullmatch(path[-1]):
+        return bool(is_on or _read_spec(volume)["storageClassName"] or volume.get("selector"))
+    is_volume = (is_on and path[-2:-1] == ("persistence",)) or (path[-1] == "storage" and "global" not in path)
+    return is_volume and _names_class(volume)
 
 
 def _has_existing_part(volume: Body) -> bool:
