@@ -302,6 +302,49 @@ def test_a_job_of_another_unit_covers_a_claim_if_it_copies_all_of_it(name, comma
     assert ("shop" in list_tools(private)) == bool(count)
 
 
+def generated(command="kopia snap create /data/{{ name }}", claim="{{ name }}", **rule):
+    """Return a Kyverno policy that makes a job for each chosen claim."""
+    mounts = [{"name": "data", "mountPath": "/data/{{ name }}"}]
+    pod = {
+        "containers": [{"command": ["sh", "-c", command], "volumeMounts": mounts}],
+        "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}],
+    }
+    rule["generate"] = {"kind": "CronJob", "data": {"spec": {"jobTemplate": {"spec": {"template": {"spec": pod}}}}}}
+    rule["match"] = {"any": [{"resources": {"kinds": ["PersistentVolumeClaim"], "selector": SELECTOR}}]}
+    return [thing("kyverno.io/v1", "ClusterPolicy", "/nightly", {"rules": [rule]})]
+
+
+def queue(annotations):
+    spec = {"storage": {"type": "persistent-claim", "size": "1Gi"}}
+    spec["template"] = {"pod": {"metadata": {"annotations": annotations}}}
+    return [deployment("shop/shop"), thing("queues.example/v1", "Queue", "shop/shop", spec)]
+
+
+def registry(annotations):
+    claims = {"persistentVolumeClaim": {"registry": {"size": "1Gi"}, "trivy": {"size": "1Gi"}}}
+    return chart("harbor", persistence=claims, registry={"podAnnotations": annotations})
+
+
+@pytest.mark.parametrize(
+    ("objects", "count"),
+    [
+        (shop(labels=CHOSEN) + generated(), 1),
+        (shop() + generated(), 0),
+        (shop(labels=CHOSEN) + generated(command="du /data/{{ name }}"), 0),
+        (shop(labels=CHOSEN) + generated(claim="other"), 0),
+        (shop(labels=CHOSEN) + generated(preconditions={"all": [{"key": "a"}]}), 0),
+        (queue({OPT_IN: "data"}) + schedule(snapshotVolumes=False), 1),
+        (queue({"note": "data"}) + schedule(snapshotVolumes=False), 0),
+        (queue({f"{OPT_IN}-excludes": "data"}) + files(), 0),
+        (registry({OPT_IN: "registry-data"}) + schedule(snapshotVolumes=False), 1),
+        (registry({f"{OPT_IN}-excludes": "registry-data"}) + files(), 1),
+    ],
+)
+def test_a_backup_covers_what_a_policy_or_the_settings_of_a_pod_choose(objects, count, tmp_path):
+    facts = read_repository(tmp_path, objects)
+    assert sum(count_covered_claims(facts, application) for application in applications(facts)) == count
+
+
 def operated(group, kind, **spec):
     return [*shop(), thing(f"{group}/v1", kind, "shop/shop-db", spec)]
 
@@ -461,6 +504,23 @@ def test_a_job_on_its_own_must_be_named_as_a_backup(name, tools, tmp_path):
     dump["metadata"]["name"] = name
     database = [deployment("data/postgres"), service("data/postgres")]
     assert list_tools(worlds.read_repository(tmp_path, database, [dump])) == tools
+
+
+@pytest.mark.parametrize(("name", "tools"), [("wiki-db-backup", {"wiki": ["pg_dump"]}), ("nightly-backup", {})])
+def test_a_job_dumps_the_database_within_the_application_that_it_is_called_after(name, tools, tmp_path):
+    dump = job_with(image="example/tools:1.0", command=["pg_dump", "-h", "wiki.shop.svc"])
+    dump["metadata"]["name"] = name
+    assert (
+        list_tools(worlds.read_repository(tmp_path, [deployment("shop/wiki"), service("shop/wiki")], [dump])) == tools
+    )
+
+
+def test_a_job_that_passes_its_dump_to_an_archiver_saves_an_operators_database(tmp_path):
+    command = ["sh", "-c", "pg_dump -h orders-rw.data.svc | restic backup --stdin"]
+    dump = job_with(image="example/tools:1.0", command=command)
+    dump["metadata"]["name"] = "nightly"
+    database = [thing(CNPG, "Cluster", "data/orders", {"instances": 1})]
+    assert list_tools(worlds.read_repository(tmp_path, database, [dump])) == {"orders": ["pg_dump"]}
 
 
 def test_a_dump_is_not_of_the_namesake_in_another_clusters_folder(tmp_path):

@@ -188,9 +188,10 @@ def _describe_mount(pod: Manifest) -> dict[Trait, object]:
     included = pod.annotations.get("backup.velero.io/backup-volumes", "")
     excluded = pod.annotations.get("backup.velero.io/backup-volumes-excludes", "")
     opts_out = pod.volume and pod.volume in excluded.split(",")
+    may_opt_out = opts_out or (excluded and not pod.volume)
     return {
         _MOUNTED: True,
         _OPTED_IN: pod.volume in included.split(",") if pod.volume else included,
         _OPTED_OUT: opts_out,
-        _NO_FILES: opts_out or pod.labels.get(EXCLUDE_LABEL) == "true",
+        _NO_FILES: may_opt_out or pod.labels.get(EXCLUDE_LABEL) == "true",
     }

@@ -17,8 +17,9 @@ from kubefolio.integrations.evidence import is_included
 from kubefolio.model.applications import Application
 from kubefolio.model.declared import group_by_cluster
 
+_POSTGRES = re.compile(r"postgres|(?<![a-z])(cn)?pg(?![a-z])")
 _DUMPED = (
-    re.compile(r"postgres|(?<![a-z])(cn)?pg(?![a-z])"),
+    _POSTGRES,
     re.compile(r"mysql|mariadb"),
     re.compile(r"mongo"),
     re.compile(r"redis|valkey"),
@@ -185,13 +186,22 @@ def _name_site(file: str) -> list[str]:
 def _find_dumped(
     backup: DeclaredBackup, declarer: DeclaredApplication, mounters: Mapping[tuple[str, str], set[_Address]]
 ) -> _Address | None:
-    """Return the only database of a dump's kind that its application connects to; for SQLite, shares a claim with."""
+    """Return the only database of a dump's kind that its application connects to; for SQLite, shares a claim with.
+
+    Without one, it's part of the application that the job is called after, or one that an operator runs.
+    """
     if backup.tool == "sqlite3":
         return _find_sharer(backup.namespace, declarer, mounters)
     words = next((words for words in _DUMPED if words.search(backup.tool)), None)
     if words is None or isinstance(declarer.connections, Missing):
         return None
-    used = {(one.namespace, one.name) for one in declarer.connections if words.search(one.name)}
+    nearby = [one for one in declarer.connections if one.namespace == backup.namespace]
+    candidates = (
+        [one for one in declarer.connections if words.search(one.name)]
+        or [one for one in nearby if backup.name.startswith(f"{one.name}-")]
+        or [one for one in declarer.connections if one.store == "database" and words is _POSTGRES]
+    )
+    used = {(one.namespace, one.name) for one in candidates}
     return used.pop() if len(used) == 1 else None
 
 

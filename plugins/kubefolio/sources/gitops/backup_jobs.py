@@ -9,8 +9,11 @@ from itertools import chain, filterfalse
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
-from kubefolio.facts.backups import EXPORT_JOB, DeclaredBackup
+from msgspec.structs import replace
+
+from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup
 from kubefolio.facts.image import parse_image
+from kubefolio.integrations.evidence import Manifest
 from kubefolio.integrations.other_backups import JOB_NAME
 from kubefolio.sources.gitops import app_template
 from kubefolio.sources.gitops.budget import spend_on_text, spend_on_values
@@ -43,7 +46,7 @@ _DUMPING_COMMAND = re.compile(r"(?:\S*sh (?:-c )?)?(?:\S*/)?backup(?:-now|\.sh)?
 """With any other command, they're only a toolbox."""
 _ARCHIVER = re.compile(
     r"(?<![\w.-])(restic|proxmox-backup-client|borg|kopia) (?:.{0,200}? )?"
-    r"(?:backup|snapshot create|(?<=borg )create) (?P<arguments>.*)"
+    r"(?:backup|snap(?:shot)? create|(?<=borg )create) (?P<arguments>.*)"
 )
 _COPIER = re.compile(
     r"(?<![\w.-])(tar(?= -?[a-z]{0,5}c)|rsync|rclone(?= (?:sync|copy) )|aws s3(?= (?:sync|cp) )|mc(?= (?:mirror|cp) )"
@@ -57,6 +60,7 @@ _COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]
 """Text that names a program and doesn't run it."""
 _PATH_SETTING = re.compile(r"(?<!\S)(\w+)=((?:\w{1,30}\.pxar:)?/[\w./-]{0,100})(?!\S)")
 _VARIABLE = re.compile(r"\$(\w+)|\$[{(](\w+)[)}]")
+_EXPRESSION = re.compile(r"\{\{[^{}]{0,200}\}\}")
 _END_OF_COMMAND = re.compile(r"&&|[;>]|\|(?!\s{0,20}(?:psql|pg_restore|mysql|mariadb|mongorestore)\s)")
 _SAVES_NOTHING = re.compile(r"\|| --(?:help|version|dry-run|schema-only|globals-only|no-data)(?!\S)")
 """A pipe that doesn't end a command fills another database."""
@@ -92,7 +96,7 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
         declare = partial(
             DeclaredBackup, kind=text(job.kind), name=text(job.name), namespace=text(job.namespace), is_limited=True
         )
-        is_named_as_backup = JOB_NAME.search(job.purpose) or "snapshot" in job.purpose
+        is_named_as_backup = JOB_NAME.search(job.purpose) or "snapshot" in job.purpose or _ARCHIVER.search(code)
         for program in _list_dumps(code) or _list_dumping_images(job.sections):
             if has_program or is_named_as_backup:  # else it may fill the database that it connects to
                 yield declare(program, is_remote=not has_program)
@@ -103,6 +107,34 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
                 yield declare(program, claims=claims, is_remote=not has_program)
             if "" in copied and has_program:
                 yield declare(program)
+
+
+def list_generated_backups(policy: Manifest) -> Iterator[DeclaredBackup]:
+    """Yield the jobs that Kyverno generates for each claim with some labels, unless it has further conditions."""
+    for rule in policy.parts("rules") if policy.is_a("kyverno.io", "ClusterPolicy") else ():
+        is_conditional = rule.get("exclude") or rule.get("preconditions") or rule.get("generate.data.spec.suspend")
+        if rule.get("generate.kind") != "CronJob" or is_conditional:
+            continue
+        sections = list(nested(rule.get("generate.data")))
+        mounts = [
+            (claim, {**mount, "mountPath": _EXPRESSION.sub("_", string(mount.get("mountPath")))})
+            for claim, mount in _list_mounts(sections)
+        ]
+        job = _Job(policy.kind, policy.name, "", sections, mounts, policy.name)
+        code = _split_commands(_EXPRESSION.sub("_", spend_on_text(_read_code(job, {}))), job)
+        for program, paths in _list_sources(job, code).items():
+            if any(map(_EXPRESSION.fullmatch, _list_copied(job, paths))):
+                yield from _select_claims(DeclaredBackup(program, policy.kind, policy.name), rule)
+
+
+def _select_claims(backup: DeclaredBackup, rule: Manifest) -> Iterator[DeclaredBackup]:
+    for match in rule.parts("match.any") or rule.parts("match"):
+        resources = mapping(match.get("resources"))
+        if resources.keys() == {"kinds", "selector"} and "PersistentVolumeClaim" in strings(resources["kinds"]):
+            selectors = match.selectors("resources.selector")
+            yield replace(
+                backup, included=(text("*"),), selectors=selectors, methods=(CopyMethod(finds_by=("claim",)),)
+            )
 
 
 def list_sidecar_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:

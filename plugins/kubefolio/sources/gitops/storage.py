@@ -11,7 +11,7 @@ from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.repository import Chart
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.evidence import Manifest
-from kubefolio.sources.gitops.backup_jobs import list_job_backups, list_sidecar_backups
+from kubefolio.sources.gitops.backup_jobs import list_generated_backups, list_job_backups, list_sidecar_backups
 from kubefolio.sources.gitops.budget import take_assured
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.repository import (
@@ -41,6 +41,7 @@ def find_backups(
         manifests.extend(Manifest("", chart.name, text(place.namespace), text(place.name), part) for part in own_values)
     backups: list[DeclaredBackup] = []
     for manifest in manifests:
+        backups.extend(take_assured(list_generated_backups(manifest)))
         for integration in INTEGRATIONS:
             declared = integration.declare_backups(manifest)
             backups.extend(structs.replace(backup, namespace=manifest.namespace) for backup in declared)

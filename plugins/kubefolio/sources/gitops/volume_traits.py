@@ -12,15 +12,16 @@ from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.decode import pairs
 from kubefolio.integrations.evidence import Manifest
 from kubefolio.sources.gitops.network import Place
-from kubefolio.sources.gitops.repository import Body, Build, UnrenderedChart, dotted, mapping, nested, text
+from kubefolio.sources.gitops.repository import Body, Build, Obj, UnrenderedChart, dotted, mapping, nested, text
 from kubefolio.sources.gitops.storage import add_metadata, to_manifest
-from kubefolio.sources.gitops.volumes import ChartVolume, list_chart_volumes
+from kubefolio.sources.gitops.volumes import ChartVolume, list_chart_volumes, list_operator_volumes
 
 _CLAIM = "PersistentVolumeClaim"
 _DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 _BUILT_IN = frozenset({_CLAIM, "PersistentVolume", "Namespace", "Pod", "Deployment", "StatefulSet", "DaemonSet"})
 """Not Jobs: only the volumes of running pods are copied."""
 _TOOLS = tuple(integration for integration in INTEGRATIONS if integration.backup_fields)
+_POD_METADATA = ("podMetadata", "defaultPodOptions", "pod", "podTemplate.metadata", "template.pod.metadata")
 _ORDINAL = re.compile(r"-\d+(-wal)?$")
 
 _Claims = defaultdict[tuple[str, str], list[VolumeClaim]]
@@ -40,6 +41,8 @@ def find_volume_traits(build: Build, claims: Sequence[VolumeClaim], place: Place
             subjects.append(_describe("volume", manifest, volumes.get(manifest.name, manifest.name)))
         else:
             subjects.extend(_read_manifest(manifest, by_stem))
+    for obj in build.objects:
+        subjects.extend(_read_operated_pods(obj, place.of(obj)))
     for chart in build.unrendered:
         subjects.extend(_read_chart(chart, claims, place.of_chart(chart)))
     known = {(subject.scope, subject.namespace, subject.name) for subject in subjects}
@@ -118,6 +121,15 @@ def _read_inherited(owner: Manifest, claims: _Claims) -> Iterator[VolumeTraits]:
             yield _describe("pod", replace(manifest, kind=text("Pod")), claim.name)
 
 
+def _read_operated_pods(obj: Obj, place: Place) -> Iterator[VolumeTraits]:
+    """Yield the pods of an operator's object, if it gives them labels or annotations."""
+    pod = Manifest("", text("Pod"), text(place.namespace), text(""), {})
+    for volume in list_operator_volumes(obj):
+        described = reduce(add_metadata, _list_pod_metadata(volume), pod)
+        if described != pod:
+            yield _describe("pod", described, place.fill(volume.claim))
+
+
 def _as_manifest(claim: VolumeClaim) -> Manifest:
     return Manifest("", text(_CLAIM), claim.namespace, claim.name, {"storageClassName": claim.storage_class})
 
@@ -152,7 +164,7 @@ def _read_longhorn_class(chart: UnrenderedChart) -> Iterator[VolumeTraits]:
 def _list_pod_metadata(volume: ChartVolume) -> Iterator[Body]:
     component = volume.component
     yield {"labels": component.get("podLabels"), "annotations": component.get("podAnnotations")}
-    yield from (mapping(component.get(key)) for key in ("podMetadata", "defaultPodOptions", "pod"))
+    yield from (mapping(dotted(component, path)) for path in _POD_METADATA)
     controllers = mapping(component.get("controllers"))
     for name in mapping(volume.settings.get("advancedMounts")) or controllers:
         yield mapping(dotted(controllers.get(name), "pod"))
