@@ -188,14 +188,18 @@ def test_a_rule_that_asks_for_a_host_leads_only_that_one_to_its_service() -> Non
 
 
 @pytest.mark.parametrize(
-    ("kind", "more", "runs"),
-    [("Sandbox", {}, True), ("SandboxTemplate", {}, False), ("Search", {"version": "9.1.0"}, False)],
+    ("kind", "more", "names", "runs"),
+    [
+        ("Sandbox", {}, ["home-shop"], True),
+        ("SandboxTemplate", {}, [], False),
+        ("Search", {"version": "9.1.0"}, ["shop-home-0"], False),
+    ],
 )
-def test_any_custom_resource_may_have_pods_and_claims(kind: str, more: Body, *, runs: bool) -> None:
+def test_any_custom_resource_may_have_pods_and_claims(kind: str, more: Body, names: list[str], *, runs: bool) -> None:
     claim = {"metadata": {"name": "home"}, "spec": {"resources": {"requests": {"storage": "2Gi"}}}}
     pod = {"spec": {"containers": [{"image": "example/desk:1.1.0"}]}}
     obj = manifest(kind, podTemplate=pod, volumeClaimTemplates=[claim], **more)
     obj = obj.with_body(obj.body | {"apiVersion": "example.com/v1"})
     claims = [(each.name, each.requested_bytes) for each in volumes.claims([obj], [], SHOP)]
-    assert claims == ([("home-shop", 2 * GIBIBYTE)] if runs else [])
+    assert claims == [(name, 2 * GIBIBYTE) for name in names]
     assert find_main_images("shop", Build([obj])).images == (("example/desk:1.1.0",) if runs else ())
