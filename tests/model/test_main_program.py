@@ -269,7 +269,6 @@ def test_what_runs_counts_more_than_the_name(tmp_path, name, objects, expected):
 @pytest.mark.parametrize(
     ("releases", "version"),
     [
-        (["tektoncd/operator/releases/download/v0.70.0"], ""),
         (["tekton-releases/pipeline/previous/v0.60.0"], "v0.60.0"),
         (["tekton-releases/triggers/previous/v0.30.0", "tekton-releases/pipeline/previous/v0.60.0"], ""),
     ],
@@ -278,6 +277,11 @@ def test_a_release_may_be_known_only_with_its_maker(tmp_path, releases, version)
     resources = [f"https://example.org/{release}/release.yaml" for release in releases]
     files = {"app/kustomization.yaml": yaml.safe_dump({"resources": resources})}
     assert identify(tmp_path, "tekton-setup", files=files) == ("tekton", version)
+
+
+def test_an_operator_that_the_catalogue_lists_has_its_own_release(tmp_path):
+    files = {"app/kustomization.yaml": "resources: ['https://example.org/tektoncd/operator?ref=v0.70.0']"}
+    assert identify(tmp_path, "tekton-setup", files=files) == ("tekton-operator", "v0.70.0")
 
 
 def test_an_operators_release_is_not_that_of_its_product(tmp_path):

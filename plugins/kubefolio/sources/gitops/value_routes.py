@@ -39,6 +39,8 @@ _GATEWAY_KEYS = frozenset({"parentRefs", "hostnames", "gateway", "gatewayName"})
 _PORT_KINDS = ("TCPRoute", "UDPRoute")
 _GATEWAY_KINDS = ("GRPCRoute", "TLSRoute", *_PORT_KINDS)
 """Besides HTTPRoute."""
+_INGRESS_BY_DEFAULT = re.compile("rancher")
+"""Charts that make an Ingress unless it's switched off."""
 _LISTEN_ADDRESS = re.compile(r"[\d.:\[\]]+|localhost")
 
 
@@ -56,13 +58,13 @@ def read_route_values(chart: UnrenderedChart) -> Body:
     if chart.name == "app-template":
         return app_template.name_routes(values, chart.full_name, chart.version)
     ingress = mapping(values.get("ingress"))
-    if chart.name == "rancher" or _is_ingress_for(string(values.get("host")), ingress):
+    if _INGRESS_BY_DEFAULT.fullmatch(chart.name) or _is_ingress_for(string(values.get("host")), ingress):
         return values | {"ingress": {"enabled": True} | ingress}
     shared = mapping(dotted(values, "global.ingress"))
     if chart.name == "gitlab" and dotted(values, "global.hosts.domain") and _is_shared(shared):
         return values | {"ingress": shared | {"hosts": _list_gitlab_hosts(values["global"]["hosts"])}}
-    if chart.name == "harbor":
-        expose = mapping(values.get("expose"))
+    expose = mapping(values.get("expose"))
+    if expose.keys() & {"type", "ingress"}:  # `type` chooses one of its sections
         chosen = string(expose.get("type")) or "ingress"
         return values | {"expose": {chosen: expose.get(chosen)}}
     return values
