@@ -53,8 +53,9 @@ def list_nearest(file: str, candidates: Mapping[_Candidate, str]) -> list[_Candi
 def _list_originals(copy: str, user: str) -> Iterator[str]:
     """Yield a file's path without each folder that the user's lacks: a second cluster may be within the first's."""
     steps = copy.split("/")
+    own_steps = {step.removesuffix(".yaml").removesuffix(".yml") for step in user.split("/")}
     for position, folder in enumerate(steps[:-1]):
-        if folder not in user:
+        if folder not in own_steps:
             yield "/".join(steps[:position] + steps[position + 1 :])
 
 

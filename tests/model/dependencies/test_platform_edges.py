@@ -548,7 +548,12 @@ def test_a_service_that_git_lacks_leads_to_what_makes_it(tmp_path, server, servi
 
 @pytest.mark.parametrize(
     ("folder", "expected"),
-    [("all/wiki", "all/net/all.yaml"), ("all/cloud/wiki", "all/cloud/net/all.yaml"), ("more/cloud/wiki", None)],
+    [
+        ("all/wiki", "all/net/all.yaml"),
+        ("all/cloudtools", "all/net/all.yaml"),
+        ("all/cloud/wiki", "all/cloud/net/all.yaml"),
+        ("more/cloud/wiki", None),
+    ],
 )
 def test_a_second_cluster_within_the_firsts_folder_keeps_its_controller(tmp_path, folder, expected):
     proxy = release("net/ingress-nginx", "ingress-nginx")
