@@ -36,6 +36,8 @@ STORAGE_DRIVERS = {
     "hetzner": "hcloud-csi",
 }
 """IDs in the catalogue, by a part of the provisioner's name."""
+SIGN_IN_PROXIES = {"ak-outpost-": "authentik"}
+"""IDs in the catalogue, by the beginning of the Services that they create for their proxies, in any namespace."""
 _Candidate = TypeVar("_Candidate")
 
 

@@ -7,7 +7,7 @@ from functools import cached_property
 
 from msgspec.structs import replace
 
-from kubefolio.facts.dependencies import Connection, Mention, Rule, list_nearest
+from kubefolio.facts.dependencies import SIGN_IN_PROXIES, Connection, Mention, Rule, list_nearest
 from kubefolio.facts.kinship import list_prefixes
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
@@ -21,8 +21,6 @@ from kubefolio.sources.gitops.repository import text
 from kubefolio.sources.gitops.security_policies import SecurityPolicies
 from kubefolio.sources.gitops.volume_traits import describe_default_class
 
-_OUTPOST = "ak-outpost-"
-"""What the Services begin with that authentik creates for its proxies."""
 _OPERATORS_PREFIX = re.compile(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
 """What VictoriaMetrics' operator puts before the name of an object, to name its Service."""
 _Hosts = defaultdict[str, set[Connection]]
@@ -60,6 +58,11 @@ def _as_target(application: DeclaredApplication) -> Connection:
     return Connection(application.runs_in or application.namespace, application.name, "address")
 
 
+def _name_sign_in(service: str) -> str:
+    """Return the ID of the software that creates a Service for its proxy; empty for other Services."""
+    return next((software for prefix, software in SIGN_IN_PROXIES.items() if service.startswith(prefix)), "")
+
+
 def _narrow(route: Route, service: tuple[str, str]) -> Route:
     """Return a route without the rules that lead only to other Services."""
     rules = (rule for rule in route.rules if not rule.backends or Backend(*map(text, service)) in rule.backends)
@@ -85,8 +88,8 @@ class _Directory:
         self._classes = Classes()
         self._routes = defaultdict[Connection, list[Route]](list)
         self._backends = defaultdict[Connection, set[Backend]](set)
-        self._outpost_hosts = set[str]()
-        """Those of which a path leads to an outpost."""
+        self._sign_in_by_host: dict[str, str] = {}
+        """The software whose proxy a path leads to."""
         self._names_by_host = defaultdict[str, set[str]](set)
         """The applications that the other paths lead to."""
         self._mentions = defaultdict[Connection, list[Mention]](list)
@@ -125,19 +128,18 @@ class _Directory:
         """Note each route for the applications that it leads to, else for the one that declares it."""
         for route in declarer.routes:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
-                is_outpost = service[1].startswith(_OUTPOST)
-                if is_outpost:
-                    self._outpost_hosts.update(hosts)
+                if sign_in := _name_sign_in(service[1]):
+                    self._sign_in_by_host |= dict.fromkeys(hosts, sign_in)
                 servers = self._find_servers(service, declarer)
                 for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))
-                may_be_own = declarer.listed is True and (is_outpost or declarer.may_serve(route, service[0]))
+                may_be_own = declarer.listed is True and (sign_in or declarer.may_serve(route, service[0]))
                 for target in servers or ([_as_target(declarer)] if may_be_own else []):
                     self._routes[target].append(_narrow(route, service))
                     for host in hosts:
                         self._hosts[host].add(target)
                         self._all_hosts[host].add(target)
-                        if not is_outpost:
+                        if not sign_in:
                             self._names_by_host[host].add(target.name)
 
     def add_mentions(self, declarer: DeclaredApplication) -> None:
@@ -203,8 +205,9 @@ class _Directory:
             for class_name in self._classes.list_unserved(route, _as_target(application)):
                 yield Connection(text(""), text(class_name), "gateway")
             hosts = [host for _, served in route.list_served() for host in served] or route.hosts
-            if any(host in self._outpost_hosts and len(self._names_by_host[host]) <= 1 for host in hosts):
-                mentions.append(Mention("guard", "", "", software="authentik"))
+            for host in hosts:
+                if host in self._sign_in_by_host and len(self._names_by_host[host]) <= 1:
+                    mentions.append(Mention("guard", "", "", software=self._sign_in_by_host[host]))
             guards = [*self._policies.list_inherited(route), *hosts]
             for rule in route.rules:
                 guards += follow_chains(rule.middlewares, self._chains)
@@ -235,8 +238,8 @@ class _Directory:
                 continue
             if guessed := self._find_release(*place) or self._classes.list_proxies(*place):
                 return self._keep_nearest(guessed, user)
-        if mention.name.startswith(_OUTPOST):
-            return self._classes.list_runners("authentik")
+        if sign_in := _name_sign_in(mention.name):
+            return self._classes.list_runners(sign_in)
         if mention.rule in ("issuer", "guard", "endpoint"):
             return self._hosts[mention.name] or self._all_hosts[mention.name]
         balanced = self._balanced[mention.name]

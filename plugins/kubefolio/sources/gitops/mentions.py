@@ -47,7 +47,7 @@ _CLIENT_SECTIONS = {"ClusterIssuer": "vault", "Issuer": "vault", "Middleware": "
 """Where other kinds have such an address."""
 _REFLECTOR = "reflector.v1.k8s.emberstack.com"
 _COPY_MARKS = (f"{_REFLECTOR}/reflects", "replicator.v1.mittwald.de/replicate-from")
-_BLUEPRINT = re.compile(r"^[ -]*model: *[\"']?authentik_providers_(proxy|oauth2)\.", re.MULTILINE)
+_BLUEPRINT = re.compile(r"^[ -]*model: *[\"']?(?P<software>authentik)_providers_(?P<type>proxy|oauth2)\.", re.MULTILINE)
 ISTIO_PROVIDER = "istio:"
 """What the name of one of Istio's extension providers begins with, in a mention."""
 _SERVICES_BY_CHART = {
@@ -117,8 +117,10 @@ def _list_identity_providers(obj: Obj) -> Iterator[Mention]:
         yield Mention("issuer", "", "", software="pocket-id")
     elif obj.kind == "ConfigMap":
         for content in map(string, mapping(obj.body.get("data")).values()):
-            if "authentik_providers_" in content and (blueprint := _BLUEPRINT.search(content)):
-                yield Mention("guard" if blueprint[1] == "proxy" else "issuer", "", "", software="authentik")
+            if "_providers_" in content and (blueprint := _BLUEPRINT.search(content)):
+                yield Mention(
+                    "guard" if blueprint["type"] == "proxy" else "issuer", "", "", software=blueprint["software"]
+                )
 
 
 class ConfigMapUse(NamedTuple):
