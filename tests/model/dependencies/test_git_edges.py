@@ -23,15 +23,11 @@ def object_store(**configuration):
     ("settings", "expected"),
     [
         (manifest("v1", "ConfigMap", "shop/wiki", data={"a.yml": "a: b\n" * 2000 + "url: http://store"}), USES),
-        (
-            manifest("grafana.integreatly.org/v1beta1", "GrafanaDatasource", "shop/a", spec={"url": "http://store"}),
-            USES,
-        ),
         (object_store(endpointURL="http://store:9000"), USES),
         (object_store(destinationPath="s3://store/wiki"), set()),
         (GUARDED, {("wiki", "store", "sign-in")}),
     ],
-    ids=["long file", "data source", "endpoint", "bucket", "filter"],
+    ids=["long file", "endpoint", "bucket", "filter"],
 )
 def test_settings_beside_a_workload_name_what_it_uses(tmp_path, settings, expected):
     facts = read_repository(tmp_path, [*application("shop/wiki"), settings], application("shop/store"))
@@ -77,8 +73,8 @@ def custom(kind, **spec):
         (config(endpoints=[{"url": "http://store", "conditions": UP}, {"conditions": UP}]), False),
         (config(endpoints=[{"conditions": UP}, {"conditions": UP}], alerting={"url": "http://store"}), True),
         (manifest("v1", "ConfigMap", "shop/wiki", data={"a.alloy": '{"__address__" = "store.shop.svc:80"}'}), False),
-        (custom("GrafanaDatasource", datasource={"url": "https://store.example.com"}), True),
-        (custom("GrafanaDatasource", links=[{"url": "https://store.example.com"}]), False),
+        (custom("Server", image="a:1", datasource={"url": "https://store.example.com"}), True),
+        (custom("Server", image="a:1", links=[{"url": "https://store.example.com"}]), False),
         (custom("ScaledObject", triggers=[{"metadata": {"serverAddress": "http://store:9090"}}]), True),
         (custom("VaultConnection", address="http://store:8200"), True),
         (config(internal_host="http://store"), False),  # what authentik guards
@@ -188,12 +184,49 @@ def test_a_database_takes_no_secret_of_the_application_whose_folder_it_is_in(tmp
     assert bool(edges(read_repository(tmp_path, beside, application("shop/store")))) is is_used
 
 
-@pytest.mark.parametrize(("grafanas", "user"), [(["graphs"], "graphs"), (["graphs", "boards"], "wiki"), ([], "wiki")])
-def test_a_data_source_counts_for_the_only_grafana(tmp_path, grafanas, user):
-    wiki = [*application("shop/wiki"), custom("GrafanaDatasource", datasource={"url": "http://store"})]
+LABELLED = config(url="http://store")
+LABELLED["metadata"]["labels"]["grafana_datasource"] = "1"
+
+
+@pytest.mark.parametrize("source", [custom("GrafanaDatasource", datasource={"url": "http://store"}), LABELLED])
+@pytest.mark.parametrize(("grafanas", "users"), [(["graphs"], ["graphs"]), (["graphs", "boards"], []), ([], [])])
+def test_a_data_source_counts_for_the_only_grafana(tmp_path, source, grafanas, users):
+    wiki = [*application("shop/wiki"), source]
     others = [application(f"{name}/{name}", {"image": "grafana/grafana:12.0.0"}) for name in grafanas]
     facts = read_repository(tmp_path, wiki, application("shop/store"), *others)
-    assert edges(facts) == {(user, "store", "application")}
+    assert edges(facts) == {(user, "store", "application") for user in users}
+
+
+def external_secret(**target):
+    template = {"data": {"URL": "http://store", "TOKEN": "{{ .token }}"}}
+    return manifest(
+        "external-secrets.io/v1", "ExternalSecret", "shop/wiki", spec={"target": target | {"template": template}}
+    )
+
+
+def secret_variable(key):
+    return {"env": [{"name": key, "valueFrom": {"secretKeyRef": {"name": "wiki", "key": key}}}]}
+
+
+@pytest.mark.parametrize(
+    ("settings", "values", "is_used"),
+    [
+        (config(url="http://store"), {"extraMounts": [{"configMap": "wiki"}]}, True),
+        (config(url="http://store"), {"volumes": [{"configMap": {"name": "wiki"}}]}, True),
+        (config(url="http://store"), {"existingConfigYaml": "wiki"}, True),
+        (config(url="http://store"), {"persistence": {"a": {"type": "configMap", "name": "wiki"}}}, True),
+        (config(url="http://store"), {"extra": {"configMap": "wiki", "enabled": False}}, False),
+        (config(url="http://store"), {}, False),
+        (external_secret(), {"envFrom": [{"secretRef": {"name": "wiki"}}]}, True),
+        (external_secret(name="other"), {"envFrom": [{"secretRef": {"name": "wiki"}}]}, False),
+        (external_secret(), secret_variable("URL"), True),
+        (external_secret(), secret_variable("TOKEN"), False),
+    ],
+)
+def test_settings_count_for_the_pods_that_take_them_and_not_for_their_holder(tmp_path, settings, values, is_used):
+    holder = [manifest("postgresql.cnpg.io/v1", "Cluster", "shop/wiki-db", spec={"instances": 1}), settings]
+    facts = read_repository(tmp_path, holder, [helm_release("shop/wiki", "wiki", **values)], application("shop/store"))
+    assert edges(facts) == (USES if is_used else set())
 
 
 def authorization(provider, host):

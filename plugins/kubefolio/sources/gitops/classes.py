@@ -222,11 +222,6 @@ class Classes:
         """Return the applications that install the software with this ID, else those with its operator."""
         return self._find_first([software, f"{software}-operator"])
 
-    def find_only_runner(self, software: str) -> Connection | None:
-        """Return the application that installs the software with this ID, unless several do."""
-        runners = self._runners[software]
-        return min(runners) if len(runners) == 1 else None
-
     def list_tailscale_operators(self) -> Collection[Connection]:
         """Return the applications that install Tailscale's operator, and not only a router."""
         named = {runner for runner in self._runners["tailscale"] if "operator" in runner.name}

@@ -143,10 +143,12 @@ class _Directory:
                             self._names_by_host[host].add(target.name)
 
     def add_mentions(self, declarer: DeclaredApplication) -> None:
-        """Note the names that are declared for another application, if only that one runs their caller."""
+        """Note the names that have a caller for the application that runs it: their declarer, or the only one."""
         for mention in declarer.mentions:
-            if caller := self._classes.find_only_runner(mention.caller):
-                self._mentions[caller].append(mention)
+            callers = set(self._classes.list_runners(mention.caller) if mention.caller else ())
+            callers = callers & {_as_target(declarer)} or callers
+            if len(callers) == 1:
+                self._mentions[callers.pop()].append(mention)
 
     def add_tunnels(self, declarer: DeclaredApplication) -> None:
         """Note the Services that a tunnel leads to without a proxy, and their hosts unless a route has those."""
@@ -196,8 +198,7 @@ class _Directory:
         return self._classes.index_storage()
 
     def _list_connections(self, application: DeclaredApplication) -> Iterator[Connection]:
-        mentions = [mention for mention in application.mentions if not mention.middleware]
-        mentions = [mention for mention in mentions if not self._classes.find_only_runner(mention.caller)]
+        mentions = [mention for mention in application.mentions if not (mention.middleware or mention.caller)]
         mentions += self._mentions[_as_target(application)]
         for route in self._routes[_as_target(application)]:
             for candidates in self._classes.list_entrances(route):

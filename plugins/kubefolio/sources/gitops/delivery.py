@@ -35,12 +35,12 @@ from kubefolio.sources.gitops.keda import follow_interceptor
 from kubefolio.sources.gitops.kustomize import Kustomize
 from kubefolio.sources.gitops.main_images import find_main_images, find_release_tag, has_only_jobs
 from kubefolio.sources.gitops.mentions import (
-    ConfigMapUse,
-    list_config_map_uses,
+    SettingsUse,
     list_copied,
     list_mentions,
     list_offers,
     list_referenced,
+    list_settings_uses,
 )
 from kubefolio.sources.gitops.operated import expand_database_charts
 from kubefolio.sources.gitops.remote_bases import list_remote_software, with_remote_sources
@@ -303,7 +303,7 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     )
 
 
-def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[ConfigMapUse]]:
+def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[SettingsUse]]:
     spec = obj.spec
     is_rendered = not (build.unrendered or build.unknown)
     build = expand_database_charts(build)
@@ -365,7 +365,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         server=string(mapping(spec.get("destination")).get("server")) if destination == REMOTE else "",
         **specific,
     )
-    return application, list(list_config_map_uses(build, home))
+    return application, list(list_settings_uses(build, home))
 
 
 def _is_automated(obj: Obj) -> bool:

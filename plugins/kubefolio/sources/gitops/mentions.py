@@ -45,6 +45,7 @@ _CLIENT_KINDS = frozenset(
 """Custom resources with the addresses that a program connects to."""
 _CLIENT_SECTIONS = {"ClusterIssuer": "vault", "Issuer": "vault", "Middleware": "plugin"}
 """Where other kinds have such an address."""
+_CONFIG_MAP_KEY = re.compile(r"configMap(Name)?|existing\w{0,30}Config\w{0,30}")
 _REFLECTOR = "reflector.v1.k8s.emberstack.com"
 _COPY_MARKS = (f"{_REFLECTOR}/reflects", "replicator.v1.mittwald.de/replicate-from")
 _BLUEPRINT = re.compile(r"^[ -]*model: *[\"']?(?P<software>authentik)_providers_(?P<type>proxy|oauth2)\.", re.MULTILINE)
@@ -65,13 +66,15 @@ _SERVICES_BY_CHART = {
 def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[Mention, ...]:
     """Return the names in an application's settings, and in what guards its routes."""
     mentions: set[Mention] = set()
-    has_grafana = any(obj.kind == "Grafana" for obj in build.objects)
+    has_grafana = _has_grafana(build)
+    unused = _list_unused(build)
     for obj in build.objects:
         namespace = place.of(obj).namespace
         named = find_mentions(_prepare(_read_settings(obj), place), namespace)
-        if obj.kind == "GrafanaDatasource" and not has_grafana:
-            named = (replace(mention, caller="grafana") for mention in named)
-        mentions.update(named)
+        if _is_data_source(obj) and not has_grafana:
+            mentions.update(replace(mention, caller="grafana") for mention in named)
+        elif obj not in unused:
+            mentions.update(named)
         mentions.update(_list_guards(obj, routes, namespace))
         mentions.update(_list_databases(obj, namespace))
         mentions.update(_list_identity_providers(obj))
@@ -88,6 +91,27 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
             for section in nested(values):
                 mentions.update(_read_guard(section.get(_AUTH_URL), place.namespace))
     return tuple(sorted(mentions))
+
+
+def _has_grafana(build: Build) -> bool:
+    """Return whether an operator's object or a part of a chart runs Grafana."""
+    sections = (mapping(chart.values.get("grafana")) for chart in build.unrendered)
+    is_in_chart = any(section and section.get("enabled") is not False for section in sections)
+    return is_in_chart or any(obj.kind == "Grafana" for obj in build.objects)
+
+
+def _is_data_source(obj: Obj) -> bool:
+    return obj.kind == "GrafanaDatasource" or "grafana_datasource" in mapping(obj.metadata.get("labels"))
+
+
+def _list_unused(build: Build) -> set[Obj]:
+    """Return the ConfigMaps and ExternalSecrets of an application without pods that none of its objects names."""
+    if build.unrendered or build.unknown or any(obj.kind in POD_PARENTS for obj in build.objects):
+        return set()
+    holders = {obj for obj in build.objects if obj.kind in ("ConfigMap", "ExternalSecret")}
+    sections = nested([obj.spec for obj in build.objects if obj not in holders])
+    names = {string(value) for section in sections for value in section.values()}
+    return {obj for obj in holders if _name_settings(obj) not in names}
 
 
 def _list_ingress_classes(ingress: Body) -> Iterator[Mention]:
@@ -123,35 +147,56 @@ def _list_identity_providers(obj: Obj) -> Iterator[Mention]:
                 )
 
 
-class ConfigMapUse(NamedTuple):
-    """Variables that a pod takes from a ConfigMap."""
+class SettingsUse(NamedTuple):
+    """Variables or files that a pod takes from a ConfigMap, or from the Secret of an ExternalSecret."""
 
+    kind: str
     namespace: str
     name: str
-    key: str
+    key: str = ""
     """Empty if it takes all."""
-    variable: str
+    variable: str = ""
 
 
-def list_config_map_uses(build: Build, place: Place) -> Iterator[ConfigMapUse]:
-    """Yield the ConfigMaps from which an application's pods take variables."""
+def list_settings_uses(build: Build, place: Place) -> Iterator[SettingsUse]:
+    """Yield the settings that an application's pods take, except for whole objects of its own."""
+    own = {(obj.kind, place.of(obj).namespace, obj.name) for obj in build.objects}
     sources = [(obj.spec, place.of(obj)) for obj in build.objects if obj.kind in POD_PARENTS]
     sources += [(chart.values, place.of_chart(chart)) for chart in build.unrendered]
     for settings, (_, namespace) in sources:
         for section in nested(settings):
-            if reference := mapping(section.get("configMapRef") or dotted(section, "valueFrom.configMapKeyRef")):
-                key = string(reference.get("key"))
-                yield ConfigMapUse(namespace, string(reference.get("name")), key, string(section.get("name")) or key)
+            uses = _read_uses(section, namespace)
+            yield from (use for use in uses if use.key or (use.kind, namespace, use.name) not in own)
 
 
-def list_referenced(uses: Iterable[ConfigMapUse], deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
-    """Yield the names in the variables from ConfigMaps, whoever declares those."""
+def _read_uses(section: Body, namespace: str) -> Iterator[SettingsUse]:
+    if section.get("enabled") is False:
+        return
+    for kind, word in (("ConfigMap", "configMap"), ("ExternalSecret", "secret")):
+        if reference := mapping(section.get(f"{word}Ref") or dotted(section, f"valueFrom.{word}KeyRef")):
+            key = string(reference.get("key"))
+            yield SettingsUse(kind, namespace, string(reference.get("name")), key, string(section.get("name")) or key)
+    if section.get("type") == "configMap":  # a volume of app-template
+        yield SettingsUse("ConfigMap", namespace, string(section.get("name")))
+    for key in filter(_CONFIG_MAP_KEY.fullmatch, section):
+        if name := string(section[key]) or string(dotted(section[key], "name")):
+            yield SettingsUse("ConfigMap", namespace, name)
+
+
+def list_referenced(uses: Iterable[SettingsUse], deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
+    """Yield the names in the settings that pods take, whoever declares those."""
     for use in dict.fromkeys(uses):
-        if holder := deployed.get(("ConfigMap", use.namespace, use.name)):
-            data = mapping(holder.body.get("data"))
-            variables = {use.variable: data.get(use.key)} if use.key else data
-            spend_on_values(variables)
-            yield from find_mentions(variables, use.namespace)
+        holder = deployed.get((use.kind, use.namespace, use.name))
+        if holder and _name_settings(holder) == use.name:
+            data = mapping(_read_settings(holder))
+            settings = {use.variable: data.get(use.key)} if use.key else data
+            spend_on_values(settings)
+            yield from find_mentions(_prepare(settings, Place("", use.namespace)), use.namespace)
+
+
+def _name_settings(holder: Obj) -> str:
+    """Return the name by which pods refer to a ConfigMap, or to an ExternalSecret's Secret."""
+    return string(dotted(holder.spec, "target.name")) or holder.name
 
 
 def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
