@@ -12,8 +12,11 @@ _URL = re.compile(
     r"(?:\b(?P<web>https?|wss?)|(?P<bucket>s3a?|gc?s|b2|azure|azblob))?"
     r"://(?:(?(web)[^\s,\"'/]|[^\s,\"']){0,256}@)?(?P<host>[\w${}.-]{1,253})(?P<port>:\d+)?(?=[/?\s\"',;)]|$)",
 )
-_SERVICE = re.compile(rf"(?<![\w.*)}}-]){_HOST}\.svc(?![\w-])")
-_ADDRESS = re.compile(rf"(?P<host>{_HOST}(?:\.\$\{{\w{{1,63}}\}})?)(?P<port>:(?:\d{{3,5}}|25|53|80))?")
+_SERVICE = re.compile(rf"(?:(?<![\w.*)}}-])|(?<=:-)){_HOST}\.svc(?![\w-])")
+_NAME = rf"{_HOST}(?:\.\$\{{\w{{1,63}}\}})?"
+_PORT = r":(?:\d{3,5}|25|53|80)"
+_ADDRESS = re.compile(rf"(?P<host>{_NAME})(?:{_PORT})?")
+_HOST_AND_PORT = re.compile(rf"(?<![^\s,\"'\[])({_NAME}){_PORT}(?![^\s,;\"'\]])")
 _CONNECTION_STRING = re.compile(rf"(?:^|[;\s\"'])(?i:server|host|data source)=({_HOST})(?=[;,\s])")
 _ASSIGNMENT = re.compile(r"[\s\"'-]{0,80}+(?P<key>[\w.-]{1,100})[\"']?(?:\s*=|:\s)(?P<value>.*)")
 _COMMENT = re.compile(r"(?:^|\s)(?:#|//|;\s).*")
@@ -27,24 +30,28 @@ _DATABASE_SECRETS = {
 }
 """The Service of a database, by the name of its Secret: of Crunchy's operator, CloudNativePG and Zalando's."""
 _ROUTED_HOST = re.compile(r"[\s\"']*([\w${}-]{1,63}\.[\w${}.-]{1,253})(?::443)?[\s\"',]*")
+_CALLED_URL = re.compile(r"(?:--endpoint(?:-url)?[ =]|\b(?:s3|rest):)[\"']?(https?://\S+)")
+"""A URL that's called under any key: an option of an S3 client, or a repository of restic."""
+_IP_ADDRESS = re.compile(r"[\d.]+")
 _WEB_PORTS = (None, ":80", ":443")
 
 _HOST_KEY = re.compile(r"(host|hostname|server|addr|address|endpoint|broker|url|uri|_ip)s?$")
 _ISSUER_KEY = re.compile(
     r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization|jwks|jwk.?set)[_-]?(ur[li]|endpoint)"
     r"|(oidc|openid|oauth2?|sso)[_-]?((provider|server|base|idp|discovery|application)[_-]?){0,2}(ur[li]|endpoint|host)$"
+    r"|(oidc|openid|oauth2?).{0,30}(providers?_\w{1,20}|token)_?url$"
     r"|identity.?provider.?url$"
 )
 _ENDPOINT_KEY = re.compile(
     r"(endpoint|(?<![a-z])addr|homeserver|s3.?server.?address)(.?ur[li])?$"
-    r"|(api(.?base)?|backend|instance|(openai|anthropic).?base|tracking|datasources?|remote.?write|sync).?ur[li]$"
+    r"|(api(.?base)?|s3|bucket|backend|instance|(openai|anthropic).?base|tracking|datasources?|remote.?write|sync).?ur[li]$"
 )
 """Keys of what a program calls. Under others, such as `url`, a route's host is mostly a link, or its own."""
 _LINK_KEY = re.compile(r"(homepage|public|external|launch|avatar|icon|logo|image|link|docs?).?(base.?)?ur[li]$")
 """Keys of what a browser opens."""
 _API_PATH = re.compile(r"(?:/[\w-]{1,30})?/(?:apis?|v\d)(?![\w.-])(?!\S{0,200}(?:auth|oidc|callback|redirect|docs))")
 """What follows the host in a URL that's called under any key. An identity provider only redirects to the others."""
-_NAMED_URL_KEY = re.compile(r"([a-z0-9]{1,30}?)[_-]?(base[_-]?|server[_-]?)?ur[li]$")
+_NAMED_URL_KEY = re.compile(r"([a-z0-9]{1,30}?)[_-]?((base[_-]?|server[_-]?)?ur[li]|host|server)$")
 _ISSUER_PATH = re.compile(r"/\.well-known/openid-configuration|/application/o/|/protocol/openid-connect")
 _SECRET_KEY = re.compile(r"secret(key)?(ref|name)?$")
 _IGNORED_KEY = re.compile(
@@ -110,8 +117,10 @@ def _search_mapping(settings: Mapping[str, object], namespace: str, key: str) ->
             label = key
         elif child_key == "name" and settings.get("type") == "secret":  # a volume of app-template
             label = "secret"
-        elif child_key == "url" and isinstance(value, str):
-            label = f"{key}_url"
+        elif child_key in ("url", "server") and isinstance(value, str):
+            label = f"{key}_{child_key}"
+        elif child_key == "parameters" and settings.get("name") == "forward":  # in CoreDNS's chart
+            label = "servers"
         else:
             label = str(child_key)
         if isinstance(value, dict) and label.lower().endswith("password"):  # it names the Secret that has it
@@ -146,13 +155,16 @@ def _list_databases(secret: str) -> Iterator[str]:
 
 def _list_endpoints(value: str, key: str) -> Iterator[str]:
     """Yield the hosts that a route may answer. With another scheme or port, another program may listen there."""
+    if called := _CALLED_URL.search(value):
+        value = called[1]
+        key = "endpoint"
     if "://" not in value:
         if _takes_bare_name(key) and _names_endpoint(key) and (bare := _ROUTED_HOST.fullmatch(value)):
             yield bare[1]
     elif _takes_bare_name(key) and not _LINK_KEY.search(key):
         for url in _URL.finditer(value):
             is_called = _names_endpoint(key) or _API_PATH.match(value, url.end())
-            if is_called and url["web"] and url["port"] in _WEB_PORTS:
+            if is_called and url["web"] and (url["port"] in _WEB_PORTS or _IP_ADDRESS.fullmatch(url["host"])):
                 yield url["host"]
 
 
@@ -174,12 +186,14 @@ def _list_addresses(value: str, key: str) -> Iterator[str]:
     for url in _URL.finditer(value):
         is_website = url["web"] == "https" and not url["port"] and "." in url["host"]  # like `ollama.ai`
         is_bucket = url["bucket"] and not url["port"]
-        if not (is_website or is_bucket):
+        may_be_link = url["web"] and _IP_ADDRESS.fullmatch(url["host"])
+        if not (is_website or is_bucket or may_be_link):
             yield url["host"]
-    for item in value.split(","):
+    for item in value.removeprefix(". ").split(","):
         address = _ADDRESS.fullmatch(item.strip(" \"'"))
-        if address and (address["port"] or _HOST_KEY.search(key)):
+        if address and _HOST_KEY.search(key):
             yield address["host"]
+    yield from _HOST_AND_PORT.findall(value)
 
 
 def list_services_meant(mention: Mention) -> list[tuple[str, str]]:

@@ -77,6 +77,21 @@ def custom(kind, **spec):
         (custom("Server", image="a:1", links=[{"url": "https://store.example.com"}]), False),
         (custom("ScaledObject", triggers=[{"metadata": {"serverAddress": "http://store:9090"}}]), True),
         (custom("VaultConnection", address="http://store:8200"), True),
+        (custom("Forwarder", outputs=[{"url": "http://store.shop.svc:9000"}]), True),
+        (custom("Forwarder", outputs=[{"url": "http://store:9000"}]), False),
+        (custom("Probe", prober={"url": "store.shop.svc:9115"}), False),
+        (custom("EgressPolicy", host="store.shop.svc"), False),
+        (manifest("networking.istio.io/v1", "Sidecar", "shop/wiki", spec={"host": "store.shop.svc"}), False),
+        (custom("StoreBucket", clusterRef={"name": "store"}), True),
+        (custom("StoreBackup", clusterRef={"name": "store"}), False),
+        (config(script="wait-for store:9000 && start"), True),
+        (config(script="run mirror/store:2024"), False),
+        (config(script="SERVER=${SERVER:-store.shop.svc}"), True),
+        (config(script="aws s3 --endpoint-url https://store.example.com ls"), True),
+        (config(RESTIC_REPOSITORY="s3:https://store.example.com/wiki"), True),
+        (config(s3Url="https://store.example.com"), True),
+        (config(MINIO_HOST="https://store.example.com"), True),
+        (custom("SecretStore", vault={"server": "https://store.example.com"}), True),
         (config(internal_host="http://store"), False),  # what authentik guards
         (custom("Middleware", plugin={"wake": {"wakeUrl": "http://store:9090"}}), True),
         (custom("Middleware", redirectRegex={"replacement": "http://store:9090"}), False),
@@ -104,6 +119,64 @@ def test_the_host_of_a_load_balancer_leads_to_its_application(tmp_path, settings
     service["metadata"]["annotations"] = {"external-dns.alpha.kubernetes.io/hostname": "mqtt.${DOMAIN}"}
     facts = read_repository(tmp_path, [*application("shop/wiki", **settings), *routes], [workload, service])
     assert edges(facts) == expected
+
+
+@pytest.mark.parametrize(
+    ("settings", "image", "is_used"),
+    [
+        (config(broker="mqtt://192.0.2.7:1883"), "example/store:1", True),
+        (config(MQTT_HOST="192.0.2.7"), "example/store:1", True),
+        (config(api_url="http://192.0.2.7:9093"), "example/store:1", True),
+        (custom("Server", image="a:1", plugins=[{"name": "forward", "parameters": ". 192.0.2.7"}]), "a/store:1", True),
+        (config(url="http://192.0.2.7:8080"), "example/store:1", False),
+        (config(MQTT_HOST="192.0.2.70"), "example/store:1", False),
+        (config(MQTT_HOST="192.0.2.7"), "traefik:3.5", False),
+    ],
+)
+def test_the_address_of_a_load_balancer_leads_to_its_application(tmp_path, settings, image, is_used):
+    workload, service = application("data/store", {"image": image})
+    service["spec"] |= {"type": "LoadBalancer", "loadBalancerIP": "192.0.2.7"}
+    facts = read_repository(tmp_path, [*application("shop/wiki"), settings], [workload, service])
+    assert edges(facts) == (USES if is_used else set())
+
+
+def test_an_address_that_a_proxy_shares_leads_to_no_application(tmp_path):
+    servers = [application("data/store"), application("net/proxy", {"image": "traefik:3.5"})]
+    for _, service in servers:
+        service["spec"] |= {"type": "LoadBalancer", "loadBalancerIP": "192.0.2.7"}
+    assert not edges(read_repository(tmp_path, application("shop/wiki", HOST="192.0.2.7"), *servers))
+
+
+@pytest.mark.parametrize(
+    ("kind", "service", "is_used"),
+    [
+        ("SearchCluster", "main-http", True),
+        ("SearchCluster", "search-main", True),
+        ("SearchCluster", "old-search-main", False),
+        ("SearchIndex", "main-http", False),
+    ],
+)
+def test_a_service_leads_to_the_custom_resource_that_it_is_named_after(tmp_path, kind, service, is_used):
+    store = [*application("data/store"), manifest("example.org/v1", kind, "data/main", spec={})]
+    facts = read_repository(tmp_path, application("shop/wiki", URL=f"http://{service}.data"), store)
+    assert edges(facts) == (USES if is_used else set())
+
+
+@pytest.mark.parametrize(("servers", "expected"), [(["store"], USES), (["store", "other"], set())])
+def test_a_composition_tells_the_server_of_its_kind(tmp_path, servers, expected):
+    composite = {"apiVersion": "example.org/v1", "kind": "XLedger"}
+    applications = [[*application("shop/wiki"), custom("Ledger")]]
+    for name in servers:
+        spec = {"compositeTypeRef": composite, "details": [{"name": "DB_HOST", "value": f"{name}.data.svc"}]}
+        composition = manifest("apiextensions.crossplane.io/v1", "Composition", name, spec=spec)
+        applications.append([*application(f"data/{name}"), composition])
+    assert edges(read_repository(tmp_path, *applications)) == expected
+
+
+def test_a_bucket_leads_to_the_driver_of_its_class(tmp_path):
+    wiki = [*application("shop/wiki"), custom("ObjectBucketClaim", storageClassName="ceph-bucket")]
+    facts = read_repository(tmp_path, wiki, [helm_release("data/store", "rook-ceph-cluster", toolbox={})])
+    assert {(user, used) for user, used, _ in edges(facts)} == {("wiki", "store")}
 
 
 def test_a_config_map_belongs_to_the_application_that_mounts_it(tmp_path):

@@ -43,7 +43,11 @@ _PROXIES = {
     **dict.fromkeys(("envoy", "envoyproxy"), ("envoy-gateway",)),
 }
 """IDs in the catalogue, by a word in the name of a controller or of its usual class."""
-_ROOK_CLASSES = {"cephBlockPools": "ceph-block", "cephFileSystems": "ceph-filesystem"}
+_ROOK_CLASSES = {
+    "cephBlockPools": "ceph-block",
+    "cephFileSystems": "ceph-filesystem",
+    "cephObjectStores": "ceph-bucket",
+}
 """What Rook's chart for a cluster creates, unless the values have this list."""
 
 
@@ -211,6 +215,14 @@ class Classes:
     def list_ingress_controllers(self, class_name: str) -> Collection[Connection]:
         """Return the applications that may serve an ingress class."""
         return self._find_controllers("IngressClass", class_name)
+
+    def list_drivers(self, class_name: str) -> Collection[Connection]:
+        """Return the applications that may provide a storage class."""
+        return self._find_controllers("StorageClass", class_name) if class_name else ()
+
+    def is_proxy(self, application: Connection) -> bool:
+        """Return whether an application runs a controller of Ingresses or Gateways."""
+        return any(application in self._runners[software] for products in _PROXIES.values() for software in products)
 
     def list_proxies(self, namespace: str, service: str) -> Collection[Connection]:
         """Return the controllers of the Gateway that a Service is named after."""

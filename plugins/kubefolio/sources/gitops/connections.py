@@ -16,13 +16,13 @@ from kubefolio.integrations.entrances import is_controller_of
 from kubefolio.integrations.mentions import list_services_meant
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 from kubefolio.sources.gitops.classes import Classes
-from kubefolio.sources.gitops.mentions import ISTIO_PROVIDER
+from kubefolio.sources.gitops.mentions import BUCKET_CLASS, DEFINED
 from kubefolio.sources.gitops.repository import text
 from kubefolio.sources.gitops.security_policies import SecurityPolicies
 from kubefolio.sources.gitops.volume_traits import describe_default_class
 
 _OPERATORS_PREFIX = re.compile(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
-"""What VictoriaMetrics' operator puts before the name of an object, to name its Service."""
+"""What VictoriaMetrics' operator puts before the name of a chart's object, to name its Service."""
 _Hosts = defaultdict[str, set[Connection]]
 
 
@@ -79,11 +79,14 @@ class _Directory:
         self._stores = defaultdict[tuple[str, str], set[Connection]](set)
         """Those that a step applies; they may belong to no application."""
         self._releases = defaultdict[tuple[str, str], set[Connection]](set)
+        self._operated = defaultdict[tuple[str, str], set[Connection]](set)
         self._reflected = defaultdict[str, set[tuple[str, str]]](set)
         """The Services of databases whose Secrets are copied to other namespaces, by name."""
         self._hosts = defaultdict[str, set[Connection]](set)
         self._balanced = defaultdict[str, set[Connection]](set)
-        """By the hosts of their own load balancers."""
+        """By the hosts and addresses of their own load balancers."""
+        self._proxy_addresses = set[str]()
+        """These may lead to any application, or be the nodes' own."""
         self._files: dict[tuple[str, str], str] = {}
         self._classes = Classes()
         self._routes = defaultdict[Connection, list[Route]](list)
@@ -94,13 +97,15 @@ class _Directory:
         """The applications that the other paths lead to."""
         self._mentions = defaultdict[Connection, list[Mention]](list)
         """Those that have a caller, by the application that runs it."""
-        self._middlewares: dict[str, Mention] = {}
+        self._middlewares = defaultdict[str, set[Mention]](set)
         self._chains: dict[str, Middleware] = {}
         self._policies = SecurityPolicies()
 
     def add(self, application: DeclaredApplication) -> None:
         """Note what an application or a step offers."""
-        self._middlewares |= {mention.middleware: mention for mention in application.mentions if mention.middleware}
+        for mention in application.mentions:
+            if mention.middleware:
+                self._middlewares[mention.middleware].add(mention)
         self._chains |= index_middlewares((application.network or DeclaredNetwork()).middlewares)
         self._policies.add(application)
         self._classes.add(application, _as_target(application) if application.listed is True else None)
@@ -116,13 +121,23 @@ class _Directory:
         target = _as_target(application)
         self._files[target.namespace, target.name] = application.file
         for offer in application.offers:
-            index = self._releases if offer.is_prefix else self._services
+            index = self._releases if offer.is_prefix or offer.is_operated else self._services
             index[offer.namespace, offer.service].add(replace(target, store=offer.store))
-        for service in (application.network or DeclaredNetwork()).services:
-            for host in service.dns_names:
-                self._balanced[host].add(target)
+            if offer.is_operated:
+                self._operated[offer.namespace, offer.service].add(target)
         if application.charts or not application.is_rendered:
             self._releases[target.namespace, target.name].add(target)
+        self._add_balancers(application.network or DeclaredNetwork(), target)
+
+    def _add_balancers(self, network: DeclaredNetwork, target: Connection) -> None:
+        for service in network.services:
+            addresses = service.requested_addresses or service.external_addresses
+            if service.type != "LoadBalancer":
+                addresses = ()
+            elif self._classes.is_proxy(target):
+                self._proxy_addresses.update(addresses)
+            for host in (*service.dns_names, *addresses):
+                self._balanced[host].add(target)
 
     def add_routes(self, declarer: DeclaredApplication) -> None:
         """Note each route for the applications that it leads to, else for the one that declares it."""
@@ -212,7 +227,7 @@ class _Directory:
             guards = [*self._policies.list_inherited(route), *hosts]
             for rule in route.rules:
                 guards += follow_chains(rule.middlewares, self._chains)
-            mentions += [self._middlewares[name] for name in guards if name in self._middlewares]
+            mentions += [mention for name in guards for mention in self._middlewares[name]]
         if any(service.on_tailnet for service in (application.network or DeclaredNetwork()).services):
             operators = self._classes.list_tailscale_operators()
             yield from _choose(self._keep_nearest(operators, application), "gateway", application)
@@ -230,8 +245,14 @@ class _Directory:
             return self._keep_nearest(self._classes.list_runners(mention.software), user)
         if mention.rule == "gateway":
             return self._keep_nearest(self._classes.list_ingress_controllers(mention.name), user)
-        if mention.name.startswith(ISTIO_PROVIDER):
-            mention = self._middlewares.get(mention.name, mention)
+        if mention.name.startswith(BUCKET_CLASS):
+            return self._keep_nearest(self._classes.list_drivers(mention.name.removeprefix(BUCKET_CLASS)), user)
+        if mention.name.startswith(DEFINED):
+            definitions = self._middlewares[mention.name]
+            return {target for each in definitions for target in self._find(each, user)}
+        return self._find_by_name(mention, user)
+
+    def _find_by_name(self, mention: Mention, user: DeclaredApplication) -> Collection[Connection]:
         for place in self._list_places(mention):
             if targets := self._services[place] or self._stores[place]:
                 return self._keep_nearest(targets, user)
@@ -241,10 +262,11 @@ class _Directory:
                 return self._keep_nearest(guessed, user)
         if sign_in := _name_sign_in(mention.name):
             return self._classes.list_runners(sign_in)
-        if mention.rule in ("issuer", "guard", "endpoint"):
-            return self._hosts[mention.name] or self._all_hosts[mention.name]
+        routed = self._hosts[mention.name] or self._all_hosts[mention.name]
+        if routed and mention.rule in ("issuer", "guard", "endpoint"):
+            return routed
         balanced = self._balanced[mention.name]
-        is_proxy = not self._hosts[mention.name] <= balanced
+        is_proxy = mention.name in self._proxy_addresses or not self._hosts[mention.name] <= balanced
         return () if is_proxy else balanced
 
     def _list_places(self, mention: Mention) -> Iterator[tuple[str, str]]:
@@ -253,10 +275,17 @@ class _Directory:
             yield from originals
 
     def _find_release(self, namespace: str, service: str) -> Collection[Connection]:
-        """Return the release whose name is the longest beginning of a Service's: charts name them so."""
-        for name in (*list_prefixes(service), *list_prefixes(_OPERATORS_PREFIX.sub("", service))):
-            if releases := self._releases[namespace, name]:
-                return releases
+        """Return who has the release or custom resource with the longest name that a Service's begins with.
+
+        An operator may put a word before it.
+        """
+        for name in list_prefixes(service):
+            if makers := self._releases[namespace, name]:
+                return makers
+        index = self._releases if _OPERATORS_PREFIX.match(service) else self._operated
+        for name in list_prefixes(service.partition("-")[2]):
+            if makers := index[namespace, name]:
+                return makers
         return ()
 
 

@@ -35,7 +35,6 @@ _UNUSED_BLOCK = re.compile(r"enabled: false|job_name:|conditions:|(http|icmp|ssh
 """Shows that a file may have a block that's turned off, or that lists what's probed or scraped."""
 _POSTGRES = "postgresql.cnpg.io"
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
-_VICTORIA = "operator.victoriametrics.com"
 _CLIENT_KINDS = frozenset(
     {"AlertmanagerConfig", "GrafanaDatasource", "Instrumentation", "VMAgent", "VMAlert", "VMAuth"}
     | {"BackupStorageLocation", "ClusterSecretStore", "ObjectStore", "SecretStore", "VaultConnection"}
@@ -43,14 +42,29 @@ _CLIENT_KINDS = frozenset(
     | {"MCPOIDCConfig", "Pomerium", "Provider", "RemoteMCPServer", "VirtualMCPServer"}
 )
 """Custom resources with the addresses that a program connects to."""
+_NO_CLIENT = re.compile(
+    r"k8s\.io|istio|cilium|calico|traefik|nginx|cert-manager|fluxcd|kyverno|gatekeeper|apiextensions"
+    r"|Probe|Scrape|Monitor|Check|Canary|Test|Chaos|Rule|Dashboard|Polic|Firewall|Route|Ingress|Gateway"
+    r"|Certificate|DNS|Dns|Record|Secret|Realm|Definition|Application|Binding"
+)
+"""In the groups and kinds of custom resources whose addresses are watched, allowed, routed to or meant for others."""
 _CLIENT_SECTIONS = {"ClusterIssuer": "vault", "Issuer": "vault", "Middleware": "plugin"}
 """Where other kinds have such an address."""
 _CONFIG_MAP_KEY = re.compile(r"configMap(Name)?|existing\w{0,30}Config\w{0,30}")
+_SERVER_KIND = re.compile(
+    r"(Cluster|Server|Service|Instance|Installation|Single|Agent|Alert|Alertmanager|Auth|EventSource)$"
+)
+_SERVER_KEYS = frozenset({"replicas", "replicaCount", "resources"})
+_PART_KIND = re.compile(r"(Database|User|Grant|Bucket|Key|Queue)$")
+"""What an operator creates within a server."""
+_SERVER_REFERENCE = re.compile(r"cluster|\w{0,30}(?i:cluster|db|server|instance)Ref(erence)?")
 _REFLECTOR = "reflector.v1.k8s.emberstack.com"
 _COPY_MARKS = (f"{_REFLECTOR}/reflects", "replicator.v1.mittwald.de/replicate-from")
 _BLUEPRINT = re.compile(r"^[ -]*model: *[\"']?(?P<software>authentik)_providers_(?P<type>proxy|oauth2)\.", re.MULTILINE)
-ISTIO_PROVIDER = "istio:"
-"""What the name of one of Istio's extension providers begins with, in a mention."""
+DEFINED = "defined:"
+"""What a mention's name begins with if another object has the address: Istio's mesh, or a Composition of Crossplane."""
+BUCKET_CLASS = "bucket:"
+"""What it begins with if it's the storage class of a bucket."""
 _SERVICES_BY_CHART = {
     "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
     "tenant": {"tenant": "minio"},
@@ -75,8 +89,9 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
             mentions.update(replace(mention, caller="grafana") for mention in named)
         elif obj not in unused:
             mentions.update(named)
+        mentions.update(_list_other_calls(obj, place.of(obj)))
         mentions.update(_list_guards(obj, routes, namespace))
-        mentions.update(_list_databases(obj, namespace))
+        mentions.update(_list_servers(obj, namespace))
         mentions.update(_list_identity_providers(obj))
     for chart in build.unrendered:
         values = chart.values
@@ -114,6 +129,27 @@ def _list_unused(build: Build) -> set[Obj]:
     return {obj for obj in holders if _name_settings(obj) not in names}
 
 
+def _list_other_calls(obj: Obj, place: Place) -> Iterator[Mention]:
+    """Yield the full Service names in a custom resource of any other kind, or in the Composition for it."""
+    if obj.kind == "Composition":
+        composite = mapping(obj.spec.get("compositeTypeRef"))
+        kind = Obj(composite, obj.file, 0)
+        for mention in _list_full_names(obj.spec, place):
+            yield replace(mention, middleware=f"{DEFINED}{kind.group}/{kind.kind.removeprefix('X')}")
+    elif _is_plain_custom(obj) and not _read_settings(obj):
+        yield from _list_full_names(obj.spec, place)
+        yield Mention("address", place.namespace, f"{DEFINED}{obj.group}/{obj.kind.removeprefix('X')}")
+
+
+def _is_plain_custom(obj: Obj) -> bool:
+    return "." in obj.group and not obj.is_delivery and not _NO_CLIENT.search(f"{obj.group}/{obj.kind}")
+
+
+def _list_full_names(settings: Body, place: Place) -> Iterator[Mention]:
+    mentions = find_mentions(_prepare(settings, place), place.namespace)
+    return (mention for mention in mentions if ".svc" in mention.name)
+
+
 def _list_ingress_classes(ingress: Body) -> Iterator[Mention]:
     """Yield the class of a chart's Ingress, whose host may be the chart's default, or none."""
     name = string(ingress.get("className") or ingress.get("ingressClassName"))
@@ -121,18 +157,20 @@ def _list_ingress_classes(ingress: Body) -> Iterator[Mention]:
         yield Mention("gateway", "", name)
 
 
-def _list_databases(obj: Obj, namespace: str) -> Iterator[Mention]:
-    """Yield the server in which an object asks for a database, or whose Secret it's a copy of."""
+def _list_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
+    """Yield the server in which an object asks for a database, a user or a bucket, or whose Secret it's a copy of."""
     if obj.kind == "Secret":
         for mark in _COPY_MARKS:
             origin, _, name = string(obj.annotations.get(mark)).rpartition("/")
             yield from find_mentions(name, origin or namespace, "secret")
-    elif (obj.group, obj.kind) == (_POSTGRES, "Database"):
-        yield Mention("address", namespace, f"{string(dotted(obj.spec, 'cluster.name'))}-rw")
-    elif (obj.group, obj.kind) == ("k8s.mariadb.com", "Database"):
-        server = mapping(obj.spec.get("mariaDbRef"))
-        if server.get("kind") != "ExternalMariaDB":
-            yield Mention("address", string(server.get("namespace")) or namespace, string(server.get("name")))
+    elif obj.kind == "ObjectBucketClaim":
+        yield Mention("address", "", BUCKET_CLASS + string(obj.spec.get("storageClassName")))
+    elif _PART_KIND.search(obj.kind):
+        for key in filter(_SERVER_REFERENCE.fullmatch, obj.spec):
+            server = mapping(obj.spec[key])
+            service = string(server.get("name")) + ("-rw" if obj.group == _POSTGRES else "")
+            if not string(server.get("kind")).startswith("External"):
+                yield Mention("address", string(server.get("namespace")) or namespace, service)
 
 
 def _list_identity_providers(obj: Obj) -> Iterator[Mention]:
@@ -278,14 +316,14 @@ def _list_guards(obj: Obj, routes: Sequence[Route], namespace: str) -> Iterator[
     elif obj.kind == "IstioOperator":
         yield from _list_istio_providers(mapping(obj.spec.get("meshConfig")))
     elif obj.kind == "AuthorizationPolicy" and obj.spec.get("action") == "CUSTOM" and _may_guard(obj.spec, routes):
-        yield Mention("guard", namespace, ISTIO_PROVIDER + string(dotted(obj.spec, "provider.name")))
+        yield Mention("guard", namespace, DEFINED + string(dotted(obj.spec, "provider.name")))
 
 
 def _list_istio_providers(mesh: Body) -> Iterator[Mention]:
     for provider in mappings(mesh.get("extensionProviders")):
         service = string(dotted(provider, "envoyExtAuthzHttp.service") or dotted(provider, "envoyExtAuthzGrpc.service"))
         for mention in _read_guard(f"http://{service.rpartition('/')[2]}", ""):
-            yield replace(mention, middleware=ISTIO_PROVIDER + string(provider.get("name")))
+            yield replace(mention, middleware=DEFINED + string(provider.get("name")))
 
 
 def _may_guard(policy: Body, routes: Sequence[Route]) -> bool:
@@ -316,6 +354,12 @@ def _targets_any(policy: Body, routes: Sequence[Route]) -> bool:
     return False
 
 
+def _may_have_service(obj: Obj) -> bool:
+    """Return whether an operator seems to run a server for a custom resource."""
+    is_like_server = bool(_SERVER_KIND.search(obj.kind) or obj.spec.keys() & _SERVER_KEYS)
+    return describes_program(obj) or (_is_plain_custom(obj) and (is_like_server))
+
+
 def list_offers(build: Build, place: Place) -> Iterator[Offer]:
     """Yield an application's Services, with those that operators and charts create."""
     for obj, namespace in list_with_embedded(build, place):
@@ -328,10 +372,8 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
             is_reflected = string(inherited.get(f"{_REFLECTOR}/reflection-auto-enabled")) == "true"
             for service in operated.services:
                 yield Offer(namespace, service.format(obj.name), operated.store, obj.name, is_reflected=is_reflected)
-        elif obj.group == _VICTORIA and obj.kind.endswith(("Agent", "Alert", "Alertmanager", "Auth")):
-            yield Offer(namespace, f"{obj.kind.lower()}-{obj.name}")
-        elif describes_program(obj):
-            yield Offer(namespace, obj.name, is_prefix=True)
+        elif _may_have_service(obj):
+            yield Offer(namespace, obj.name, is_operated=True)
     for chart in build.unrendered:
         namespace = place.of_chart(chart).namespace
         names = {chart.full_name, chart.release or chart.name.replace("-", "")}
