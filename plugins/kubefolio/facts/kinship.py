@@ -23,7 +23,7 @@ RUNTIMES = WEB_SERVERS | frozenset(
     {"alpine", "busybox", "bash", "curl", "debian", "ubuntu", "kubectl", "k8s", "python", "node", "php", "ruby"}
     | {"golang", "openjdk", "eclipse-temurin", "amazoncorretto", "perl", "fedora", "ubi", "ubi-minimal", "ose-cli"}
     | {"pause", "netshoot", "aws-cli", "azure-cli", "cloud-sdk", "git-sync", "uv", "bun", "deno", "docker", "talosctl"}
-    | {"terraform", "opentofu", "git", "supergateway", "kubanetics"}
+    | {"terraform", "opentofu", "supergateway", "kubanetics"}
 )
 """Images that run the owner's scripts or serve the owner's files."""
 ALIASED = re.compile(r"\b(name|hidden)-[b-df-hjkmnp-tv-xz2-9]{7,}\b")
