@@ -246,6 +246,7 @@ CONTROLLER = {"type": "cronjob", "containers": {"app": {"command": ["pg_dump", "
         (shop() + job("pg_dump --schema-only orders"), {}),
         (shop() + job("pg_dump --version; pg_dump orders || exit 1"), {"shop": ["pg_dump"]}),
         (shop() + job("pg_dump -h elsewhere orders | psql orders"), {}),
+        (shop() + job("pg_dump -h elsewhere orders | PGPASSWORD=$OURS psql orders"), {}),
         (shop() + job("echo 'no pg_dump today'; apk add mysqldump curl"), {}),
         (shop() + job("echo start && bao operator raft snapshot save /a"), {"shop": ["raft/snapshot"]}),
         (shop() + job('curl -o /a "$VAULT/v1/sys/storage/raft/snapshot"'), {"shop": ["raft/snapshot"]}),
@@ -302,7 +303,7 @@ def test_a_job_of_another_unit_covers_a_claim_if_it_copies_all_of_it(name, comma
     assert ("shop" in list_tools(private)) == bool(count)
 
 
-def generated(command="kopia snap create /data/{{ name }}", claim="{{ name }}", **rule):
+def generated(command="kopia snap create /data/{{ name }}", claim="{{ name }}", name="nightly", match=None, **rule):
     """Return a Kyverno policy that makes a job for each chosen claim."""
     mounts = [{"name": "data", "mountPath": "/data/{{ name }}"}]
     pod = {
@@ -310,8 +311,8 @@ def generated(command="kopia snap create /data/{{ name }}", claim="{{ name }}", 
         "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}],
     }
     rule["generate"] = {"kind": "CronJob", "data": {"spec": {"jobTemplate": {"spec": {"template": {"spec": pod}}}}}}
-    rule["match"] = {"any": [{"resources": {"kinds": ["PersistentVolumeClaim"], "selector": SELECTOR}}]}
-    return [thing("kyverno.io/v1", "ClusterPolicy", "/nightly", {"rules": [rule]})]
+    rule["match"] = {"any": [{"resources": {"kinds": ["PersistentVolumeClaim"], "selector": SELECTOR}} | (match or {})]}
+    return [thing("kyverno.io/v1", "ClusterPolicy", f"/{name}", {"rules": [rule]})]
 
 
 def queue(annotations):
@@ -334,6 +335,10 @@ def registry(annotations):
         (shop(labels=CHOSEN) + generated(claim="other"), 0),
         (shop(labels=CHOSEN) + generated(preconditions={"all": [{"key": "a"}]}), 0),
         (queue({OPT_IN: "data"}) + schedule(snapshotVolumes=False), 1),
+        (shop(labels=CHOSEN) + generated(name="verify"), 0),
+        (shop(labels=CHOSEN) + generated(match={"clusterRoles": ["admin"]}), 0),
+        (shop() + generated(match={"resources": {"kinds": ["PersistentVolumeClaim"], "selector": "tier"}}), 0),
+        (queue({OPT_IN: "data", f"{OPT_IN}-excludes": "tmp"}) + schedule(snapshotVolumes=False), 1),
         (queue({"note": "data"}) + schedule(snapshotVolumes=False), 0),
         (queue({f"{OPT_IN}-excludes": "data"}) + files(), 0),
         (registry({OPT_IN: "registry-data"}) + schedule(snapshotVolumes=False), 1),

@@ -142,6 +142,8 @@ def test_a_service_with_a_host_is_stated_by_its_name(declare):
         ("rancher", {"hostname": HOST, "ingress": {"enabled": False}}, ""),
         ("harbor", {"expose": {"ingress": {"hosts": {"core": HOST}}}}, "a"),
         ("harbor", {"expose": {"type": "route", "route": {"hosts": [HOST], "parentRefs": [{"name": "b"}]}}}, "a"),
+        ("shop", {"expose": {"type": "Ingress", "ingress": {"enabled": True, "hosts": [HOST]}}}, "a"),
+        ("shop", {"expose": {"enabled": False, "ingress": {"enabled": True, "hosts": [HOST]}}}, ""),
         ("harbor", {"expose": {"type": "clusterIP", "ingress": {"hosts": {"core": HOST}}}}, ""),
     ],
 )

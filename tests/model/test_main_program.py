@@ -88,6 +88,9 @@ def test_manifests_name_the_program(tmp_path, name, objects, expected):
             ("clickhouse", "25.8"),
         ),
         ("garage.example.org", "GarageCluster", {"metrics": {"exporter": {"image": {"tag": "v9"}}}}, (None, "")),
+        ("garage.example.org", "GarageCluster", {"exporter": {"image": {"tag": "v9"}}}, (None, "")),
+        ("garage.example.org", "GarageCluster", {"initImage": {"tag": "v9"}}, (None, "")),
+        ("garage.example.org", "GarageCluster", {"version": True}, (None, "")),
         ("cloud.example.org", "GarageInstance", {"version": "2"}, (None, "")),
     ],
 )
@@ -102,6 +105,7 @@ def test_a_resource_of_an_unknown_operator_names_the_program(tmp_path, group, ki
         ("shop-shared", ["me/till:7", "me/stock:7"], (None, "7")),
         ("shop-shared", ["me/till:7", "me/stock:8"], (None, "")),
         ("shop", ["me/shop-frontend:1.1", "me/shop-api:2.0"], (None, "2.0")),
+        ("shop", ["me/shop-frontend:1.1", "me/shop-exporter:9"], (None, "1.1")),
         ("photos", ["ghcr.io/ente-io/server:v1.2", "me/ente-web-albums:7"], ("ente", "v1.2")),
     ],
 )
@@ -135,6 +139,8 @@ def test_values_name_the_program(tmp_path, name, kind, images, expected):
     [
         ("tides", {"back": "me/tides-store:2.1", "front": "me/tides-pages:2.1", "proxy": "nginx:1.29"}, "2.1"),
         ("tides", {"back": "me/tides-store:2.1", "front": "me/tides-pages:0.4"}, ""),
+        ("tides", {"store": "mirror.example/tides/postgres:16", "dumps": "mirror.example/tides/pg-backup:16"}, ""),
+        ("tides", {"reload": "tides/config-reloader:0.8", "hook": "tides/webhook:0.8"}, ""),
         ("tides", {"collector": "tides/collector:0.9"}, ""),
         ("tailscale-operator", {"operatorConfig": "tailscale/k8s-operator:v1.90.0"}, "v1.90.0"),
     ],

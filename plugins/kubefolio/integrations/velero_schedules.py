@@ -188,7 +188,7 @@ def _describe_mount(pod: Manifest) -> dict[Trait, object]:
     included = pod.annotations.get("backup.velero.io/backup-volumes", "")
     excluded = pod.annotations.get("backup.velero.io/backup-volumes-excludes", "")
     opts_out = pod.volume and pod.volume in excluded.split(",")
-    may_opt_out = opts_out or (excluded and not pod.volume)
+    may_opt_out = opts_out or (excluded and not pod.volume and not included)
     return {
         _MOUNTED: True,
         _OPTED_IN: pod.volume in included.split(",") if pod.volume else included,

@@ -36,10 +36,14 @@ _OPEN_REGISTRIES = frozenset(
 _NAME = re.compile(r"[a-z0-9]+(?:[-_.][a-z0-9]+)*")
 _ARCHITECTURE = re.compile(r"(?:-linux)?-(?:amd64|arm64|aarch64)$")
 _RELEASE = re.compile(r"v?\d+\.\d+")
-_CACHED = re.compile(r"(?:^|/)(?P<registry>ghcr|quay|docker)(?:\.io|hub)?/(?P<repository>[^/]+/.+)")
-"""The path of an image in a pull-through cache."""
+_CACHED = re.compile(r"(?:^|/)(?P<registry>ghcr|quay|docker(?!/))(?:\.io|hub)?/(?P<repository>[^/]+/.+)")
+"""The path of an image in a pull-through cache. Owners keep their own images in a folder called `docker`."""
 _CHART_HOST = re.compile(r"(?:(?P<purpose>charts?|helm)\.|(?:[^.]+\.)*)(?P<maker>[^.]+)\.[a-z]{2,4}")
 _PAGES_HOST = re.compile(r"(?P<account>[^.]+)\.git(?:hub|lab)\.io")
+_STORE_HOST = re.compile(
+    r"(?:^|\.)(?:git(?:ea|hub|lab)?|forgejo|registry|harbor|nexus|artifactory)\.|\.(?:lan|home|corp)$"
+)
+"""Where people keep their own charts, so the domain doesn't tell a maker."""
 _FILE_TOOLS = re.compile("curl|git|git-sync|rclone")
 """They fetch what a web server serves."""
 _SHARED_LETTERS = 5
@@ -198,7 +202,7 @@ def find_publisher(chart: Chart) -> str:
         account = path.partition("/")[0]
     elif pages := _PAGES_HOST.fullmatch(host):
         account = pages["account"]
-    elif site := _CHART_HOST.fullmatch(host):
+    elif (site := _CHART_HOST.fullmatch(host)) and not _STORE_HOST.search(host):
         is_project = site["maker"] in list_publishers() or is_similar_name(site["maker"], chart.name)
         account = site["maker"] if site["purpose"] or is_project else ""
     return "" if ALIASED.search(account) else account

@@ -223,20 +223,23 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     name = plain(draft.name)
     named_after_it = [image for image in own if name in plain(parse_image(image).repository)]
     if similar := named_after_it or [image for image in own if _is_in_name(image, name)]:
-        return _without_frontend(similar)
-    parts = [parse_image(image) for image in images]
-    is_one_program = len({part.repository for part in parts}) == 1
-    is_one_release = own == images and len({(posixpath.dirname(part.repository), part.tag) for part in parts}) == 1
+        programs = [image for image in similar if not is_companion(parse_image(image).name, draft.name)]
+        return _without_frontend(programs or similar)
+    is_one_program = len({parse_image(image).repository for image in images}) == 1
+    is_one_release = own == images and len({(_name_maker(image), parse_image(image).tag) for image in images}) == 1
     return own if is_one_program or is_one_release else []
 
 
 def _without_frontend(images: list[str]) -> list[str]:
     """Leave out web pages beside a server of the same maker: a project may number them apart."""
-    servers = [image for image in images if not _FRONTEND.search(parse_image(image).name)]
-    makers = {posixpath.dirname(parse_image(image).repository) for image in servers}
-    return [
-        image for image in images if image in servers or posixpath.dirname(parse_image(image).repository) not in makers
-    ]
+    frontends = {image for image in images if _FRONTEND.search(parse_image(image).name)}
+    servers = [image for image in images if image not in frontends and not is_companion(parse_image(image).name)]
+    makers = set(map(_name_maker, servers))
+    return [image for image in images if image not in frontends or _name_maker(image) not in makers]
+
+
+def _name_maker(image: str) -> str:
+    return posixpath.dirname(parse_image(image).repository)
 
 
 def _is_in_name(image: str, name: str) -> bool:

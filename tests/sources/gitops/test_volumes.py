@@ -126,6 +126,8 @@ DISK = {"metadata": {"name": "root"}, "spec": {"pvc": REQUEST}}
         ("a.example/v1", "Store", {"replicas": 2, "storage": {"data": ON_CLASS}}, "shop-data-0 shop-data-1"),
         ("a.example/v1", "Store", PART, "shop-0"),
         ("a.example/v1", "CloudDatabase", {"storage": SIZE}, ""),
+        ("a.example/v1", "Bucket", {"storage": SIZE | {"storageClass": "STANDARD"}}, ""),
+        ("a.example/v1", "VolumeAutoscaler", {"pvc": SIZE}, ""),
         ("a.example/v1", "StoreTemplate", {"storage": ON_CLASS}, ""),
         ("a.example/v1", "StoreBackup", {"storage": ON_CLASS}, ""),
     ],

@@ -61,7 +61,9 @@ _COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]
 _PATH_SETTING = re.compile(r"(?<!\S)(\w+)=((?:\w{1,30}\.pxar:)?/[\w./-]{0,100})(?!\S)")
 _VARIABLE = re.compile(r"\$(\w+)|\$[{(](\w+)[)}]")
 _EXPRESSION = re.compile(r"\{\{[^{}]{0,200}\}\}")
-_END_OF_COMMAND = re.compile(r"&&|[;>]|\|(?!\s{0,20}(?:psql|pg_restore|mysql|mariadb|mongorestore)\s)")
+_END_OF_COMMAND = re.compile(
+    r"&&|[;>]|\|(?!\s{0,20}(?:\w{1,40}=\S{0,200} ){0,5}(?:psql|pg_restore|mysql|mariadb|mongorestore)\s)"
+)
 _SAVES_NOTHING = re.compile(r"\|| --(?:help|version|dry-run|schema-only|globals-only|no-data)(?!\S)")
 """A pipe that doesn't end a command fills another database."""
 
@@ -111,7 +113,9 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
 
 def list_generated_backups(policy: Manifest) -> Iterator[DeclaredBackup]:
     """Yield the jobs that Kyverno generates for each claim with some labels, unless it has further conditions."""
-    for rule in policy.parts("rules") if policy.is_a("kyverno.io", "ClusterPolicy") else ():
+    if not policy.is_a("kyverno.io", "ClusterPolicy") or _OTHER_TASK.search(policy.name):
+        return
+    for rule in policy.parts("rules"):
         is_conditional = rule.get("exclude") or rule.get("preconditions") or rule.get("generate.data.spec.suspend")
         if rule.get("generate.kind") != "CronJob" or is_conditional:
             continue
@@ -130,8 +134,10 @@ def list_generated_backups(policy: Manifest) -> Iterator[DeclaredBackup]:
 def _select_claims(backup: DeclaredBackup, rule: Manifest) -> Iterator[DeclaredBackup]:
     for match in rule.parts("match.any") or rule.parts("match"):
         resources = mapping(match.get("resources"))
-        if resources.keys() == {"kinds", "selector"} and "PersistentVolumeClaim" in strings(resources["kinds"]):
-            selectors = match.selectors("resources.selector")
+        selectors = match.selectors("resources.selector")
+        is_for_some_users = any(map(match.get, ("subjects", "roles", "clusterRoles")))
+        is_only_by_labels = selectors and resources.keys() == {"kinds", "selector"} and not is_for_some_users
+        if is_only_by_labels and "PersistentVolumeClaim" in strings(resources["kinds"]):
             yield replace(
                 backup, included=(text("*"),), selectors=selectors, methods=(CopyMethod(finds_by=("claim",)),)
             )

@@ -15,9 +15,7 @@ from kubefolio.facts.kinship import (
     list_prefixes,
 )
 from kubefolio.facts.software import find_known
-from kubefolio.sources.gitops.containers import (
-    Container,
-)
+from kubefolio.sources.gitops.containers import Container
 
 MAIN_CONTAINERS = ("app", "main")
 _CHORE = re.compile(r"backup|snapshot|dump|restore|cleanup|prune|unseal|maintenance")

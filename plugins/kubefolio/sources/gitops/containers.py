@@ -7,24 +7,18 @@ from typing import NamedTuple
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.software import find_known, plain
 from kubefolio.sources.gitops.budget import spend_on_values
-from kubefolio.sources.gitops.images import TAG, find_in_values, pod_specs, read_image
-from kubefolio.sources.gitops.operated import (
-    find_operator,
-    name_operated_image,
-    read_own_pod,
-)
-from kubefolio.sources.gitops.repository import (
-    Build,
-    Obj,
-    mappings,
-    string,
-)
+from kubefolio.sources.gitops.images import find_in_values, pod_specs, read_image
+from kubefolio.sources.gitops.operated import find_operator, name_operated_image, read_own_pod
+from kubefolio.sources.gitops.repository import Build, Obj, mappings, string
 
 LONG_RUNNING = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Rollout", "ReplicaSet", "ReplicationController"})
 SHORT_LIVED = frozenset({"CronJob", "Job", "Pod"})
 _INSTANCE_KIND = re.compile(r"(?:Cluster|Installation|Instance|Server)$")
-_PART_DEPTH = 2
-"""`image` and `storage.image` are the program's. Deeper ones are those of sidecars."""
+_OWN_IMAGE_KEY = re.compile(
+    r"(?!.*(?:backup|exporter|init|metrics|monitor|proxy|reload|sidecar))(?:\w+\.)?image|", re.IGNORECASE
+)
+"""`image` and `storage.image` are the program's. Deeper ones, and those of helpers, aren't."""
+_VERSION = re.compile(r"v?\d[\w.+-]*")
 
 
 class Container(NamedTuple):
@@ -77,7 +71,7 @@ def _list_product_images(obj: Obj) -> set[str]:
     spend_on_values(obj.spec)
     written = [image for image in find_in_values(obj.spec) if image.tag]
     named = {image.reference for image in written if is_image_of(image.name, *software.images)}
-    tags = {image.tag for image in written if not image.name and len(image.path) <= _PART_DEPTH}
-    if TAG.fullmatch(version := string(obj.spec.get("version"))):
+    tags = {image.tag for image in written if not image.name and _OWN_IMAGE_KEY.fullmatch(".".join(image.path))}
+    if _VERSION.fullmatch(version := string(obj.spec.get("version"))):
         tags = {version}
     return named or {f"{software.images[0]}:{tag}" for tag in tags}

@@ -6,27 +6,12 @@ from dataclasses import replace
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import repository_path
-from kubefolio.facts.kinship import (
-    has_operator_version,
-    is_product,
-    is_similar_name,
-    name_with_maker,
-)
+from kubefolio.facts.kinship import has_operator_version, is_product, is_similar_name, name_with_maker
 from kubefolio.facts.repository import DeclaredSource
 from kubefolio.facts.software import find_known
-from kubefolio.sources.gitops.containers import (
-    SHORT_LIVED,
-    has_lasting_workloads,
-)
-from kubefolio.sources.gitops.operated import (
-    describes_program,
-)
-from kubefolio.sources.gitops.repository import (
-    OTHER_REPOSITORY,
-    Build,
-    UnrenderedChart,
-    ValueImage,
-)
+from kubefolio.sources.gitops.containers import SHORT_LIVED, has_lasting_workloads
+from kubefolio.sources.gitops.operated import describes_program
+from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, Build, UnrenderedChart, ValueImage
 from kubefolio.sources.gitops.subscriptions import find_subscribed
 
 _RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")

@@ -2,20 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 
-from kubefolio.facts.image import is_image_of
-from kubefolio.facts.kinship import (
-    GENERAL_CHARTS,
-)
+from kubefolio.facts.image import is_image_of, parse_image
+from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion
 from kubefolio.facts.software import plain
 from kubefolio.sources.gitops.container_choice import is_among, is_own_image, list_upstream_images
-from kubefolio.sources.gitops.containers import (
-    Container,
-)
-from kubefolio.sources.gitops.repository import (
-    UnrenderedChart,
-    ValueImage,
-    mapping,
-)
+from kubefolio.sources.gitops.containers import Container
+from kubefolio.sources.gitops.repository import UnrenderedChart, ValueImage, mapping
 
 MAIN_SECTIONS = frozenset(
     {"global", "image", "images", "app", "main", "server", "controller", "controllerManager", "manager"}
@@ -86,7 +78,7 @@ def _list_namesakes(chart: UnrenderedChart, names: Sequence[str]) -> list[Contai
 
 def _list_parts(chart: UnrenderedChart, names: Sequence[str]) -> list[Container]:
     """Return the images of a product's parts if there are several with one tag, like `shop/api:2` and `shop/web:2`."""
-    images = _list_used_images(chart)
+    images = [image for image in _list_used_images(chart) if not is_companion(parse_image(image.name).name, *names)]
     parts = [image for image in images if image.tag and any(plain(name) in plain(image.name) for name in names)]
     is_one_release = len({image.name for image in parts}) > 1 and len({image.tag for image in parts}) == 1
     return [Container(image.reference) for image in parts] if is_one_release else []

@@ -65,8 +65,8 @@ def read_route_values(chart: UnrenderedChart) -> Body:
         return values | {"ingress": shared | {"hosts": _list_gitlab_hosts(values["global"]["hosts"])}}
     expose = mapping(values.get("expose"))
     if expose.keys() & {"type", "ingress"}:  # `type` chooses one of its sections
-        chosen = string(expose.get("type")) or "ingress"
-        return values | {"expose": {chosen: expose.get(chosen)}}
+        chosen = string(expose.get("type")).lower() or "ingress"
+        return values | {"expose": {key: value for key, value in expose.items() if key.lower() in (chosen, "enabled")}}
     return values
 
 

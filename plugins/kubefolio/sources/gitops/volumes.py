@@ -61,6 +61,7 @@ _STATEFUL = re.compile(
 """Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one, as do their backups."""
 _NOT_AN_OWNER = re.compile(
     r"Template|Polic(y|ies)|Backup|Restore|Snapshot|Schedule|Replication(Source|Destination)|Composition|Machine|Helm"
+    r"|Autoscaler|Trigger"
     r"|(Class|Claim|Config|Definition|Job|Profile|Quota|Repository|Run|Release|Pipeline|Task|Workflow|Sensor)$"
 )
 """Custom resources that describe the volumes of others, or ones that don't last."""
@@ -311,7 +312,7 @@ def _list_of_operator(obj: Obj) -> Iterator[tuple[str, _Request]]:
 def _is_surely_claim(request: _Request) -> bool:
     """Return whether settings have the marks of a claim. A size alone may be that of a cloud's disk."""
     words = " ".join((*request.path, string(request.settings.get("type"))))
-    return bool(request.spec["storageClassName"] or "resources" in request.settings or _CLAIM_WORDS.search(words))
+    return bool(_names_class(request.spec) or "resources" in request.settings or _CLAIM_WORDS.search(words))
 
 
 def _count(replicas: Plain, default: int = 1) -> int:
