@@ -361,6 +361,9 @@ MOVED_NAMES = {
         "sources.gitops.container_choice": "MAIN_CONTAINERS",
         "sources.gitops.value_images": "MAIN_SECTIONS",
     },
+    "sources.gitops.mentions": {
+        "sources.gitops.offers": "list_offers",
+    },
     "sources.gitops.network": {
         "sources.gitops.volumes": "claims",
     },

@@ -81,7 +81,7 @@ class Mention(msgspec.Struct, frozen=True, order=True):
     """Where a short name is looked up."""
     name: Private[str]
     middleware: Private[str] = ""
-    """Set if it holds for the routes with this host, middleware (`namespace-name`) or policy (`namespace/name`)."""
+    """Set if it holds for what uses this: a host, `namespace-middleware`, `namespace/policy` or `defined:name`."""
     software: Public[str] = ""
     """Its ID in the catalogue, if an object only tells the product."""
     caller: Public[str] = ""

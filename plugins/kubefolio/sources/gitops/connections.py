@@ -16,7 +16,8 @@ from kubefolio.integrations.entrances import is_controller_of
 from kubefolio.integrations.mentions import list_services_meant
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 from kubefolio.sources.gitops.classes import Classes
-from kubefolio.sources.gitops.mentions import BUCKET_CLASS, DEFINED
+from kubefolio.sources.gitops.guards import DEFINED
+from kubefolio.sources.gitops.mentions import BUCKET_CLASS
 from kubefolio.sources.gitops.repository import text
 from kubefolio.sources.gitops.security_policies import SecurityPolicies
 from kubefolio.sources.gitops.volume_traits import describe_default_class
@@ -97,7 +98,8 @@ class _Directory:
         """The applications that the other paths lead to."""
         self._mentions = defaultdict[Connection, list[Mention]](list)
         """Those that have a caller, by the application that runs it."""
-        self._middlewares = defaultdict[str, set[Mention]](set)
+        self._definitions = defaultdict[str, set[Mention]](set)
+        """What a middleware, a policy, a bound host, a provider of Istio or a composed kind stands for."""
         self._chains: dict[str, Middleware] = {}
         self._policies = SecurityPolicies()
 
@@ -105,7 +107,7 @@ class _Directory:
         """Note what an application or a step offers."""
         for mention in application.mentions:
             if mention.middleware:
-                self._middlewares[mention.middleware].add(mention)
+                self._definitions[mention.middleware].add(mention)
         self._chains |= index_middlewares((application.network or DeclaredNetwork()).middlewares)
         self._policies.add(application)
         self._classes.add(application, _as_target(application) if application.listed is True else None)
@@ -227,7 +229,7 @@ class _Directory:
             guards = [*self._policies.list_inherited(route), *hosts]
             for rule in route.rules:
                 guards += follow_chains(rule.middlewares, self._chains)
-            mentions += [mention for name in guards for mention in self._middlewares[name]]
+            mentions += [mention for name in guards for mention in self._definitions[name]]
         if any(service.on_tailnet for service in (application.network or DeclaredNetwork()).services):
             operators = self._classes.list_tailscale_operators()
             yield from _choose(self._keep_nearest(operators, application), "gateway", application)
@@ -248,8 +250,7 @@ class _Directory:
         if mention.name.startswith(BUCKET_CLASS):
             return self._keep_nearest(self._classes.list_drivers(mention.name.removeprefix(BUCKET_CLASS)), user)
         if mention.name.startswith(DEFINED):
-            definitions = self._middlewares[mention.name]
-            return {target for each in definitions for target in self._find(each, user)}
+            return {target for each in self._definitions[mention.name] for target in self._find(each, user)}
         return self._find_by_name(mention, user)
 
     def _find_by_name(self, mention: Mention, user: DeclaredApplication) -> Collection[Connection]:

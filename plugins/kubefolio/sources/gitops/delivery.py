@@ -38,10 +38,10 @@ from kubefolio.sources.gitops.mentions import (
     SettingsUse,
     list_copied,
     list_mentions,
-    list_offers,
     list_referenced,
     list_settings_uses,
 )
+from kubefolio.sources.gitops.offers import list_offers
 from kubefolio.sources.gitops.operated import expand_database_charts
 from kubefolio.sources.gitops.remote_bases import list_remote_software, with_remote_sources
 from kubefolio.sources.gitops.repository import (

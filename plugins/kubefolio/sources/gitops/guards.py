@@ -1,0 +1,101 @@
+"""Find what requests pass before they reach an application: sign-in services, and a tunnel's operator."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from kubefolio.facts.dependencies import Mention
+from kubefolio.facts.network import Route
+from kubefolio.integrations.mentions import list_url_hosts
+from kubefolio.integrations.routes import name_external_auth
+from kubefolio.sources.gitops import documents
+from kubefolio.sources.gitops.documents import Plain
+from kubefolio.sources.gitops.network import Place
+from kubefolio.sources.gitops.other_routes import list_tunnel_mentions
+from kubefolio.sources.gitops.repository import (
+    Body,
+    Build,
+    Obj,
+    dotted,
+    mapping,
+    mappings,
+    nested,
+    string,
+    strings,
+)
+
+DEFINED = "defined:"
+"""What a mention's name begins with if another object has the address: Istio's mesh, or a Composition of Crossplane."""
+_AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
+
+
+def list_guards(build: Build, routes: Sequence[Route], place: Place) -> Iterator[Mention]:
+    """Yield what guards an application's routes, and what its middlewares and policies name for any route."""
+    for obj in build.objects:
+        yield from _list_in_object(obj, routes, place.of(obj).namespace)
+    for chart in build.unrendered:
+        values = chart.values
+        yield from _list_istio_providers(mapping(values.get("meshConfig") or dotted(values, "istiod.meshConfig")))
+        for section in filter(documents.is_object, nested(values)):
+            yield from _list_in_object(Obj(section, chart.file, 0), routes, place.of_chart(chart).namespace)
+        if any(route.sign_in for route in routes):
+            for section in nested(values):
+                yield from _read_guard(section.get(_AUTH_URL), place.namespace)
+
+
+def _list_in_object(obj: Obj, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
+    if obj.kind == "Ingress":
+        yield from _read_guard(obj.annotations.get(_AUTH_URL), namespace)
+    elif obj.kind == "HTTPRoute":
+        for section in nested(obj.spec):
+            yield from _list_backend_guards(section.get("externalAuth"), namespace)
+    elif obj.kind == "Middleware":
+        for mention in _read_guard(dotted(obj.spec, "forwardAuth.address"), namespace):
+            yield replace(mention, middleware=f"{namespace}-{obj.name}")
+    elif obj.kind == "SecurityPolicy":
+        issuers = _read_guard(dotted(obj.spec, "oidc.provider.issuer"), namespace)
+        for mention in (*issuers, *_list_backend_guards(obj.spec.get("extAuth"), namespace)):
+            yield replace(mention, middleware=f"{namespace}/{obj.name}")
+            if _targets_any(obj.spec, routes):
+                yield mention
+    elif obj.kind == "TunnelBinding":
+        yield from list_tunnel_mentions(obj, namespace)
+    elif obj.kind == "IstioOperator":
+        yield from _list_istio_providers(mapping(obj.spec.get("meshConfig")))
+    elif obj.kind == "AuthorizationPolicy" and obj.spec.get("action") == "CUSTOM" and _may_guard(obj.spec, routes):
+        yield Mention("guard", namespace, DEFINED + string(dotted(obj.spec, "provider.name")))
+
+
+def _list_istio_providers(mesh: Body) -> Iterator[Mention]:
+    for provider in mappings(mesh.get("extensionProviders")):
+        service = string(dotted(provider, "envoyExtAuthzHttp.service") or dotted(provider, "envoyExtAuthzGrpc.service"))
+        for mention in _read_guard(f"http://{service.rpartition('/')[2]}", ""):
+            yield replace(mention, middleware=DEFINED + string(provider.get("name")))
+
+
+def _may_guard(policy: Body, routes: Sequence[Route]) -> bool:
+    """Return whether an AuthorizationPolicy names a host of these routes, or none at all."""
+    hosts = {host for section in nested(policy.get("rules")) for host in strings(section.get("hosts"))}
+    return not hosts or any(hosts.intersection(route.hosts) for route in routes)
+
+
+def _list_backend_guards(settings: Plain, namespace: str) -> Iterator[Mention]:
+    for section in nested(settings):
+        for backend in nested([section.get("backendRefs"), section.get("backendRef")]):
+            host = f"{string(backend.get('name'))}.{string(backend.get('namespace')) or namespace}.svc"
+            yield from _read_guard(f"http://{host}", namespace)
+
+
+def _read_guard(url: Plain, namespace: str) -> Iterator[Mention]:
+    if name_external_auth(string(url)):
+        for host in list_url_hosts(string(url))[:1]:
+            yield Mention("guard", namespace, host)
+
+
+def _targets_any(policy: Body, routes: Sequence[Route]) -> bool:
+    """Return whether a SecurityPolicy aims at one of these routes; a chart may add a suffix to their names."""
+    for target in (*mappings(policy.get("targetRefs")), mapping(policy.get("targetRef"))):
+        prefixes = tuple(f"{route.name}-" for route in routes if route.kind == target.get("kind"))
+        if f"{string(target.get('name'))}-".startswith(prefixes):
+            return True
+    return False

@@ -1,0 +1,74 @@
+"""Find the Services that an application offers."""
+
+import re
+from collections.abc import Iterator
+
+from kubefolio.facts.dependencies import Offer
+from kubefolio.sources.gitops.classes import list_with_embedded
+from kubefolio.sources.gitops.network import Place
+from kubefolio.sources.gitops.operated import describes_program, find_operator
+from kubefolio.sources.gitops.repository import (
+    Build,
+    Obj,
+    dotted,
+    mapping,
+    string,
+)
+
+POSTGRES = "postgresql.cnpg.io"
+REFLECTOR = "reflector.v1.k8s.emberstack.com"
+_NO_CLIENT = re.compile(
+    r"k8s\.io|istio|cilium|calico|traefik|nginx|cert-manager|fluxcd|kyverno|gatekeeper|apiextensions"
+    r"|Probe|Scrape|Monitor|Check|Canary|Test|Chaos|Rule|Dashboard|Polic|Firewall|Route|Ingress|Gateway"
+    r"|Certificate|DNS|Dns|Record|Secret|Realm|Definition|Application|Binding"
+)
+"""In the groups and kinds of custom resources whose addresses are watched, allowed, routed to or meant for others."""
+_SERVER_KIND = re.compile(
+    r"(Cluster|Server|Service|Instance|Installation|Single|Agent|Alert|Alertmanager|Auth|EventSource)$"
+)
+_SERVER_KEYS = frozenset({"replicas", "replicaCount", "resources"})
+_SERVICES_BY_CHART = {
+    "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
+    "tenant": {"tenant": "minio"},
+    "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw", "cephClusterSpec": "rook-ceph-mgr"},
+    "cilium": {"hubble": "hubble"},
+    "flux-instance": {"instance": "webhook-receiver"},
+    "connect": {"connect": "onepassword-connect"},
+    "external-secrets": {"bitwarden-sdk-server": "bitwarden-sdk-server"},
+}
+"""What a chart's Services begin with if it isn't the release's name, by the section of its values."""
+
+
+def list_offers(build: Build, place: Place) -> Iterator[Offer]:
+    """Yield an application's Services, with those that operators and charts create."""
+    for obj, namespace in list_with_embedded(build, place):
+        if obj.kind == "Service":
+            yield Offer(namespace, place.fill(obj.name))
+        elif obj.group == POSTGRES and obj.kind == "Pooler":
+            yield Offer(namespace, obj.name, "database", string(dotted(obj.spec, "cluster.name")) or obj.name)
+        elif operated := find_operator(obj):
+            inherited = mapping(dotted(obj.spec, "inheritedMetadata.annotations"))
+            is_reflected = string(inherited.get(f"{REFLECTOR}/reflection-auto-enabled")) == "true"
+            for service in operated.services:
+                yield Offer(namespace, service.format(obj.name), operated.store, obj.name, is_reflected=is_reflected)
+        elif _may_have_service(obj):
+            yield Offer(namespace, obj.name, is_operated=True)
+    for chart in build.unrendered:
+        namespace = place.of_chart(chart).namespace
+        names = {chart.full_name, chart.release or chart.name.replace("-", "")}
+        for section, service in _SERVICES_BY_CHART.get(chart.name, {}).items():
+            if dotted(chart.values, f"{section}.enabled") is not False:
+                names.add(service)
+        for name in sorted(names):
+            yield Offer(namespace, name, is_prefix=True)
+
+
+def _may_have_service(obj: Obj) -> bool:
+    """Return whether an operator seems to run a server for a custom resource."""
+    is_like_server = bool(_SERVER_KIND.search(obj.kind) or obj.spec.keys() & _SERVER_KEYS)
+    return describes_program(obj) or (is_plain_custom(obj) and is_like_server)
+
+
+def is_plain_custom(obj: Obj) -> bool:
+    """Return whether an object is a custom resource that doesn't deliver, route, allow or probe."""
+    return "." in obj.group and not obj.is_delivery and not _NO_CLIENT.search(f"{obj.group}/{obj.kind}")
