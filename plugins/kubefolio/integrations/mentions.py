@@ -32,6 +32,8 @@ _DATABASE_SECRETS = {
 _ROUTED_HOST = re.compile(r"[\s\"']*([\w${}-]{1,63}\.[\w${}.-]{1,253})(?::443)?[\s\"',]*")
 _CALLED_URL = re.compile(r"(?:--endpoint(?:-url)?[ =]|\b(?:s3|rest):)[\"']?(https?://\S+)")
 """A URL that's called under any key: an option of an S3 client, or a repository of restic."""
+_OWNER_OR_TAG = re.compile(r"\b(chown|su-?exec|gosu|pull) |--user ")
+"""Shows that `name:1000` is a user with a group, or an image."""
 _IP_ADDRESS = re.compile(r"[\d.]+")
 _WEB_PORTS = (None, ":80", ":443")
 
@@ -39,7 +41,7 @@ _HOST_KEY = re.compile(r"(host|hostname|server|addr|address|endpoint|broker|url|
 _ISSUER_KEY = re.compile(
     r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization|jwks|jwk.?set)[_-]?(ur[li]|endpoint)"
     r"|(oidc|openid|oauth2?|sso)[_-]?((provider|server|base|idp|discovery|application)[_-]?){0,2}(ur[li]|endpoint|host)$"
-    r"|(oidc|openid|oauth2?).{0,30}(providers?_\w{1,20}|token)_?url$"
+    r"|(oidc|openid|oauth2?).{0,30}(providers?_(?!\w{0,20}(icon|logo|avatar))\w{1,20}|token)_?url$"
     r"|identity.?provider.?url$"
 )
 _ENDPOINT_KEY = re.compile(
@@ -117,7 +119,7 @@ def _search_mapping(settings: Mapping[str, object], namespace: str, key: str) ->
             label = key
         elif child_key == "name" and settings.get("type") == "secret":  # a volume of app-template
             label = "secret"
-        elif child_key in ("url", "server") and isinstance(value, str):
+        elif isinstance(value, str) and (child_key == "url" or (child_key == "server" and find_known(key))):
             label = f"{key}_{child_key}"
         elif child_key == "parameters" and settings.get("name") == "forward":  # in CoreDNS's chart
             label = "servers"
@@ -193,7 +195,8 @@ def _list_addresses(value: str, key: str) -> Iterator[str]:
         address = _ADDRESS.fullmatch(item.strip(" \"'"))
         if address and _HOST_KEY.search(key):
             yield address["host"]
-    yield from _HOST_AND_PORT.findall(value)
+    if not _OWNER_OR_TAG.search(value):
+        yield from _HOST_AND_PORT.findall(value)
 
 
 def list_services_meant(mention: Mention) -> list[tuple[str, str]]:

@@ -127,7 +127,7 @@ def _security_policy(target):
     return manifest("gateway.envoyproxy.io/v1alpha1", "SecurityPolicy", "shop/wiki", spec=spec)
 
 
-@pytest.mark.parametrize(("target", "expected"), [("wiki", SIGN_IN), ("gone", set())])
+@pytest.mark.parametrize(("target", "expected"), [("wiki", SIGN_IN), ("wiki-main", set()), ("gone", set())])
 def test_sign_in_in_front_of_a_route_is_private_by_default(tmp_path, target, expected):
     wiki = [*application("shop/wiki"), route("shop/wiki", "wiki.example.com"), _security_policy(target)]
     facts = read_repository(tmp_path, wiki, KEYCLOAK)

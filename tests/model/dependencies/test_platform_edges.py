@@ -351,6 +351,27 @@ def test_a_tunnel_binding_leads_to_its_operator(tmp_path, host, target, users):
     assert {user for user, used, _ in edges(facts) if used == "cloudflare-operator"} == users
 
 
+PROXY = {"virtualhost": {"fqdn": HOST}, "routes": [{"services": [{"name": "shop"}]}]}
+APISIX_ROUTE = {"http": [{"match": {"hosts": [HOST]}, "backends": [{"serviceName": "shop"}]}]}
+SERVER = {"host": HOST, "upstreams": [{"service": "shop"}]}
+
+
+@pytest.mark.parametrize(
+    ("version", "kind", "spec", "chart", "is_used"),
+    [
+        ("projectcontour.io/v1", "HTTPProxy", PROXY, "contour", True),
+        ("projectcontour.io/v1", "HTTPProxy", PROXY | {"ingressClassName": "other"}, "contour", False),
+        ("apisix.apache.org/v2", "ApisixRoute", APISIX_ROUTE, "apisix", True),
+        ("k8s.nginx.org/v1", "VirtualServer", SERVER, "nginx-ingress", True),
+        ("k8s.nginx.org/v1", "VirtualServer", SERVER, "ingress-nginx", False),
+    ],
+)
+def test_a_route_of_a_proxys_own_kind_leads_to_it(tmp_path, version, kind, spec, chart, is_used):
+    door = manifest(version, kind, "shop/door", spec=spec)
+    facts = read_repository(tmp_path, [*application("shop/shop"), door], release(f"edge/{chart}", chart))
+    assert (("shop", chart) in {(user, used) for user, used, _ in edges(facts)}) is is_used
+
+
 ENVOY_GATEWAY = {"gatewayClassName": "envoy", "listeners": [{"name": "web", "protocol": "HTTP", "port": 80}]}
 
 
@@ -383,6 +404,7 @@ def test_a_route_inherits_the_sign_in_of_its_gateway_unless_it_may_have_a_policy
     ("keys", "target", "guarded"),
     [
         (["outer"], "blog", ["outer"]),
+        (["outer"], "blog-outer", []),
         (["outer", "inner"], "blog", []),
         (["outer", "inner"], "blog-inner", ["inner"]),
         (["blog", "inner"], "blog", ["blog"]),
@@ -393,6 +415,7 @@ def test_a_policy_only_guards_the_route_of_app_template_that_it_names(tmp_path, 
     guard = policy("shop/guard", "HTTPRoute", target, extAuth={"http": {"backendRefs": [{"name": "login"}]}})
     gateway = manifest("gateway.networking.k8s.io/v1", "Gateway", "shop/main", spec=ENVOY_GATEWAY)
     blog = release("shop/blog", "app-template", route=routes)
+    blog[0]["spec"]["chart"]["spec"]["version"] = "4.1.1"
     facts = read_repository(tmp_path, [*blog, guard], [gateway], application("shop/login"))
     (ways,) = [one.ways for one in applications(facts) if one.name == "blog"]
     assert [way.hosts[0].partition(".")[0] for way in ways if way.sign_in] == guarded

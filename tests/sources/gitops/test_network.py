@@ -95,8 +95,18 @@ def test_values_tell_the_kind_of_a_route(route: Body, kind: str, hosts: tuple[st
     assert [(each.kind, each.hosts) for each in network.routes([], [{"route": route}], SHOP)] == [(kind, hosts)]
 
 
-def test_an_ingress_with_hosts_keeps_its_class_to_itself() -> None:
-    values = BY_HELM | {"files": {"ingress": {"host": "files.example"}}}
+def test_a_charts_url_alone_makes_no_route() -> None:
+    assert not network.routes([], [{"externalUrl": "https://shop.example", "gatewayAPI": {"install": True}}], SHOP)
+
+
+def test_a_name_on_a_tailnet_gets_no_domain() -> None:
+    values = {"ingress": {"className": "tailscale", "host": "shop", "domain": "example"}}
+    assert [route.hosts for route in network.routes([], [values], SHOP)] == [("shop",)]
+
+
+@pytest.mark.parametrize("own", [BY_HELM, {"hostname": "a.example", "ingress": {"enabled": True, "class": "nginx"}}])
+def test_an_ingress_with_hosts_keeps_its_class_to_itself(own: Body) -> None:
+    values = own | {"files": {"ingress": {"host": "files.example"}}}
     assert [route.parents for route in network.routes([], [values], SHOP)] == [("nginx",), ()]
 
 
@@ -115,7 +125,10 @@ ON = {"enabled": True}
         ("3.5.1", {"a": ON, "b": ON}, ["shop (a)", "shop (b)"]),
         ("5.1.0", {"a": {"suffix": "Web"}}, ["shop-web"]),
         ("5.1.0", {"a": {"forceRename": "${APP}-Web"}}, ["${APP}-web"]),
-        ("${VERSION}", {"a": {}, "b": {"primary": True}}, ["shop-a", "shop"]),
+        ("${VERSION}", {"a": {}, "b": {"primary": True}}, ["shop-a", "shop (b)"]),
+        ("${VERSION}", {"a": {}}, ["shop (a)"]),
+        ("${VERSION}", {"a": {}, "b": {}}, ["shop-a", "shop-b"]),
+        (">=3.0.0", {"a": {}}, ["shop"]),
         ("${VERSION}", {"a": {"prefix": "p"}}, ["p-shop"]),
     ],
 )

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from kubefolio.sources.gitops.repository import Body, dotted, mapping, mappings, string
 
+CHART = "app-template"
 _MAJOR = re.compile(r"[v^~= ]*(\d{1,3})(\.|$)")
 _UPPER_BOUND = re.compile(r"<(?P<inclusive>=?) ?v?(?P<major>\d{1,3})(?P<rest>[.\d]*)")
 _WORD_OR_PLACEHOLDER = re.compile(r"\{[^{}]*\}|[A-Z]+")
@@ -14,6 +15,10 @@ _NEWER_MAJOR = 4
 """It changed the names, and the later ones kept them."""
 _WITH_PRIMARY_ROUTE = re.compile(r"[v^~= ]*[0-2](\.|$)|[v~= ]*3\.[0-6](\.|$)|[v= ]*3\.7\.[0-2]$")
 """The versions in which one of the routes with `enabled: true` is the primary one, even if none says so."""
+_OLDER_KEYS = {"nameOverride", "primary"}
+_NEWEST = re.compile(r"[*xX]$|>|latest$")
+_NAMING_VERSIONS = ("3.7.2", "3.7.3", "4")
+"""One version for each way to name routes."""
 
 
 def name_claim(values: Body, key: str, full_name: str, version: str) -> str:
@@ -40,16 +45,36 @@ def name_controller(values: Body, key: str, full_name: str, version: str = "") -
 def name_routes(values: Body, full_name: str, version: str) -> Body:
     """Return values with each route's name under `forceRename`. A policy only guards the route that it names."""
     routes = _list_enabled(values, "route")
-    if _read_major(version, values) < _NEWER_MAJOR:
-        names = _name_older_routes(routes, full_name, version)
-    else:
-        names = {key: _name(values, key, routes, full_name) for key in routes}
-    named = {key: route | {"forceRename": names[key]} for key, route in routes.items()}
+    namings = [_name_routes_in(each, values, full_name) for each in _list_possible_versions(version, values)]
+    named = {}
+    for key, route in routes.items():
+        names = {naming[key] for naming in namings}
+        named[key] = route | {"forceRename": names.pop() if len(names) == 1 else _name_unknown(key, full_name)}
     return values | {"route": mapping(values.get("route")) | named}
 
 
+def _list_possible_versions(version: str, values: Body) -> tuple[str, ...]:
+    if _MAJOR.match(version) or _UPPER_BOUND.search(version):
+        return (version,)
+    if _NEWEST.match(version) or _has_keys(values, {"forceRename", "prefix", "suffix"}):
+        return _NAMING_VERSIONS[-1:]
+    return _NAMING_VERSIONS[:-1] if _has_keys(values, _OLDER_KEYS) else _NAMING_VERSIONS
+
+
+def _name_routes_in(version: str, values: Body, full_name: str) -> dict[str, str]:
+    routes = _list_enabled(values, "route")
+    if _read_major(version, values) < _NEWER_MAJOR:
+        return _name_older_routes(routes, full_name, version)
+    return {key: _name(values, key, routes, full_name) for key in routes}
+
+
+def _name_unknown(key: str, full_name: str) -> str:
+    """Return a name that no policy can have."""
+    return f"{full_name} ({key})"
+
+
 def _name_older_routes(routes: dict[str, Body], full_name: str, version: str) -> dict[str, str]:
-    """Return the names by key. One that Helm leaves to chance gets a name that no policy can have."""
+    """Return the names by key. Helm leaves some to chance."""
     marked = {key for key, route in routes.items() if route.get("primary")}
     by_chance = set[str]()
     if _WITH_PRIMARY_ROUTE.match(version):
@@ -62,7 +87,7 @@ def _name_older_routes(routes: dict[str, Body], full_name: str, version: str) ->
     for key, route in routes.items():
         names[key] = _name_in_older(key, route, full_name, needs_key=key not in primary and key != full_name)
         if key in by_chance and not route.get("nameOverride"):
-            names[key] = f"{full_name} ({key})"
+            names[key] = _name_unknown(key, full_name)
     return names
 
 
@@ -89,9 +114,12 @@ def _read_major(version: str, values: Body) -> int:
         return int(bound["major"]) if is_allowed else int(bound["major"]) - 1
     if match := _MAJOR.match(version):
         return int(match[1])
+    return _NEWER_MAJOR - 1 if _has_keys(values, _OLDER_KEYS) else _NEWER_MAJOR
+
+
+def _has_keys(values: Body, keys: set[str]) -> bool:
     sections = (_list_enabled(values, section) for section in ("controllers", "persistence", "route"))
-    has_older_keys = any(entry.keys() & {"nameOverride", "primary"} for each in sections for entry in each.values())
-    return _NEWER_MAJOR - 1 if has_older_keys else _NEWER_MAJOR
+    return any(entry.keys() & keys for section in sections for entry in section.values())
 
 
 def _list_enabled(values: Body, section: str) -> dict[str, Body]:

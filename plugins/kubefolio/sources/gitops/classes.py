@@ -184,6 +184,8 @@ class Classes:
         """Yield the candidates for each application that a route's requests pass."""
         if route.kind == "Ingress":
             yield self.list_ingress_controllers("".join(route.parents))
+        elif route.kind == "VirtualServer":  # another controller's class has the same usual name
+            yield self._find_controllers("IngressClass", route.class_name) - self._drivers["ingress-nginx"]
         elif route.class_name:
             yield self.list_ingress_controllers(route.class_name)
         elif route.kind.startswith("IngressRoute"):

@@ -8,7 +8,7 @@ from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Route
 from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.integrations.routes import name_external_auth
-from kubefolio.sources.gitops import documents
+from kubefolio.sources.gitops import app_template, documents
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.other_routes import list_tunnel_mentions
@@ -32,18 +32,18 @@ _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 def list_guards(build: Build, routes: Sequence[Route], place: Place) -> Iterator[Mention]:
     """Yield what guards an application's routes, and what its middlewares and policies name for any route."""
     for obj in build.objects:
-        yield from _list_in_object(obj, routes, place.of(obj).namespace)
+        yield from _list_in_object(obj, build, routes, place.of(obj).namespace)
     for chart in build.unrendered:
         values = chart.values
         yield from _list_istio_providers(mapping(values.get("meshConfig") or dotted(values, "istiod.meshConfig")))
         for section in filter(documents.is_object, nested(values)):
-            yield from _list_in_object(Obj(section, chart.file, 0), routes, place.of_chart(chart).namespace)
+            yield from _list_in_object(Obj(section, chart.file, 0), build, routes, place.of_chart(chart).namespace)
         if any(route.sign_in for route in routes):
             for section in nested(values):
                 yield from _read_guard(section.get(_AUTH_URL), place.namespace)
 
 
-def _list_in_object(obj: Obj, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
+def _list_in_object(obj: Obj, build: Build, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
     if obj.kind == "Ingress":
         yield from _read_guard(obj.annotations.get(_AUTH_URL), namespace)
     elif obj.kind == "HTTPRoute":
@@ -56,7 +56,7 @@ def _list_in_object(obj: Obj, routes: Sequence[Route], namespace: str) -> Iterat
         issuers = _read_guard(dotted(obj.spec, "oidc.provider.issuer"), namespace)
         for mention in (*issuers, *_list_backend_guards(obj.spec.get("extAuth"), namespace)):
             yield replace(mention, middleware=f"{namespace}/{obj.name}")
-            if _targets_any(obj.spec, routes):
+            if _targets_any(obj.spec, routes, build):
                 yield mention
     elif obj.kind == "TunnelBinding":
         yield from list_tunnel_mentions(obj, namespace)
@@ -92,10 +92,17 @@ def _read_guard(url: Plain, namespace: str) -> Iterator[Mention]:
             yield Mention("guard", namespace, host)
 
 
-def _targets_any(policy: Body, routes: Sequence[Route]) -> bool:
-    """Return whether a SecurityPolicy aims at one of these routes; a chart may add a suffix to their names."""
+def _targets_any(policy: Body, routes: Sequence[Route], build: Build) -> bool:
+    """Return whether a SecurityPolicy aims at one of these routes."""
     for target in (*mappings(policy.get("targetRefs")), mapping(policy.get("targetRef"))):
-        prefixes = tuple(f"{route.name}-" for route in routes if route.kind == target.get("kind"))
-        if f"{string(target.get('name'))}-".startswith(prefixes):
-            return True
+        name = string(target.get("name"))
+        for route in (route for route in routes if route.kind == target.get("kind")):
+            if name == route.name or (name.startswith(f"{route.name}-") and _may_get_suffix(route, build)):
+                return True
     return False
+
+
+def _may_get_suffix(route: Route, build: Build) -> bool:
+    """Return whether a chart or an operator names a route in a way that we don't know."""
+    is_written = any((obj.kind, obj.name) == (route.kind, route.name) for obj in build.objects)
+    return not is_written and all(chart.name != app_template.CHART for chart in build.unrendered)

@@ -131,7 +131,7 @@ def _list_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
         for key in filter(_SERVER_REFERENCE.fullmatch, obj.spec):
             server = mapping(obj.spec[key])
             service = string(server.get("name")) + ("-rw" if obj.group == POSTGRES else "")
-            if not string(server.get("kind")).startswith("External"):
+            if server.get("name") and not string(server.get("kind")).startswith("External"):
                 yield Mention("address", string(server.get("namespace")) or namespace, service)
 
 
@@ -164,14 +164,21 @@ def list_settings_uses(build: Build, place: Place) -> Iterator[SettingsUse]:
     sources = [(obj.spec, place.of(obj)) for obj in build.objects if obj.kind in POD_PARENTS]
     sources += [(chart.values, place.of_chart(chart)) for chart in build.unrendered]
     for settings, (_, namespace) in sources:
-        for section in nested(settings):
+        for section in _list_enabled_sections(settings):
             uses = _read_uses(section, namespace)
             yield from (use for use in uses if use.key or (use.kind, namespace, use.name) not in own)
 
 
+def _list_enabled_sections(settings: Plain) -> Iterator[Body]:
+    if isinstance(settings, list):
+        for item in settings:
+            yield from _list_enabled_sections(item)
+    elif isinstance(settings, dict) and settings.get("enabled") is not False:
+        yield settings
+        yield from _list_enabled_sections(list(settings.values()))
+
+
 def _read_uses(section: Body, namespace: str) -> Iterator[SettingsUse]:
-    if section.get("enabled") is False:
-        return
     for kind, word in (("ConfigMap", "configMap"), ("ExternalSecret", "secret")):
         if reference := mapping(section.get(f"{word}Ref") or dotted(section, f"valueFrom.{word}KeyRef")):
             key = string(reference.get("key"))
@@ -180,7 +187,8 @@ def _read_uses(section: Body, namespace: str) -> Iterator[SettingsUse]:
         yield SettingsUse("ConfigMap", namespace, string(section.get("name")))
     for key in filter(_CONFIG_MAP_KEY.fullmatch, section):
         if name := string(section[key]) or string(dotted(section[key], "name")):
-            yield SettingsUse("ConfigMap", namespace, name)
+            files = [string(item.get("key")) for item in mappings(dotted(section[key], "items"))]
+            yield from (SettingsUse("ConfigMap", namespace, name, file, file) for file in files or [""])
 
 
 def list_referenced(uses: Iterable[SettingsUse], deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:

@@ -21,10 +21,11 @@ _NO_CLIENT = re.compile(
     r"k8s\.io|istio|cilium|calico|traefik|nginx|cert-manager|fluxcd|kyverno|gatekeeper|apiextensions"
     r"|Probe|Scrape|Monitor|Check|Canary|Test|Chaos|Rule|Dashboard|Polic|Firewall|Route|Ingress|Gateway"
     r"|Certificate|DNS|Dns|Record|Secret|Realm|Definition|Application|Binding"
+    r"|Mapping|Upstream|Tunnel|HTTPProxy|(Endpoint|Resource|Client)$"
 )
 """In the groups and kinds of custom resources whose addresses are watched, allowed, routed to or meant for others."""
 _SERVER_KIND = re.compile(
-    r"(Cluster|Server|Service|Instance|Installation|Single|Agent|Alert|Alertmanager|Auth|EventSource)$"
+    r"(Cluster|Server|Service|Instance|Installation|Single|Agent|Alertmanager|EventSource|VMAlert|VMAuth)$"
 )
 _SERVER_KEYS = frozenset({"replicas", "replicaCount", "resources"})
 _SERVICES_BY_CHART = {

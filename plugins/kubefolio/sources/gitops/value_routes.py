@@ -41,6 +41,8 @@ _GATEWAY_KINDS = ("GRPCRoute", "TLSRoute", *_PORT_KINDS)
 """Besides HTTPRoute."""
 _INGRESS_BY_DEFAULT = re.compile("rancher")
 """Charts that make an Ingress unless it's switched off."""
+_NOT_IN_HOST = re.compile(r"^/|^[^{]*,")
+"""Shows that a value is a path, or a list."""
 _LISTEN_ADDRESS = re.compile(r"[\d.:\[\]]+|localhost")
 
 
@@ -55,13 +57,13 @@ class RouteManifest(NamedTuple):
 def read_route_values(chart: UnrenderedChart) -> Body:
     """Return a chart's values with the routes switched on or off that `enabled` doesn't tell, and with known names."""
     values = chart.values
-    if chart.name == "app-template":
+    if chart.name == app_template.CHART:
         return app_template.name_routes(values, chart.full_name, chart.version)
     ingress = mapping(values.get("ingress"))
     if _INGRESS_BY_DEFAULT.fullmatch(chart.name) or _is_ingress_for(string(values.get("host")), ingress):
         return values | {"ingress": {"enabled": True} | ingress}
     shared = mapping(dotted(values, "global.ingress"))
-    if chart.name == "gitlab" and dotted(values, "global.hosts.domain") and _is_shared(shared):
+    if chart.name == "gitlab" and string(dotted(values, "global.hosts.domain")) and _is_shared(shared):
         return values | {"ingress": shared | {"hosts": _list_gitlab_hosts(values["global"]["hosts"])}}
     expose = mapping(values.get("expose"))
     if expose.keys() & {"type", "ingress"}:  # `type` chooses one of its sections
@@ -100,8 +102,7 @@ def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifes
         yield RouteManifest(kind, metadata, _name_gateway(values) | values)
     if host := string(values.get("ingressHost")):
         yield _ingress(values, [host])
-    urls = (string(url) for key, url in values.items() if _OWN_URL_KEY.fullmatch(key))
-    url_host = next(filter(None, (_find_url_host(url) for url in urls if "://" in url)), "")
+    url_host = _find_own_url_host(values)
     for key, section in values.items():
         for entry in mappings(section):
             yield from _routes_in_values(_as_section(key, entry))
@@ -109,9 +110,10 @@ def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifes
             continue
         is_on = section.get("enabled", section.get("create")) is True
         is_route = _ROUTE_KEY.fullmatch(key) or "parentRefs" in section or (is_on and _name_gateway(section))
-        hosts = _list_hosts(section) or _list_hosts({"host": url_host})
+        may_take_url = is_on or "parentRefs" in section
+        hosts = _list_hosts(section) or strings([url_host] if may_take_url else [])
         if _INGRESS_KEY.fullmatch(key) and not (section.get("hostnames") and is_route):
-            yield from _list_ingresses(section, own_host, url_host)
+            yield from _list_ingresses(section, own_host, url_host if key == "ingress" else "")
         elif is_on and (route := _read_other_section(key, section, own_host)):
             yield route
         elif is_route and hosts and "hostnames" not in section and section.get("kind") not in _PORT_KINDS:
@@ -130,7 +132,7 @@ def _read_other_section(key: str, section: Body, own_host: str) -> RouteManifest
         return RouteManifest("IngressRoute", {"name": f"{_RELEASE_NAME}-{key}"}, section | {"routes": rules})
     if key.lower() == "virtualservice" and hosts and gateways:
         return RouteManifest("VirtualService", metadata, {"hosts": hosts, "gateways": gateways})
-    host = string(section.get("host")) or own_host
+    host = next(iter(hosts), own_host)
     if key == "route" and host and not section.keys() & _GATEWAY_KEYS:
         return RouteManifest("Route", metadata, {"host": host})
     return None
@@ -138,7 +140,10 @@ def _read_other_section(key: str, section: Body, own_host: str) -> RouteManifest
 
 def _share_ingress_settings(values: Body) -> Body:
     """Return values in which each Ingress has the class and annotations that are set once for all of them."""
-    shared = next(filter(_is_shared, mappings([values.get("ingress"), dotted(values, "global.ingress")])), None)
+    top = mapping(values.get("ingress"))
+    is_charts_own = top.get("enabled") is True and _infer_hosts(top, _find_own_host(values), _find_own_url_host(values))
+    candidates = mappings([None if is_charts_own else top, dotted(values, "global.ingress")])
+    shared = next(filter(_is_shared, candidates), None)
     return _with_ingress_defaults(values, shared) if shared else values
 
 
@@ -215,6 +220,11 @@ def _find_own_host(values: Body) -> str:
     return next((host for host in hosts if host and not _LISTEN_ADDRESS.fullmatch(host)), "")
 
 
+def _find_own_url_host(values: Body) -> str:
+    urls = (string(url) for key, url in values.items() if _OWN_URL_KEY.fullmatch(key))
+    return next(filter(None, (_find_url_host(url) for url in urls if "://" in url)), "")
+
+
 def _list_ingresses(section: Body, own_host: str, url_host: str) -> list[RouteManifest]:
     """Return the routes of a chart's `ingress`, which is one or several by name."""
     gateway = mapping(section.get("gatewayAPI"))
@@ -270,16 +280,18 @@ def _list_hosts(values: Body) -> list[str]:
         entries += [*sequence(value), *by_name] or [value]
     rules = values.get("rulesOverride") or values.get("rules") or dotted(values, "spec.rules")
     entries += [rule.get("host") for rule in (*mappings(rules), *mappings(values.get("extraRules")))]
-    hosts = [host for host in map(_read_host, entries) if host and isinstance(host, str)]
+    hosts = list(filter(None, map(_read_host, entries)))
     domain = string(values.get("domain") or values.get("domainName"))
-    if not domain:
+    if not domain or (hosts and _read_class(values) == tailscale.CLASS):
         return hosts
     short_names = hosts or strings([values.get("subdomain")])
     return [host if _is_whole(host) else f"{host}.{domain}" for host in short_names] or [domain]
 
 
-def _read_host(entry: Plain) -> Plain:
-    return entry.get("host") or entry.get("hostname") or entry.get("name") if isinstance(entry, dict) else entry
+def _read_host(entry: Plain) -> str:
+    if isinstance(entry, dict) and entry.get("enabled") is not False:
+        entry = entry.get("host") or entry.get("hostname") or entry.get("name")
+    return entry if isinstance(entry, str) and not _NOT_IN_HOST.match(entry) else ""
 
 
 def _is_whole(host: str) -> bool:
