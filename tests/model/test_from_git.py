@@ -61,6 +61,8 @@ def with_values(values):
         ("route: {main: {apiVersion: v1, hostnames: [a.example.org], parentRefs: [{name: web}]}}", "a", []),
         ("expose: {ingress: {hosts: {core: a.example.org}}}", "a", []),
         ("ingress: {hosts: [{name: a.example.org}]}", "a", []),
+        ("ingress: {hosts: [{name: web}]}", "", []),
+        ("ingress: {host: a.example.org, certManager: {domains: [b.example.org]}}", "a", []),
         (f"extraObjects: [{route('web/extra', a='notes')}]", "a", []),
     ],
 )
@@ -95,6 +97,12 @@ def test_a_route_leads_to_the_release_that_its_service_is_named_after(declare):
     routes = [route("web/all", disks="store-frontend", nas="nas")]
     listed = declare(longhorn=of_chart("longhorn", more=", helm: {releaseName: store}"), routes=routes)
     assert summarise(listed) == {"longhorn": ("", "disks", []), "routes": ("", "nas", [])}
+
+
+@pytest.mark.parametrize("chart", ["flux2", "flux-instance"])
+def test_the_route_for_webhooks_leads_to_flux(declare, chart):
+    listed = declare(flux=of_chart(chart), routes=[route("web/all", hook="webhook-receiver")])
+    assert summarise(listed)["flux"] == ("", "hook", [])
 
 
 def test_a_claim_belongs_to_all_that_mount_it(declare):

@@ -34,6 +34,7 @@ _SERVICES_BY_CHART = {
     "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw", "cephClusterSpec": "rook-ceph-mgr"},
     "cilium": {"hubble": "hubble"},
     "flux-instance": {"instance": "webhook-receiver"},
+    "flux2": {"webhookReceiver": "webhook-receiver"},
     "connect": {"connect": "onepassword-connect"},
     "external-secrets": {"bitwarden-sdk-server": "bitwarden-sdk-server"},
 }

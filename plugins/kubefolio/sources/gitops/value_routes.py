@@ -27,6 +27,8 @@ _INGRESS_KEY = re.compile(r"ingress(es)?|[a-z]+Ingress|ingressGrpc")
 _ROUTE_KEY = re.compile(r"httproute|gatewayapi", re.IGNORECASE)
 _ROUTE_LIST_KEY = re.compile(r"(extra|additional)?(http)?routes?", re.IGNORECASE)
 _HOSTS_KEY = re.compile(r"(extra|additional)?(host(name)?|fqdn)s?|domains", re.IGNORECASE)
+_SETTINGS_KEY = re.compile(r"spec|hosts?|tls|ssl|cert-?manager|certificates?|acme|letsencrypt", re.IGNORECASE)
+"""Keys within an Ingress that aren't the names of further ones."""
 _PART_HOST_KEY = re.compile(r"(app|api|web|ui|frontend|admin|dashboard|public)Host(name)?")
 _OWN_URL_KEY = re.compile(r"(app|external|public|root|site)_?url", re.IGNORECASE)
 _OWN_HOSTS = (
@@ -236,7 +238,7 @@ def _list_ingresses(section: Body, own_host: str, url_host: str) -> list[RouteMa
         others = {key: child for key, child in section.items() if key not in nested}
         return http_routes + _list_ingresses(others, "", "")
     ingresses = []
-    children = mappings([child for key, child in section.items() if key not in ("tls", "spec", "hosts", "host")])
+    children = mappings([child for key, child in section.items() if not _SETTINGS_KEY.fullmatch(key)])
     if _is_shared(section):
         children = [_inherit(child, section) for child in children]
     for candidate in (section, *children):
@@ -290,7 +292,8 @@ def _list_hosts(values: Body) -> list[str]:
 
 def _read_host(entry: Plain) -> str:
     if isinstance(entry, dict) and entry.get("enabled") is not False:
-        entry = entry.get("host") or entry.get("hostname") or entry.get("name")
+        name = string(entry.get("name"))  # a short one only labels the entry
+        entry = entry.get("host") or entry.get("hostname") or (name if _is_whole(name) else "")
     return entry if isinstance(entry, str) and not _NOT_IN_HOST.match(entry) else ""
 
 
