@@ -159,3 +159,22 @@ def test_only_a_host_leads_to_another_cluster_with_its_own_argo_cd(world: World)
     declared = world(written).declared
     used = {item.name: [target.name for target in item.connections] for item in declared if item.listed}
     assert used == {"api": [], "far": [], "near": ["api"], "both": ["api"], "outside": ["api"]}
+
+
+def exported(name: str, source: str = "") -> str:
+    return application(name, source or of_chart(name)) + "status: {reconciledAt: '2024-03-11T15:14:07Z'}\n---\n"
+
+
+@pytest.mark.parametrize(
+    ("written", "deployed"),
+    [
+        ({"dump.yaml": exported("old") + exported("older")}, ["web"]),
+        ({"dump.yaml": exported("web", of_chart("web", "0.1.0"))}, ["web"]),
+        ({"notes.yaml": exported("notes")}, ["notes", "web"]),
+        ({"web.yaml": exported("notes") + exported("web")}, ["notes", "web"]),
+        ({"a/b.yaml": exported("b") + exported("c"), "a.yaml": application("a", in_folder("a"))}, ["b", "c", "web"]),
+    ],
+)
+def test_an_export_of_a_cluster_deploys_nothing(world: World, written: dict[str, str], deployed: list[str]) -> None:
+    facts = world({"web.yaml": application("web", of_chart("web"))} | written)
+    assert [item.name for item in facts.declared if item.role == "app"] == deployed

@@ -13,10 +13,13 @@
 6. A chart or a kustomization that renders Applications is a root if nothing refers to it.
 7. What's in a folder of demos or experiments is only a root if there's no other, or if that folder is one
    of the applications or clusters.
+8. An Application that was exported from a cluster, with its status, is no root if its file has several, or if the
+   repository has it without a status too. That's unless all are exports.
 """
 
 import posixpath
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from functools import cached_property, partial
 from itertools import chain
@@ -89,6 +92,8 @@ UNFILLED = re.compile(r"\$\{\{|<[\w -]+>")
 APPLICATION_TEMPLATE = re.compile(r"^\s*kind:\s*[\"']?Application(Set)?[\"']?\s*$", re.MULTILINE)
 _BACKUP_FOLDER = re.compile(r"_?(backups?|bak)", re.IGNORECASE)
 _ABOUT_BACKUPS = re.compile(r"backup|snap|dump|velero|volsync|k8up|kopia|restic|borg|barman|k10|stash", re.IGNORECASE)
+_WRITTEN_BY_ARGO = frozenset({"reconciledAt", "history", "operationState", "conditions"})
+"""Keys of a status that only a running Argo CD writes."""
 
 _ARGO_CHARTS = (*APPLICATION_CHARTS, "argo-cd")
 """Charts that make Applications from their values."""
@@ -117,6 +122,18 @@ def is_complete(obj: Obj) -> bool:
         "Kustomization": ("sourceRef",),
     }
     return any(obj.spec.get(key) for key in needed.get(obj.kind, ()))
+
+
+def _is_exported(obj: Obj) -> bool:
+    return obj.group == ARGO and not _WRITTEN_BY_ARGO.isdisjoint(mapping(obj.body.get("status")))
+
+
+def _find_dumps(objects: list[Obj], others: list[Obj]) -> set[str]:
+    """Return the files that record what a cluster once had (rule 8). A single export may well be applied by hand."""
+    originals = {(obj.kind, obj.name) for obj in (*objects, *others) if not _is_exported(obj)}
+    exports = list(filter(_is_exported, objects)) if originals else []
+    counts = Counter(obj.file for obj in exports)
+    return {obj.file for obj in exports if counts[obj.file] > 1 or (obj.kind, obj.name) in originals}
 
 
 def neighbours(obj: Obj) -> list[tuple[str, ...]]:
@@ -214,6 +231,8 @@ class Roots:
         synced = [obj for obj in list_synced(self.repo) if obj.file not in applied]
         starts += synced
         charts = self.chart_roots()
+        dumps = _find_dumps(starts, [start.obj for start in charts])
+        starts = [obj for obj in starts if not (obj.file in dumps and _is_exported(obj))]
         if not starts and not charts:
             charts = self._find_in_values_files()
         if not all(is_trial_path(obj.file) for obj in (*starts, *(start.obj for start in charts))):
