@@ -24,6 +24,7 @@ from kubefolio.pipeline.publish.committed_history import copy_committed_history
 from kubefolio.pipeline.publish.folders import add_generation, replace_site
 from kubefolio.pipeline.publish.record import read_record, write_record
 from kubefolio.pipeline.publish.styles import allow_styles
+from kubefolio.pipeline.rules import judge_empty
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.rendering.look import has_our_look
@@ -93,7 +94,7 @@ def _write_pages(folder: Path, *, accepts_loss: bool) -> Finding:
     site = OwnSite()
     policy = Policy(accepts_loss=accepts_loss, readable_before=read_record(folder).readable)
     refuse_worse_site(site.edition.clusters, policy)
-    show(site.problems, err=True)
+    show([*site.problems, *(Finding("warning", problem.text) for problem in judge_empty(site.edition))], err=True)
     files = site.render()
     write_tree(files, folder)
     if not site.settings.is_example:

@@ -26,7 +26,7 @@ from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
 from kubefolio.measures.base import format_value
 from kubefolio.model.access import Access, find_access, is_opened
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, applications, list_copies
 from kubefolio.model.dependencies import Dependencies, find_dependencies
 from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.callbacks import ignore
@@ -167,7 +167,7 @@ def _take_side(source: FactSet | State, *, has_day: bool) -> Side:
     state = take_state(source) or State(datetime.now(UTC))
     if has_day or not state.applications:
         return Side(state, {})
-    by_name = {application.name: application for application in applications(source)}
+    by_name = {f"{application.name}{suffix}": application for application, suffix in list_copies(applications(source))}
     return Side(state, by_name, find_dependencies(source))
 
 

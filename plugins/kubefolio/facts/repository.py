@@ -30,10 +30,10 @@ repository; not-read: content of another repository; not-found: named but not th
 unsupported: a feature we do not evaluate."""
 
 
-UnreadKind = Literal["tool", "values", "repository", "generator", "unrendered", "unreached", "environment"]
+UnreadKind = Literal["tool", "values", "repository", "generator", "clusters", "unrendered", "unreached", "environment"]
 """tool: files of a tool that isn't read; values: Helm values without a chart; repository: manifests of another one;
 generator: needs more than Git; unrendered: a missing path or a failed template; unreached: no root leads there;
-environment: clusters other than production, which aren't shown."""
+environment: clusters other than production, which aren't shown; clusters: a generator of Argo CD's clusters."""
 
 
 class Unread(msgspec.Struct, frozen=True):
@@ -70,6 +70,8 @@ class Repository(msgspec.Struct, frozen=True, omit_defaults=True):
     remote: AliasedUrl[Untrusted] = Untrusted("")
     """Where a local folder is hosted, if Git or its manifests tell."""
     unread: Public[tuple[Unread, ...]] = ()
+    shown_environments: Name[tuple[Untrusted, ...]] = ()
+    """If several are shown together; `DeclaredApplication.environments` has their positions."""
 
 
 class Chart(msgspec.Struct, frozen=True, order=True):
@@ -176,7 +178,7 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     server: Private[str] = ""
     """The address of a `remote` destination. Empty once its source has looked up the connections."""
     environments: Public[tuple[int, ...]] = (0,)
-    """The numbers of the shown environments that deploy it. It's described as in the first."""
+    """The numbers of the shown environments that deploy it alike. Its files are those of the first."""
 
     @property
     def cluster(self) -> object:

@@ -3,6 +3,8 @@
 `facts.grouping` has the rules, for a cluster as for Git. The owner's corrections come last.
 """
 
+from collections import defaultdict
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from kubefolio.facts.base import NOT_RECORDED
@@ -39,7 +41,7 @@ from kubefolio.model.version import (
 )
 from kubefolio.model.zones import locate
 
-__all__ = ["COMMIT", "SHARED_BY", "Application", "applications"]
+__all__ = ["COMMIT", "SHARED_BY", "Application", "applications", "list_copies"]
 
 _UNJUDGED = NotKnown(NOT_RECORDED)
 
@@ -90,6 +92,8 @@ class Application:
     """Its own, and those of the applications that the owner has merged into it."""
     commit_tag: str = ""
     """As in `sha-4f2a1bc`, if its image has such a tag and nothing names a version."""
+    environments: tuple[str, ...] = ()
+    """Those that deploy it, if Git alone shows several together."""
 
     @property
     def may_have_more(self) -> bool:
@@ -104,7 +108,7 @@ class Application:
 
     @property
     def key(self) -> Key:
-        """Return kind, namespace and name, which are unique."""
+        """Return kind, namespace and name, which are unique within an environment."""
         if self.gitops and not self.is_part:
             return identify(self.gitops)
         place = self.declared.place if self.declared else ""
@@ -152,6 +156,16 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
     return tuple(finished)
 
 
+def list_copies(known: Collection[Application]) -> Iterator[tuple[Application, str]]:
+    """Yield each application for each of its environments, with a suffix that tells it from the first of its name."""
+    environments = defaultdict[str, set[str]](set)
+    for application in known:
+        environments[application.name].update(application.environments or ("",))
+    for application in known:
+        for environment in application.environments or ("",):
+            yield application, "" if environment == min(environments[application.name]) else f" ({environment})"
+
+
 def _finish(draft: Draft, facts: FactSet, software: Software | None, team: str) -> Application:
     catalogue = software_catalogue(facts)
     listed = catalogue.by_name.get(plain(software.id)) if isinstance(software, UnlistedSoftware) else software
@@ -192,6 +206,7 @@ def _finish(draft: Draft, facts: FactSet, software: Software | None, team: str) 
         former=tuple(dict.fromkeys(draft.former)),
         is_part=draft.is_part,
         declarations=tuple(part.declared for part in (draft, *draft.merged) if part.declared),
+        environments=draft.environments,
     )
 
 

@@ -1,6 +1,6 @@
 """Applications as Git declares them, with their history."""
 
-from collections import defaultdict
+from collections import defaultdict, deque
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
@@ -42,12 +42,21 @@ def _key(application: ApplicationHistory | DeclaredApplication) -> tuple[str, st
 @once
 def list_declared(facts: FactSet) -> tuple[Declared, ...]:
     """Return every application in Git."""
-    histories = {}
+    histories = defaultdict[tuple[str, str, str], deque[ApplicationHistory]](deque)
     for repository_history in seen(facts.history):
         for history in repository_history.applications:
-            histories[_key(history)] = history
-    applications = seen(facts.declared_applications)
-    return tuple(Declared(application, histories.get(_key(application))) for application in applications)
+            histories[_key(history)].append(history)
+    declarations = []
+    for application in seen(facts.declared_applications):
+        of_namesakes = histories[_key(application)]  # in the order of the applications
+        declarations.append(Declared(application, of_namesakes.popleft() if of_namesakes else None))
+    return tuple(declarations)
+
+
+def name_environments(facts: FactSet, application: DeclaredApplication) -> tuple[str, ...]:
+    """Return the environments that deploy an application, if several are shown together."""
+    names = [name for repository in seen(facts.repository) for name in repository.shown_environments]
+    return tuple(name for number, name in enumerate(names) if number in application.environments)
 
 
 @once

@@ -64,6 +64,8 @@ class Draft:
     stated_name: str = ""
     version_image: str = ""
     """The image that gives its version, by the owner's word."""
+    environments: tuple[str, ...] = ()
+    """Those that deploy it, if Git alone shows several together."""
 
     def declare(self, declared: Declared | None) -> None:
         """Add what Git says about it."""

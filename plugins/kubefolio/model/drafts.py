@@ -41,13 +41,17 @@ def _correct(drafts: list[Draft], corrections: Sequence[Correction]) -> list[Dra
         by_place[draft.namespace, draft.name].append(draft)
     gone = set()
     for correction in corrections:
-        for draft in by_place[correction.application][:1]:
+        first_in = {draft.environments: draft for draft in reversed(by_place[correction.application])}
+        for environments, draft in first_in.items():
             for place in correction.merged:
-                for other in by_place.pop(place, ()):
-                    _merge(draft, other)
-                    gone.add(other)
+                for other in by_place[place]:
+                    if not environments or set(environments) & set(other.environments):
+                        _merge(draft, other)
+                        gone.add(other)
             draft.version_image = correction.image
             draft.stated_name = correction.name
+        for place in correction.merged:
+            by_place[place] = [other for other in by_place[place] if other not in gone]
     return [draft for draft in drafts if draft not in gone]
 
 

@@ -14,7 +14,7 @@ from kubefolio.facts.kinship import has_hidden_alias
 from kubefolio.facts.network import Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.storage import VolumeClaim
-from kubefolio.model.declared import Declared, check_unread, list_declared
+from kubefolio.model.declared import Declared, check_unread, list_declared, name_environments
 from kubefolio.model.draft import ENGINES, Draft
 
 _PLACEHOLDER = re.compile(r"[${<\s]")
@@ -26,7 +26,7 @@ _UNKNOWN_CLASS = Untrusted("?")
 def gather_declared(facts: FactSet) -> list[Draft]:
     """Return the applications that Git declares."""
     declarations = list_declared(facts)
-    drafts = [_start(declared) if declared.application.is_application else None for declared in declarations]
+    drafts = [_start(facts, declared) if declared.application.is_application else None for declared in declarations]
     listed = list(filter(None, drafts))
     check_unread(facts, len(listed))
     users = _Users()
@@ -47,11 +47,12 @@ def gather_declared(facts: FactSet) -> list[Draft]:
     return listed
 
 
-def _start(declared: Declared) -> Draft:
+def _start(facts: FactSet, declared: Declared) -> Draft:
     application = declared.application
     draft = Draft(application.name, application.runs_in or application.namespace, ENGINES[application.engine])
     draft.declare(declared)
     draft.ways += application.ways
+    draft.environments = name_environments(facts, application)
     if not declared.is_part:
         draft.bonds.add("unit")
     return draft

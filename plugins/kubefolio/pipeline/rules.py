@@ -91,8 +91,15 @@ def judge_sources(edition: Edition) -> Iterator[Problem]:
             failures[NOTHING_LISTED] = Severity.FAULT
         for failure, severity in failures.items():
             yield Problem(severity, f"{prefix}{failure}. To see why: kubefolio doctor")
-        if has_only_git(facts) and _declares_nothing(facts):
-            text = f"gitops: found no applications in the repository. {explain_no_applications(facts)}"
+    yield from judge_empty(edition)
+
+
+def judge_empty(edition: Edition) -> Iterator[Problem]:
+    """Yield why Git gives no applications, where it's the only source."""
+    for cluster in edition.clusters:
+        if has_only_git(cluster.facts) and _declares_nothing(cluster.facts):
+            prefix = f"{cluster.name}: " if cluster.name else ""
+            text = f"gitops: found no applications in the repository. {explain_no_applications(cluster.facts)}"
             yield Problem(Severity.ADVICE, f"{prefix}{text}")
 
 

@@ -12,7 +12,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import seen
 from kubefolio.facts.uptime_history import record_all_uptime
 from kubefolio.measures import CATALOGUE, Catalogue, Measurement
-from kubefolio.model.applications import Application
+from kubefolio.model.applications import Application, list_copies
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.verdict import Shown
 from kubefolio.rendering.components.notice import Site
@@ -46,7 +46,10 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
 def _list_applications(world: World) -> Values | None:
     if isinstance(world.applications, Missing):
         return None
-    return {application.name: f"{application.health} {application.zone}".strip() for application in world.applications}
+    return {
+        f"{application.name}{suffix}": f"{application.health} {application.zone}".strip()
+        for application, suffix in list_copies(world.applications)
+    }
 
 
 def _list_regrouped(world: World) -> Values | None:
@@ -101,8 +104,9 @@ def _list_versions(world: World, last: State | None) -> Values | None:
     for server in seen(world.facts.version):
         versions["Kubernetes"] = str(server.git_version)
     versions |= {software.name: software.version for software in world.stack if software.layer == SYSTEM}
-    counts = Counter(map(_name_software, world.conditions))
-    for application in world.conditions:
+    copies = list(list_copies(world.conditions))
+    counts = Counter(_name_software(application) for application, suffix in copies if not suffix)
+    for application, suffix in copies:
         software = _name_software(application)
         name = software if counts[software] == 1 else application.name
         verdict = application.version_verdict
@@ -111,11 +115,12 @@ def _list_versions(world: World, last: State | None) -> Values | None:
                 versions[name] = last.versions.get(name, "")
             continue
         version = application.version
-        versions[name] = version
+        own: Values = {name: version}
         if not version:
-            versions |= {f"{chart.name} (chart)": str(chart.version) for chart in application.charts}
+            own |= {f"{chart.name} (chart)": str(chart.version) for chart in application.charts}
         if not application.workloads:
-            versions |= _list_declared_versions(application, version)
+            own |= _list_declared_versions(application, version)
+        versions |= {f"{key}{suffix}": value for key, value in own.items()}
     return {name: version for name, version in versions.items() if version}
 
 

@@ -193,7 +193,11 @@ def test_two_clusters_of_one_stage_are_two_environments(world, environment):
     files |= cluster("prod/east", {"web": "1.1.0"}) | cluster("prod/west", {"web": "1.4.0"})
     facts = world(files, environment=environment)
     assert versions(facts)["web"] == {"staging": "2.0.0", "prod-east": "1.1.0", "prod-west": "1.4.0"}
-    assert [(shown.name, shown.charts[0].version) for shown in facts.declared if shown.charts] == [("web", "")]
+    assert facts.repository.shown_environments == ("prod-east", "prod-west")
+    assert {web.environments: web.charts[0].version for web in facts.declared if web.charts} == {
+        (0,): "1.1.0",
+        (1,): "1.4.0",
+    }
 
 
 def test_looking_for_environments_breaks_no_template_that_tests_a_value_and_its_field(world: World) -> None:

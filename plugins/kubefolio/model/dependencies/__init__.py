@@ -41,11 +41,16 @@ class Dependencies:
 @once
 def find_dependencies(facts: FactSet) -> Dependencies:
     """Return all edges with the owner's corrections, or raise NotReadError if the applications aren't known."""
-    evidence = Evidence(facts, applications(facts))
     candidates: list[Dependency] = []
+    by_environment = defaultdict[str, list[Application]](list)
     for application in applications(facts):
-        candidates.extend(evidence.list_uses(application))
-    candidates += list(_list_added(facts, [edge.used for edge in candidates]))
+        for environment in application.environments or ("",):
+            by_environment[environment].append(application)
+    for environment, users in by_environment.items():
+        evidence = Evidence(facts, applications(facts), environment)
+        for user in users:
+            candidates.extend(evidence.list_uses(user))
+        candidates += list(_list_added(facts, users, [edge.used for edge in candidates]))
 
     removed: set[tuple[str, ...]] = {(*edge.user, *edge.used) for edge in facts.stated_edges if edge.is_removed}
     tunnelled: set[tuple[Target, Target]] = {(edge.used, edge.user) for edge in candidates if edge.reason == "tunnel"}
@@ -77,12 +82,13 @@ def _rank(edge: Dependency) -> tuple[str, bool, int, str]:
     return edge.user.name, edge.reason == "stated", KINDS.index(edge.kind), edge.used.name
 
 
-def _list_added(facts: FactSet, targets: Sequence[Target]) -> Iterator[Dependency]:
-    by_place = {_place(target): target for target in (*targets, *applications(facts))}
+def _list_added(facts: FactSet, users: Sequence[Application], targets: Sequence[Target]) -> Iterator[Dependency]:
+    anywhere = {_place(target): target for target in (*targets, *applications(facts))}
+    here = {_place(user): user for user in users}
     for edge in facts.stated_edges:
-        user = by_place.get(edge.user)
-        used = by_place.get(edge.used)
-        if isinstance(user, Application) and used and not edge.is_removed:
+        user = here.get(edge.user)
+        used = here.get(edge.used) or anywhere.get(edge.used)
+        if user and used and not edge.is_removed:
             software = software_id(used)
             kind: Kind = "sign-in" if software in IDENTITY_PROVIDERS else ROLES.get(software, "application")
             yield Dependency(user, used, kind, "stated", ("owner",))

@@ -32,7 +32,7 @@ def is_tunnel_hop(hop: Hop) -> bool:
 class Evidence:
     """Knows which application each Service, Gateway and storage class belongs to."""
 
-    def __init__(self, facts: FactSet, applications: Sequence[Application]) -> None:
+    def __init__(self, facts: FactSet, applications: Sequence[Application], environment: str = "") -> None:
         self._source: Source = "git" if has_only_git(facts) else "cluster"
         self._provisioners = {str(row.name): str(row.provisioner) for row in seen(facts.storage_classes)}
         self._service_owners = {(service.namespace, service.name): service.owner for service in seen(facts.services)}
@@ -40,12 +40,17 @@ class Evidence:
         self._repositories = defaultdict[str, set[str]](set)
         """URLs, by the controller that reads them."""
         self._repositories["Flux"].update(source.url for source in seen(facts.flux_git_repositories))
+        elsewhere = defaultdict[tuple[str, ...], set[Application]](set)
         for application in applications:
+            is_here = not environment or environment in application.environments
             for key in _list_keys(application):
-                self._owners[key].add(application)
+                (self._owners if is_here else elsewhere)[key].add(application)
             delivery = application.gitops or (application.declared and application.declared.application)
-            if delivery:
+            if delivery and is_here:
                 self._repositories[application.deployed_by].update(source.repository for source in delivery.sources)
+        for key, owners in elsewhere.items():
+            if key[0] in (_IN_GIT, "host"):  # only a host leads to another cluster; Git's connections may be by one
+                self._owners.setdefault(key, owners)
 
     def list_uses(self, user: Application) -> Iterator[Dependency]:
         """Yield each piece of evidence; several may be about the same thing, or about the application itself."""

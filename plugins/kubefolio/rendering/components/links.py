@@ -129,11 +129,16 @@ def relative(source: str, target: str) -> str:
 
 def application_pages(applications: tuple[Application, ...]) -> dict[Application, str]:
     """Return the URL of each application's page: its name, made unique if several have the same."""
-    names = Counter(application.name for application in applications)
+    first_copies = {application.key: application for application in reversed(applications)}
+    names = Counter(application.name for application in first_copies.values())
     pages = {}
     for listed in applications:
         clear = names[listed.name] == 1 and _SAFE.fullmatch(listed.name) and not _OURS.fullmatch(listed.name)
-        pages[listed] = f"{APPLICATIONS}{listed.name if clear else _unique('/'.join(listed.key))}/"
+        if first_copies[listed.key] is listed:
+            folder = listed.name if clear else _unique("/".join(listed.key))
+        else:
+            folder = _unique("/".join((*listed.environments, *listed.key)))
+        pages[listed] = f"{APPLICATIONS}{folder}/"
     return pages
 
 

@@ -15,6 +15,10 @@ _SENTENCES: dict[UnreadKind, str] = {
     "values": mark("Not read: Helm values that name no chart{places}."),
     "repository": mark("Not read: manifests in another repository{places}."),
     "generator": mark("Not read: generators that need more than Git, such as a list of clusters{places}."),
+    "clusters": mark(
+        "Not read: what ApplicationSets deploy to the clusters registered in Argo CD{places}. "
+        "Git alone doesn't tell which clusters match. To list it, add Argo CD's cluster as sources.kubernetes."
+    ),
     "unrendered": mark("Not read: manifests that are missing or can't be rendered{places}."),
     "unreached": mark(
         "Most of this repository seems not to be deployed{places}. "
@@ -32,6 +36,8 @@ def describe_unread(facts: FactSet) -> list[str]:
 def explain_no_applications(facts: FactSet) -> str:
     """Return why a repository may have given no applications, and what to do."""
     reasons = " ".join(describe_unread(facts)) or "Check 'url' and 'path' in sources.gitops."
+    if any(part.kind == "clusters" for part in list_unread(facts)):
+        return reasons.removesuffix(".")
     return f"{reasons} To see what runs, add the cluster as sources.kubernetes"
 
 

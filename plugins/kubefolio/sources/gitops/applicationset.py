@@ -30,6 +30,8 @@ LIVE = {
     "plugin": "the parameters come from a service",
 }
 KINDS = ("list", "git", "matrix", "merge", *LIVE)
+NEEDS_CLUSTERS = "its clusters generator"
+"""How the reason begins if Git may lack some of the clusters."""
 MAX_FLAT = 5_000
 MAX_CHILDREN = 5_000
 MAX_NESTING = 4

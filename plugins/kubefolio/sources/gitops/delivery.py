@@ -471,7 +471,7 @@ def steps(
             step = (after, 0, f"after {after} {'step' if after == 1 else 'steps'}" if after else "first")
         groups.setdefault((application.engine, application.parent), {}).setdefault(step, []).append(application.name)
     return tuple(sorted(
-        WaveStep(Untrusted(parent), at, Untrusted(label), tuple(sorted(names)))
+        WaveStep(Untrusted(parent), at, Untrusted(label), tuple(sorted(set(names))))
         for (_, parent), waves in groups.items() if len(waves) > 1
         for at, ((_, _, label), names) in enumerate(sorted(waves.items()))
     ))  # fmt: skip

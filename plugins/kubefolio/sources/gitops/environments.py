@@ -29,6 +29,8 @@ VALUES_FILE = re.compile(
 )
 _NO_ENVIRONMENT = re.compile(r"secret|sops|enc\b|example|sample|schema|default|override|template|seed|bootstrap|^ci$")
 PARAMETER = re.compile(r"\.Values\.(\w+(?:\.\w+)*)")
+_MAY_DIFFER = frozenset({"file", "line", "paths", "parent", "environments", "connections", "backends"})
+"""Where the copies of an application are written, and what's added up over their clusters."""
 
 
 class Start(NamedTuple):
@@ -185,7 +187,7 @@ def common(found: Mapping[str, Sequence[DeclaredApplication]]) -> list[DeclaredA
     """
     if all(stage(name) is None for name in found):
         return [application for applications in found.values() for application in applications]
-    same: dict[tuple[str, ...], list[DeclaredApplication]] = defaultdict(list)
+    same: dict[tuple[object, ...], list[DeclaredApplication]] = defaultdict(list)
     for applications in found.values():
         for declared in applications:
             same[_identify_across_stages(declared)].append(declared)
@@ -198,8 +200,32 @@ def select(shown: Iterable[DeclaredApplication], own: Iterable[DeclaredApplicati
     return [application for application in shown if _identify_across_stages(application) in identities]
 
 
-def _identify_across_stages(application: DeclaredApplication) -> tuple[str, ...]:
-    return application.kind, application.namespace, application.name, application.own_namespace
+def _identify_across_stages(application: DeclaredApplication) -> tuple[object, ...]:
+    """Return what stages must share to be listed as one. Their versions may differ: another page compares those."""
+    place = (application.kind, application.namespace, application.name, application.own_namespace)
+    return *place, application.routes, application.claims, application.backups
+
+
+def group_alike(copies: Iterable[DeclaredApplication], *, is_shared: bool) -> list[list[DeclaredApplication]]:
+    """Group the clusters' copies of an application that one description is true of.
+
+    Each copy with volumes stands alone: it has its own data, which only its own cluster can back up.
+    That's unless its root `is_shared`: it's in no cluster's folder, so Git doesn't say that each runs it.
+    """
+    groups: list[list[DeclaredApplication]] = []
+    for copy in copies:
+        has_own_data = (copy.claims or copy.mounts) and not is_shared
+        group = next((group for group in groups if _is_alike(group[0], copy)), None)
+        if group and not has_own_data:
+            group.append(copy)
+        else:
+            groups.append([copy])
+    return groups
+
+
+def _is_alike(first: DeclaredApplication, other: DeclaredApplication) -> bool:
+    compared = (field for field in DeclaredApplication.__struct_fields__ if field not in _MAY_DIFFER)
+    return all(getattr(first, field) == getattr(other, field) for field in compared)
 
 
 def merge(several: Sequence[DeclaredApplication]) -> DeclaredApplication:

@@ -158,6 +158,8 @@ class Walk(NamedTuple):
     nodes: list[Node]
     applications: tuple[DeclaredApplication, ...]
     sets: tuple[DeclaredApplicationSet, ...]
+    shared: tuple[DeclaredApplication, ...] = ()
+    """Those of its applications whose roots belong to no environment."""
 
 
 def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Repository) -> GitopsFacts:
@@ -183,7 +185,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     deployed_sets = tuple(dict.fromkeys(chain.from_iterable(walk.sets for walk in choice.walks)))
     rest = [delivery.node(obj) for obj in find_retired(roots.written, nodes)]
     dead_ends = list(find_dead_ends(repo, applications, deployed_sets))
-    if any(part.kind == "generator" for part in dead_ends) or any(NO_JSONNET in node.build.unknown for node in nodes):
+    has_generators = any(part.kind in ("generator", "clusters") for part in dead_ends)
+    if has_generators or any(NO_JSONNET in node.build.unknown for node in nodes):
         unread = []  # generators and Jsonnet may well lead there
     if choice.left_out:
         unread.append(Unread("environment", tuple(map(text, choice.left_out))))
@@ -192,6 +195,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
             repository,
             environments=tuple(map(Untrusted, choice.compared)),
             environment=Untrusted(choice.environment),
+            shown_environments=tuple(map(Untrusted, choice.names)),
             remote=strip_credentials(own.url),
             unread=(*unread, *dead_ends, *find_other_tools(repo, written, applications)),
         ),
@@ -234,6 +238,8 @@ class _Choice(NamedTuple):
     environment: str
     clusters: list[list[DeclaredApplication]]
     """The applications that are shown, for each cluster."""
+    names: list[str]
+    """Of those clusters, if there are several."""
     compared: tuple[str, ...]
     versions: tuple[ApplicationVersions, ...]
     walks: list[Walk]
@@ -247,10 +253,14 @@ def _connect(choice: _Choice) -> tuple[DeclaredApplication, ...]:
     for number, cluster in enumerate(choice.clusters):
         numbered += (msgspec.structs.replace(each, environments=(number,)) for each in ordered(cluster))
     connected = connect_applications(numbered)
-    copies = defaultdict[object, list[DeclaredApplication]](list)
+    copies = defaultdict[tuple[object, ...], list[DeclaredApplication]](list)
     for application in connected:
         copies[_identify(application)].append(application)
-    return ordered(map(_merge_connections, copies.values()))
+    shared = {_identify(application) for walk in choice.walks for application in walk.shared}
+    alike = (
+        group for key in sorted(copies) for group in environments.group_alike(copies[key], is_shared=key in shared)
+    )
+    return tuple(map(_merge_connections, alike))
 
 
 def _merge_connections(copies: list[DeclaredApplication]) -> DeclaredApplication:
@@ -296,11 +306,12 @@ def _choose_environment(walks: dict[str, Walk], settings: GitopsSettings) -> _Ch
     shown_walks = [walks[name] for name in shown]
     if len(shown) == 1 or not any(walk.applications for walk in shown_walks):
         clusters = [applications]
-    elif all(stage(name) is None for name in shown):
+    elif len(set(map(stage, shown))) == 1:
         clusters = [list(walk.applications) for walk in shown_walks]
     else:
         clusters = [environments.select(applications, walk.applications) for walk in shown_walks]
-    return _Choice(chosen, clusters, compared or tuple(by_name), versions, shown_walks, left_out)
+    names = shown if len(clusters) > 1 else []
+    return _Choice(chosen, clusters, names, compared or tuple(by_name), versions, shown_walks, left_out)
 
 
 def _list_steps(applications: Iterable[DeclaredApplication], walks: Iterable[Walk]) -> tuple[WaveStep, ...]:
@@ -320,7 +331,9 @@ def follow_environments(delivery: Delivery, starts: list[Start]) -> dict[str, Wa
     chosen = delivery.repo.settings.environment or ""
     if chosen in walks and not environments.group_by_stage([*chain(*(walk.applications for walk in walks.values()))]):
         return walks
-    shared = {node.obj.identity for node in follow(delivery, [s.obj for s in starts if not s.environment]).nodes}
+    of_all = follow(delivery, [s.obj for s in starts if not s.environment])
+    walks = {name: walk._replace(shared=of_all.applications) for name, walk in walks.items()}
+    shared = {node.obj.identity for node in of_all.nodes}
     seen = Counter(
         identity for walk in walks.values() for identity in {node.obj.identity for node in walk.nodes} - shared
     )

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kubefolio.facts.base import Missing
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, Unread, UnreadKind
 from kubefolio.facts.software import plain
+from kubefolio.sources.gitops.applicationset import NEEDS_CLUSTERS
 from kubefolio.sources.gitops.checkout import join
 from kubefolio.sources.gitops.conventions import APPLICATION_CHARTS
 from kubefolio.sources.gitops.delivery import Node
@@ -162,7 +163,10 @@ def find_dead_ends(
             unrendered.append(application.file)
     yield from _report("repository", remote)
     yield from _report("unrendered", unrendered)
-    generators = [item.file for item in sets if item.deployed is True and isinstance(item.children, Missing)]
+    undecided = {item: item.children for item in sets if item.deployed is True and isinstance(item.children, Missing)}
+    of_clusters = [item for item, why in undecided.items() if why.missing.startswith(NEEDS_CLUSTERS)]
+    yield from _report("clusters", (item.file for item in of_clusters))
+    generators = [item.file for item in undecided if item not in of_clusters]
     resource_sets = (problem.file for problem in repo.problems if problem.message.startswith(NO_INPUTS))
     generators += [file for file in resource_sets if not is_retired_path(file)]
     yield from _report("generator", generators)

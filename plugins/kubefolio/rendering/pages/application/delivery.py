@@ -65,6 +65,9 @@ def _describe_version(version: Version, condition: Condition) -> str:
 
 def list_declared_facts(world: World, application: Application) -> Iterator[Detail]:
     """Yield the key facts of a site without a cluster."""
+    if application.environments:
+        label = tr("Environment") if len(application.environments) == 1 else tr("Environments")
+        yield Detail(label, ", ".join(application.environments))
     if application.charts:
         yield Detail(tr("Chart"), ", ".join(map(format_chart, application.charts)))
     if application.claims:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -24,6 +24,7 @@ from kubefolio.rendering.pages.parts import format_chart, name_namespace
 
 GIT = {"same": mark("The same"), "other": mark("Differs"), "none": mark("Not in Git"), "unknown": mark("Not known")}
 STATES = {"attention": mark("Needs attention"), "good": mark("Healthy")}
+_MAX_ENVIRONMENTS = 3
 
 
 @dataclass(frozen=True)
@@ -52,6 +53,7 @@ class Row:
     """Sparkline of the last week."""
     keys: Mapping[str, str]
     """Values for the filters: state, git, zone, namespace, team."""
+    environments: str = ""
 
 
 class Filter(NamedTuple):
@@ -91,7 +93,14 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
             "namespace": application.namespace,
             "team": application.team,
         },
+        environments=_name_environments(application.environments),
     )
+
+
+def _name_environments(names: Sequence[str]) -> str:
+    first = ", ".join(names[:_MAX_ENVIRONMENTS])
+    more = len(names) - _MAX_ENVIRONMENTS
+    return tr("{places} and {count} more", places=first, count=more) if more > 0 else first
 
 
 def _describe_git(condition: Condition) -> State:

@@ -131,6 +131,7 @@ def _choose_columns(world: World, rows: Sequence[Row], teams: Sequence[Team]) ->
         "git": any(row.git.text for row in rows),
         "chart": not world.has_cluster and any(row.chart for row in rows),
         "namespace": not world.has_cluster,
+        "environments": any(row.environments for row in rows),
         "zone": any(row.keys["zone"] != "unknown" for row in rows),
         "team": bool(teams),
         "cpu": any(row.cpu for row in rows),
