@@ -57,7 +57,7 @@ def read_pages(folder, name):
 
 
 def words(page):
-    return " ".join(html.unescape(re.sub("<[^>]*>", " ", page)).split())
+    return " ".join(html.unescape(re.sub("<[^>]*>", " ", page.replace("<wbr>", ""))).split())
 
 
 @pytest.fixture(scope="module")
