@@ -2,7 +2,7 @@
 
 import hashlib
 from collections import ChainMap, Counter, deque
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass
 from functools import partial
@@ -43,6 +43,7 @@ from kubefolio.sources.gitops.mentions import (
 )
 from kubefolio.sources.gitops.offers import list_offers
 from kubefolio.sources.gitops.operated import expand_database_charts
+from kubefolio.sources.gitops.patches import apply_merge
 from kubefolio.sources.gitops.remote_bases import list_remote_software, with_remote_sources
 from kubefolio.sources.gitops.repository import (
     FLUX_SOURCE,
@@ -63,6 +64,8 @@ from kubefolio.sources.gitops.value_routes import read_route_values
 from kubefolio.sources.gitops.volume_traits import find_volume_traits
 
 MAX_NODES = 20_000
+_MAX_WALKS = 4
+"""A ConfigMap that one walk finds may have variables from another that the next one finds."""
 SOURCE_KINDS = frozenset(
     {"GitRepository", "OCIRepository", "HelmRepository", "HelmChart", "Bucket", "ConfigMap", "Secret"}
 )
@@ -70,6 +73,7 @@ _COPIERS = frozenset({"ExternalSecret", "SecretStore", "ClusterSecretStore"})
 
 _Index = dict[tuple[str, str, str], Obj]
 """Objects by kind, namespace and name."""
+_Found = dict[tuple[str, str, str], Obj | None]
 
 
 @dataclass(slots=True)
@@ -100,14 +104,21 @@ class Delivery:
         """The ConfigMaps and Secrets that each delivery object applies."""
         self._built_with: dict[bytes, _Index] = {}
         """Those that are applied together with it."""
+        self._deployed_later: _Index = {}
+        """What the previous walk from the same roots ended with."""
+        self._guesses: _Found = {}
+        """What this walk took for the objects that weren't deployed yet."""
+        self._rendered_with: dict[bytes, _Found] = {}
+        self._patch_files: Container[str] = ()
         self.providers: list[Obj] = []
         self.written: dict[tuple[str, str], list[Obj]] = {}
         self._root_folders: set[str] = set()
         self._clusters: list[Cluster] = []
         """Those that the current walk has registered."""
 
-    def learn(self, objects: Iterable[Obj]) -> None:
+    def learn(self, objects: Iterable[Obj], patch_files: Container[str] = ()) -> None:
         """Index sources and ConfigMaps as written, in case no deployed one matches a reference."""
+        self._patch_files = patch_files
         objects = list(objects)
         current = without_archives(objects, self.repo.settings.path)
         self.providers = [obj for obj in current if obj.kind == "ResourceSetInputProvider"]
@@ -138,15 +149,31 @@ class Delivery:
         kind = string(ref.get("kind"))
         name = string(ref.get("name"))
         namespace = string(ref.get("namespace")) or namespace
+        found = self._resolve((kind, namespace, name), referrer)
+        if referrer:
+            self._rendered_with.setdefault(self.key_of(referrer), {})[kind, namespace, name] = found
+        return found
+
+    def _resolve(self, reference: tuple[str, str, str], referrer: Obj | None) -> Obj | None:
         visible = self.list_visible(referrer) if referrer else self.deployed
-        if deployed := visible.get((kind, namespace, name)):
+        if deployed := visible.get(reference):
             return deployed
+        guess = self._deployed_later.get(reference) or self._find_written(*reference)
+        self._guesses[reference] = guess
+        return guess
+
+    def _find_written(self, kind: str, namespace: str, name: str) -> Obj | None:
+        """Return the best match in the repository. A patch only counts together with what it changes."""
 
         def rank(obj: Obj) -> tuple[bool, bool, int, bool]:
             nearness = len(self._root_folders.intersection(obj.file.split("/")))
             return is_retired_path(obj.file), obj.namespace not in (namespace, ""), -nearness, not obj.namespace
 
-        return min(self.written.get((kind, name), []), key=rank, default=None)
+        matches = sorted(self.written.get((kind, name), []), key=rank)
+        whole = next((obj for obj in matches if obj.file not in self._patch_files), None)
+        if whole is None or whole is matches[0]:
+            return whole
+        return apply_merge(whole, matches[0].body)
 
     def start_from(self, roots: Iterable[Obj]) -> None:
         """Prefer the sources in folders named like those of these roots: each cluster may have its own."""
@@ -164,15 +191,20 @@ class Delivery:
 
     def forget(self) -> None:
         """Forget deployed sources, and what Flux rendered from them; the same for clusters and Argo CD."""
-        self.deployed = {}
-        self._built_by = {}
-        self._built_with = {}
-        self._clusters = []
+        self._forget_deployed()
+        self._rendered_with = {}
         self.nodes = {
             key: node
             for key, node in self.nodes.items()
             if node.obj.kind in ARGO_KINDS and not selects_clusters(node.obj)
         }
+
+    def _forget_deployed(self) -> None:
+        self.deployed = {}
+        self._built_by = {}
+        self._built_with = {}
+        self._guesses = {}
+        self._clusters = []
 
     def node(self, obj: Obj) -> Node:
         key = self.key_of(obj)
@@ -226,9 +258,33 @@ class Delivery:
             self._built_with.setdefault(self.key_of(child), holders)
 
     def walk(self, roots: Iterable[Obj]) -> list[Node]:
-        """Return everything that's reachable from the roots, parents first."""
+        """Return everything that's reachable from the roots, parents first.
+
+        Flux retries until what an object refers to is there, so the order doesn't matter: what was rendered too early
+        is rendered again.
+        """
+        roots = list(roots)
+        self.start_from(roots)
+        nodes = self._walk_once(roots)
+        for _ in range(_MAX_WALKS - 1):
+            if all(_is_same(guess, self.deployed.get(reference, guess)) for reference, guess in self._guesses.items()):
+                break
+            self._deployed_later = self.deployed
+            self._forget_deployed()
+            nodes = self._walk_once(roots)
+        self._deployed_later = {}
+        return nodes
+
+    def _forget_if_outdated(self, obj: Obj) -> None:
+        """Forget a node if its references now lead to something else."""
+        key = self.key_of(obj)
+        used = self._rendered_with.get(key, {})
+        if not all(_is_same(found, self._resolve(reference, obj)) for reference, found in used.items()):
+            self.nodes.pop(key, None)
+            del self._rendered_with[key]
+
+    def _walk_once(self, roots: list[Obj]) -> list[Node]:
         queue = deque((root, "bootstrap") for root in roots)
-        self.start_from(root for root, _ in queue)
         seen: dict[bytes, Node] = {}
         postponed: deque[tuple[Obj, str]] = deque()  # until all others have registered their clusters
         while (queue or postponed) and len(seen) < MAX_NODES:
@@ -240,6 +296,7 @@ class Delivery:
             if not is_last and selects_clusters(obj):
                 postponed.append((obj, parent))
                 continue
+            self._forget_if_outdated(obj)
             node = self.node(obj)
             node.parent = parent
             seen[key] = node
@@ -248,6 +305,13 @@ class Delivery:
                 self._clusters += list_clusters(node.build)
             queue.extend((child, f"{obj.kind}/{obj.name}") for child in node.children)
         return list(seen.values())
+
+
+def _is_same(first: Obj | None, second: Obj | None) -> bool:
+    """Return whether two sources or ConfigMaps have the same contents."""
+    if first is None or second is None:
+        return first is second
+    return first.body | {"metadata": None} == second.body | {"metadata": None}
 
 
 def without_archives(objects: list[Obj], entry_point: str | None) -> list[Obj]:

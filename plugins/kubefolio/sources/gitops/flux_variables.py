@@ -1,7 +1,8 @@
 """Substitute the variables of a Flux Kustomization's `postBuild`: `${NAME}`, with Bash's string functions."""
 
 import re
-from collections.abc import Callable
+from collections import ChainMap
+from collections.abc import Callable, Mapping
 from fnmatch import fnmatchcase
 from functools import partial
 
@@ -17,32 +18,46 @@ _EXPRESSION = re.compile(r"(#?)(\w+)(?:(:?[-=?+]|:|\^\^?|,,?|##?|%%?|/[/#%]?)(.*
 _SLICE = re.compile(r"(\d{1,9})(?::(\d{1,9}))?")
 _DEFAULTS = frozenset({":-", ":=", ":?", ":+", "-", "=", "?", "+"})
 """Unlike Bash, Flux takes them all for "if it's empty"."""
+_WITHOUT_DEFAULT = re.compile(r"\$\{(\w+)\b(?!:?[-=?+])")
+_GAP = "\0"
+_BREAKING_GAP = re.compile(r"[-.:/@]\0+(?![\w\0])|(?<![\w\0])\0+(?:[-.:/@]|[KMGTP]i?\b)")
+"""A whole part of a host, an image or a size is missing, not only a prefix or a suffix."""
+_NEEDS_VALUE = re.compile(r"(host(name)?s?|domain|image|repository|tag|version|size|storage|capacity)$", re.IGNORECASE)
 
 
 def substituted(obj: Obj, variables: dict[str, str], *, complete: bool) -> Obj:
     """Substitute variables in an object.
 
     A variable that isn't set becomes its default or nothing; if some variables are unknown (not `complete`), it
-    stays.
+    stays. It also stays where nothing would break the value: then a webhook sets it, or the object doesn't work.
     """
     if complete and not variables:
         return obj
     if "disabled" in (obj.annotations.get(DISABLED), mapping(obj.metadata.get("labels")).get(DISABLED)):
         return obj
-    body: Body = _fill_value(obj.body, partial(fill, variables=variables, complete=complete))
+    body: Body = _fill_value(obj.body, partial(_fill_field, variables=variables, complete=complete))
     return obj.with_body(body)
 
 
-def _fill_value(value: Plain, fill_text: Callable[[str], str]) -> Plain:
+def _fill_field(text: str, field: str, variables: dict[str, str], *, complete: bool) -> str:
+    unset = [name for name in _WITHOUT_DEFAULT.findall(text) if name not in variables]
+    if complete and unset:
+        with_gaps = fill(text, ChainMap(variables, dict.fromkeys(unset, _GAP)), complete=True)
+        if _BREAKING_GAP.search(with_gaps) or (set(with_gaps) == {_GAP} and _NEEDS_VALUE.search(field)):
+            return fill(text, ChainMap(variables, {name: f"${{{name}}}" for name in unset}), complete=True)
+    return fill(text, variables, complete=complete)
+
+
+def _fill_value(value: Plain, fill_text: Callable[[str, str], str], field: str = "") -> Plain:
     """Fill in each string. Flux does it in YAML, so an unquoted one can become a number, a boolean or a list."""
     spend_on_top_level(value)
     if isinstance(value, dict):
-        return {fill_text(key): _fill_value(item, fill_text) for key, item in value.items()}
+        return {fill_text(key, ""): _fill_value(item, fill_text, key) for key, item in value.items()}
     if isinstance(value, list):
-        return [_fill_value(item, fill_text) for item in value]
+        return [_fill_value(item, fill_text, field) for item in value]
     if not isinstance(value, str):
         return value
-    text = fill_text(value)
+    text = fill_text(value, field)
     if text == value or not is_unquoted(value):
         return text
     try:
@@ -51,7 +66,7 @@ def _fill_value(value: Plain, fill_text: Callable[[str], str]) -> Plain:
         return text
 
 
-def fill(text: str, variables: dict[str, str], *, complete: bool) -> str:
+def fill(text: str, variables: Mapping[str, str], *, complete: bool) -> str:
     """Substitute the variables in a text, the innermost first."""
     if "$" not in text:
         return text
@@ -69,7 +84,7 @@ def fill(text: str, variables: dict[str, str], *, complete: bool) -> str:
     return "${".join(map("".join, opened))
 
 
-def _evaluate(expression: str, variables: dict[str, str], *, complete: bool) -> str | None:
+def _evaluate(expression: str, variables: Mapping[str, str], *, complete: bool) -> str | None:
     """Return the value of what's between the braces; None if it can't be known."""
     match = _EXPRESSION.fullmatch(expression)
     if match is None or not (complete or match[2] in variables):

@@ -166,8 +166,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     """Find the roots and follow them, each environment separately."""
     settings = repo.settings
     delivery = Delivery(repo, own)
-    delivery.learn(written)
     roots = Roots(repo, delivery, written)
+    delivery.learn(written, roots.patch_files)
     starts = roots.entry(settings.path) if settings.path is not None else roots.find()
     if starts is None:
         raise SourceError(f"gitops: the repository has no folder {settings.path}. Correct 'path'", NOT_THERE)

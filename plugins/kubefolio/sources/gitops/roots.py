@@ -7,9 +7,9 @@
 4. If a deployed source reads an object's folder but skips the object, the object is retired, unless it leads to that
    source. So is what a kustomization comments out, or doesn't list beside others of its kind,
    and what's in a folder `backup` beside that of an app-of-apps, unless something there is about backups.
-5. Flux needs a Kustomization to apply a HelmRelease, so a HelmRelease is only a root if there are none. If `flux
-   bootstrap` or Flux Operator created one, nothing else of Flux is a root, except in another cluster's folder, or
-   what that one depends on.
+5. Flux needs a Kustomization to apply a HelmRelease, so a HelmRelease is only a root if none applies a folder of this
+   repository. If `flux bootstrap` or Flux Operator created one, nothing else of Flux is a root, except in another
+   cluster's folder, or what that one depends on.
 6. A chart or a kustomization that renders Applications is a root if nothing refers to it.
 7. What's in a folder of demos or experiments is only a root if there's no other, or if that folder is one
    of the applications or clusters.
@@ -25,6 +25,7 @@ from functools import cached_property, partial
 from itertools import chain
 from typing import NamedTuple
 
+from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.sources.gitops import environments
 from kubefolio.sources.gitops.argocd import sources_of
 from kubefolio.sources.gitops.checkout import join
@@ -34,7 +35,7 @@ from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.environments import TEMPORARY, Start
 from kubefolio.sources.gitops.flux import BOOTSTRAPPED
 from kubefolio.sources.gitops.flux_instances import list_synced
-from kubefolio.sources.gitops.folders import HOMES, is_retired_path, is_trial_path, is_within
+from kubefolio.sources.gitops.folders import HOMES, is_retired_path, is_trial_path, is_within, list_parents
 from kubefolio.sources.gitops.helm import Release, embedded_objects
 from kubefolio.sources.gitops.repository import (
     ARGO,
@@ -54,6 +55,7 @@ from kubefolio.sources.gitops.repository import (
 def named_paths(written: list[Obj]) -> Iterator[tuple[str, str]]:
     """Yield the URLs and paths in manifests, which tell the repository's own URL."""
     repositories = {obj.name: string(obj.spec.get("url")) for obj in written if obj.kind == "GitRepository"}
+    pointers = _find_pointers(written)
     for obj in written:
         if obj.group == ARGO:
             yield from addresses(obj.spec, "")
@@ -61,9 +63,23 @@ def named_paths(written: list[Obj]) -> Iterator[tuple[str, str]]:
         elif obj.kind in ("FluxInstance", "HelmRelease"):
             sync = mapping(obj.spec.get("sync") or dotted(obj.spec, "values.instance.sync"))
             yield string(sync.get("url")), string(sync.get("path"))
-        elif obj.kind == "Kustomization" and obj.is_delivery:
+        elif obj.kind == "Kustomization" and obj.is_delivery and obj.place not in pointers:
             name = string(mapping(obj.spec.get("sourceRef")).get("name"))
             yield from [(repositories.get(name, ""), string(obj.spec.get("path")))] * (2 if name == BOOTSTRAPPED else 1)
+
+
+def _find_pointers(written: list[Obj]) -> set[tuple[str, int]]:
+    """Return the places of Kustomizations whose path only exists here as the folder that they're kept in."""
+    pointers = {}
+    with_contents: set[str] = set()
+    for obj in written:
+        folder = posixpath.dirname(obj.file)
+        is_own_folder = obj.kind == "Kustomization" and join("", string(obj.spec.get("path"))) == folder
+        if is_own_folder and dotted(obj.spec, "sourceRef.name") != BOOTSTRAPPED:
+            pointers[obj.place] = folder
+        elif obj.is_delivery or obj.kind in WORKLOADS:
+            with_contents.update(list_parents(obj.file))
+    return {place for place, folder in pointers.items() if folder not in with_contents}
 
 
 def _list_values_files(application: Obj) -> Iterator[tuple[str, str]]:
@@ -165,8 +181,8 @@ class Roots:
         self._awaited: set[str] = set()
         """Names of the Kustomizations that must be ready before a bootstrap starts."""
         self.commented_out: set[str] = set()
-        fragments = self.fragments()
-        self.written = [obj for obj in deliveries(written) if obj.file not in fragments and is_complete(obj)]
+        self.patch_files = self.fragments()
+        self.written = [obj for obj in deliveries(written) if obj.file not in self.patch_files and is_complete(obj)]
         self.reaches: dict[Place, Reach] = {}
         self.bootstraps: set[Place] = set()
         self.picked: dict[tuple[str, ...], dict[str, set[Place]]] = {}
@@ -228,7 +244,7 @@ class Roots:
         catalogue = tuple(entries) if len(entries) > 1 else ()  # with one entry, it's an application of that name
         starts = [obj for obj in self.written if not is_retired_path(obj.file) and not obj.file.startswith(catalogue)]
         applied = {self.delivery.flux.folder(obj) for obj in starts if obj.kind == "Kustomization"}
-        synced = [obj for obj in list_synced(self.repo) if obj.file not in applied]
+        synced = [obj for obj in list_synced(self.repo, self.delivery.kustomize) if obj.file not in applied]
         starts += synced
         charts = self.chart_roots()
         dumps = _find_dumps(starts, [start.obj for start in charts])
@@ -239,7 +255,7 @@ class Roots:
             starts = [obj for obj in starts if not is_trial_path(obj.file)]
             synced = [obj for obj in synced if not is_trial_path(obj.file)]
             charts = [start for start in charts if not is_trial_path(start.obj.file)]
-        if any(obj.kind == "Kustomization" for obj in starts):
+        if any(map(self._may_apply_own_folder, starts)):
             starts = [obj for obj in starts if obj.kind != "HelmRelease"]
         candidates: dict[Place, list[Obj]] = {}
         for obj in (*starts, *(start.obj for start in charts)):
@@ -259,6 +275,12 @@ class Roots:
         from_charts = {start.obj.place for start in charts}
         by_hand = (self.as_applied(place, candidates[place]) for place in kept if place not in from_charts)
         return [*chain.from_iterable(by_hand), *(start for start in charts if start.obj.place in kept)]
+
+    def _may_apply_own_folder(self, obj: Obj) -> bool:
+        """Return whether it's a Kustomization, and not one of another Git repository."""
+        if obj.kind != "Kustomization":
+            return False
+        return dotted(obj.spec, "sourceRef.kind") != "GitRepository" or self.delivery.flux.folder(obj) is not None
 
     def reach(self, objects: Iterable[Obj]) -> Reach:
         reached = Reach(set(), set())

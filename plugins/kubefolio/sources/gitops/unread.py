@@ -13,6 +13,7 @@ from kubefolio.sources.gitops.checkout import join
 from kubefolio.sources.gitops.conventions import APPLICATION_CHARTS
 from kubefolio.sources.gitops.delivery import Node
 from kubefolio.sources.gitops.documents import decode
+from kubefolio.sources.gitops.flux_instances import NO_SYNC_PATH
 from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_trial_path, is_within, list_parents
 from kubefolio.sources.gitops.members import is_workload
 from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, OTHER_REPOSITORY, Obj, Repo, text
@@ -162,6 +163,7 @@ def find_dead_ends(
         elif (is_step and is_incomplete) or _may_hide_applications(application):
             unrendered.append(application.file)
     yield from _report("repository", remote)
+    unrendered += (problem.file for problem in repo.problems if problem.message == NO_SYNC_PATH)
     yield from _report("unrendered", unrendered)
     undecided = {item: item.children for item in sets if item.deployed is True and isinstance(item.children, Missing)}
     of_clusters = [item for item, why in undecided.items() if why.missing.startswith(NEEDS_CLUSTERS)]

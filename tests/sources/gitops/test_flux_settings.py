@@ -1,0 +1,132 @@
+"""Flux's variables and roots, when what they depend on is deployed later, or isn't in Git."""
+
+from itertools import permutations
+
+import pytest
+
+from kubefolio.sources.gitops.flux_variables import substituted
+from kubefolio.sources.gitops.reader import read
+from kubefolio.sources.gitops.repository import Obj
+from kubefolio.sources.gitops.settings import GitopsSettings
+from tests.sources.gitops.manifests import DEPLOYMENT, URL, kustomization, release
+
+WEB = DEPLOYMENT.replace("nginx:1.25", "${IMAGE}:${TAG}")
+
+
+def config_map(name, data):
+    return f"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: {name}, namespace: flux-system}}, data: {{{data}}}}}"
+
+
+def substituting(name, holder):
+    return kustomization(name, f"./{name}", f"  postBuild: {{substituteFrom: [{{kind: ConfigMap, name: {holder}}}]}}\n")
+
+
+def list_images(facts):
+    return {image for application in facts.declared for image in application.images}
+
+
+PATCHED = {
+    "base/kustomization.yaml": "resources: [settings.yaml]",
+    "base/settings.yaml": config_map("settings", "IMAGE: notes, TAG: '1'"),
+    "home/config/kustomization.yaml": "{resources: [../../base], patches: [{path: settings.yaml}]}",
+    "home/config/settings.yaml": config_map("settings", "TAG: '2'"),
+    "apps/web.yaml": WEB,
+}
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))))
+def test_a_kustomization_sees_what_its_siblings_deploy_in_any_order(world, order):
+    steps = [substituting("apps", "settings"), substituting("config", "site"), kustomization("site", "./site")]
+    files = {
+        "sync.yaml": "---\n".join(steps[position] for position in order),
+        "site/kustomization.yaml": "namespace: flux-system\ngeneratorOptions: {disableNameSuffixHash: true}\n"
+        "configMapGenerator: [{name: site, literals: [RELEASE=v2]}]",
+        "config/settings.yaml": config_map("settings", "IMAGE: notes, TAG: '${RELEASE}'"),
+        "apps/web.yaml": WEB,
+    }
+    assert list_images(world(files)) == {"notes:v2"}
+
+
+@pytest.mark.parametrize("more", ["", "---\n" + kustomization("config", "./home/config")], ids=["by hand", "later"])
+def test_a_patch_is_not_the_whole_config_map(world, more):
+    assert list_images(world(PATCHED | {"home/sync.yaml": substituting("apps", "settings") + more})) == {"notes:2"}
+
+
+def fill_field(field, text):
+    obj = Obj({"spec": {field: text}}, "", 0)
+    return substituted(obj, {"APP": "notes", "EMPTY": ""}, complete=True).spec[field]
+
+
+@pytest.mark.parametrize(
+    ("field", "text"),
+    [
+        ("hostnames", ["${APP}.${UNSET}", "${UNSET}.example.org", "${APP}-${UNSET}.example.org", "*.${UNSET}"]),
+        ("hosts", ["${UNSET}", "a.${UNSET}${OTHER}", "a.${UNSET//./-}.org"]),
+        ("values", ["url: https://${UNSET}/a\n", "${UNSET}/web:1", "web:${UNSET}", "${UNSET}Gi"]),
+        ("storage", ["${UNSET}"]),
+    ],
+)
+def test_an_unset_variable_stays_if_nothing_would_break_the_value(field, text):
+    assert fill_field(field, text) == [each.replace("${APP}", "notes") for each in text]
+
+
+@pytest.mark.parametrize(
+    ("field", "text", "expected"),
+    [
+        ("host", "${APP}${UNSET}.example.org", "notes.example.org"),
+        ("host", "${UNSET}${APP}.example.org", "notes.example.org"),
+        ("host", "${APP}.${UNSET:=lan}", "notes.lan"),
+        ("host", "${EMPTY}", None),
+        ("enabled", "${UNSET}", None),
+        ("values", "enabled: ${UNSET}\n", "enabled: \n"),
+    ],
+)
+def test_an_unset_variable_is_empty_elsewhere(field, text, expected):
+    assert fill_field(field, text) == expected
+
+
+def instance(path):
+    head = "apiVersion: fluxcd.controlplane.io/v1\nkind: FluxInstance\nmetadata: {name: flux, namespace: flux-system}\n"
+    return f"{head}spec: {{sync: {{kind: GitRepository, url: '{URL}', path: '{path}'}}}}"
+
+
+CLUSTERS = {"shared/instance.yaml": instance("${SYNC_PATH}"), "edge/values.yaml": "instance: {sync: {path: flux/edge}}"}
+for cluster in ("home", "cloud", "edge"):
+    CLUSTERS[f"flux/{cluster}/apps.yaml"] = kustomization("apps", f"./apps/{cluster}")
+    CLUSTERS[f"apps/{cluster}/web.yaml"] = release(f"{cluster}-web")
+
+
+def list_releases(facts):
+    return {application.name for application in facts.declared if application.kind == "HelmRelease"}
+
+
+def test_each_value_of_a_variable_sync_path_is_a_cluster(world):
+    settings = {
+        "settings/cloud.yaml": config_map("settings", "SYNC_PATH: flux/cloud"),
+        "settings/home/kustomization.yaml": "configMapGenerator: [{name: settings, envs: [home.env]}]",
+        "settings/home/home.env": "SYNC_PATH=flux/home\n",
+    }
+    facts = world(CLUSTERS | settings)
+    assert list_releases(facts) == {"home-web", "cloud-web", "edge-web"}
+    assert not facts.repository.unread
+
+
+def test_a_sync_path_from_outside_of_git_is_reported(world):
+    unread = world(CLUSTERS).repository.unread
+    assert [(part.kind, part.places) for part in unread] == [("unrendered", ("shared/instance.yaml",))]
+
+
+def test_releases_count_beside_kustomizations_of_another_repository_with_the_same_folders(repository):
+    source = "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\n"
+    source += "metadata: {name: wiki, namespace: flux-system}\nspec: {url: 'https://git.example.org/me/programs'}"
+    files = {
+        "kustomization.yaml": "resources: [wiki/sync.yaml, wiki/source.yaml, notes/release.yaml]",
+        "wiki/sync.yaml": kustomization("wiki", "./wiki").replace("name: flux-system}", "name: wiki}"),
+        "wiki/source.yaml": source,
+        "notes/release.yaml": release("notes"),
+    }
+    repository.commit(files, "Add applications")
+    repository.git("remote", "add", "origin", URL)
+    facts = read(GitopsSettings(url=str(repository.root)), None)
+    assert list_releases(facts) == {"notes"}
+    assert [(part.kind, part.places) for part in facts.repository.unread] == [("repository", ("wiki/sync.yaml",))]
