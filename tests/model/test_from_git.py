@@ -475,7 +475,8 @@ def test_a_job_gives_the_version_if_only_helpers_run_all_the_time(declare):
 
 def test_a_cache_does_not_give_the_version(declare):
     cache = thing("dragonflydb.io/v1alpha1", "Dragonfly", "web/cache", {"image": "dragonflydb/dragonfly:v1.40"})
-    assert name_with_version(declare(litellm=[cache])) == [("litellm", "")]
+    proxy = thing("example.org/v1", "LiteLLMProxy", "web/main", {})
+    assert name_with_version(declare(litellm=[cache, proxy])) == [("litellm", "")]
 
 
 @pytest.mark.parametrize(

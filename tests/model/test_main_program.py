@@ -4,6 +4,7 @@ import json
 
 import pytest
 import yaml
+from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
@@ -301,3 +302,86 @@ def test_an_operators_release_is_not_that_of_its_product(tmp_path):
 def test_a_job_that_configures_a_product_is_not_that_product(tmp_path, name, image):
     software, _ = identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump(job(name, f"{image}:6.1.0"))})
     assert software != name
+
+
+def database(name, image="ghcr.io/cloudnative-pg/postgresql:17.7"):
+    return thing("postgresql.cnpg.io/v1", "Cluster", f"web/{name}", {"imageName": image})
+
+
+@pytest.mark.parametrize(
+    ("name", "objects", "expected"),
+    [
+        ("lidarr", [database("lidarr-db")], ("postgresql", "17.7")),
+        ("immich", [database("immich", "tensorchord/cloudnative-vectorchord:16.9")], ("postgresql", "16.9")),
+        ("lidarr", [database("lidarr"), job("dump", "postgres:17")], ("postgresql", "17.7")),
+        ("lidarr", [database("lidarr"), job("lidarr", "${IMAGE}")], ("lidarr", "")),
+        ("lidarr", [database("lidarr"), thing("example.org/v1", "App", "web/one", {"env": ["A"]})], ("lidarr", "")),
+        ("probe", [job("probe", "me/browser-runner:1.57.0")], (None, "1.57.0")),
+        ("probe", [job("tidy", "me/browser-runner:1.57.0")], (None, "")),
+        ("probe", [job("probe", "minio/mc:2025")], (None, "")),
+        ("probe", [job("probe", "python:3.13")], (None, "")),
+    ],
+)
+def test_a_database_or_a_job_is_the_program_if_nothing_else_may_run(tmp_path, name, objects, expected):
+    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "image", "expected"),
+    [
+        ("lidarr", "postgres:17.7", ("postgresql", "17.7")),
+        ("local-pv-provisioner", "me/local-pv-provisioner:0.2.1", (None, "0.2.1")),
+        ("local-pv-provisioner", "openebs/provisioner-localpv:4.1.0", ("openebs", "4.1.0")),
+        ("postgres-operator", "me/postgres-operator:1.0", (None, "1.0")),
+        ("vault-operator", "me/vault-operator:1.0", (None, "1.0")),
+    ],
+)
+def test_the_image_counts_for_more_than_the_name(tmp_path, name, image, expected):
+    objects = program("web/first", image)
+    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+    (running,) = applications(read_objects(synced(name, objects)))
+    assert (running.software and running.software.id, running.version) == expected
+
+
+def test_a_running_database_does_not_stand_for_a_chart_that_is_not_installed_yet(tmp_path):
+    files = {"argo/app.yaml": application("lidarr", in_folder("app")), **beside_chart("app-template", [])}
+    declared = read(GitopsSettings(url=str(write(tmp_path / "repo", files))), None).declared
+    cluster = read_objects(synced("lidarr", program("web/lidarr-db", "postgres:17.7")))
+    (found,) = applications(replace(cluster, declared_applications=reading(*declared, source="gitops")))
+    assert (found.software.id, found.version) == ("lidarr", "")
+
+
+def beside_chart(chart, objects):
+    charts = [{"name": chart, "repo": "https://example.org", "version": "1.0.0"}]
+    settings = {"helmCharts": charts, "resources": ["more.yaml"]}
+    return {"app/kustomization.yaml": yaml.safe_dump(settings), "app/more.yaml": yaml.safe_dump_all(objects)}
+
+
+@pytest.mark.parametrize(
+    ("name", "chart", "objects", "expected"),
+    [
+        ("lidarr", "app-template", [database("lidarr")], ("lidarr", "")),
+        ("lidarr", "music", program("web/lidarr", "postgres:17.7"), ("lidarr", "")),
+        ("tides", "oauth2-proxy", program("web/tides", "tides/full:1.2"), ("tides", "1.2")),
+        ("shop", "oauth2-proxy", program("web/shop", "me/till:1.2"), (None, "1.2")),
+    ],
+)
+def test_a_helper_does_not_name_the_program_beside_it(tmp_path, name, chart, objects, expected):
+    assert identify(tmp_path, name, files=beside_chart(chart, objects)) == expected
+
+
+@pytest.mark.parametrize(
+    ("chart", "values", "expected"),
+    [
+        ("traefik-crds", {}, "Traefik definitions"),
+        ("gateway-api-crds", {}, "Gateway API"),
+        ("linkerd-crds", {}, "Linkerd definitions"),
+        ("acme-logging", {"fluent-operator": {"replicas": 1}}, "Fluent Operator"),
+        ("acme-logging", {"fluent-operator": {"enabled": False}}, None),
+        ("acme-shop", {"fluent-operator": {"replicas": 1}}, None),
+    ],
+)
+def test_a_chart_is_named_after_what_it_installs(tmp_path, chart, values, expected):
+    source = of_chart(chart, more=f", helm: {json.dumps({'valuesObject': values})}")
+    found = read_application(write(tmp_path / "repo", {"app.yaml": application("first", source)}), "first")
+    assert (found.software and found.software.name) == expected

@@ -110,6 +110,12 @@ def test_somebody_elses_public_image_names_software_that_the_catalogue_lacks(tmp
     assert (found.software and found.software.name) == expected
 
 
+@pytest.mark.parametrize(("name", "program"), [("tides-mcp", "mcp-tides"), ("tides-database", "queue-postgres")])
+def test_an_image_has_the_same_words_or_is_the_makers_database(tmp_path, name, program):
+    found = read_own_repository(tmp_path, [deployment(name, f"ghcr.io/tides/{program}:1.2")])[name]
+    assert found.software.name == program
+
+
 def test_a_name_tells_no_software_that_a_neighbour_installs(tmp_path):
     server = deployment("photos", "ghcr.io/immich-app/immich-server:v2.7.5")
     found = read_own_repository(tmp_path, [deployment("immich", "postgres:16")], [server])

@@ -16,6 +16,14 @@ COMPANIONS = frozenset(
     | {"init", "plugin", "gluetun", "oauth2", "rbac", "updater"}
 )
 """Words in the names of what usually runs beside an application."""
+STORE_IMAGES = {
+    **{name: name for name in ("postgresql", "mysql", "mariadb", "mongodb", "redis", "valkey", "memcached")},
+    "dragonfly": "dragonfly",
+    **dict.fromkeys(("postgres", "postgis", "pgvector", "pgvecto-rs"), "postgresql"),
+    **dict.fromkeys(("cloudnative-pgvecto.rs", "cloudnative-vectorchord"), "postgresql"),
+    "mongo": "mongodb",
+}
+"""The catalogue doesn't list these: beside an application, they don't say what it is."""
 VPN_SIDECARS = frozenset({"gluetun", "wireguard", "openvpn", "tailscale"})
 """Owners add these to the name of the application whose traffic they carry."""
 WEB_SERVERS = frozenset({"nginx", "nginx-unprivileged", "httpd", "caddy", "static-web-server"})
@@ -41,6 +49,7 @@ _COLLECTION = re.compile(
     "|homelab|lab|self|hosted|selfhosted|media|downloads?|monitoring|observability|network|networking|storage|security"
     "|databases?|data|tools|utils|utilities|misc|games|automation|productivity|dependencies"
 )
+_PURPOSE = re.compile(r"(?:^|-)(?:logging|metrics|monitoring|observability)(?:-stack)?$")
 _STORE = re.compile(
     "postgres|postgresql|pg|cnpg|pgbouncer|mysql|mariadb|mongo|mongodb|redis|valkey|dragonfly|memcached|db|database"
 )
@@ -98,6 +107,11 @@ def is_collection(name: str) -> bool:
     """Return whether a name is that of a group, like `apps` or `infra-controllers`, and not of an application."""
     words = re.findall("[a-z][a-z0-9]*", name.lower())
     return all(_COLLECTION.fullmatch(word) or is_layout(word) for word in words)
+
+
+def is_bundle(chart: str) -> bool:
+    """Return whether a chart is called after a purpose, like `acme-logging`, and is no known product."""
+    return bool(_PURPOSE.search(chart)) and not find_known(chart)
 
 
 def is_store(name: str) -> bool:

@@ -12,6 +12,8 @@ from kubefolio.facts.editions import Public
 from kubefolio.facts.image import parse_image
 
 TABLE = package_path("assets/software.tsv")
+ONLY_DEFINITIONS = "custom-resource-definitions"
+"""The ID for what only installs CRDs."""
 _PUNCTUATION = re.compile(r"[^a-z0-9]+")
 PARTS = re.compile(
     "api|app|backend|cache|cron|database|db|front|frontend|gateway|proxy|queue|scheduler|server|service|site|store|ui"

@@ -1,20 +1,34 @@
 """Which software each application is, judged beside the others."""
 
+import re
 from collections import Counter
 from collections.abc import Sequence
 
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image, repository_path
-from kubefolio.facts.kinship import is_collection, is_similar_name, list_prefixes, name_with_maker
+from kubefolio.facts.kinship import (
+    STORE_IMAGES,
+    is_bundle,
+    is_collection,
+    is_companion,
+    is_similar_name,
+    list_prefixes,
+    name_with_maker,
+)
 from kubefolio.facts.merge import seen
-from kubefolio.facts.software import Software
+from kubefolio.facts.software import ONLY_DEFINITIONS, Software, find_known
 from kubefolio.model.draft import Draft
 from kubefolio.model.software import SoftwareCatalogue, plain, software_catalogue
-from kubefolio.model.unlisted import find_publisher, name_unlisted, name_web_server
+from kubefolio.model.unlisted import UnlistedSoftware, find_publisher, name_unlisted, name_web_server
 from kubefolio.model.version import list_charts, list_telling_images
 
 SHARED_BY = 4
 """If so many names have the same first words, those are the owner's prefix."""
+_CRDS = re.compile(r"-crds?$")
+_IS_DEFINITIONS = re.compile("[Dd]efinitions")
 
 
 def recognise_software(drafts: Sequence[Draft], facts: FactSet) -> list[Software | None]:
@@ -30,7 +44,20 @@ def recognise_software(drafts: Sequence[Draft], facts: FactSet) -> list[Software
         found[position] = None
     for position, draft in unknown.items():
         found[position] = unlisted.get(position) or name_web_server(draft)
-    return found
+    return [_name_definitions(draft, software, catalogue) for draft, software in zip(drafts, found, strict=True)]
+
+
+def _name_definitions(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> Software | None:
+    """Return "Traefik definitions" for what only installs the CRDs of Traefik; any other software as it is."""
+    if software is None or isinstance(software, UnlistedSoftware) or catalogue.is_stated(draft.name):
+        return software
+    packages = [str(chart.name) for chart in list_charts(draft)] or [draft.name]
+    has_only_crds = all(map(_CRDS.search, packages)) and not (list_telling_images(draft) or draft.workloads)
+    if not has_only_crds or _IS_DEFINITIONS.search(f"{software.name} {software.what}"):
+        return software
+    definitions = catalogue.by_name[plain(ONLY_DEFINITIONS)]
+    name = f"{software.name or software.id} definitions"
+    return replace(definitions, id=f"{software.id}-crds", name=name, group=software.group, icon=software.icon)
 
 
 def _list_accessories(
@@ -88,12 +115,29 @@ def _list_namesakes(
 
 def _list_packages(draft: Draft) -> list[str]:
     remote = draft.declared.application.remote_software if draft.declared else ()
-    return [*(name_with_maker(find_publisher(chart), chart.name) for chart in list_charts(draft)), *remote]
+    charts = [chart for chart in list_charts(draft) if not _serves_own_program(chart.name, draft)]
+    if remote:
+        charts = [chart for chart in charts if not is_bundle(chart.name)]
+    return [*(name_with_maker(find_publisher(chart), chart.name) for chart in charts), *remote]
+
+
+def _list_main_programs(draft: Draft) -> set[str]:
+    """Return the names of its main images in Git."""
+    images = draft.declared.application.main_images if draft.declared else ()
+    return set() if isinstance(images, Missing) else {parse_image(image).name for image in images}
+
+
+def _serves_own_program(chart: str, draft: Draft) -> bool:
+    """Return whether a chart is a helper, such as a sign-in proxy, of another program in the owner's manifests."""
+    if not is_companion(chart, draft.name):
+        return False
+    its_own = (is_companion(name) or is_similar_name(name, chart) for name in _list_main_programs(draft))
+    return not all(its_own)
 
 
 def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Software | None:
     catalogue = software_catalogue(facts)
-    images = list_telling_images(draft)
+    images = () if _awaits_its_chart(draft) else list_telling_images(draft)
     has_evidence = images or list_charts(draft) or catalogue.is_stated(draft.name)
     if not has_evidence and _is_in_owners_other_repository(draft, facts):
         return None  # it may as well hold the settings for software that runs elsewhere
@@ -106,6 +150,15 @@ def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Sof
     ):
         return None
     return software
+
+
+def _awaits_its_chart(draft: Draft) -> bool:
+    """Return whether only databases are seen, although Git has a chart with another program."""
+    if draft.declared is None or not draft.declared.application.charts or not find_known(draft.name):
+        return False
+    declared = _list_main_programs(draft)
+    running = {parse_image(image).name for image in list_telling_images(draft)}
+    return running <= STORE_IMAGES.keys() and declared.isdisjoint(STORE_IMAGES) and not is_companion(draft.name)
 
 
 def _has_only_other_jobs(draft: Draft, software: Software, catalogue: SoftwareCatalogue) -> bool:

@@ -7,7 +7,15 @@ from functools import cache
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
-from kubefolio.facts.kinship import GENERAL_CHARTS, RUNTIMES, VPN_SIDECARS, is_companion, is_similar_name, list_runs
+from kubefolio.facts.kinship import (
+    GENERAL_CHARTS,
+    RUNTIMES,
+    STORE_IMAGES,
+    VPN_SIDECARS,
+    is_companion,
+    is_similar_name,
+    list_runs,
+)
 from kubefolio.facts.software import TABLE, Software, list_publishers, plain, read_rows
 from kubefolio.facts.stages import STAGES
 
@@ -31,35 +39,35 @@ MIRRORED = "mirrored-"
 MIN_LETTERS = 4
 """A part of a name must have this many letters to tell its software."""
 _STAGES = frozenset[str]().union(*STAGES)
-_STORES = frozenset({"postgresql", "mysql", "mariadb", "mongodb", "redis", "valkey", "memcached"})
-_STORE_IMAGES = {
-    **{name: name for name in (*_STORES, "dragonfly")},
-    **dict.fromkeys(("postgres", "postgis", "pgvector", "pgvecto-rs"), "postgresql"),
-    **dict.fromkeys(("cloudnative-pgvecto.rs", "cloudnative-vectorchord"), "postgresql"),
-    "mongo": "mongodb",
-}
-"""The catalogue doesn't list these: beside an application, they don't say what it is."""
+_STORES = frozenset(STORE_IMAGES.values()) - {"dragonfly"}
 _OF_A_STORE = re.compile(
     r"sql|postg(?:res|is)|^pg|vectorchord|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
 )
 """Names of databases, and of the helpers that run beside them."""
+_DATABASE_CHART = "cluster"
+"""That of CloudNativePG."""
 _PACKAGING = re.compile(
     r"^(?:docker|helm)-|(?:-(?:app|backend|ce|chart|cluster|controller|core|crds?|docker|frontend|helm|server))+$"
 )
 """What the name of a chart or an image adds to that of its product. An operator, a UI or an exporter is another."""
 _SEARCH_ENGINE = re.compile(r"(?:es|elasticsearch|opensearch)(?=-)")
 """Owners build one with an application's plugins, and name the image after both."""
-_EVERYDAY = frozenset(
-    {"actual", "argus", "capsule", "conduit", "echo", "element", "firefly", "fusion", "ghost", "glance", "helloworld"}
-    | {"homepage", "karma", "kite", "maybe", "outline", "phoenix", "photon", "plane", "radar", "send", "shelf", "spark"}
-    | {"stash", "sure", "synapse", "twenty", "velocity", "webhook", "blackbox", "whisper"}
-    | {"baikal", "cowrie", "dendrite", "lws", "matrixstack", "shiori"}
+_EVERYDAY = re.compile(
+    "actual|argus|capsule|conduit|echo|element|firefly|fusion|ghost|glance|helloworld|homepage|karma|kite|maybe|outline"
+    "|phoenix|photon|plane|radar|send|shelf|spark|stash|sure|synapse|twenty|velocity|webhook|blackbox|whisper"
+    "|baikal|cowrie|dendrite|lws|matrixstack|shiori|vane|murmur|nut|arc"
+    "|localpvprovisioner|localvolumeprovisioner|localhostpath|nfs(?:provisioner|client)|k8sdeviceplugin"
+    "|(?:postgres|pg|vault|training|acme|sops|sm|ot)operator|notebookcontroller|certificatemanager|trafficmanager"
+    "|gitopsdashboard|clusterlogging|clustermonitoring|k8smonitoring|headlesschrome"
+    "|oauthproxy|(?:turn|ssh)server|signalapi|timemachine|containerregistry|registrymirror|dnsoverhttps|mdns"
 )
-"""Products whose names owners give to their own programs, too. Only the maker's image tells them."""
-
-
+"""Names that others give to their own programs, too: common words, or what it does. Only the maker's image tells."""
 _ADDITIONS = frozenset({"backup", "bot", "bridge", "config", "exporter", "mcp", "operator", "runner", "setup", "sync"})
 """Words in the names of programs that serve a product, and aren't that product."""
+
+
+def _is_everyday(image_name: str) -> bool:
+    return any(_EVERYDAY.fullmatch(plain(name)) for name in (image_name, _PACKAGING.sub("", image_name)))
 
 
 def _is_addition(image_name: str, software: Software) -> bool:
@@ -91,7 +99,7 @@ def _is_store(software: Software | None) -> bool:
 def _tells_software(name: str, software: Software) -> bool:
     """Return whether an image's name is enough without its maker. Owners call their own software `notes`, too."""
     is_infrastructure = software.group != "people"
-    return is_infrastructure and plain(name).startswith(plain(software.id))
+    return is_infrastructure and plain(name).startswith(plain(software.id)) and not _EVERYDAY.fullmatch(plain(name))
 
 
 def describe(software: Software | None) -> str:
@@ -156,8 +164,9 @@ class SoftwareCatalogue:
                 return software
         for whole in (name, name.removeprefix(prefix)):
             bare = "-".join(word for word in whole.removesuffix("-system").split("-") if word not in _STAGES)
-            named = self.by_name.get(plain(whole)) or self.by_name.get(plain(bare))
-            if named and (plain(named.id) in self._stated or _may_be(bare, named, of_charts, of_images)):
+            spelling = whole if plain(whole) in self.by_name else bare
+            named = self.by_name.get(plain(spelling))
+            if named and (plain(named.id) in self._stated or _may_be(spelling, named, of_charts, of_images)):
                 return named
         return (
             _choose_chart(of_charts)
@@ -190,7 +199,7 @@ class SoftwareCatalogue:
             return software if is_upstream or not is_in_own_folder or plain(name) in self.by_name else None
         if store := self._find_store([image]):
             return store
-        if plain(_PACKAGING.sub("", image_name)) in _EVERYDAY or _is_built_on_runtime(image):
+        if _is_everyday(image_name) or _is_built_on_runtime(image):
             return None
         software = self._of_package(image_name)
         return software if any(self.by_name.get(plain(run)) is software for run in list_runs(name)) else None
@@ -208,7 +217,7 @@ class SoftwareCatalogue:
         account = _name_account(image)
         name = list_origins(image)[-1]
         software = self.by_name.get(plain(name))
-        if software is None or plain(name) in _EVERYDAY or _is_built_on_runtime(image):
+        if software is None or _is_everyday(name) or _is_built_on_runtime(image):
             return None
         is_published = account in list_publishers() or is_similar_name(account, name)
         return software if is_published or (software.group != "people" and not software.images) else None
@@ -237,7 +246,7 @@ class SoftwareCatalogue:
     def _find_store(self, images: Iterable[str]) -> Software | None:
         """Return the database that these images run, if the others only help it."""
         names = [parse_image(image).name for image in images]
-        stores = {_STORE_IMAGES.get(name) for name in names if name in _STORE_IMAGES or not _OF_A_STORE.search(name)}
+        stores = {STORE_IMAGES.get(name) for name in names if name in STORE_IMAGES or not _OF_A_STORE.search(name)}
         return self.by_name.get(stores.pop() or "") if len(stores) == 1 else None
 
     def is_image_of(self, image: str, software: Software | None) -> bool:
@@ -248,7 +257,7 @@ class SoftwareCatalogue:
 
 def _is_telling_chart(chart: str, images: Sequence[str]) -> bool:
     """Return whether a chart tells what's installed. The one called `nginx` may be given any image."""
-    is_ambiguous = chart in RUNTIMES or plain(chart) in _EVERYDAY
+    is_ambiguous = chart in RUNTIMES or chart == _DATABASE_CHART or _EVERYDAY.fullmatch(plain(chart))
     return plain(chart) not in GENERAL and not (is_ambiguous and images)
 
 
@@ -268,7 +277,9 @@ def _may_be(
     if _is_store(named) and any(map(_is_store, (*of_charts, *of_images.values()))):
         return False  # Valkey often keeps the name `redis`
     images = [image for image, software in of_images.items() if not _is_store(software)]
-    if plain(name) in _EVERYDAY:
+    if of_images and not images and all(of_charts) and not _OF_A_STORE.search(name):
+        return False  # a database is called after what it serves
+    if _EVERYDAY.fullmatch(plain(name)):
         return not images and all(of_charts)
     unknown = [parse_image(image).name for image in images if not of_images[image]]
     own_builds = [image for image in unknown if image not in RUNTIMES and not _is_addition(image, named)]

@@ -20,6 +20,7 @@ from kubefolio.facts.kinship import (
     is_component,
     is_same_name,
     is_similar_name,
+    is_store,
 )
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Chart
@@ -140,7 +141,9 @@ def _name_account(image: Image) -> str:
 def _find_package(draft: Draft, *, has_own_account: bool) -> _Package | None:
     """Return the public chart, else the public images, that an application installs."""
     charts = [chart for chart in list_charts(draft) if chart.repository and _is_program_chart(chart, draft)]
-    images = [image for image in _list_public_images(draft) if not is_companion(image.name, draft.name)]
+    images = _list_public_images(draft)
+    if not (is_store(draft.name) and len(images) == 1):
+        images = [image for image in images if not is_companion(image.name, draft.name)]
     if len(charts) == 1:
         account = find_publisher(charts[0])
         names = [name for image in images for name in image.repository.split("/")]
@@ -171,7 +174,10 @@ def _name_program(images: Sequence[Image], draft: Draft) -> str:
     names = {_ARCHITECTURE.sub("", image.name) for image in images}
     shared = min(names) if len(names) == 1 else re.sub(r"[-_]?[^-_]*$", "", posixpath.commonprefix(list(names)))
     folder = posixpath.basename(posixpath.dirname(images[0].repository))
-    if _is_new_name(shared) and (is_similar_name(shared, draft.name) or is_similar_name(shared, folder)):
+    has_same_words = sorted(shared.split("-")) == sorted(draft.name.split("-"))
+    is_its_database = is_store(shared) and is_store(draft.name) and folder in draft.name.split("-")
+    is_similar = is_similar_name(shared, draft.name) or is_similar_name(shared, folder)
+    if _is_new_name(shared) and (is_similar or has_same_words or is_its_database):
         return shared
     are_releases = all(_RELEASE.match(image.tag) for image in images)
     return folder if are_releases and _is_new_name(folder) and is_same_name(folder, draft.name) else ""

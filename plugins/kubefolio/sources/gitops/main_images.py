@@ -1,5 +1,6 @@
 """Tell an application's own images from those of its databases, sidecars and jobs."""
 
+import posixpath
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -7,6 +8,8 @@ from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import is_image_of, parse_image
 from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
+    RUNTIMES,
+    STORE_IMAGES,
     is_accessory,
     is_companion,
     is_product,
@@ -17,7 +20,7 @@ from kubefolio.facts.kinship import (
     list_runs,
 )
 from kubefolio.facts.repository import DeclaredSource
-from kubefolio.facts.software import find_known, plain
+from kubefolio.facts.software import find_known, list_publishers, plain
 from kubefolio.sources.gitops.container_choice import (
     choose_images,
     is_named_exactly,
@@ -78,7 +81,31 @@ def find_main_images(name: str, build: Build) -> MainImages:
         containers = [container for container in containers if is_named_exactly(container, names)]
     elif not _has_similar_image(containers, names):
         containers = _prefer_own_jobs(containers, build, names)
+    if is_product(name, ()) and not is_companion(name) and (stores := _list_sole_stores(containers)):
+        if not _may_run_more(name, build):
+            return MainImages(stores)
+        containers = []
     return _choose(containers, names) if containers else _find_in_values(own_charts, names)
+
+
+def _list_sole_stores(containers: Sequence[Container]) -> tuple[Untrusted, ...]:
+    """Return the images of databases, if all other containers only help them."""
+    programs = {container.image: parse_image(container.image).name for container in containers}
+    if not all(program in STORE_IMAGES or is_companion(program) for program in programs.values()):
+        return ()
+    return tuple(Untrusted(image) for image in sorted(programs) if programs[image] in STORE_IMAGES)
+
+
+def _may_run_more(name: str, build: Build) -> bool:
+    """Return whether something that wasn't read, a job or an operator may run a program beside a build's databases."""
+    containers = list_operated_containers(build.objects) + list_containers(build.objects, SHORT_LIVED)
+    programs = {parse_image(container.image).name for container in containers} - RUNTIMES - STORE_IMAGES.keys()
+    if build.unrendered or build.unknown or not all(map(is_companion, programs)):
+        return True
+    others = [obj for obj in build.objects if not find_operator(obj)]
+    if any(is_similar_name(name, obj.kind) or name in obj.group.split(".") for obj in others if "." in obj.group):
+        return True
+    return any(obj.is_delivery or describes_program(obj) or is_subscription(obj) for obj in others)
 
 
 def _list_lasting_containers(name: str, build: Build) -> list[Container]:
@@ -111,7 +138,20 @@ def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[
     is_own = is_own_image if containers else is_similar_image
     upstream = () if containers else list_upstream_images(names[0])
     jobs = list_containers(build.objects, SHORT_LIVED)
-    return [job for job in jobs if is_own(job.image, names) or is_image_of(job.image, *upstream)] or containers
+    own = [job for job in jobs if is_own(job.image, names) or is_image_of(job.image, *upstream)]
+    return own or containers or _list_sole_job(build, names[0])
+
+
+def _list_sole_job(build: Build, name: str) -> list[Container]:
+    """Return the containers of CronJobs if nothing else runs, and one of this name runs no general tool."""
+    jobs = list_containers(build.objects, frozenset({"CronJob"}))
+    if len({job.image for job in jobs}) != 1 or build.unrendered or build.unknown or is_product(name, ()):
+        return []
+    image = parse_image(jobs[0].image)
+    is_tool = image.name in RUNTIMES or is_store(image.name) or find_known(image.name)
+    is_published = posixpath.basename(posixpath.dirname(image.repository)) in {"", "library", *list_publishers()}
+    is_own = is_named_exactly(jobs[0], [name]) and not (is_tool or is_published)
+    return jobs if is_own and has_only_jobs(name, build.objects) else []
 
 
 def _find_in_values(charts: Sequence[UnrenderedChart], names: Sequence[str]) -> MainImages:

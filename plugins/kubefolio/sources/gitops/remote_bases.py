@@ -6,20 +6,20 @@ from dataclasses import replace
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import repository_path
-from kubefolio.facts.kinship import has_operator_version, is_product, is_similar_name, name_with_maker
+from kubefolio.facts.kinship import has_operator_version, is_bundle, is_product, is_similar_name, name_with_maker
 from kubefolio.facts.repository import DeclaredSource
-from kubefolio.facts.software import find_known
+from kubefolio.facts.software import ONLY_DEFINITIONS, find_known
 from kubefolio.sources.gitops.containers import SHORT_LIVED, has_lasting_workloads
 from kubefolio.sources.gitops.operated import describes_program
-from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, Build, UnrenderedChart, ValueImage
+from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, Build, UnrenderedChart, ValueImage, mapping
 from kubefolio.sources.gitops.subscriptions import find_subscribed
 
 _RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
 _NAMED_RELEASE = re.compile(
     r"(?:/download/|[?&]ref=)(?P<name>[a-z][a-z-]{0,62})-(?P<version>v?\d+\.\d+\.\d+)(?=[/&]|$)"
 )
+_SUBCHART = re.compile(r"-(?:operator|stack)$")
 _DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
-_ONLY_DEFINITIONS = Untrusted("custom-resource-definitions")
 
 
 def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
@@ -66,16 +66,27 @@ def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
     subscribed = find_subscribed(name, build.objects)
     if subscribed and subscribed.software and not build.unrendered:
         return (Untrusted(subscribed.software.id),)
-    if has_lasting_workloads(build) or build.charts:
+    if has_lasting_workloads(build):
         return ()
+    if build.charts:
+        return _list_wrapped(build.unrendered)
     bases = build.unrendered
     is_named_as_such = "crd" in name and find_known(name)
     if _has_only_definitions(build) and not is_named_as_such:
-        return (_ONLY_DEFINITIONS,)
+        return (Untrusted(ONLY_DEFINITIONS),)
     are_all_known = all(find_known(base.name) for base in bases)  # else it may only be what the other one needs
     released = [base for base in bases if base.images and not base.release and are_all_known]
     telling = released + [base for base in bases if is_similar_name(base.name.removesuffix("-operator"), name)]
     known = (find_known(base.name) for base in telling)
+    return tuple(sorted({Untrusted(software.id) for software in known if software}))
+
+
+def _list_wrapped(charts: Sequence[UnrenderedChart]) -> tuple[Untrusted, ...]:
+    """Return the stacks and operators that a lone chart such as `acme-logging` has values for, as its subcharts."""
+    if len(charts) != 1 or not is_bundle(charts[0].name):
+        return ()
+    sections = {key: mapping(section) for key, section in charts[0].values.items() if _SUBCHART.search(str(key))}
+    known = (find_known(key) for key, section in sections.items() if section and section.get("enabled") is not False)
     return tuple(sorted({Untrusted(software.id) for software in known if software}))
 
 
