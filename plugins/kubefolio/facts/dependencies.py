@@ -99,8 +99,8 @@ class Offer(msgspec.Struct, frozen=True):
     """Whether it's what a chart's Services begin with."""
     is_reflected: Public[bool] = False
     """Whether Reflector copies its Secrets to other namespaces."""
-    is_operated: Public[bool] = False
-    """Whether it's the name of a custom resource, to which an operator adds words to name its Services."""
+    kind: Private[str] = ""
+    """Set if it's the name of a custom resource, to which an operator adds words to name its Services."""
 
 
 class DeclaredClass(msgspec.Struct, frozen=True):

@@ -30,10 +30,12 @@ _DATABASE_SECRETS = {
 }
 """The Service of a database, by the name of its Secret: of Crunchy's operator, CloudNativePG and Zalando's."""
 _ROUTED_HOST = re.compile(r"[\s\"']*([\w${}-]{1,63}\.[\w${}.-]{1,253})(?::443)?[\s\"',]*")
-_CALLED_URL = re.compile(r"(?:--endpoint(?:-url)?[ =]|\b(?:s3|rest):)[\"']?(https?://\S+)")
-"""A URL that's called under any key: an option of an S3 client, or a repository of restic."""
-_OWNER_OR_TAG = re.compile(r"\b(chown|su-?exec|gosu|pull) |--user ")
-"""Shows that `name:1000` is a user with a group, or an image."""
+_CALLED_URL = re.compile(r"(?:--endpoint(?:-url)?[ =]|\b(?:s3|rest):|\bgit clone [^:;&|]{0,80}?)[\"']?(https?://\S+)")
+"""A URL that's called under any key: an option of an S3 client, or a repository of restic or Git."""
+_NO_ADDRESS = re.compile(
+    r"\b(chown|su-?exec|gosu|pull) |--user |^\W{0,80}[A-Z][a-z]{1,30} [a-z]{1,30} |\b(?i:the|is|are|was|see|e\.g\.) "
+)
+"""Shows that `name:1000` is a user with a group, an image, or a part of a sentence."""
 _IP_ADDRESS = re.compile(r"[\d.]+")
 _WEB_PORTS = (None, ":80", ":443")
 
@@ -44,9 +46,12 @@ _ISSUER_KEY = re.compile(
     r"|(oidc|openid|oauth2?).{0,30}(providers?_(?!\w{0,20}(icon|logo|avatar))\w{1,20}|token)_?url$"
     r"|identity.?provider.?url$"
 )
+_OWN_ADDRESS_KEY = re.compile(r"(next|better|nuxt)_?auth_?url")
+"""Where a library for sign-in is told the address of the application that it's part of."""
 _ENDPOINT_KEY = re.compile(
     r"(endpoint|(?<![a-z])addr|homeserver|s3.?server.?address)(.?ur[li])?$"
     r"|(api(.?base)?|s3|bucket|backend|instance|(openai|anthropic).?base|tracking|datasources?|remote.?write|sync).?ur[li]$"
+    r"|^(pw|playwright|cypress|e2e)_base_?url$"
 )
 """Keys of what a program calls. Under others, such as `url`, a route's host is mostly a link, or its own."""
 _LINK_KEY = re.compile(r"(homepage|public|external|launch|avatar|icon|logo|image|link|docs?).?(base.?)?ur[li]$")
@@ -141,11 +146,18 @@ def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
             return
     if _SECRET_KEY.search(key):
         yield from (("credentials", service) for service in _list_databases(value))
-    elif _ISSUER_KEY.search(key) or _ISSUER_PATH.search(value):
+    elif _names_issuer(key, value):
         yield from (("issuer", host) for host in list_url_hosts(value) or _list_addresses(value, key))
     else:
         yield from (("address", host) for host in (*servers, *_list_addresses(value, key)))
         yield from (("endpoint", host) for host in _list_endpoints(value, key))
+
+
+def _names_issuer(key: str, value: str) -> bool:
+    if _ISSUER_KEY.search(key):
+        is_own = _OWN_ADDRESS_KEY.search(key) or (key == "auth_url" and value.rstrip("/\"' ").endswith("/api/auth"))
+        return not is_own
+    return bool(_ISSUER_PATH.search(value))
 
 
 def _list_databases(secret: str) -> Iterator[str]:
@@ -195,7 +207,7 @@ def _list_addresses(value: str, key: str) -> Iterator[str]:
         address = _ADDRESS.fullmatch(item.strip(" \"'"))
         if address and _HOST_KEY.search(key):
             yield address["host"]
-    if not _OWNER_OR_TAG.search(value):
+    if not _NO_ADDRESS.search(value):
         yield from _HOST_AND_PORT.findall(value)
 
 

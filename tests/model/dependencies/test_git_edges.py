@@ -4,7 +4,7 @@ import pytest
 import yaml
 
 from kubefolio.sources.gitops.reader import GitopsSettings, read
-from tests.model.dependencies.worlds import application, edges, manifest, read_repository, route
+from tests.model.dependencies.worlds import application, edges, manifest, read_folders, read_repository, route
 from tests.model.manifests import thing
 from tests.sources.gitops import test_storage
 from tests.sources.gitops.conftest import write
@@ -85,6 +85,13 @@ def custom(kind, **spec):
         (custom("StoreBucket", clusterRef={"name": "store"}), True),
         (custom("StoreBackup", clusterRef={"name": "store"}), False),
         (config(script="wait-for store:9000 && start"), True),
+        (config(note="Before the move it ran as store:9000 here"), False),
+        (config(NEXTAUTH_URL="https://store.example.com"), False),
+        (config(AUTH_URL="https://store.example.com/api/auth"), False),
+        (config(script="git clone --depth 1 https://store.example.com/a/b.git"), True),
+        (config(script="git clone $URL && echo https://store.example.com"), False),
+        (config(PW_BASE_URL="https://store.example.com"), True),
+        (config(EDITOR_BASE_URL="https://store.example.com"), False),
         (config(script="run mirror/store:2024"), False),
         (config(script="chown -R store:999 /data"), False),
         (config(OIDC_PROVIDER_ICON_URL="https://store.example.com/a.png"), False),
@@ -373,3 +380,85 @@ def test_a_workload_without_a_namespace_runs_in_the_destination_and_not_beside_i
     write(tmp_path, {"root.yaml": yaml.safe_dump(root), "wiki/all.yaml": yaml.safe_dump_all(objects)})
     facts = read(GitopsSettings(url=str(tmp_path)), None)
     assert [wiki.runs_in or wiki.namespace for wiki in facts.declared] == ["shop"]
+
+
+def test_an_older_data_source_counts_for_grafana(tmp_path):
+    source = custom("GrafanaDataSource", datasources=[{"url": "http://store"}])
+    facts = read_repository(tmp_path, [helm_release("shop/grafana", "grafana")], [*application("shop/store"), source])
+    assert edges(facts) == {("grafana", "store", "application")}
+
+
+@pytest.mark.parametrize(("variable", "is_used"), [("GITEA__DATABASE__HOST", False), ("DATABASE_HOST", True)])
+def test_taking_a_whole_secret_does_not_make_its_owners_database_ones_own(tmp_path, variable, is_used):
+    spec = {"target": {"template": {"data": {variable: "main-rw.data.svc"}}}}
+    secret = manifest("external-secrets.io/v1", "ExternalSecret", "shop/gitea", spec=spec)
+    bot = application("shop/bot", {"envFrom": [{"secretRef": {"name": "gitea"}}]})
+    facts = read_repository(tmp_path, [helm_release("shop/gitea", "gitea"), secret], bot, [postgres()])
+    assert {user for user, _, _ in edges(facts)} == ({"gitea", "bot"} if is_used else {"gitea"})
+
+
+@pytest.mark.parametrize(("declarer", "used"), [("wiki-worker", "wiki-cache"), ("wiki", "wiki")])
+def test_a_worker_is_not_the_cache_that_it_declares(tmp_path, declarer, used):
+    cache = manifest("dragonflydb.io/v1alpha1", "Dragonfly", "shop/wiki-cache", spec={})
+    web = application("shop/front", CACHE_HOST="wiki-cache")
+    facts = read_repository(tmp_path, [helm_release(f"shop/{declarer}", "app-template"), cache], web)
+    assert edges(facts) == {("front", used, "cache")}
+
+
+@pytest.mark.parametrize(("word", "is_used"), [("eventsource", True), ("es", True), ("old", False)])
+def test_only_the_kind_may_precede_a_custom_resources_name(tmp_path, word, is_used):
+    store = [*application("shop/store"), manifest("example.org/v1", "EventSource", "shop/hooks", spec={})]
+    facts = read_repository(tmp_path, application("shop/wiki", URL=f"http://{word}-hooks"), store)
+    assert edges(facts) == (USES if is_used else set())
+
+
+@pytest.mark.parametrize(
+    ("group", "kind", "is_used"),
+    [
+        ("access.strimzi.io", "KafkaAccess", True),
+        ("example.org", "KafkaAccess", False),
+        ("strimzi.io", "Backup", False),
+    ],
+)
+def test_a_custom_resource_names_a_server_of_the_same_maker(tmp_path, group, kind, is_used):
+    access = manifest(f"{group}/v1", kind, "shop/wiki", spec={"kafka": {"name": "store", "namespace": "data"}})
+    kafka = manifest("kafka.strimzi.io/v1beta2", "Kafka", "data/store", spec={})
+    facts = read_repository(tmp_path, [*application("shop/wiki"), access], [kafka])
+    assert edges(facts) == (USES if is_used else set())
+
+
+@pytest.mark.parametrize(("target", "is_used"), [("wiki", True), ("other", False)])
+def test_a_traffic_policy_leads_to_the_service_of_its_extension(tmp_path, target, is_used):
+    targets = [{"kind": "HTTPRoute", "name": target}]
+    policy = custom("TrafficPolicy", targetRefs=targets, extAuth={"extensionRef": {"name": "sso", "namespace": "id"}})
+    spec = {"extAuth": {"httpService": {"backendRef": {"name": "store"}}}}
+    store = [*application("id/store"), manifest("gateway.kgateway.dev/v1", "GatewayExtension", "id/sso", spec=spec)]
+    facts = read_repository(tmp_path, [*application("shop/wiki"), route("shop/wiki", "a.example.com"), policy], store)
+    assert edges(facts) == ({("wiki", "store", "sign-in")} if is_used else set())
+
+
+def middleware(**spec):
+    return manifest("traefik.io/v1alpha1", "Middleware", "shop/check", spec=spec)
+
+
+@pytest.mark.parametrize("spec", [{"plugin": {"a": {"host": "store"}}}, {"forwardAuth": {"address": "http://store"}}])
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"ports": {"web": {"http": {"middlewares": ["shop-check@kubernetescrd"]}}}},
+        {"additionalArguments": ["--entryPoints.web.http.middlewares=a@file,shop-check@kubernetescrd"]},
+    ],
+)
+def test_traefik_uses_what_the_middlewares_of_its_entry_points_call(tmp_path, values, spec):
+    proxy = helm_release("edge/traefik", "traefik", **values)
+    facts = read_repository(tmp_path, [proxy], [*application("shop/store"), middleware(**spec)])
+    assert edges(facts) == {("traefik", "store", "application")}
+
+
+def test_of_two_middlewares_with_one_name_the_nearest_counts(tmp_path):
+    rules = [{"match": "Host(`a.example.com`)", "services": [{"name": "wiki"}], "middlewares": [{"name": "check"}]}]
+    guarded = manifest("traefik.io/v1alpha1", "IngressRoute", "shop/wiki", spec={"routes": rules})
+    folders = {"one/wiki": [*application("shop/wiki"), guarded]}
+    for folder, name in (("one/store", "store"), ("two/login", "login")):
+        folders[folder] = [*application(f"shop/{name}"), middleware(forwardAuth={"address": f"http://{name}"})]
+    assert {used for _, used, kind in edges(read_folders(tmp_path, folders)) if kind == "sign-in"} == {"one-store"}

@@ -50,7 +50,10 @@ OPERATED = {
     ("kafka.strimzi.io", "Kafka"): Operated("apache/kafka", "kafka.version", ("{}-kafka-bootstrap",)),
     ("cluster.redpanda.com", "Redpanda"): Operated("redpandadata/redpanda", "clusterSpec.image.tag"),
     ("clickhouse.com", "ClickHouseCluster"): Operated(
-        "clickhouse/clickhouse-server", "containerTemplate.image.tag", ("{}-clickhouse-headless",), store="database"
+        "clickhouse/clickhouse-server",
+        "containerTemplate.image.tag",
+        ("{}-clickhouse-headless", "{}-clickhouse"),
+        store="database",
     ),
     ("clickhouse.com", "KeeperCluster"): Operated(
         "clickhouse/clickhouse-keeper", "containerTemplate.image.tag", ("{}-keeper-headless",), store="database"

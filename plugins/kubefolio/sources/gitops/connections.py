@@ -7,8 +7,8 @@ from functools import cached_property
 
 from msgspec.structs import replace
 
-from kubefolio.facts.dependencies import SIGN_IN_PROXIES, Connection, Mention, Rule, list_nearest
-from kubefolio.facts.kinship import list_prefixes
+from kubefolio.facts.dependencies import SIGN_IN_PROXIES, Connection, Mention, Offer, Rule, list_nearest
+from kubefolio.facts.kinship import is_component, is_store, list_prefixes
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import Middleware
@@ -16,7 +16,7 @@ from kubefolio.integrations.entrances import is_controller_of
 from kubefolio.integrations.mentions import list_services_meant
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 from kubefolio.sources.gitops.classes import Classes
-from kubefolio.sources.gitops.guards import DEFINED
+from kubefolio.sources.gitops.guards import DEFINED, MIDDLEWARE
 from kubefolio.sources.gitops.mentions import BUCKET_CLASS
 from kubefolio.sources.gitops.repository import text
 from kubefolio.sources.gitops.security_policies import SecurityPolicies
@@ -64,6 +64,21 @@ def _name_sign_in(service: str) -> str:
     return next((software for prefix, software in SIGN_IN_PROXIES.items() if service.startswith(prefix)), "")
 
 
+def _abbreviates(word: str, kind: str) -> bool:
+    """Return whether a word is short for a kind, as `el` is for EventListener."""
+    letters = iter(kind.lower())
+    return word[:1] == kind[:1].lower() and all(letter in letters for letter in word)
+
+
+def _is_shared_store(offer: Offer, declarer: DeclaredApplication) -> bool:
+    """Return whether a store isn't its declarer's: that is a step, or only one part of a program, like its worker."""
+    if declarer.listed is not True:
+        return bool(offer.store)
+    is_part = is_component(declarer.name.rpartition("-")[2]) and not is_store(declarer.name)
+    runs_program = bool(declarer.charts)
+    return bool(offer.store) and is_part and runs_program and not offer.store_name.startswith(declarer.name)
+
+
 def _narrow(route: Route, service: tuple[str, str]) -> Route:
     """Return a route without the rules that lead only to other Services."""
     rules = (rule for rule in route.rules if not rule.backends or Backend(*map(text, service)) in rule.backends)
@@ -78,9 +93,10 @@ class _Directory:
         """Those of the other environments' routes, too."""
         self._services = defaultdict[tuple[str, str], set[Connection]](set)
         self._stores = defaultdict[tuple[str, str], set[Connection]](set)
-        """Those that a step applies; they may belong to no application."""
+        """Those that may belong to no application."""
         self._releases = defaultdict[tuple[str, str], set[Connection]](set)
-        self._operated = defaultdict[tuple[str, str], set[Connection]](set)
+        self._operated = defaultdict[tuple[str, str], set[tuple[str, Connection]]](set)
+        """The kind and the declarer of the custom resources with a name."""
         self._reflected = defaultdict[str, set[tuple[str, str]]](set)
         """The Services of databases whose Secrets are copied to other namespaces, by name."""
         self._hosts = defaultdict[str, set[Connection]](set)
@@ -98,35 +114,39 @@ class _Directory:
         """The applications that the other paths lead to."""
         self._mentions = defaultdict[Connection, list[Mention]](list)
         """Those that have a caller, by the application that runs it."""
-        self._definitions = defaultdict[str, set[Mention]](set)
-        """What a middleware, a policy, a bound host, a provider of Istio or a composed kind stands for."""
+        self._definitions = defaultdict[str, dict[tuple[str, Connection], set[Mention]]](dict)
+        """What a middleware, a policy, a bound host, a provider or a composed kind stands for, by file and declarer."""
         self._chains: dict[str, Middleware] = {}
         self._policies = SecurityPolicies()
 
     def add(self, application: DeclaredApplication) -> None:
         """Note what an application or a step offers."""
+        declarer = (application.file, _as_target(application))
+        middlewares = (application.network or DeclaredNetwork()).middlewares
+        for middleware in middlewares:
+            self._definitions[f"{middleware.namespace}-{middleware.name}"].setdefault(declarer, set())
         for mention in application.mentions:
             if mention.middleware:
-                self._definitions[mention.middleware].add(mention)
-        self._chains |= index_middlewares((application.network or DeclaredNetwork()).middlewares)
+                self._definitions[mention.middleware].setdefault(declarer, set()).add(mention)
+        self._chains |= index_middlewares(middlewares)
         self._policies.add(application)
         self._classes.add(application, _as_target(application) if application.listed is True else None)
         for offer in application.offers:
             if offer.is_reflected:
                 self._reflected[offer.service].add((offer.namespace, offer.service))
+            if _is_shared_store(offer, application):
+                store = Connection(text(offer.namespace), text(offer.store_name), "address", offer.store)
+                self._stores[offer.namespace, offer.service].add(store)
         if application.listed is not True:
-            for offer in application.offers:
-                if offer.store:
-                    store = Connection(text(offer.namespace), text(offer.store_name), "address", offer.store)
-                    self._stores[offer.namespace, offer.service].add(store)
             return
         target = _as_target(application)
         self._files[target.namespace, target.name] = application.file
         for offer in application.offers:
-            index = self._releases if offer.is_prefix or offer.is_operated else self._services
-            index[offer.namespace, offer.service].add(replace(target, store=offer.store))
-            if offer.is_operated:
-                self._operated[offer.namespace, offer.service].add(target)
+            index = self._releases if offer.is_prefix else self._services
+            if not _is_shared_store(offer, application):
+                index[offer.namespace, offer.service].add(replace(target, store=offer.store))
+            if offer.kind:
+                self._operated[offer.namespace, offer.service].add((offer.kind, target))
         if application.charts or not application.is_rendered:
             self._releases[target.namespace, target.name].add(target)
         self._add_balancers(application.network or DeclaredNetwork(), target)
@@ -229,12 +249,26 @@ class _Directory:
             guards = [*self._policies.list_inherited(route), *hosts]
             for rule in route.rules:
                 guards += follow_chains(rule.middlewares, self._chains)
-            mentions += [mention for name in guards for mention in self._definitions[name]]
+            mentions += [mention for name in guards for mention in self._look_up(name, application)]
+        mentions += [call for mention in mentions for call in self._list_middleware_calls(mention, application)]
         if any(service.on_tailnet for service in (application.network or DeclaredNetwork()).services):
             operators = self._classes.list_tailscale_operators()
             yield from _choose(self._keep_nearest(operators, application), "gateway", application)
         for mention in mentions:
             yield from _choose(self._find(mention, application), mention.rule, application)
+
+    def _look_up(self, name: str, user: DeclaredApplication) -> set[Mention]:
+        """Return what a name stands for. Of several definitions, the user's own counts, or what the nearest share."""
+        definitions = self._definitions[name]
+        own = (user.file, _as_target(user))
+        nearest = [own] if own in definitions else list_nearest(user.file, {key: key[0] for key in definitions})
+        return set.intersection(*(definitions[key] for key in nearest)) if nearest else set()
+
+    def _list_middleware_calls(self, mention: Mention, user: DeclaredApplication) -> Iterator[Mention]:
+        if mention.name.startswith(MIDDLEWARE):
+            for name in follow_chains([mention.name.removeprefix(MIDDLEWARE)], self._chains):
+                yield from self._look_up(MIDDLEWARE + name, user)
+                yield from (replace(guard, rule="address") for guard in self._look_up(name, user))
 
     def _keep_nearest(self, targets: Collection[Connection], user: DeclaredApplication) -> Collection[Connection]:
         """Choose among those with one Service or class. They run in several clusters, which Git may call alike."""
@@ -250,7 +284,7 @@ class _Directory:
         if mention.name.startswith(BUCKET_CLASS):
             return self._keep_nearest(self._classes.list_drivers(mention.name.removeprefix(BUCKET_CLASS)), user)
         if mention.name.startswith(DEFINED):
-            return {target for each in self._definitions[mention.name] for target in self._find(each, user)}
+            return {target for each in self._look_up(mention.name, user) for target in self._find(each, user)}
         return self._find_by_name(mention, user)
 
     def _find_by_name(self, mention: Mention, user: DeclaredApplication) -> Collection[Connection]:
@@ -278,14 +312,15 @@ class _Directory:
     def _find_release(self, namespace: str, service: str) -> Collection[Connection]:
         """Return who has the release or custom resource with the longest name that a Service's begins with.
 
-        An operator may put a word before it.
+        An operator may put the kind before it, or a short form of that.
         """
         for name in list_prefixes(service):
             if makers := self._releases[namespace, name]:
                 return makers
-        index = self._releases if _OPERATORS_PREFIX.match(service) else self._operated
-        for name in list_prefixes(service.partition("-")[2]):
-            if makers := index[namespace, name]:
+        word, _, rest = service.partition("-")
+        for name in list_prefixes(rest):
+            operated = {maker for kind, maker in self._operated[namespace, name] if _abbreviates(word, kind)}
+            if makers := self._releases[namespace, name] if _OPERATORS_PREFIX.match(service) else operated:
                 return makers
         return ()
 

@@ -1,5 +1,6 @@
 """Find what requests pass before they reach an application: sign-in services, and a tunnel's operator."""
 
+import re
 from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
@@ -8,6 +9,7 @@ from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Route
 from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.integrations.routes import name_external_auth
+from kubefolio.integrations.traefik.middlewares import split_middlewares
 from kubefolio.sources.gitops import app_template, documents
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.network import Place
@@ -25,7 +27,10 @@ from kubefolio.sources.gitops.repository import (
 )
 
 DEFINED = "defined:"
-"""What a mention's name begins with if another object has the address: Istio's mesh, or a Composition of Crossplane."""
+"""What a mention's name begins with if another object has the address, such as Istio's mesh or a Composition."""
+MIDDLEWARE = "middleware:"
+"""What it begins with if it's a middleware of Traefik's entry points, which Traefik itself calls."""
+_MIDDLEWARES_OPTION = re.compile(r"--entrypoints\.[\w-]{1,63}\.http\.middlewares=(.*)", re.IGNORECASE)
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 
 
@@ -36,6 +41,8 @@ def list_guards(build: Build, routes: Sequence[Route], place: Place) -> Iterator
     for chart in build.unrendered:
         values = chart.values
         yield from _list_istio_providers(mapping(values.get("meshConfig") or dotted(values, "istiod.meshConfig")))
+        if chart.name == "traefik":
+            yield from _list_entry_point_middlewares(values)
         for section in filter(documents.is_object, nested(values)):
             yield from _list_in_object(Obj(section, chart.file, 0), build, routes, place.of_chart(chart).namespace)
         if any(route.sign_in for route in routes):
@@ -60,10 +67,33 @@ def _list_in_object(obj: Obj, build: Build, routes: Sequence[Route], namespace: 
                 yield mention
     elif obj.kind == "TunnelBinding":
         yield from list_tunnel_mentions(obj, namespace)
+    else:
+        yield from _list_providers(obj, build, routes, namespace)
+
+
+def _list_providers(obj: Obj, build: Build, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
+    """Yield the services that Istio and kgateway know by a name, and the names in their policies."""
+    if obj.kind == "GatewayExtension":
+        for mention in _list_backend_guards(obj.spec.get("extAuth"), namespace):
+            yield replace(mention, middleware=f"{DEFINED}{namespace}/{obj.name}")
+    elif obj.kind == "TrafficPolicy" and _targets_any(obj.spec, routes, build):
+        if extension := mapping(dotted(obj.spec, "extAuth.extensionRef")):
+            home = string(extension.get("namespace")) or namespace
+            yield Mention("guard", namespace, f"{DEFINED}{home}/{string(extension.get('name'))}")
     elif obj.kind == "IstioOperator":
         yield from _list_istio_providers(mapping(obj.spec.get("meshConfig")))
     elif obj.kind == "AuthorizationPolicy" and obj.spec.get("action") == "CUSTOM" and _may_guard(obj.spec, routes):
         yield Mention("guard", namespace, DEFINED + string(dotted(obj.spec, "provider.name")))
+
+
+def _list_entry_point_middlewares(values: Body) -> Iterator[Mention]:
+    lists = [
+        option[1] for option in map(_MIDDLEWARES_OPTION.match, strings(values.get("additionalArguments"))) if option
+    ]
+    for port in mapping(values.get("ports")).values():
+        lists += strings(dotted(port, "http.middlewares") or dotted(port, "middlewares"))
+    for name in split_middlewares(",".join(lists)):
+        yield Mention("address", "", MIDDLEWARE + name)
 
 
 def _list_istio_providers(mesh: Body) -> Iterator[Mention]:
@@ -93,7 +123,7 @@ def _read_guard(url: Plain, namespace: str) -> Iterator[Mention]:
 
 
 def _targets_any(policy: Body, routes: Sequence[Route], build: Build) -> bool:
-    """Return whether a SecurityPolicy aims at one of these routes."""
+    """Return whether a policy aims at one of these routes."""
     for target in (*mappings(policy.get("targetRefs")), mapping(policy.get("targetRef"))):
         name = string(target.get("name"))
         for route in (route for route in routes if route.kind == target.get("kind")):

@@ -7,12 +7,15 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from kubefolio.facts.dependencies import Mention
+from kubefolio.facts.grouping.operated import OPERATED
+from kubefolio.facts.kinship import is_store
 from kubefolio.facts.network import Route
+from kubefolio.facts.software import find_known
 from kubefolio.integrations.mentions import find_mentions
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.budget import spend_on_values
 from kubefolio.sources.gitops.documents import Plain
-from kubefolio.sources.gitops.guards import DEFINED, list_guards
+from kubefolio.sources.gitops.guards import DEFINED, MIDDLEWARE, list_guards
 from kubefolio.sources.gitops.images import POD_PARENTS
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.offers import POSTGRES, REFLECTOR, is_plain_custom
@@ -31,8 +34,9 @@ from kubefolio.sources.gitops.repository import (
 _ALIAS = re.compile(r"(?<=[\s\[{,:])\*[\w-]+")
 _UNUSED_BLOCK = re.compile(r"enabled: false|job_name:|conditions:|(http|icmp|ssh|tcp|tls)_?check")
 """Shows that a file may have a block that's turned off, or that lists what's probed or scraped."""
+_DATA_SOURCE_KINDS = ("GrafanaDatasource", "GrafanaDataSource")
 _CLIENT_KINDS = frozenset(
-    {"AlertmanagerConfig", "GrafanaDatasource", "Instrumentation", "VMAgent", "VMAlert", "VMAuth"}
+    {"AlertmanagerConfig", *_DATA_SOURCE_KINDS, "Instrumentation", "VMAgent", "VMAlert", "VMAuth"}
     | {"BackupStorageLocation", "ClusterSecretStore", "ObjectStore", "SecretStore", "VaultConnection"}
     | {"ClusterWorkflowTemplate", "CronWorkflow", "ScaledJob", "ScaledObject", "WorkflowTemplate"}
     | {"MCPOIDCConfig", "Pomerium", "Provider", "RemoteMCPServer", "VirtualMCPServer"}
@@ -44,6 +48,10 @@ _CONFIG_MAP_KEY = re.compile(r"configMap(Name)?|existing\w{0,30}Config\w{0,30}")
 _PART_KIND = re.compile(r"(Database|User|Grant|Bucket|Key|Queue)$")
 """What an operator creates within a server."""
 _SERVER_REFERENCE = re.compile(r"cluster|\w{0,30}(?i:cluster|db|server|instance)Ref(erence)?")
+_REFERENCE_SUFFIX = re.compile(r"Ref(erence)?$")
+_COPYING_KIND = re.compile(r"Backup|Restore|Snapshot")
+"""The server, or its operator, does that work, and not the application that declares it."""
+_OWN_STORE_VARIABLE = re.compile(r"([a-z0-9]{1,30})_{1,2}(db|database|postgres|mysql|redis)", re.IGNORECASE)
 _COPY_MARKS = (f"{REFLECTOR}/reflects", "replicator.v1.mittwald.de/replicate-from")
 _BLUEPRINT = re.compile(r"^[ -]*model: *[\"']?(?P<software>authentik)_providers_(?P<type>proxy|oauth2)\.", re.MULTILINE)
 BUCKET_CLASS = "bucket:"
@@ -57,7 +65,9 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
     unused = _list_unused(build)
     for obj in build.objects:
         namespace = place.of(obj).namespace
-        named = find_mentions(_prepare(_read_settings(obj), place), namespace)
+        named = list(find_mentions(_prepare(_read_settings(obj), place), namespace))
+        if obj.kind == "Middleware":
+            mentions.update(replace(mention, middleware=f"{MIDDLEWARE}{namespace}-{obj.name}") for mention in named)
         if _is_data_source(obj) and not has_grafana:
             mentions.update(replace(mention, caller="grafana") for mention in named)
         elif obj not in unused:
@@ -82,7 +92,7 @@ def _has_grafana(build: Build) -> bool:
 
 
 def _is_data_source(obj: Obj) -> bool:
-    return obj.kind == "GrafanaDatasource" or "grafana_datasource" in mapping(obj.metadata.get("labels"))
+    return obj.kind in _DATA_SOURCE_KINDS or "grafana_datasource" in mapping(obj.metadata.get("labels"))
 
 
 def _list_unused(build: Build) -> set[Obj]:
@@ -133,6 +143,19 @@ def _list_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
             service = string(server.get("name")) + ("-rw" if obj.group == POSTGRES else "")
             if server.get("name") and not string(server.get("kind")).startswith("External"):
                 yield Mention("address", string(server.get("namespace")) or namespace, service)
+    elif is_plain_custom(obj) and not _COPYING_KIND.search(obj.kind):
+        yield from _list_sibling_servers(obj, namespace)
+
+
+def _list_sibling_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
+    """Yield the servers of the same maker that a custom resource names under their kind, as in `kafka: {name: a}`."""
+    references = {_REFERENCE_SUFFIX.sub("", key).lower(): mapping(value) for key, value in obj.spec.items()}
+    for (group, kind), operated in OPERATED.items():
+        server = references.get(kind.lower(), {})
+        is_sibling = group.split(".")[-2:] == obj.group.split(".")[-2:]
+        if is_sibling and server.get("name") and server.get("kind") in (None, kind):
+            service = operated.services[0].format(string(server["name"]))
+            yield Mention("address", string(server.get("namespace")) or namespace, service)
 
 
 def _list_identity_providers(obj: Obj) -> Iterator[Mention]:
@@ -199,7 +222,18 @@ def list_referenced(uses: Iterable[SettingsUse], deployed: Mapping[tuple[str, st
             data = mapping(_read_settings(holder))
             settings = {use.variable: data.get(use.key)} if use.key else data
             spend_on_values(settings)
-            yield from find_mentions(_prepare(settings, Place("", use.namespace)), use.namespace)
+            for variable, value in settings.items():
+                caller = "" if use.key else _name_reader(variable, holder)
+                named = find_mentions(_prepare({variable: value}, Place("", use.namespace)), use.namespace)
+                yield from (replace(mention, caller=caller) for mention in named)
+
+
+def _name_reader(variable: str, holder: Obj) -> str:
+    """Return the ID of the software whose own database a variable names. Others take its Secret for an API key."""
+    match = _OWN_STORE_VARIABLE.match(variable)
+    prefix = match[1].lower() if match else ""
+    software = find_known(prefix) if prefix in holder.name.split("-") and not is_store(prefix) else None
+    return software.id if software else ""
 
 
 def _name_settings(holder: Obj) -> str:

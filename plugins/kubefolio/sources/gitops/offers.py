@@ -54,7 +54,7 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
             for service in operated.services:
                 yield Offer(namespace, service.format(obj.name), operated.store, obj.name, is_reflected=is_reflected)
         elif _may_have_service(obj):
-            yield Offer(namespace, obj.name, is_operated=True)
+            yield Offer(namespace, obj.name, is_prefix=True, kind=obj.kind)
     for chart in build.unrendered:
         namespace = place.of_chart(chart).namespace
         names = {chart.full_name, chart.release or chart.name.replace("-", "")}
