@@ -1,111 +1,85 @@
-"""Several clusters of one repository on one site: each keeps its own facts."""
-
-from datetime import UTC, datetime
+"""In a repository with several clusters, a namespace and a name mean something only within one."""
 
 import pytest
 import yaml
-from msgspec.structs import replace
 
-from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.facts.grouping.corrections import Correction
+from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
-from kubefolio.model.dependencies import find_dependencies
-from kubefolio.pipeline.read import collect
-from kubefolio.pipeline.states import take_state
-from kubefolio.rendering.components.links import application_pages
-from kubefolio.rendering.components.unread import explain_no_applications
-from kubefolio.sources.gitops.settings import GitopsSettings
-from tests.sources.gitops.conftest import GitFolder, write
-from tests.sources.gitops.manifests import DEPLOYMENT, application, application_set, in_folder, of_chart
+from kubefolio.model.declared_backups import list_declared_backups
+from kubefolio.sources.gitops.reader import GitopsSettings, read
+from tests.model.manifests import thing
+from tests.model.programs import program, request, route, summarise
+from tests.scenarios.objects import found
+from tests.sources.gitops.conftest import write
+from tests.sources.gitops.manifests import kustomization
 
-EAST = ("prod-east",)
-WEST = ("prod-west",)
-SERVICE = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "api"}}
+NOTES = program("web/notes", "notes:1")
 
 
-def chart(name, values="", version="1.0.0"):
-    return application(name, of_chart(name, version, f", helm: {{valuesObject: {{{values}}}}}"))
+def read_clusters(folder, clusters, **shared):
+    """Return the facts of clusters whose Kustomizations each have a list of manifests."""
+    files = {f"shared/{name}/all.yaml": yaml.safe_dump_all(manifests) for name, manifests in shared.items()}
+    for cluster, units in clusters.items():
+        steps = [kustomization(name, f"./shared/{name}") for name in shared]
+        for name, manifests in units.items():
+            steps.append(kustomization(name, f"./apps/{cluster}/{name}"))
+            files[f"apps/{cluster}/{name}/all.yaml"] = yaml.safe_dump_all(manifests)
+        files[f"clusters/{cluster}/sync.yaml"] = "---\n".join(steps)
+    write(folder, files)
+    return FactSet(declared_applications=found(*read(GitopsSettings(url=str(folder)), None).declared, source="gitops"))
 
 
-def cluster(name, **units):
-    root = {f"clusters/{name}/root.yaml": application("root", in_folder(f"lists/{name}"))}
-    return root | {f"lists/{name}/{unit}.yaml": text for unit, text in units.items()}
+def test_routes_claims_and_backups_stay_in_their_cluster(tmp_path):
+    def deploy(version, host, size):
+        *notes, _ = program("web/notes", f"notes:{version}", size=size)
+        claim = thing("v1", "PersistentVolumeClaim", "web/notes-data", request(size))
+        return {"notes": notes, "infrastructure": [claim, route("web/notes", **{host: "notes"})]}
+
+    east = deploy(1, "a", 1)
+    schedule = {"schedule": "@daily", "template": {"defaultVolumesToFsBackup": True}}
+    east["infrastructure"].append(thing("velero.io/v1", "Schedule", "velero/daily", schedule))
+    facts = read_clusters(tmp_path, {"east": east, "west": deploy(2, "b", 2)})
+    listed = [each for each in applications(facts) if each.name == "notes"]
+    assert [summarise([each])["notes"] for each in listed] == [("1", "a", [1]), ("2", "b", [2])]
+    assert [len(list_declared_backups(facts, each)) for each in listed] == [1, 0]
 
 
-def read(folder, files):
-    sources = SourcesSettings(gitops=GitopsSettings(url=str(write(folder, files))))
-    return collect(Settings(sources=sources), datetime.now(UTC))
+def test_an_application_of_several_clusters_has_the_hosts_of_each(tmp_path):
+    east = {"infrastructure": [route("web/notes", a="notes")]}
+    west = {"infrastructure": [route("web/notes", b="notes")]}
+    facts = read_clusters(tmp_path, {"east": east, "west": west}, notes=NOTES)
+    assert summarise(applications(facts))["notes"] == ("1", "a b", [])
 
 
-@pytest.mark.parametrize("names", [("prod-east", "prod-west"), ("cloud", "home"), ("dev", "staging")])
-def test_each_cluster_keeps_its_hosts_on_its_own_page(tmp_path, names):
-    files = {}
-    for name in names:
-        files |= cluster(name, notes=chart("notes", f"ingress: {{host: {name}.example.org}}"), dns=chart("dns"))
-    dns, *notes = applications(read(tmp_path, files))
-    assert dns.environments == names
-    assert [(copy.environments, copy.routes[0].hosts) for copy in notes] == [
-        ((name,), (f"{name}.example.org",)) for name in names
-    ]
-    first, second = application_pages(tuple(notes)).values()
-    assert first == "applications/notes/" != second
+@pytest.mark.parametrize("name", ["dev", "devenv"])
+def test_a_cluster_for_development_is_not_mixed_with_others(tmp_path, name):
+    hosts = {name: "trial", "east": "a", "west": "b"}
+    clusters = {cluster: {"notes": program("web/notes", "notes:1", host=host)} for cluster, host in hosts.items()}
+    listed = applications(read_clusters(tmp_path, clusters))
+    assert [summarise([each])["notes"][1] for each in listed] == ["a", "b"]
 
 
-def test_an_application_with_volumes_is_listed_for_each_cluster(tmp_path):
-    notes = chart("notes", "persistence: {size: 1Gi}")
-    facts = read(tmp_path, cluster("prod-east", notes=notes) | cluster("prod-west", notes=notes))
-    assert [(copy.environments, len(copy.claims)) for copy in applications(facts)] == [(EAST, 1), (WEST, 1)]
+def gateway(address):
+    listeners = [{"name": "web", "port": 80, "protocol": "HTTP"}]
+    spec = {"gatewayClassName": "a", "addresses": [{"value": address}], "listeners": listeners}
+    return thing("gateway.networking.k8s.io/v1", "Gateway", "web/main", spec)
 
 
-def test_a_root_outside_of_the_clusters_folders_counts_once(tmp_path):
-    files = cluster("prod-east", dns=chart("dns")) | cluster("prod-west", dns=chart("dns"))
-    facts = read(tmp_path, files | {"notes.yaml": chart("notes", "persistence: {size: 1Gi}")})
-    assert [copy.name for copy in applications(facts)] == ["dns", "notes"]
+def test_an_application_of_several_clusters_is_as_open_as_in_any(tmp_path):
+    rules = [{"backendRefs": [{"name": "notes", "port": 80}]}]
+    spec = {"parentRefs": [{"name": "main"}], "hostnames": ["a.example.org"], "rules": rules}
+    notes = [*NOTES, thing("gateway.networking.k8s.io/v1", "HTTPRoute", "web/notes", spec)]
+    clusters = {"east": {"edge": [gateway("10.0.0.1")]}, "west": {"edge": [gateway("203.0.114.1")]}}
+    facts = read_clusters(tmp_path, clusters, notes=notes)
+    assert [each.zone for each in applications(facts) if each.name == "notes"] == ["internet"]
 
 
-def test_an_application_uses_the_copy_in_its_own_cluster(tmp_path):
-    files = {}
-    for name, tag in (("prod-east", "1.1"), ("prod-west", "1.4")):
-        user = chart("notes", f"env: {{API_URL: 'http://api.web.svc:80'}}, image: {{tag: '{tag}'}}")
-        shared = chart("wiki", "env: {API_URL: 'http://api.web.svc:80'}")
-        files |= cluster(name, notes=user, wiki=shared, api=application("api", in_folder(f"src/{name}")))
-        files[f"src/{name}/all.yaml"] = f"{DEPLOYMENT.replace('web', 'api')}---\n{yaml.safe_dump(SERVICE)}"
-    edges = find_dependencies(read(tmp_path, files)).edges
-    assert {(edge.user.name, edge.user.environments, edge.used.environments) for edge in edges} == {
-        ("notes", EAST, EAST),
-        ("notes", WEST, WEST),
-        ("wiki", EAST + WEST, EAST),
-        ("wiki", EAST + WEST, WEST),
-    }
-
-
-def test_an_upgrade_in_one_cluster_is_one_change_and_its_own_commit(tmp_path):
-    repository = GitFolder(tmp_path)
-    repository.commit(cluster("prod-east", notes=chart("notes")) | cluster("prod-west", notes=chart("notes")), "Start")
-    before = take_state(read(tmp_path, {}))
-    repository.commit(cluster("prod-west", notes=chart("notes", version="2.0.0")), "Upgrade")
-    facts = read(tmp_path, {})
-    after = take_state(facts)
-    assert before.applications == after.applications
-    assert after.versions.items() - before.versions.items() == {("notes (chart) (prod-west)", "2.0.0")}
-    assert [copy.declared.history.commits for copy in applications(facts)] == [1, 2]
-
-
-def test_a_correction_applies_within_each_cluster(tmp_path):
-    units = {name: chart(name, "persistence: {size: 1Gi}") for name in ("notes", "search")}
-    facts = read(tmp_path, cluster("prod-east", **units) | cluster("prod-west", **units))
-    correction = Correction(application=("web", "notes"), name="journal", merged=(("web", "search"),))
-    corrected = applications(replace(facts, corrections=(correction,)))
-    assert [(copy.name, copy.environments, len(copy.claims)) for copy in corrected] == [
-        ("journal", EAST, 2),
-        ("journal", WEST, 2),
-    ]
-
-
-def test_sets_for_unknown_clusters_say_why_nothing_is_listed(tmp_path):
-    generator = "[{clusters: {selector: {matchLabels: {stack: base}}}}]"
-    facts = read(tmp_path, {"set.yaml": application_set(generator, path="web"), "web/web.yaml": DEPLOYMENT})
-    assert explain_no_applications(facts).endswith(
-        "(set.yaml). Git alone doesn't tell which clusters match. "
-        "To list it, add Argo CD's cluster as sources.kubernetes"
-    )
+@pytest.mark.parametrize("cluster", ["east", "west"])
+def test_a_tunnel_in_any_of_its_clusters_reaches_an_application(tmp_path, cluster):
+    rules = [{"hostname": "a.example.org", "service": "http://notes.web.svc:80"}]
+    settings = thing("v1", "ConfigMap", "web/cloudflared", {}) | {"data": {"a.yml": yaml.dump({"ingress": rules})}}
+    tunnel = [*program("web/cloudflared", "cloudflare/cloudflared:1"), settings]
+    clusters = {name: {"blog": program("web/blog", "blog:1")} for name in ("east", "west")}
+    clusters[cluster]["tunnel"] = tunnel
+    facts = read_clusters(tmp_path, clusters, notes=NOTES)
+    assert [each.name for each in applications(facts) if each.zone == "internet"] == ["notes"]
