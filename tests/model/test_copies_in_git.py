@@ -7,14 +7,20 @@ import yaml
 from msgspec.structs import replace
 
 from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.facts.grouping.corrections import Correction
+from kubefolio.facts.grouping.corrections import Correction, StatedApplications
+from kubefolio.facts.history import History, State
 from kubefolio.model.applications import applications
+from kubefolio.model.declared import index_declared
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.read import collect
+from kubefolio.pipeline.stated_applications import state_applications
 from kubefolio.pipeline.states import take_state
-from kubefolio.rendering.components.links import application_pages
+from kubefolio.rendering.components.links import application_pages, namesake_page
 from kubefolio.rendering.components.unread import explain_no_applications
+from kubefolio.rendering.pages.moved import _list_moved
 from kubefolio.sources.gitops.settings import GitopsSettings
+from tests.scenarios import scenario
+from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import GitFolder, write
 from tests.sources.gitops.manifests import DEPLOYMENT, application, application_set, in_folder, of_chart
 
@@ -60,7 +66,7 @@ def test_an_application_with_volumes_is_listed_for_each_cluster(tmp_path):
 def test_a_root_outside_of_the_clusters_folders_counts_once(tmp_path):
     files = cluster("prod-east", dns=chart("dns")) | cluster("prod-west", dns=chart("dns"))
     facts = read(tmp_path, files | {"notes.yaml": chart("notes", "persistence: {size: 1Gi}")})
-    assert [copy.name for copy in applications(facts)] == ["dns", "notes"]
+    assert [(copy.name, copy.environments) for copy in applications(facts)] == [("dns", EAST + WEST), ("notes", ())]
 
 
 def test_an_application_uses_the_copy_in_its_own_cluster(tmp_path):
@@ -109,3 +115,71 @@ def test_sets_for_unknown_clusters_say_why_nothing_is_listed(tmp_path):
         "(set.yaml). Git alone doesn't tell which clusters match. "
         "To list it, add Argo CD's cluster as sources.kubernetes"
     )
+
+
+def with_volumes(folder, **units):
+    """Return the facts of clusters that have these applications, each with a volume."""
+    files = {}
+    for name, own in units.items():
+        files |= cluster(name, dns=chart("dns"), **{unit: chart(unit, "persistence: {size: 1Gi}") for unit in own})
+    return read(folder, files)
+
+
+def list_changes(*states):
+    return [(change.kind, change.name) for change in History(states).changes]
+
+
+def test_options_name_every_copy_and_are_no_change_in_the_history(tmp_path):
+    facts = with_volumes(tmp_path, east=["notes", "search"], west=["notes", "search"])
+    stated = StatedApplications(rename={"notes": "journal"}, merge={"notes": ("search",)})
+    corrected = state_applications(facts, stated, pytest.fail)
+    assert [(copy.name, len(copy.claims)) for copy in applications(corrected)[1:]] == [("journal", 2)] * 2
+    assert list_changes(take_state(facts), take_state(corrected)) == []
+
+
+def test_the_owner_can_merge_applications_of_different_clusters(tmp_path):
+    facts = with_volumes(tmp_path, east=["notes"], west=["search"])
+    corrected = state_applications(facts, StatedApplications(merge={"notes": ("search",)}), pytest.fail)
+    assert [copy.name for copy in applications(corrected)] == ["dns", "notes"]
+
+
+def test_the_history_names_the_cluster_that_lost_or_got_a_copy(tmp_path):
+    both = take_state(with_volumes(tmp_path / "both", east=["notes"], west=["notes"]))
+    one = take_state(with_volumes(tmp_path / "one", east=[], west=["notes"]))
+    assert list_changes(both, one) == [("removed", "notes (east)")]
+    assert list_changes(one, both) == [("added", "notes (east)")]
+
+
+def test_copies_are_not_new_in_a_history_without_environments(tmp_path):
+    state = take_state(with_volumes(tmp_path, east=["notes"], west=["notes", "wiki"]))
+    earlier = State(state.at, applications={"dns": "", "notes": ""})
+    assert list_changes(earlier, state) == [("added", "wiki (west)")]
+    assert list_changes(state, earlier) == [("removed", "wiki (west)")]
+
+
+def with_live_root(facts, path):
+    unit = scenario("healthy").argocd_applications.known[0]
+    root = replace(unit, name="root", sources=(replace(unit.sources[0], path=path, chart=""),))
+    return replace(facts, argocd_applications=found(root))
+
+
+@pytest.mark.parametrize(("path", "version"), [("lists/prod-east", "1.0.0"), ("./lists/prod-west/", "2.0.0")])
+def test_a_live_cluster_is_compared_with_the_copy_in_its_folders(tmp_path, path, version):
+    files = cluster("prod-east", notes=chart("notes")) | cluster("prod-west", notes=chart("notes", version="2.0.0"))
+    declared = index_declared(with_live_root(read(tmp_path, files), path))
+    assert declared["Application", "notes"].application.charts[0].version == version
+
+
+def test_another_live_cluster_is_compared_with_what_the_copies_share(tmp_path):
+    files = cluster("prod-east", notes=chart("notes")) | cluster("prod-west", notes=chart("notes", version="2.0.0"))
+    facts = with_live_root(read(tmp_path, files), "lists/other")
+    assert ("Application", "notes") not in index_declared(facts)  # either file may be the wrong one
+    of_one_base = found(*(replace(copy, file="base.yaml") for copy in facts.declared_applications.known))
+    common = index_declared(replace(facts, declared_applications=of_one_base))["Application", "notes"]
+    assert [(chart.name, chart.version) for chart in common.application.charts] == [("notes", "")]
+
+
+def test_the_address_that_copies_shared_leads_to_each(tmp_path):
+    facts = with_volumes(tmp_path, east=["notes"], west=["notes"])
+    _, *notes = applications(facts)
+    assert _list_moved(facts) == {namesake_page(notes[0].key): set(application_pages(tuple(notes)).values())}

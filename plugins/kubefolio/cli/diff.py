@@ -20,7 +20,7 @@ from kubefolio.core.terminal import plain
 from kubefolio.core.versions import find_direction
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import History, State, rename
+from kubefolio.facts.history import History, State, find_counterpart, rename
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
@@ -237,14 +237,14 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
 
 def _compare_access(name: str, before: Side, after: Side, network: str) -> Iterator[Row]:
     """Yield a change in who reaches an application; without one, whether its files changed at the same version."""
-    _, old_zone = _split_state(name, before)
+    old_name = find_counterpart(name, before.state)
+    _, old_zone = _split_state(old_name, before)
     _, new_zone = _split_state(name, after)
-    existed = name in (before.state.applications or ())
-    if not new_zone or (existed and not old_zone):
+    if not new_zone or (old_name and not old_zone):
         return  # it wasn't recorded
-    earlier = before.applications.get(name)
+    earlier = before.applications.get(old_name)
     later = after.applications.get(name)
-    old = find_access(old_zone, earlier) if existed else None
+    old = find_access(old_zone, earlier) if old_name else None
     new = find_access(new_zone, later)
     if is_opened(old, new):
         yield Row("Opened", name, _word_access(old, network), _word_access(new, network))

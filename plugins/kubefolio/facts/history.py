@@ -242,6 +242,22 @@ class History(tuple[State, ...]):  # noqa: SLOT001  # it keeps something
 NO_HISTORY = History()
 
 
+def _without_environment(name: str) -> str:
+    """Return `notes` for `notes (prod-west)`."""
+    return name.partition(" ")[0]
+
+
+def find_counterpart(name: str, other: State) -> str:
+    """Return an application's name in another state, or nothing. Only one of the two may name environments."""
+    names = other.applications or {}
+    if name in names:
+        return name
+    bare = _without_environment(name)
+    if bare != name:
+        return bare if bare in names else ""
+    return next((copy for copy in names if _without_environment(copy) == name), "")
+
+
 def _list_regrouped(before: State, after: State) -> set[str]:
     """Return the names that came, went or changed their meaning only because objects are grouped differently."""
     names: set[str] = set()
@@ -253,12 +269,19 @@ def _list_regrouped(before: State, after: State) -> set[str]:
         for pair, cause in (state.regrouped or {}).items():
             name, _, bracketed = pair.partition(" ")
             former = bracketed.strip("()")
-            is_whole_there = former in (other.applications or {})
-            is_beside_it = cause != "stated" and state is before and former in (state.applications or {})
+            is_whole_there = find_counterpart(former, other)
+            is_beside_it = cause != "stated" and state is before and find_counterpart(former, state)
             is_restated = cause == "stated" and bracketed in other_formers
             if pair not in other_pairs and (is_restated or (is_whole_there and not is_beside_it)):
                 names |= {name, former}
     return names
+
+
+def _list_lacking(applications: Values, other: State, regrouped: set[str]) -> Iterator[str]:
+    """Yield the applications that another state doesn't have, under any name."""
+    for name in applications.keys() - (other.applications or {}).keys():
+        if _without_environment(name) not in regrouped and not find_counterpart(name, other):
+            yield name
 
 
 def _compare(before: State, after: State, down: Values) -> Iterator[Change]:
@@ -266,12 +289,13 @@ def _compare(before: State, after: State, down: Values) -> Iterator[Change]:
     new = after.applications
     regrouped = _list_regrouped(before, after)
     if old is not new and old is not None and new is not None:
-        yield from (Change(after.at, "added", name) for name in new.keys() - old.keys() - regrouped)
-        yield from (Change(after.at, "removed", name) for name in old.keys() - new.keys() - regrouped)
+        yield from (Change(after.at, "added", name) for name in _list_lacking(new, before, regrouped))
+        yield from (Change(after.at, "removed", name) for name in _list_lacking(old, after, regrouped))
+    copies = [name for name in new or () if _without_environment(name) in regrouped] if regrouped else []
     old = before.versions or {}
     new = after.versions or {}
     for name in () if old is new else [name for name, value in new.items() if old.get(name, value) != value]:
-        if plain(name) in map(plain, regrouped):  # the version is that of another image
+        if plain(name) in map(plain, (*regrouped, *copies)):  # the version is that of another image
             continue
         days = range(before.at.toordinal(), after.at.toordinal() + 1)
         minutes = [down.get(date.fromordinal(day).isoformat()) for day in days]

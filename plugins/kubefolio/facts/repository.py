@@ -179,6 +179,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """The address of a `remote` destination. Empty once its source has looked up the connections."""
     environments: Public[tuple[int, ...]] = (0,)
     """The numbers of the shown environments that deploy it alike. Its files are those of the first."""
+    is_shared: Public[bool] = False
+    """True if its root is in no environment's folder, so Git doesn't say which of them run it."""
 
     @property
     def cluster(self) -> object:

@@ -3,8 +3,7 @@
 `facts.grouping` has the rules, for a cluster as for Git. The owner's corrections come last.
 """
 
-from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from kubefolio.facts.base import NOT_RECORDED
@@ -156,14 +155,11 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
     return tuple(finished)
 
 
-def list_copies(known: Collection[Application]) -> Iterator[tuple[Application, str]]:
-    """Yield each application for each of its environments, with a suffix that tells it from the first of its name."""
-    environments = defaultdict[str, set[str]](set)
-    for application in known:
-        environments[application.name].update(application.environments or ("",))
+def list_copies(known: Iterable[Application]) -> Iterator[tuple[Application, str]]:
+    """Yield each application for each of its environments, with the suffix of its name in the history."""
     for application in known:
         for environment in application.environments or ("",):
-            yield application, "" if environment == min(environments[application.name]) else f" ({environment})"
+            yield application, f" ({environment})" if environment else ""
 
 
 def _finish(draft: Draft, facts: FactSet, software: Software | None, team: str) -> Application:

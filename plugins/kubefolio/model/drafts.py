@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from itertools import product
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import Correction
@@ -41,18 +42,30 @@ def _correct(drafts: list[Draft], corrections: Sequence[Correction]) -> list[Dra
         by_place[draft.namespace, draft.name].append(draft)
     gone = set()
     for correction in corrections:
-        first_in = {draft.environments: draft for draft in reversed(by_place[correction.application])}
-        for environments, draft in first_in.items():
-            for place in correction.merged:
-                for other in by_place[place]:
-                    if not environments or set(environments) & set(other.environments):
-                        _merge(draft, other)
-                        gone.add(other)
+        copies = _list_copies(by_place[correction.application])
+        for place in correction.merged:
+            for draft, other in _pair(copies, by_place[place]):
+                _merge(draft, other)
+                gone.add(other)
+            by_place[place] = [other for other in by_place[place] if other not in gone]
+        for draft in copies:
             draft.version_image = correction.image
             draft.stated_name = correction.name
-        for place in correction.merged:
-            by_place[place] = [other for other in by_place[place] if other not in gone]
     return [draft for draft in drafts if draft not in gone]
+
+
+def _list_copies(namesakes: Sequence[Draft]) -> list[Draft]:
+    """Return the first of each environment."""
+    copies: dict[tuple[str, ...], Draft] = {}
+    for draft in namesakes:
+        copies.setdefault(draft.environments, draft)
+    return list(copies.values())
+
+
+def _pair(copies: Sequence[Draft], others: Sequence[Draft]) -> list[tuple[Draft, Draft]]:
+    """Return what to merge: those that share an environment, or all if none do."""
+    pairs = list(product(copies, others))
+    return [(draft, other) for draft, other in pairs if set(draft.environments) & set(other.environments)] or pairs
 
 
 def _merge(draft: Draft, other: Draft) -> None:

@@ -11,7 +11,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.members import RELEASE_KINDS, Group
 from kubefolio.facts.grouping.rules import group_synced
 from kubefolio.facts.kinship import ALIASED, is_collection, is_similar_name, list_runs
-from kubefolio.model.declared import Declared, list_declared
+from kubefolio.model.declared import Declared, list_comparable
 from kubefolio.model.draft import ENGINES, Draft
 from kubefolio.model.group_record import GroupRecord
 from kubefolio.model.members import Members, describe_application
@@ -37,7 +37,7 @@ class Units:
         self._divisions: dict[Key, _Division] = {}
         self._in_git = defaultdict[str, list[Declared]](list)
         self._split_in_git: dict[tuple[str, str], Declared] = {}
-        for part in list_declared(facts):
+        for part in list_comparable(facts):
             if "stated" in part.application.bonds:
                 self._split_in_git[part.application.namespace, part.application.name] = part
             elif part.is_part:

@@ -57,11 +57,18 @@ class _Corrector:
         self._named = defaultdict[str, list[Application]](list)
         self._successors = defaultdict[str, list[Application]](list)
         self._merged_into: dict[Application, Application] = {}
+        self._copies = defaultdict[_Place, list[Application]](list)
         for application in known:
-            self._named[application.name].append(application)
-            self._named["/".join(_place(application))].append(application)
+            copies = self._copies[_place(application)]
+            is_copy = bool(copies) and copies[0].environments != application.environments
+            first = copies[0] if is_copy else application  # it stands for those in other environments
+            copies.append(application)
+            if not is_copy:
+                self._named[application.name].append(application)
+                self._named["/".join(_place(application))].append(application)
             for name in application.former_names:
-                self._successors[name].append(application)
+                if first not in self._successors[name]:
+                    self._successors[name].append(first)
 
     def _find(self, name: str, option: str, key: str = "") -> Application | None:
         matches = self._named.get(name) or self._successors.get(name, [])
@@ -125,7 +132,8 @@ class _Corrector:
             return
         images: dict[str, str] = {}
         for part in (application, *self._list_merged(application)):
-            images |= {parse_image(image).repository: image for image in part.images}
+            for copy in self._copies[_place(part)]:
+                images |= {parse_image(image).repository: image for image in copy.images}
         for repository, image in images.items():
             if f"/{repository}".endswith(f"/{parse_image(wanted).repository}"):
                 self._change(application, image=image)

@@ -105,10 +105,10 @@ def _list_versions(world: World, last: State | None) -> Values | None:
         versions["Kubernetes"] = str(server.git_version)
     versions |= {software.name: software.version for software in world.stack if software.layer == SYSTEM}
     copies = list(list_copies(world.conditions))
-    counts = Counter(_name_software(application) for application, suffix in copies if not suffix)
+    counts = Counter((_name_software(application), suffix) for application, suffix in copies)
     for application, suffix in copies:
         software = _name_software(application)
-        name = software if counts[software] == 1 else application.name
+        name = software if counts[software, suffix] == 1 else application.name
         verdict = application.version_verdict
         if isinstance(verdict, Shown) and verdict.value.is_pending:
             if last and last.versions:  # so that the upgrade is recorded once the new version starts

@@ -177,3 +177,10 @@ def test_example_has_a_gap_and_an_upgrade_with_an_outage() -> None:
     past = read_example_history()
     assert max(after.at - before.at for before, after in pairwise(past)) > timedelta(days=5)
     assert measure_all(read_example(), past=past)["upgrades.with_outage"].value == 1
+
+
+def test_private_software_stays_private_with_the_name_of_an_environment():
+    hiding = redactor(FactSet(), names=Choice(hide=("home-assistant",), others="publish"))
+    assert hiding.recall("Home Assistant (prod)") == ""
+    aliasing = redactor(FactSet(), names=Choice(alias=("home-assistant",), others="publish"))
+    assert aliasing.recall("Home Assistant (prod)") == f"{aliasing.recall('Home Assistant')} (prod)"

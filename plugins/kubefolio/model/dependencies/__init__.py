@@ -43,8 +43,9 @@ def find_dependencies(facts: FactSet) -> Dependencies:
     """Return all edges with the owner's corrections, or raise NotReadError if the applications aren't known."""
     candidates: list[Dependency] = []
     by_environment = defaultdict[str, list[Application]](list)
+    everywhere = sorted({name for application in applications(facts) for name in application.environments}) or [""]
     for application in applications(facts):
-        for environment in application.environments or ("",):
+        for environment in application.environments or everywhere:
             by_environment[environment].append(application)
     for environment, users in by_environment.items():
         evidence = Evidence(facts, applications(facts), environment)

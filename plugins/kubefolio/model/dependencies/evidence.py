@@ -42,7 +42,7 @@ class Evidence:
         self._repositories["Flux"].update(source.url for source in seen(facts.flux_git_repositories))
         elsewhere = defaultdict[tuple[str, ...], set[Application]](set)
         for application in applications:
-            is_here = not environment or environment in application.environments
+            is_here = environment in application.environments or not application.environments
             for key in _list_keys(application):
                 (self._owners if is_here else elsewhere)[key].add(application)
             delivery = application.gitops or (application.declared and application.declared.application)

@@ -135,11 +135,15 @@ def application_pages(applications: tuple[Application, ...]) -> dict[Application
     for listed in applications:
         clear = names[listed.name] == 1 and _SAFE.fullmatch(listed.name) and not _OURS.fullmatch(listed.name)
         if first_copies[listed.key] is listed:
-            folder = listed.name if clear else _unique("/".join(listed.key))
+            pages[listed] = f"{APPLICATIONS}{listed.name}/" if clear else namesake_page(listed.key)
         else:
-            folder = _unique("/".join((*listed.environments, *listed.key)))
-        pages[listed] = f"{APPLICATIONS}{folder}/"
+            pages[listed] = namesake_page((*listed.environments, *listed.key))
     return pages
+
+
+def namesake_page(identity: tuple[str, ...]) -> str:
+    """Return the URL of an application whose name isn't enough."""
+    return f"{APPLICATIONS}{_unique('/'.join(identity))}/"
 
 
 def team_page(team: str) -> str:

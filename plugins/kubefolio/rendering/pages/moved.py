@@ -6,7 +6,7 @@ from dataclasses import replace
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.fleet import Fleet
 from kubefolio.model.applications import Application
-from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, Places, application_pages
+from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, Places, application_pages, namesake_page
 from kubefolio.rendering.pages.base import World
 
 
@@ -39,5 +39,8 @@ def _list_moved(facts: FactSet) -> dict[str, set[str]]:
             earlier[application] = application
     for former, address in application_pages(tuple(earlier)).items():
         moved[address].add(pages[earlier[former]])
+    for application in pages:  # in 1.1.0, copies from different sources had one such address
+        if any(other is not application and other.key == application.key for other in world.by_name[application.name]):
+            moved[namesake_page(application.key)].add(pages[application])
     taken = set(pages.values())
     return {old: new for old, new in moved.items() if old not in taken}

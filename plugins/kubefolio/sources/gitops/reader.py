@@ -257,10 +257,12 @@ def _connect(choice: _Choice) -> tuple[DeclaredApplication, ...]:
     for application in connected:
         copies[_identify(application)].append(application)
     shared = {_identify(application) for walk in choice.walks for application in walk.shared}
-    alike = (
-        group for key in sorted(copies) for group in environments.group_alike(copies[key], is_shared=key in shared)
-    )
-    return tuple(map(_merge_connections, alike))
+    listed = []
+    for key in sorted(copies):
+        for alike in environments.group_alike(copies[key], is_shared=key in shared):
+            is_shared = key in shared and len(alike) == len(choice.names)
+            listed.append(msgspec.structs.replace(_merge_connections(alike), is_shared=is_shared))
+    return tuple(listed)
 
 
 def _merge_connections(copies: list[DeclaredApplication]) -> DeclaredApplication:
