@@ -52,6 +52,35 @@ def test_a_patch_is_not_the_whole_config_map(world, more):
     assert list_images(world(PATCHED | {"home/sync.yaml": substituting("apps", "settings") + more})) == {"notes:2"}
 
 
+def test_the_patch_of_another_cluster_does_not_count(world):
+    files = {name.replace("home/config", "clusters/staging"): text for name, text in PATCHED.items()}
+    assert list_images(world(files | {"clusters/prod/sync.yaml": substituting("apps", "settings")})) == {"notes:1"}
+
+
+def test_a_config_map_for_another_cluster_does_not_count(world):
+    remote = kustomization("edge", "./edge", "  kubeConfig: {secretRef: {name: edge}}\n")
+    files = {
+        "sync.yaml": f"{substituting('apps', 'settings')}---\n{remote}",
+        "bootstrap/settings.yaml": config_map("settings", "IMAGE: notes, TAG: '1'"),
+        "edge/settings.yaml": config_map("settings", "IMAGE: notes, TAG: '9'"),
+        "apps/web.yaml": WEB,
+    }
+    assert list_images(world(files)) == {"notes:1"}
+
+
+@pytest.mark.parametrize(("site", "is_missing"), [("home", False), ("cloud", True)])
+def test_a_path_is_only_missing_once_its_variables_are_known(world, site, is_missing):
+    files = {
+        "flux/root.yaml": kustomization("flux-system", "./flux"),
+        "flux/steps.yaml": f"{substituting('apps', 'site')}---\n{kustomization('site', './site')}",
+        "site/kustomization.yaml": "namespace: flux-system\ngeneratorOptions: {disableNameSuffixHash: true}\n"
+        f"configMapGenerator: [{{name: site, literals: [SITE={site}]}}]",
+        "apps/web.yaml": kustomization("web", "./web/${SITE}"),
+        "web/home/web.yaml": DEPLOYMENT,
+    }
+    assert bool(world(files).problems) == is_missing
+
+
 def fill_field(field, text):
     obj = Obj({"spec": {field: text}}, "", 0)
     return substituted(obj, {"APP": "notes", "EMPTY": ""}, complete=True).spec[field]
@@ -79,6 +108,7 @@ def test_an_unset_variable_stays_if_nothing_would_break_the_value(field, text):
         ("host", "${EMPTY}", None),
         ("enabled", "${UNSET}", None),
         ("values", "enabled: ${UNSET}\n", "enabled: \n"),
+        ("values", "host: a.${UNSET}\nenabled: ${OTHER}\n", "host: a.${UNSET}\nenabled: \n"),
     ],
 )
 def test_an_unset_variable_is_empty_elsewhere(field, text, expected):
@@ -109,6 +139,22 @@ def test_each_value_of_a_variable_sync_path_is_a_cluster(world):
     facts = world(CLUSTERS | settings)
     assert list_releases(facts) == {"home-web", "cloud-web", "edge-web"}
     assert not facts.repository.unread
+
+
+@pytest.mark.parametrize(("entry", "more"), [("- instance.yaml", {"home-web"}), ("# - instance.yaml", set())])
+def test_an_instance_outside_of_its_folder_is_a_cluster_beside_others(world, entry, more):
+    files = {"shared/instance.yaml": instance("flux/home"), "shared/kustomization.yaml": f"resources:\n{entry}\n"}
+    facts = world(CLUSTERS | files)
+    assert list_releases(facts) == {"edge-web"} | more
+    assert set(facts.repository.shown_environments) == ({"edge", "home"} if more else set())
+
+
+def test_an_instance_for_the_folder_above_a_bootstrap_is_no_cluster(world):
+    files = CLUSTERS | {
+        "shared/instance.yaml": instance("flux"),
+        "flux/kustomization.yaml": "resources: [home/apps.yaml]",
+    }
+    assert list_releases(world(files)) == {"edge-web"}
 
 
 def test_a_sync_path_from_outside_of_git_is_reported(world):

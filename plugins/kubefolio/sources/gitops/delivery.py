@@ -6,6 +6,7 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass
 from functools import partial
+from itertools import pairwise
 
 import msgspec
 
@@ -25,9 +26,10 @@ from kubefolio.sources.gitops.classes import list_classes
 from kubefolio.sources.gitops.clusters import OWN_CLUSTER, Cluster, list_clusters, selects_clusters
 from kubefolio.sources.gitops.documents import Plain, is_object
 from kubefolio.sources.gitops.entrances import read_network
+from kubefolio.sources.gitops.environments import SHARED
 from kubefolio.sources.gitops.flux import Flux, instance_as_kustomization
 from kubefolio.sources.gitops.flux_artifacts import list_artifacts, list_origins
-from kubefolio.sources.gitops.folders import is_retired_path
+from kubefolio.sources.gitops.folders import HOMES, is_retired_path
 from kubefolio.sources.gitops.helm import Helm
 from kubefolio.sources.gitops.images import of_build
 from kubefolio.sources.gitops.k3s import install_helm_charts
@@ -104,6 +106,8 @@ class Delivery:
         """The ConfigMaps and Secrets that each delivery object applies."""
         self._built_with: dict[bytes, _Index] = {}
         """Those that are applied together with it."""
+        self._deployed_here: _Index = {}
+        """What's deployed, except to other clusters through a `kubeConfig`."""
         self._deployed_later: _Index = {}
         """What the previous walk from the same roots ended with."""
         self._guesses: _Found = {}
@@ -170,10 +174,19 @@ class Delivery:
             return is_retired_path(obj.file), obj.namespace not in (namespace, ""), -nearness, not obj.namespace
 
         matches = sorted(self.written.get((kind, name), []), key=rank)
+        matches = [obj for obj in matches if not self._is_patch_of_other_cluster(obj.file)]
         whole = next((obj for obj in matches if obj.file not in self._patch_files), None)
         if whole is None or whole is matches[0]:
             return whole
         return apply_merge(whole, matches[0].body)
+
+    def _is_patch_of_other_cluster(self, file: str) -> bool:
+        """Return whether it's a patch in a folder such as `clusters/staging`, beside that of the roots."""
+        if file not in self._patch_files:
+            return False
+        homes = self._root_folders.intersection(HOMES)
+        clusters = {name for parent, name in pairwise(file.split("/")[:-1]) if parent in homes}
+        return bool(clusters.difference(self._root_folders, SHARED))
 
     def start_from(self, roots: Iterable[Obj]) -> None:
         """Prefer the sources in folders named like those of these roots: each cluster may have its own."""
@@ -201,6 +214,7 @@ class Delivery:
 
     def _forget_deployed(self) -> None:
         self.deployed = {}
+        self._deployed_here = {}
         self._built_by = {}
         self._built_with = {}
         self._guesses = {}
@@ -253,6 +267,8 @@ class Delivery:
                     holders[source.kind, scope, source.name] = source
                 if not source.is_hashed:
                     self.deployed[source.kind, scope, source.name] = source
+                if not source.is_hashed and not node.obj.spec.get("kubeConfig"):
+                    self._deployed_here[source.kind, scope, source.name] = source
         self._built_by[self.key_of(node.obj)] = holders
         for child in node.children:
             self._built_with.setdefault(self.key_of(child), holders)
@@ -267,9 +283,10 @@ class Delivery:
         self.start_from(roots)
         nodes = self._walk_once(roots)
         for _ in range(_MAX_WALKS - 1):
-            if all(_is_same(guess, self.deployed.get(reference, guess)) for reference, guess in self._guesses.items()):
+            deployed = self._deployed_here
+            if all(_is_same(guess, deployed.get(reference, guess)) for reference, guess in self._guesses.items()):
                 break
-            self._deployed_later = self.deployed
+            self._deployed_later = deployed
             self._forget_deployed()
             nodes = self._walk_once(roots)
         self._deployed_later = {}

@@ -44,6 +44,8 @@ def _fill_field(text: str, field: str, variables: dict[str, str], *, complete: b
     if complete and unset:
         with_gaps = fill(text, ChainMap(variables, dict.fromkeys(unset, _GAP)), complete=True)
         if _BREAKING_GAP.search(with_gaps) or (set(with_gaps) == {_GAP} and _NEEDS_VALUE.search(field)):
+            if len(lines := text.splitlines(keepends=True)) > 1:  # a file, whose other values aren't affected
+                return "".join(_fill_field(line, "", variables, complete=True) for line in lines)
             return fill(text, ChainMap(variables, {name: f"${{{name}}}" for name in unset}), complete=True)
     return fill(text, variables, complete=complete)
 

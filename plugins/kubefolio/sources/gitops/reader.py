@@ -46,7 +46,7 @@ from kubefolio.sources.gitops.history import read_history
 from kubefolio.sources.gitops.inventory import list_applications
 from kubefolio.sources.gitops.readmes import add_readmes
 from kubefolio.sources.gitops.remote_charts import RemoteCharts
-from kubefolio.sources.gitops.repository import NO_JSONNET, OTHER_REPOSITORY, BlobCache, Obj, Repo, text
+from kubefolio.sources.gitops.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo, text
 from kubefolio.sources.gitops.revisions import Revisions
 from kubefolio.sources.gitops.roots import Roots, find_retired, named_paths
 from kubefolio.sources.gitops.settings import GitopsSettings
@@ -184,6 +184,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     applications = add_readmes(_connect(choice), repo.tree)
     deployed_sets = tuple(dict.fromkeys(chain.from_iterable(walk.sets for walk in choice.walks)))
     rest = [delivery.node(obj) for obj in find_retired(roots.written, nodes)]
+    _forget_found_paths(repo, nodes)
     dead_ends = list(find_dead_ends(repo, applications, deployed_sets))
     has_generators = any(part.kind in ("generator", "clusters") for part in dead_ends)
     if has_generators or any(NO_JSONNET in node.build.unknown for node in nodes):
@@ -207,6 +208,14 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
         sets=deployed_sets + sets(rest, deployed=False),
         versions=environments.choose(choice.versions, choice.compared),
     )
+
+
+def _forget_found_paths(repo: Repo, nodes: list[Node]) -> None:
+    """Forget that a Kustomization's path was missing before its variables were known."""
+    found = {node.obj.place for node in nodes if node.obj.kind == "Kustomization"}
+    found -= {node.obj.place for node in nodes if NO_PATH in node.build.unknown}
+    missing = [problem for problem in repo.problems if problem.message.startswith(NO_PATH)]
+    repo.problems -= {problem for problem in missing if (problem.file, problem.line) in found}
 
 
 def _may_be_applied_by_hand(repo: Repo, nodes: list[Node]) -> bool:

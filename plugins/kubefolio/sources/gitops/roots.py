@@ -183,6 +183,7 @@ class Roots:
         self.commented_out: set[str] = set()
         self.patch_files = self.fragments()
         self.written = [obj for obj in deliveries(written) if obj.file not in self.patch_files and is_complete(obj)]
+        self._instances = {obj.place for obj in written if obj.kind == "FluxInstance"}
         self.reaches: dict[Place, Reach] = {}
         self.bootstraps: set[Place] = set()
         self.picked: dict[tuple[str, ...], dict[str, set[Place]]] = {}
@@ -244,7 +245,8 @@ class Roots:
         catalogue = tuple(entries) if len(entries) > 1 else ()  # with one entry, it's an application of that name
         starts = [obj for obj in self.written if not is_retired_path(obj.file) and not obj.file.startswith(catalogue)]
         applied = {self.delivery.flux.folder(obj) for obj in starts if obj.kind == "Kustomization"}
-        synced = [obj for obj in list_synced(self.repo, self.delivery.kustomize) if obj.file not in applied]
+        of_operator = list_synced(self.repo, self.delivery.kustomize)
+        synced = [obj for obj in of_operator if obj.file not in applied]
         starts += synced
         charts = self.chart_roots()
         dumps = _find_dumps(starts, [start.obj for start in charts])
@@ -274,7 +276,24 @@ class Roots:
         kept = [obj.place for obj in tops if obj in synced or not self.is_left_out(obj, readers)]
         from_charts = {start.obj.place for start in charts}
         by_hand = (self.as_applied(place, candidates[place]) for place in kept if place not in from_charts)
-        return [*chain.from_iterable(by_hand), *(start for start in charts if start.obj.place in kept)]
+        unapplied = self._find_unapplied_syncs(tops, kept)
+        return [
+            *chain.from_iterable(by_hand),
+            *(start for start in charts if start.obj.place in kept),
+            *(Start(obj, obj.file) for obj in of_operator if obj.file in unapplied),
+        ]
+
+    def _find_unapplied_syncs(self, tops: list[Obj], kept: list[Place]) -> set[str | None]:
+        """Return the folders of FluxInstances that gave way to a bootstrap, although each starts its own cluster."""
+        instances = [obj for obj in tops if obj.place in self._instances and not self._is_commented_out(obj)]
+        if not instances or not self.bootstraps:
+            return set()
+        applied = set(chain.from_iterable(self.reaches[place].paths for place in kept))
+        above_bootstraps = {parent for file, _ in self.bootstraps for parent in list_parents(file)}
+        return set(map(self.delivery.flux.folder, instances)) - applied - above_bootstraps
+
+    def _is_commented_out(self, obj: Obj) -> bool:
+        return any(f"{obj.file}/".startswith(f"{path}/") for path in self.commented_out)
 
     def _may_apply_own_folder(self, obj: Obj) -> bool:
         """Return whether it's a Kustomization, and not one of another Git repository."""
@@ -327,7 +346,7 @@ class Roots:
             return True
         if self._is_put_aside(folder, readers):
             return True
-        if any(f"{obj.file}/".startswith(f"{path}/") for path in self.commented_out) or self.is_passed_over(obj):
+        if self._is_commented_out(obj) or self.is_passed_over(obj):
             return True
         is_other_cluster = _find_cluster_folder(obj.file) not in {"", *self._bootstrapped_clusters}
         is_needed = is_other_cluster or obj.name in self._awaited
