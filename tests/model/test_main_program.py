@@ -333,6 +333,8 @@ def test_a_database_or_a_job_is_the_program_if_nothing_else_may_run(tmp_path, na
         ("local-pv-provisioner", "me/local-pv-provisioner:0.2.1", (None, "0.2.1")),
         ("local-pv-provisioner", "openebs/provisioner-localpv:4.1.0", ("openebs", "4.1.0")),
         ("postgres-operator", "me/postgres-operator:1.0", (None, "1.0")),
+        ("training-operator", "mirror.example.org/kubeflow/training-operator:1.8", ("kubeflow", "1.8")),
+        ("notebook-controller", "kubeflownotebookswg/notebook-controller:1.9", ("kubeflow", "1.9")),
         ("vault-operator", "me/vault-operator:1.0", (None, "1.0")),
     ],
 )
@@ -349,6 +351,30 @@ def test_a_running_database_does_not_stand_for_a_chart_that_is_not_installed_yet
     cluster = read_objects(synced("lidarr", program("web/lidarr-db", "postgres:17.7")))
     (found,) = applications(replace(cluster, declared_applications=reading(*declared, source="gitops")))
     assert (found.software.id, found.version) == ("lidarr", "")
+
+
+@pytest.mark.parametrize("witness", ["git", "controller"])
+@pytest.mark.parametrize(
+    ("name", "absent", "expected"),
+    [
+        ("lidarr", program("web/lidarr", "ghcr.io/home-operations/lidarr:2.1"), ("lidarr", "")),
+        ("shop", program("web/shop", "me/shop:1.2"), (None, "")),
+        ("keycloak", [thing("k8s.keycloak.org/v2alpha1", "Keycloak", "web/keycloak", {})], ("keycloak", "")),
+        ("lidarr", [], ("postgresql", "17.7")),
+    ],
+)
+def test_a_running_database_does_not_stand_for_a_program_that_is_not_created_yet(
+    tmp_path, witness, name, absent, expected
+):
+    store = program(f"web/{name}-db", "postgres:17.7")
+    if witness == "git":
+        files = {"argo/app.yaml": application(name, in_folder("app")), "app/all.yaml": yaml.dump_all(absent + store)}
+        declared = read(GitopsSettings(url=str(write(tmp_path / "repo", files))), None).declared
+        facts = replace(read_objects(synced(name, store)), declared_applications=reading(*declared, source="gitops"))
+    else:
+        facts = read_objects([synced(name, absent + store)[0], *store])
+    (found,) = applications(facts)
+    assert (found.software and found.software.id, found.version) == expected
 
 
 def beside_chart(chart, objects):

@@ -36,6 +36,8 @@ _NO_ADDRESS = re.compile(
     r"\b(chown|su-?exec|gosu|pull) |--user |^\W{0,80}[A-Z][a-z]{1,30} [a-z]{1,30} |\b(?i:the|is|are|was|see|e\.g\.) "
 )
 """Shows that `name:1000` is a user with a group, an image, or a part of a sentence."""
+_MESSAGE = re.compile(r"""\becho (?:"[^":]{0,200}"|'[^':]{0,200}')""")
+"""What a script prints; the commands beside it are no sentence."""
 _IP_ADDRESS = re.compile(r"[\d.]+")
 _WEB_PORTS = (None, ":80", ":443")
 
@@ -207,7 +209,7 @@ def _list_addresses(value: str, key: str) -> Iterator[str]:
         address = _ADDRESS.fullmatch(item.strip(" \"'"))
         if address and _HOST_KEY.search(key):
             yield address["host"]
-    if not _NO_ADDRESS.search(value):
+    if not _NO_ADDRESS.search(_MESSAGE.sub("", value)):
         yield from _HOST_AND_PORT.findall(value)
 
 

@@ -137,7 +137,7 @@ def _serves_own_program(chart: str, draft: Draft) -> bool:
 
 def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Software | None:
     catalogue = software_catalogue(facts)
-    images = () if _awaits_its_chart(draft) else list_telling_images(draft)
+    images = () if _awaits_its_program(draft) else list_telling_images(draft)
     has_evidence = images or list_charts(draft) or catalogue.is_stated(draft.name)
     if not has_evidence and _is_in_owners_other_repository(draft, facts):
         return None  # it may as well hold the settings for software that runs elsewhere
@@ -152,13 +152,30 @@ def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Sof
     return software
 
 
-def _awaits_its_chart(draft: Draft) -> bool:
-    """Return whether only databases are seen, although Git has a chart with another program."""
-    if draft.declared is None or not draft.declared.application.charts or not find_known(draft.name):
-        return False
-    declared = _list_main_programs(draft)
+def _awaits_its_program(draft: Draft) -> bool:
+    """Return whether only databases are seen, although Git or its controller has another program."""
     running = {parse_image(image).name for image in list_telling_images(draft)}
-    return running <= STORE_IMAGES.keys() and declared.isdisjoint(STORE_IMAGES) and not is_companion(draft.name)
+    declared = _list_main_programs(draft)
+    is_meant = not declared.isdisjoint(STORE_IMAGES) or is_companion(draft.name) or bool(draft.version_image)
+    if is_meant or not running <= STORE_IMAGES.keys():
+        return False
+    if not all(map(is_companion, declared)) or _lacks_workload(draft):
+        return True
+    if not find_known(draft.name):
+        return False
+    children = draft.gitops.objects if draft.gitops else ()
+    has_own_kind = any("." in child.group and is_similar_name(draft.name, child.kind) for child in children)
+    has_idle_chart = bool(list_charts(draft)) and not draft.workloads
+    return draft.declared is not None or has_own_kind or has_idle_chart
+
+
+def _lacks_workload(draft: Draft) -> bool:
+    """Return whether its controller lists a Deployment or the like that isn't there, and is no helper."""
+    if draft.gitops is None or draft.is_part or draft.is_divided:
+        return False
+    listed = {child.name for child in draft.gitops.objects if child.group == "apps"}
+    absent = listed - {workload.name for workload in draft.workloads}
+    return not all(map(is_companion, absent))
 
 
 def _has_only_other_jobs(draft: Draft, software: Software, catalogue: SoftwareCatalogue) -> bool:

@@ -85,6 +85,8 @@ def custom(kind, **spec):
         (custom("StoreBucket", clusterRef={"name": "store"}), True),
         (custom("StoreBackup", clusterRef={"name": "store"}), False),
         (config(script="wait-for store:9000 && start"), True),
+        (config(script='until wait-for store:9000; do echo "it is down"; done'), True),
+        (config(script='echo "the old one was store:9000"'), False),
         (config(note="Before the move it ran as store:9000 here"), False),
         (config(NEXTAUTH_URL="https://store.example.com"), False),
         (config(AUTH_URL="https://store.example.com/api/auth"), False),
@@ -395,6 +397,14 @@ def test_taking_a_whole_secret_does_not_make_its_owners_database_ones_own(tmp_pa
     bot = application("shop/bot", {"envFrom": [{"secretRef": {"name": "gitea"}}]})
     facts = read_repository(tmp_path, [helm_release("shop/gitea", "gitea"), secret], bot, [postgres()])
     assert {user for user, _, _ in edges(facts)} == ({"gitea", "bot"} if is_used else {"gitea"})
+
+
+@pytest.mark.parametrize(("enabled", "is_used"), [("true", True), ("false", False)])
+def test_settings_that_are_turned_off_do_not_count_for_the_pod_that_takes_them(tmp_path, enabled, is_used):
+    settings = manifest("v1", "ConfigMap", "shop/search", data={"enabled": enabled, "url": "http://store"})
+    wiki = application("shop/wiki", {"envFrom": [{"configMapRef": {"name": "search"}}]})
+    facts = read_repository(tmp_path, [*wiki, settings], application("shop/store"))
+    assert edges(facts) == (USES if is_used else set())
 
 
 @pytest.mark.parametrize(("declarer", "used"), [("wiki-worker", "wiki-cache"), ("wiki", "wiki")])
