@@ -1,6 +1,7 @@
 """Volumes and backups."""
 
 from datetime import datetime
+from typing import Literal
 
 import msgspec
 
@@ -9,6 +10,8 @@ from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
 from kubefolio.facts.editions import AliasedNode, Name, Private, Public
 from kubefolio.facts.scheduling import VolumeRules
 from kubefolio.facts.workloads import Tracked, Tracking
+
+Namer = Literal["", "chart", "operator"]
 
 
 class StorageClass(msgspec.Struct, frozen=True):
@@ -32,6 +35,8 @@ class VolumeClaim(Tracked, frozen=True):
     created_at: Public[datetime | None] = None
     excluded_from_backup: Public[bool | Missing] = NOT_RECORDED
     """Whether a label keeps it out of Velero's backups."""
+    named_by: Public[Namer] = ""
+    """Set if Git leaves its name to one of these. `name` is then a guess: good for matching, but not to be shown."""
 
     @property
     def has_volume(self) -> bool:

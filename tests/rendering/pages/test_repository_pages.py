@@ -12,7 +12,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import Repository
 from kubefolio.model.applications import applications
 from kubefolio.rendering.pages.application.source import find_forge
-from kubefolio.rendering.pages.application.storage import describe_volume
+from kubefolio.rendering.pages.application.storage import describe_volume, name_claim
 from kubefolio.rendering.pages.base import World
 from kubefolio.sources.gitops.reader import read
 from kubefolio.sources.gitops.settings import GitopsSettings
@@ -149,3 +149,25 @@ def test_a_claim_that_is_only_mounted_is_drawn_without_a_size(tmp_path):
     facts = FactSet(declared_applications=found(*read(GitopsSettings(url=str(tmp_path)), None).declared))
     (listed,) = applications(facts)
     assert [describe_volume(World(facts, SITE), claim).size for claim in listed.claims] == ["Volume of unknown size"]
+
+
+def test_no_page_shows_the_name_that_is_guessed_for_a_charts_claim(pages):
+    assert "Volume 5 GiB; its chart names it" in words(pages["applications/grafana"])
+    assert not any("grafana-web" in page for page in pages.values())
+
+
+@pytest.mark.parametrize(
+    ("persistence", "shown"),
+    [
+        ("size: 5Gi, storageClass: fast", "5 GiB, class fast; its chart names it"),
+        ("enabled: true, storageClass: '-'", "Size not known; its chart names it"),
+        ("size: 5Gi, claimName: films", "films"),
+        ("existingClaim: films", "films"),
+    ],
+)
+def test_a_claim_is_shown_by_its_name_only_if_git_tells_that(tmp_path, persistence, shown):
+    player = release("player", more=f"  values: {{persistence: {{{persistence}}}}}")
+    write(tmp_path, {"apps.yaml": kustomization("apps", "./apps"), "apps/player.yaml": player})
+    facts = FactSet(declared_applications=found(*read(GitopsSettings(url=str(tmp_path)), None).declared))
+    (listed,) = applications(facts)
+    assert [" ".join(name_claim(claim).split()) for claim in listed.claims] == [shown]

@@ -207,3 +207,35 @@ def test_a_kustomization_that_inflates_a_local_chart_of_applications_is_a_root(w
         "web/claim.yaml": claim("data"),
     }
     assert [(one.kind, one.name) for one in world(files).declared] == [("Application", "shop")]
+
+
+@pytest.mark.parametrize(
+    ("chart", "values", "namers"),
+    [
+        ("loki", {"singleBinary": PART}, ["chart"]),
+        ("player", {"controllers": {"main": STATEFUL}}, ["chart"]),
+        ("player", {"persistence": SIZE | {"claimName": "films"}}, [""]),
+        ("redis", {"replica": {"replicaCount": 2, "persistence": SIZE | {"claimName": "data"}}}, ["chart", "chart"]),
+        ("app-template", {"persistence": {"config": SIZE}, "controllers": {"main": STATEFUL}}, ["", ""]),
+        ("app-template", {"volumeClaimTemplates": [{"name": "data", "type": "pvc"} | SIZE]}, ["chart"]),
+    ],
+)
+def test_a_name_that_the_values_do_not_tell_is_marked_as_the_charts(chart, values, namers):
+    assert [claim.named_by for claim in volumes.claims([], [values], SHOP, chart)] == namers
+
+
+@pytest.mark.parametrize(
+    ("version", "kind", "spec", "name"),
+    [
+        ("v1", "PersistentVolumeClaim", REQUEST, "db"),
+        ("apps/v1", "StatefulSet", {"volumeClaimTemplates": [{"metadata": {"name": "data"}}]}, "data-db-0"),
+        ("postgresql.cnpg.io/v1", "Cluster", {"storage": SIZE}, "db-1"),
+        ("postgresql.cnpg.io/v1", "Cluster", {"tablespaces": [{"name": "Old_x", "storage": SIZE}]}, "db-1-tbs-old-x"),
+        ("monitoring.coreos.com/v1", "ThanosRuler", TEMPLATE, "thanos-ruler-db-data-thanos-ruler-db-0"),
+        ("k8s.mariadb.com/v1alpha1", "MariaDB", {"storage": SIZE}, "operator"),
+        ("example.org/v1", "Cluster", PART, "operator"),
+    ],
+)
+def test_only_a_known_rule_tells_the_name_of_an_operators_claim(version, kind, spec, name):
+    obj = Obj({"apiVersion": version, "kind": kind, "metadata": {"name": "db"}, "spec": spec}, "", 0)
+    assert [claim.named_by or claim.name for claim in volumes.claims([obj], [], SHOP)] == [name]

@@ -74,6 +74,7 @@ KINDS = (
         excluded_from_backup=convert(_is_excluded, LABELS),
         stated_backup=constant(value=False),
         stated_off_cluster=constant(value=False),
+        named_by=constant(value=""),
     ),
     Kind(
         "volumes",

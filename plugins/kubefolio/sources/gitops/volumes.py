@@ -6,8 +6,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 from typing import Any, NamedTuple
 
+from msgspec.structs import replace
+
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
-from kubefolio.facts.storage import VolumeClaim
+from kubefolio.facts.storage import Namer, VolumeClaim
 from kubefolio.integrations import KINDS
 from kubefolio.integrations.kubernetes.storage import OLDER_CLASS
 from kubefolio.sources.gitops import app_template
@@ -72,6 +74,7 @@ _MONITORS = {
     "ThanosRuler": ("thanos-ruler", "data"),
 }
 """How the Prometheus operator begins the name of a StatefulSet, and ends that of its volume."""
+_KUBEVIRT = ("kubevirt.io", "cdi.kubevirt.io")
 _CLAIM_NAME = re.compile(r"[a-z0-9][a-z0-9.-]*|[^$]*\$\{.*")
 """A name that Kubernetes allows, or one with a variable. An alias would hide that any other is a placeholder."""
 _MOUNT_KEY = re.compile(r"persist|storage|pvc|volume|mount|existing", re.IGNORECASE)
@@ -89,6 +92,7 @@ class _Request(NamedTuple):
     settings: Body
     pod: Body
     """The settings of what mounts it."""
+    named_by: Namer = ""
 
 
 class ChartVolume(NamedTuple):
@@ -105,13 +109,13 @@ class ChartVolume(NamedTuple):
 def claims(
     objects: Iterable[Obj], values: Iterable[Any], place: Place, chart_name: str = "", chart_version: str = ""
 ) -> tuple[VolumeClaim, ...]:
-    """Return the volume claims that an application declares. Those of charts have the names that are usual."""
+    """Return the volume claims that an application declares. A name that Git doesn't tell is a marked guess."""
     declared: list[VolumeClaim] = []
     for obj in objects:
-        declared += [_parse(name, spec, place.of(obj)) for name, spec in _list_of_object(obj)]
+        declared += [_parse(name, spec, place.of(obj), _find_namer(obj)) for name, spec in _list_of_object(obj)]
     for chart_values in values:
         for name, request in _list_of_chart(chart_values, chart_name, chart_version, place.name):
-            declared.append(_parse(name, request.spec, place))
+            declared.append(_parse(name, request.spec, place, request.named_by))
     return tuple(dict.fromkeys(declared))
 
 
@@ -200,6 +204,7 @@ def _list_of_chart(values: Body, chart_name: str, version: str, prefix: str) -> 
         if is_unused(chart_name, values, request.path, version):
             continue
         is_numbered = False
+        is_certain = chart_name == "app-template"
         match request.path:
             case ("controllers", controller, "statefulset", "volumeClaimTemplates", template):
                 name = f"{template}-{app_template.name_controller(values, controller, prefix, template_version)}"
@@ -207,10 +212,13 @@ def _list_of_chart(values: Body, chart_name: str, version: str, prefix: str) -> 
             case ("persistence", key) if chart_name == "app-template":
                 name = app_template.name_claim(values, key, prefix, version)
             case _:
-                name = _read_claim_name(request) or "-".join((prefix, *request.words))
+                written = _read_claim_name(request)
+                is_certain = bool(written)
+                name = written or "-".join((prefix, *request.words))
         count = _count_chart_claims(request, chart_name, is_part=request.pod is not values)
+        named = request if is_certain and (count == 1 or is_numbered) else request._replace(named_by="chart")
         for number in range(count):
-            yield (f"{name}-{number}" if count > 1 or is_numbered else name), request
+            yield (f"{name}-{number}" if count > 1 or is_numbered else name), named
 
 
 def _read_claim_name(request: _Request) -> str:
@@ -250,7 +258,7 @@ def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
                 yield f"{prefix}-{obj.name}{suffix}", _read_claim(template)
     elif obj.kind in ("ClickHouseInstallation", "ClickHouseKeeperInstallation"):
         yield from _list_of_clickhouse(obj)
-    elif obj.group in ("kubevirt.io", "cdi.kubevirt.io"):
+    elif obj.group in _KUBEVIRT:
         for disk in [obj.body] if obj.kind == "DataVolume" else mappings(obj.spec.get("dataVolumeTemplates")):
             yield (
                 string(dotted(disk, "metadata.name")),
@@ -260,6 +268,14 @@ def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
         yield from _list_of_monitor(obj)
     elif _may_own_volumes(obj):
         yield from ((name, request.spec) for name, request in _list_of_operator(obj))
+
+
+def _find_namer(obj: Obj) -> Namer:
+    """Return who names an object's claims; empty if it does so itself, or if its operator's rule is known."""
+    is_written = obj.kind in ("PersistentVolumeClaim", "StatefulSet") or obj.group in _KUBEVIRT
+    is_monitor = obj.group == "monitoring.coreos.com" and obj.kind in _MONITORS
+    has_known_rule = is_monitor or (obj.kind in ("Cluster", "Grafana") and find_operator(obj))
+    return "" if is_written or has_known_rule else "operator"
 
 
 def _may_own_volumes(obj: Obj) -> bool:
@@ -304,8 +320,9 @@ def _list_of_operator(obj: Obj) -> Iterator[tuple[str, _Request]]:
     for request in _find_requests(obj.spec, (), replicas, obj.spec):
         if not operated and not _is_surely_claim(request):
             continue
+        ending = ["tbs" if word == "tablespaces" else word.replace("_", "-") for word in request.words]
         for number in range(request.replicas):
-            words = (str(number + 1), *request.words) if is_cloudnative_pg else (*request.words, str(number))
+            words = (str(number + 1), *ending) if is_cloudnative_pg else (*request.words, str(number))
             yield "-".join((obj.name, *(("pvc",) if obj.kind == "Grafana" else words))), request
 
 
@@ -428,7 +445,7 @@ def _name_path(path: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(word for word in words if word not in ("", "spec") and not _STORAGE_KEY.search(word)))
 
 
-def _parse(name: str, spec: Body, place: Place) -> VolumeClaim:
+def _parse(name: str, spec: Body, place: Place, named_by: Namer) -> VolumeClaim:
     if spec.get("storageClassName") == "":
         spec = spec | {"storageClassName": "-"}  # Helm's word for none: without one, it would get the default
     claim: VolumeClaim
@@ -436,4 +453,4 @@ def _parse(name: str, spec: Body, place: Place) -> VolumeClaim:
         claim = parse_declared(_KIND, {"name": name}, spec, place)
     except ValueError:  # the size is a placeholder
         claim = parse_declared(_KIND, {"name": name}, {**spec, "resources": None}, place)
-    return claim
+    return replace(claim, named_by=named_by)

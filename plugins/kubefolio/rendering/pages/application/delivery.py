@@ -18,6 +18,7 @@ from kubefolio.model.version import Version
 from kubefolio.rendering.components.condition import Condition
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.components.version import show_commit_tag
+from kubefolio.rendering.pages.application.storage import name_claim
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import list_access, list_hosts
 from kubefolio.rendering.pages.parts import Detail, Note, describe_total_size, format_chart, name_namespace
@@ -146,7 +147,7 @@ def list_details(application: Application, *, shows_gaps: bool = True) -> Iterat
             yield Detail(tr("Not known from Git"), unknown)
     if not application.is_local:
         yield from (Detail(tr("Host"), host) for host in list_hosts(list_access(application)))
-        yield from (Detail(tr("Volume"), claim.name) for claim in application.claims)
+        yield from (Detail(tr("Volume"), name_claim(claim)) for claim in application.claims)
     for image in application.images:
         yield Detail(tr("Image"), parse_image(image).short)
     for kind, count in sorted(_count_kinds(application, shows_gaps=shows_gaps).items()):

@@ -70,6 +70,19 @@ def describe_volume(world: World, claim: VolumeClaim) -> Volume:
     return Volume(format_size(size), written=text, empty=100 - used_percent, is_here=lacks_backup)
 
 
+def name_claim(claim: VolumeClaim) -> str:
+    """Return a claim's name; if Git doesn't tell that, its size and class, and who names it."""
+    if not claim.named_by:
+        return claim.name
+    size = claim.requested_bytes
+    text = tr("Size not known") if isinstance(size, Missing) else format_size(size)
+    if claim.storage_class not in ("", "-"):
+        text = tr("{size}, class {name}", size=text, name=claim.storage_class)
+    if claim.named_by == "chart":
+        return tr("{volume}; its chart names it", volume=text)
+    return tr("{volume}; its operator names it", volume=text)
+
+
 def describe_last_backup(world: World, application: Application) -> Backup:
     """Return the time of the last backup that covers all its volumes."""
     volumes = _list_stored(world, application)
