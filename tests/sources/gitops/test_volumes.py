@@ -11,6 +11,7 @@ from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder
 SHOP = Place("shop", "web")
 SIZE = {"size": "1Gi"}
 PART = {"persistence": SIZE}
+FAST = {"storageClass": "fast"}
 REQUEST = {"resources": {"requests": {"storage": "1Gi"}}}
 HARBOR = {"persistentVolumeClaim": {"registry": SIZE, "database": SIZE, "jobservice": {"jobLog": SIZE}}}
 TEMPLATE = {"storage": {"volumeClaimTemplate": {"spec": REQUEST}}}
@@ -239,3 +240,15 @@ def test_a_name_that_the_values_do_not_tell_is_marked_as_the_charts(chart, value
 def test_only_a_known_rule_tells_the_name_of_an_operators_claim(version, kind, spec, name):
     obj = Obj({"apiVersion": version, "kind": kind, "metadata": {"name": "db"}, "spec": spec}, "", 0)
     assert [claim.named_by or claim.name for claim in volumes.claims([obj], [], SHOP)] == [name]
+
+
+@pytest.mark.parametrize(
+    ("parts", "names"),
+    [
+        ({"trivy": FAST, "jobservice": {"jobLog": FAST, "scanDataExports": FAST}}, "shop-trivy shop-jobservice-joblog"),
+        ({"registry": FAST | {"existingClaim": "images"}, "database": FAST, "redis": {"storageClass": ""}}, ""),
+    ],
+)
+def test_a_listed_claim_with_a_class_needs_no_size(parts, names):
+    values = {"persistence": {"persistentVolumeClaim": parts}, "database": {"type": "external"}}
+    assert [claim.name for claim in volumes.claims([], [values], SHOP, "harbor")] == names.split()

@@ -51,6 +51,7 @@ def _list_harbor_parts_without_claim(values: Body) -> set[str]:
         "registry": dotted(values, "persistence.imageChartStorage.type") in (None, "filesystem"),
         "jobservice": "file" in loggers,
         "chartmuseum": dotted(values, "chartmuseum.enabled") is True,  # Harbor 2.8 removed it
+        "scanDataExports": False,  # only Harbor 2.7.0 had it
         "database": dotted(values, "database.type") != "external",
         "redis": dotted(values, "redis.type") != "external",
         "trivy": dotted(values, "trivy.enabled") is not False,

@@ -402,7 +402,8 @@ def _asks_without_size(volume: Body, path: tuple[str, ...]) -> bool:
     if _CLAIM_KEY.fullmatch(path[-1]):
         return bool(is_on or _read_spec(volume)["storageClassName"] or volume.get("selector"))
     is_volume = (is_on and path[-2:-1] == ("persistence",)) or (path[-1] == "storage" and "global" not in path)
-    return is_volume and _names_class(volume)
+    is_listed_claim = "persistentVolumeClaim" in path[-3:-1]
+    return (is_volume or is_listed_claim) and _names_class(volume)
 
 
 def _has_existing_part(volume: Body) -> bool:
