@@ -7,7 +7,7 @@ from functools import partial
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.kinship import is_same_name
+from kubefolio.facts.kinship import is_same_name, is_similar_name
 from kubefolio.sources.gitops.budget import spend, spend_on_values
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.operated import name_operated_image, read_own_pod
@@ -214,6 +214,10 @@ def _name_main_image(chart: UnrenderedChart, rules: list[Body]) -> UnrenderedCha
         if is_same_name(parse_image(target).name, chart.name):
             rest = (image for image in named if not is_same_name(parse_image(image.name).name, chart.name))
             return replace(chart, images=(*rest, ValueImage(("image",), target)))
+    for target in others:
+        program = parse_image(target).name
+        if not chart.release and is_similar_name(program, chart.name):  # `acme/notes` in the base `docker-notes`
+            named += (ValueImage((program,), target),)
     return replace(chart, images=named) if others else chart
 
 

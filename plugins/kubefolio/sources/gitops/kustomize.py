@@ -22,7 +22,7 @@ from kubefolio.sources.gitops.field_specs import OPTIONS, edit_fields
 from kubefolio.sources.gitops.helm import Helm, Release
 from kubefolio.sources.gitops.images import apply_rules
 from kubefolio.sources.gitops.name_references import follow_renamed, list_references
-from kubefolio.sources.gitops.remote_bases import describe_remote_base
+from kubefolio.sources.gitops.remote_bases import describe_remote_base, drop_vague_outlines, outline_patched
 from kubefolio.sources.gitops.remote_charts import Archive
 from kubefolio.sources.gitops.repository import (
     Body,
@@ -242,6 +242,7 @@ class Kustomize:
         if namespace := string(spec.get("namespace")):
             build.unrendered = [replace(chart, namespace=namespace) for chart in build.unrendered]
         self._apply_patches(folder, file, {"patches": spec.get("patchesJson6902")}, build)
+        build.objects = drop_vague_outlines(build.objects, has_replacements=bool(spec.get("replacements")))
         if rules := mappings(spec.get("images")) + mappings(spec.get("imageTags")):
             apply_rules(build, rules, mappings(spec.get("imageFields", build.image_fields)))
         for item in self.replacements(folder, spec, build):
@@ -268,6 +269,8 @@ class Kustomize:
 
     def _apply_patches(self, folder: str, file: str, spec: Body, build: Build) -> None:
         for patch, target in self.patches(folder, spec, build):
+            if is_object(patch) and not target:
+                _add_outline(build, Obj(patch, file, 0))
             before = build.objects
             build.objects = self.patched(before, patch, target, file)
             if build.unrendered and build.objects == before:
@@ -331,6 +334,8 @@ class Kustomize:
                 try:
                     changed = apply(obj, patch)
                 except patches.PatchError as error:
+                    if obj.is_partial:  # the patch may be right, and change what's known of it
+                        continue
                     self.repo.problem(origin, 0, "broken", str(error))
             result += [changed] if changed is not None else []
         return result
@@ -366,6 +371,14 @@ def _find_own_target(patch: Obj, objects: list[Obj]) -> Body:
     target = patches.literal({"name": patch.name, "kind": patch.kind, "group": patch.group})
     exact = target | patches.literal({"namespace": patch.namespace})
     return exact if any(patches.is_target(obj, exact) for obj in objects) else target
+
+
+def _add_outline(build: Build, patch: Obj) -> None:
+    """Add what a patch without a `target` names, if that must be in a remote base."""
+    if outline := outline_patched(patch, build.unrendered):
+        target = _find_own_target(patch, build.objects)
+        if not any(patches.is_target(obj, target) for obj in build.objects):
+            build.objects = build.objects + outline
 
 
 def _note_unrendered_patch(build: Build, patch: Plain) -> None:

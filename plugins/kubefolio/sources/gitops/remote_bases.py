@@ -11,7 +11,16 @@ from kubefolio.facts.repository import DeclaredSource
 from kubefolio.facts.software import ONLY_DEFINITIONS, find_known
 from kubefolio.sources.gitops.containers import SHORT_LIVED, has_lasting_workloads
 from kubefolio.sources.gitops.operated import describes_program
-from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, Build, UnrenderedChart, ValueImage, mapping
+from kubefolio.sources.gitops.repository import (
+    OTHER_REPOSITORY,
+    Body,
+    Build,
+    Obj,
+    UnrenderedChart,
+    ValueImage,
+    mapping,
+    mappings,
+)
 from kubefolio.sources.gitops.subscriptions import find_subscribed
 
 _RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
@@ -20,6 +29,11 @@ _NAMED_RELEASE = re.compile(
 )
 _SUBCHART = re.compile(r"-(?:operator|stack)$")
 _DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
+_OUTLINES: dict[tuple[str, str], Body] = {
+    ("", "PersistentVolumeClaim"): {"storageClassName": "?"},  # without a class, it would get the default one
+    ("networking.k8s.io", "Ingress"): {"rules": [{}]},  # for a JSON patch that sets the host
+}
+"""The `spec` to start from, for the kinds that are worth knowing in part."""
 
 
 def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
@@ -41,6 +55,31 @@ def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
     if release and is_program and is_released and not is_other_version:
         return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
     return UnrenderedChart(project, file=file, is_definitions=not is_program and bool(_DEFINITIONS.search(url)))
+
+
+def outline_patched(patch: Obj, bases: Sequence[UnrenderedChart]) -> list[Obj]:
+    """Return a stand-in for the claim or Ingress that a patch names. If no base had it, kustomize would fail."""
+    spec = _OUTLINES.get((patch.group, patch.kind))
+    if spec is None or not bases or any(base.release for base in bases):  # a chart's values tell of its objects
+        return []
+    namespaces = {base.namespace or patch.namespace for base in bases}
+    if len(namespaces) > 1:
+        return []
+    metadata = {"name": patch.name, "namespace": namespaces.pop()}
+    body = {"apiVersion": patch.body.get("apiVersion"), "kind": patch.kind, "metadata": metadata, "spec": spec}
+    outline = Obj(body, patch.file, patch.line)
+    outline.is_partial = True
+    return [outline]
+
+
+def drop_vague_outlines(objects: Sequence[Obj], *, has_replacements: bool) -> list[Obj]:
+    """Leave out the stand-ins that lack a host, and all if replacements follow: those may need any of their fields."""
+
+    def is_vague(obj: Obj) -> bool:
+        has_host = any(rule.get("host") for rule in mappings(obj.spec.get("rules")))
+        return has_replacements or (obj.kind == "Ingress" and not has_host)
+
+    return [obj for obj in objects if not (obj.is_partial and is_vague(obj))]
 
 
 def describe_source(source: DeclaredSource) -> UnrenderedChart:

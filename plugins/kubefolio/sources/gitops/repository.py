@@ -75,11 +75,14 @@ class Obj:
         """Namespace and name before each renaming; kustomize's patches may use any of them."""
         self.is_hashed = False
         """Whether kustomize adds a hash to its name, so that only objects of the same build can refer to it."""
+        self.is_partial = False
+        """Whether it's in a remote base, so that it only has the fields that patches give it."""
 
     def with_body(self, body: Body) -> Obj:
         changed = Obj(body, self.file, self.line)
         changed.former_names = self.former_names
         changed.is_hashed = self.is_hashed
+        changed.is_partial = self.is_partial
         if changed.identity != self.identity:
             changed.former_names += ((self.namespace, self.name),)
         return changed

@@ -1,0 +1,100 @@
+"""What patches and `images` tell about a remote base that isn't read."""
+
+import json
+import subprocess
+
+import pytest
+import yaml
+
+from tests.real.servers.programs import find_kubectl
+from tests.sources.gitops.conftest import write
+from tests.sources.gitops.manifests import application, in_folder
+from tests.sources.gitops.test_versions import WEB, read_web
+
+BASE = "https://git.example.org/maker/docker-web/k8s?ref=main"
+DIGEST = "sha256:" + "a" * 64
+CLAIM = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}}
+SMALLER = CLAIM | {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}
+INGRESS = {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": {"name": "web"}}
+WITH_CLASS = INGRESS | {"spec": {"ingressClassName": "nginx"}}
+WITH_HOST = INGRESS | {"spec": {"rules": [{"host": "old.example.org"}]}}
+NEW_HOST = {"op": "replace", "path": "/spec/rules/0/host", "value": "new.example.org"}
+
+
+def patch(body, **target):
+    return {"patch": json.dumps(body)} | ({"target": target} if target else {})
+
+
+def overlay(**spec):
+    kustomization = yaml.safe_dump({"resources": [BASE]} | spec)
+    return {"web.yaml": application("web", in_folder("web")), "web/kustomization.yaml": kustomization}
+
+
+def test_a_patched_claim_has_the_patchs_size_and_an_unknown_class(world):
+    (web,) = world(overlay(patches=[patch(SMALLER)], namePrefix="a-", namespace="shop")).declared
+    (claim,) = web.claims
+    assert (claim.namespace, claim.name, claim.requested_bytes, claim.storage_class) == ("shop", "a-data", 2**30, "?")
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        {"patches": [patch(SMALLER, kind="PersistentVolumeClaim", name="data")]},
+        {"patches": [patch(CLAIM | {"$patch": "delete"})]},
+        {"patches": [patch(SMALLER)], "resources": []},
+        {"patches": [patch(SMALLER)], "helmCharts": [{"name": "web", "repo": "https://charts.example.org"}]},
+        {"patches": [patch(SMALLER)], "replacements": [{"sourceValue": "2Gi"}]},
+    ],
+)
+def test_other_patches_give_no_claim(world, spec):
+    assert not world(overlay(**spec)).declared[0].claims
+
+
+def test_a_patch_for_a_claim_in_git_adds_no_second_one(world):
+    files = overlay(patches=[patch(SMALLER)], resources=[BASE, "claim.yaml"]) | {"web/claim.yaml": json.dumps(CLAIM)}
+    assert [claim.storage_class for claim in world(files).declared[0].claims] == [""]
+
+
+@pytest.mark.parametrize(
+    ("patches", "hosts"),
+    [
+        ([patch(WITH_HOST)], [("old.example.org",)]),
+        ([patch(WITH_CLASS), patch([NEW_HOST], kind="Ingress")], [("new.example.org",)]),
+        ([patch(WITH_CLASS)], []),
+        ([patch([NEW_HOST], kind="Ingress", name="web")], []),
+        ([patch(WITH_HOST), patch([NEW_HOST, {"op": "remove", "path": "/spec/tls"}], kind="Ingress")], []),
+    ],
+)
+def test_a_patched_ingress_counts_if_it_must_exist_and_its_host_is_known(world, patches, hosts):
+    facts = world(overlay(patches=patches))
+    assert [route.hosts for route in facts.declared[0].routes] == hosts
+    assert "broken" not in {problem.kind_of_problem for problem in facts.problems}
+
+
+@pytest.mark.parametrize(
+    ("names", "version"),
+    [(["acme/watcher", "acme/web"], "2.0.0"), (["acme/watcher", "acme/web-exporter"], "")],
+)
+def test_of_several_images_the_applications_namesake_gives_the_version(tmp_path, names, version):
+    images = [{"name": name, "newTag": f"{number}.0.0"} for number, name in enumerate(names, 1)]
+    assert read_web(write(tmp_path, overlay(images=images))).version == version
+
+
+def run_kustomize(folder):
+    return subprocess.run([find_kubectl(), "kustomize", folder], capture_output=True, text=True, check=False)
+
+
+@pytest.mark.real
+@pytest.mark.parametrize(("target", "fails"), [({}, True), ({"kind": "PersistentVolumeClaim", "name": "data"}, False)])
+def test_kustomize_only_needs_the_object_of_a_patch_without_a_target(tmp_path, target, fails):
+    write(tmp_path, overlay(resources=["web.yaml"], patches=[patch(SMALLER, **target)]) | {"web/web.yaml": WEB})
+    assert ("no matches for Id" in run_kustomize(tmp_path / "web").stderr) == fails
+
+
+@pytest.mark.real
+@pytest.mark.parametrize(("tag", "version"), [({}, ""), ({"newTag": "2.0.0"}, "2.0.0")])
+def test_a_digest_replaces_the_manifests_tag_as_in_kustomize(tmp_path, tag, version):
+    images = [{"name": "acme/web", "digest": DIGEST} | tag]
+    web = read_web(write(tmp_path, overlay(resources=["web.yaml"], images=images) | {"web/web.yaml": WEB}))
+    (container,) = yaml.safe_load(run_kustomize(tmp_path / "web").stdout)["spec"]["template"]["spec"]["containers"]
+    assert (list(web.images), web.version) == ([container["image"]], version)
