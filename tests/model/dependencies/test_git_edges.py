@@ -3,6 +3,7 @@
 import pytest
 import yaml
 
+from kubefolio.model.applications import applications
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.dependencies.worlds import application, edges, manifest, read_folders, read_repository, route
 from tests.model.manifests import thing
@@ -472,3 +473,23 @@ def test_of_two_middlewares_with_one_name_the_nearest_counts(tmp_path):
     for folder, name in (("one/store", "store"), ("two/login", "login")):
         folders[folder] = [*application(f"shop/{name}"), middleware(forwardAuth={"address": f"http://{name}"})]
     assert {used for _, used, kind in edges(read_folders(tmp_path, folders)) if kind == "sign-in"} == {"one-store"}
+
+
+@pytest.mark.parametrize(
+    ("plugin", "sign_in", "is_used"),
+    [
+        ({"traefikoidc": {"providerURL": "https://id.example.com/realms/a"}}, "OIDC", True),
+        ({"traefik-oidc-auth": {"Provider": {"Url": "https://id.example.com"}}}, "OIDC", True),
+        ({"traefikoidc": {"providerURL": "urn:k8s:secret:store:url"}}, "OIDC", False),
+        ({"traefikoidc": {"postLogoutRedirectURI": "https://id.example.com"}}, "OIDC", False),
+        ({"traefikoidc": "${SETTINGS}"}, "", False),
+        ({"theme": {"providerURL": "https://id.example.com"}}, "", False),
+    ],
+)
+def test_a_plugin_for_oidc_is_a_sign_in_at_the_provider_that_its_url_names(tmp_path, plugin, sign_in, is_used):
+    rules = [{"match": "Host(`a.example.com`)", "services": [{"name": "wiki"}], "middlewares": [{"name": "check"}]}]
+    guarded = manifest("traefik.io/v1alpha1", "IngressRoute", "shop/wiki", spec={"routes": rules})
+    store = [*application("shop/store"), route("shop/store", "id.example.com"), middleware(plugin=plugin)]
+    facts = read_repository(tmp_path, [*application("shop/wiki"), guarded], store)
+    assert edges(facts) - {("wiki", "traefik", "gateway")} == ({("wiki", "store", "sign-in")} if is_used else set())
+    assert [way.sign_in for each in applications(facts) if each.name == "wiki" for way in each.ways] == [sign_in]

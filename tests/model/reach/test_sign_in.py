@@ -39,6 +39,10 @@ def forward_auth(address):
     return traefik("Middleware", "auth", {"forwardAuth": {"address": address}})
 
 
+def plugin(name, **settings):
+    return [ingress_route("auth"), traefik("Middleware", "auth", {"plugin": {name: settings}})]
+
+
 FOR_ALL = policy("edge/all", targetRefs=ON_GATEWAY, oidc={})
 
 
@@ -58,6 +62,14 @@ FOR_ALL = policy("edge/all", targetRefs=ON_GATEWAY, oidc={})
         ([ingress("traefik", annotations=AUTH_URL)], ""),
         ([ingress_route("chain"), CHAIN, forward_auth("http://authelia")], "Authentication service"),
         ([ingress_route("auth"), forward_auth("http://crowdsec-bouncer")], ""),
+        (plugin("traefikoidc", excludedURLs=["/health"]), "OIDC"),
+        (plugin("traefikoidc", excludedURLs=["/"]), ""),
+        (plugin("keycloakOpenID"), "OIDC"),
+        (plugin("traefik-oidc-auth", BypassAuthenticationRule="PathPrefix(`/public`)"), "OIDC"),
+        (plugin("traefik-oidc-auth", BypassAuthenticationRule="Host(`shop.example.org`)"), ""),
+        (plugin("traefik-oidc-auth", UnauthorizedBehavior="Forward"), ""),
+        (plugin("traefik-oidc-auth", unauthenticatedBehavior="Forward"), ""),
+        (plugin("bouncer"), ""),
     ],
 )
 def test_only_sign_in_that_is_in_effect_counts(objects, method):

@@ -44,6 +44,8 @@ TRAEFIK_HOST = re.compile(r"(?<!!)Host(?:SNI|Header)?\(([^)]*)\)")
 TRAEFIK_NAME = re.compile(r"[`\"]([^`\"]+)[`\"]")
 ANNOTATION = "metadata.annotations[traefik.ingress.kubernetes.io/router.{}]"
 """Of an Ingress."""
+DASHBOARD_SERVICES = ("api@internal", "dashboard@internal")
+"""What a route names in place of a Service to lead to Traefik itself."""
 
 
 class _ServiceWire(TargetWire):
@@ -149,7 +151,11 @@ def _name_plugins(plugins: dict[str, msgspec.Raw] | None) -> tuple[Text, ...]:
     return tuple(Text(name.lower()) for name in plugins or ())
 
 
-def _read_sign_in(address: str | None, basic: Wire | None, digest: Wire | None) -> str:
+def _read_sign_in(
+    address: str | None, basic: Wire | None, digest: Wire | None, plugins: dict[str, msgspec.Raw] | None
+) -> str:
+    if any(middlewares.asks_for_oidc(name, msgspec.json.decode(raw)) for name, raw in (plugins or {}).items()):
+        return "OIDC"
     return BASIC_AUTH if basic or digest else name_external_auth(address)
 
 
@@ -248,7 +254,9 @@ INTEGRATION = Integration(
         Kind(
             "middlewares",
             f"{TRAEFIK} Middleware",
-            sign_in=convert(_read_sign_in, "spec.forwardAuth.address", "spec.basicAuth", "spec.digestAuth"),
+            sign_in=convert(
+                _read_sign_in, "spec.forwardAuth.address", "spec.basicAuth", "spec.digestAuth", "spec.plugin"
+            ),
             clients=convert(_read_clients, *_RANGES, *_DEPTHS),
             chain=convert(_name_middlewares, NAMESPACE, "spec.chain.middlewares"),
             labels=LABELS,

@@ -19,8 +19,13 @@ OF_INGRESS = "@kubernetes"
 _IN_FILE = Missing("a middleware in front of it isn't a Kubernetes object, and can't be read", "undecidable")
 _PLUGIN = Missing("a plugin in front of it may turn requests away", "undecidable")
 _NOT_UNDERSTOOD = Missing("a part of its route that isn't read may turn requests away", "undecidable")
-_OPEN_PLUGIN = re.compile(r"crowdsec|bouncer|fail2ban|geo|modsec|coraza|real-?ip|warp|sablier|rewrite|theme|oidc|auth")
+_OPEN_PLUGIN = re.compile(
+    r"crowdsec|bouncer|fail2ban|geo|modsec|coraza|real-?ip|warp|sablier|rewrite|theme|oidc|openid|auth"
+)
 """Plugins that let ordinary visitors through, or ask them to sign in."""
+_OIDC_PLUGIN = re.compile(r"oidc|openid", re.IGNORECASE)
+_WIDE_BYPASS = re.compile(r"Host|!|PathPrefix\(`/`\)")
+"""In a rule of traefik-oidc-auth that may let all requests for a host pass."""
 _PUNCTUATION = re.compile(r"[.-]+")
 
 Chain = Mapping[str, Middleware | None]
@@ -31,6 +36,17 @@ def split_middlewares(annotation: str | None) -> tuple[Text, ...]:
     """Return the middlewares of an Ingress or an entry point, named as in `RouteRule`."""
     names = split_list(annotation)
     return tuple(Text(name.removesuffix(OF_CRD) if "@" in name else name + OF_INGRESS) for name in names)
+
+
+def asks_for_oidc(plugin: str, settings: object) -> bool:
+    """Return whether a plugin sends visitors to an OpenID provider, and doesn't let them in without."""
+    if not _OIDC_PLUGIN.search(plugin) or not isinstance(settings, dict):
+        return False
+    options = {key.lower(): value for key, value in settings.items()}  # as Traefik matches them
+    is_optional = options.get("unauthenticatedbehavior", options.get("unauthorizedbehavior")) == "Forward"
+    excluded = options.get("excludedurls")
+    excludes_all = isinstance(excluded, list) and "/" in excluded
+    return not (is_optional or excludes_all or _WIDE_BYPASS.search(str(options.get("bypassauthenticationrule"))))
 
 
 def choose_reading(facts: FactSet, route: Route) -> Reading[Middleware]:

@@ -9,7 +9,7 @@ from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Route
 from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.integrations.routes import name_external_auth
-from kubefolio.integrations.traefik.middlewares import split_middlewares
+from kubefolio.integrations.traefik.middlewares import asks_for_oidc, split_middlewares
 from kubefolio.sources.gitops import app_template, documents
 from kubefolio.sources.gitops.documents import Plain
 from kubefolio.sources.gitops.network import Place
@@ -31,6 +31,7 @@ DEFINED = "defined:"
 MIDDLEWARE = "middleware:"
 """What it begins with if it's a middleware of Traefik's entry points, which Traefik itself calls."""
 _MIDDLEWARES_OPTION = re.compile(r"--entrypoints\.[\w-]{1,63}\.http\.middlewares=(.*)", re.IGNORECASE)
+_PROVIDER_KEY = re.compile(r"issuer|provider(url)?|keycloakurl", re.IGNORECASE)
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 
 
@@ -57,8 +58,9 @@ def _list_in_object(obj: Obj, build: Build, routes: Sequence[Route], namespace: 
         for section in nested(obj.spec):
             yield from _list_backend_guards(section.get("externalAuth"), namespace)
     elif obj.kind == "Middleware":
-        for mention in _read_guard(dotted(obj.spec, "forwardAuth.address"), namespace):
-            yield replace(mention, middleware=f"{namespace}-{obj.name}")
+        for url in (dotted(obj.spec, "forwardAuth.address"), *_list_oidc_providers(obj)):
+            for mention in _read_guard(url, namespace):
+                yield replace(mention, middleware=f"{namespace}-{obj.name}")
     elif obj.kind == "SecurityPolicy":
         issuers = _read_guard(dotted(obj.spec, "oidc.provider.issuer"), namespace)
         for mention in (*issuers, *_list_backend_guards(obj.spec.get("extAuth"), namespace)):
@@ -69,6 +71,15 @@ def _list_in_object(obj: Obj, build: Build, routes: Sequence[Route], namespace: 
         yield from list_tunnel_mentions(obj, namespace)
     else:
         yield from _list_providers(obj, build, routes, namespace)
+
+
+def _list_oidc_providers(middleware: Obj) -> Iterator[Plain]:
+    """Yield the URL of the provider that a plugin of Traefik sends visitors to."""
+    for plugin, settings in mapping(middleware.spec.get("plugin")).items():
+        if asks_for_oidc(plugin, settings):
+            for key, value in mapping(settings).items():
+                if _PROVIDER_KEY.fullmatch(key):
+                    yield next((url for name, url in mapping(value).items() if name.lower() == "url"), value)
 
 
 def _list_providers(obj: Obj, build: Build, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
