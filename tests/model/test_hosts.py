@@ -217,3 +217,74 @@ def test_an_apisix_route_out_of_the_cluster_gives_no_host(declare):
     spec = {"http": [{"match": {"hosts": [HOST]}, "upstreams": [{"name": "nas"}]}]}
     outward = thing("apisix.apache.org/v2", "ApisixRoute", "web/door", spec)
     assert list_hosts(declare(notes=[*program("web/notes", "notes:1"), outward])) == {"notes": ""}
+
+
+@pytest.mark.parametrize(
+    ("chart", "values", "service", "owner"),
+    [
+        ("notes", "{}", "web/notes", "main"),
+        ("notes", "{}", "other/notes", "routes"),
+        ("notes", "{}", "web/notes-old", "routes"),
+        ("notes", "{fullnameOverride: a}", "web/notes", "routes"),
+        ("redis", "{}", "web/redis", "routes"),
+        ("app-template", "{}", "web/app-template", "routes"),
+        ("longhorn", "{}", "web/longhorn-frontend", "main"),
+        ("aistor-objectstore", "{objectStore: {name: files}}", "web/minio", "main"),
+        ("aistor-objectstore", "{objectStore: {name: files}}", "web/files-console", "main"),
+        ("aistor-objectstore", "{objectStore: {name: files}}", "web/other-console", "routes"),
+        ("kiali-operator", "{cr: {create: true, namespace: mesh}}", "mesh/kiali", "main"),
+        ("kiali-operator", "{cr: {create: true, namespace: mesh}}", "web/kiali", "routes"),
+        ("kiali-operator", "{cr: {namespace: mesh}}", "mesh/kiali", "routes"),
+    ],
+)
+def test_a_route_leads_to_a_service_that_is_not_named_after_its_release(declare, chart, values, service, owner):
+    namespace, name = service.split("/")
+    source = of_chart(chart, more=f", helm: {{valuesObject: {values}}}")
+    known = declare(main=source, routes=[route(f"{namespace}/routes", a=name)])
+    assert list_hosts(known) == {"main": "", "routes": ""} | {owner: "a"}
+
+
+@pytest.mark.parametrize(("second", "owner"), [("notes", "notes"), ("spare", "routes")])
+def test_a_chart_s_name_only_counts_if_nothing_else_may_have_the_service(declare, second, owner):
+    known = declare(main=of_chart("notes"), routes=[route("web/routes", a="notes")], **{second: of_chart("notes")})
+    assert [name for name, hosts in list_hosts(known).items() if hosts] == [owner]
+
+
+@pytest.mark.parametrize(
+    ("service", "proxies", "owners"),
+    [("api@internal", ["edge"], ["edge"]), ("noop@internal", ["edge"], []), ("api@internal", ["edge", "inner"], [])],
+)
+def test_the_dashboard_belongs_to_the_only_traefik_in_git_and_in_a_cluster(declare, service, proxies, owners):
+    rules = [{"match": f"Host(`{HOST}`)", "services": [{"kind": "TraefikService", "name": service}]}]
+    dashboard = thing("traefik.io/v1alpha1", "IngressRoute", "web/dashboard", {"routes": rules})
+    units = {name: program(f"{name}/{name}", "traefik:v3.1") for name in proxies}
+    in_git = declare(routes=[dashboard], **units)
+    in_cluster = applications(read_objects([dashboard, *(manifest for unit in units.values() for manifest in unit)]))
+    for known in (in_git, in_cluster):
+        assert [each.namespace for each in known if each.routes and each.namespace in proxies] == owners
+
+
+@pytest.mark.parametrize(
+    ("services", "hosts"),
+    [
+        ([{"name": "search"}], {"notes": "", "search": "a"}),
+        ([{"identifier": "app"}, {"name": "search"}], {"notes": "a", "search": "a"}),
+        ([{"name": "notes-app"}, {"name": "search"}], {"notes": "a", "search": "a"}),
+        ([{"name": "app"}], {"notes": "a", "search": ""}),
+        ([{"name": "unknown"}], {"notes": "a", "search": ""}),
+    ],
+)
+def test_a_path_in_values_leads_to_the_service_that_it_names(declare, services, hosts):
+    paths = [{"path": f"/{position}", "service": service} for position, service in enumerate(services)]
+    values = {"service": {"app": {}}, "ingress": {"main": {"hosts": [{"host": HOST, "paths": paths}]}}}
+    source = of_chart("app-template", more=f", helm: {{valuesObject: {json.dumps(values)}}}")
+    assert list_hosts(declare(notes=source, search=of_chart("search"), app=of_chart("app"))) == hosts | {"app": ""}
+
+
+@pytest.mark.parametrize(("service_type", "hosts"), [("LoadBalancer", "a b"), ("ClusterIP", "")])
+def test_an_operator_s_template_for_a_service_gives_its_hosts(declare, service_type, hosts):
+    template = {"metadata": {"annotations": BY_DNS}, "spec": {"type": service_type}}
+    spec = {"image": "broker:1", "listenersServiceTemplate": template}
+    (broker,) = declare(broker=[thing("example.org/v1", "Broker", "web/broker", spec)])
+    assert list_hosts([broker]) == {"broker": hosts}
+    assert [way.entrance for way in broker.ways] == (["web/broker-listeners"] if hosts else [])

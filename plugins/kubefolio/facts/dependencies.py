@@ -101,6 +101,8 @@ class Offer(msgspec.Struct, frozen=True):
     """Whether Reflector copies its Secrets to other namespaces."""
     kind: Private[str] = ""
     """Set if it's the name of a custom resource, to which an operator adds words to name its Services."""
+    is_last_resort: Public[bool] = False
+    """Whether it's a chart's own name, which some charts give their Service whatever the release is called."""
 
 
 class DeclaredClass(msgspec.Struct, frozen=True):

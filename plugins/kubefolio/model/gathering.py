@@ -21,6 +21,7 @@ from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Tracked, Workload
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.running import PodOwner
+from kubefolio.integrations.traefik import DASHBOARD_SERVICES
 from kubefolio.model.declared import Declared, index_declared
 from kubefolio.model.draft import Deployer, Draft
 from kubefolio.model.group_record import GroupRecord
@@ -357,12 +358,15 @@ class _Grouping:
 
     def _add_routes(self, by_service: Mapping[tuple[str, str], Draft]) -> None:
         """Add routes to the applications that they lead to, else to the one that owns them."""
+        traefiks = {draft for draft in self.list_drafts() for workload in draft.workloads if workload.runs("traefik")}
         for route in seen(*(getattr(self._facts, name) for name in ROUTE_FIELDS)):
             reached = set()
             for backend in route.backends:
                 service = (backend.namespace, backend.service)
                 if draft := by_service.get(service) or self._find(("Service", *service)):
                     reached.add(draft)
+                elif backend.service in DASHBOARD_SERVICES and len(traefiks) == 1:
+                    reached |= traefiks
             if not reached and (owner := self._find_by_marks(route.kind, route)):
                 reached.add(owner)
             for draft in reached:

@@ -14,6 +14,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import Middleware
 from kubefolio.integrations.entrances import is_controller_of
 from kubefolio.integrations.mentions import list_services_meant
+from kubefolio.integrations.traefik import DASHBOARD_SERVICES
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 from kubefolio.sources.gitops.classes import Classes
 from kubefolio.sources.gitops.guards import DEFINED, MIDDLEWARE
@@ -95,6 +96,7 @@ class _Directory:
         self._stores = defaultdict[tuple[str, str], set[Connection]](set)
         """Those that may belong to no application."""
         self._releases = defaultdict[tuple[str, str], set[Connection]](set)
+        self._charts = defaultdict[tuple[str, str], set[Connection]](set)
         self._operated = defaultdict[tuple[str, str], set[tuple[str, Connection]]](set)
         """The kind and the declarer of the custom resources with a name."""
         self._reflected = defaultdict[str, set[tuple[str, str]]](set)
@@ -142,14 +144,21 @@ class _Directory:
         target = _as_target(application)
         self._files[target.namespace, target.name] = application.file
         for offer in application.offers:
-            index = self._releases if offer.is_prefix else self._services
-            if not _is_shared_store(offer, application):
-                index[offer.namespace, offer.service].add(replace(target, store=offer.store))
-            if offer.kind:
-                self._operated[offer.namespace, offer.service].add((offer.kind, target))
+            self._add_offer(offer, application)
         if application.charts or not application.is_rendered:
             self._releases[target.namespace, target.name].add(target)
         self._add_balancers(application.network or DeclaredNetwork(), target)
+
+    def _add_offer(self, offer: Offer, application: DeclaredApplication) -> None:
+        target = _as_target(application)
+        place = (offer.namespace, offer.service)
+        index = self._releases if offer.is_prefix else self._services
+        if offer.is_last_resort:
+            self._charts[place].add(target)
+        elif not _is_shared_store(offer, application):
+            index[place].add(replace(target, store=offer.store))
+        if offer.kind:
+            self._operated[place].add((offer.kind, target))
 
     def _add_balancers(self, network: DeclaredNetwork, target: Connection) -> None:
         for service in network.services:
@@ -167,7 +176,8 @@ class _Directory:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
                 if sign_in := _name_sign_in(service[1]):
                     self._sign_in_by_host |= dict.fromkeys(hosts, sign_in)
-                servers = self._find_servers(service, declarer)
+                is_dashboard = service[1] in DASHBOARD_SERVICES
+                servers = self._find_traefik(route, declarer) if is_dashboard else self._find_servers(service, declarer)
                 for target in servers:
                     self._backends[target].add(Backend(*map(text, service)))
                 may_be_own = declarer.listed is True and (sign_in or declarer.may_serve(route, service[0]))
@@ -200,6 +210,13 @@ class _Directory:
             return None
         servers = self._services[namespace, service] or self._find_release(namespace, service)
         return replace(min(servers), store="") if len(servers) == 1 else None
+
+    def _find_traefik(self, route: Route, declarer: DeclaredApplication) -> Collection[Connection]:
+        """Return the Traefik that shows its own dashboard at a route, unless several may."""
+        entrances = set[Connection]().union(*self._classes.list_entrances(route))
+        traefiks = entrances.intersection(self._classes.list_runners("traefik"))
+        traefiks = traefiks & {_as_target(declarer)} or traefiks
+        return traefiks if len(traefiks) == 1 else ()
 
     def _find_servers(self, service: tuple[str, str], declarer: DeclaredApplication) -> Collection[Connection]:
         """Return the applications with a Service. A name is only a guess, so a declarer's own chart comes first."""
@@ -312,7 +329,7 @@ class _Directory:
     def _find_release(self, namespace: str, service: str) -> Collection[Connection]:
         """Return who has the release or custom resource with the longest name that a Service's begins with.
 
-        An operator may put the kind before it, or a short form of that.
+        An operator may put the kind before it, or a short form of that. Failing both, a chart may have its very name.
         """
         for name in list_prefixes(service):
             if makers := self._releases[namespace, name]:
@@ -322,7 +339,7 @@ class _Directory:
             operated = {maker for kind, maker in self._operated[namespace, name] if _abbreviates(word, kind)}
             if makers := self._releases[namespace, name] if _OPERATORS_PREFIX.match(service) else operated:
                 return makers
-        return ()
+        return self._charts[namespace, service]
 
 
 def _choose(targets: Collection[Connection], rule: Rule, user: DeclaredApplication) -> Iterator[Connection]:

@@ -1,5 +1,6 @@
 """Find what leads to an application's routes, or past them: Gateways, Services, tunnels, DNS records and policies."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -15,11 +16,14 @@ from kubefolio.integrations.traefik.instances import INGRESS_CONTROLLER
 from kubefolio.sources.gitops import documents
 from kubefolio.sources.gitops.images import of_objects
 from kubefolio.sources.gitops.network import Place, parse_declared, parse_object
+from kubefolio.sources.gitops.operated import describes_program
 from kubefolio.sources.gitops.repository import Body, Obj, dotted, mapping, nested, string, text
 
 _KINDS = {kind.field: kind for kind in KINDS if kind.field in DeclaredNetwork.__struct_fields__}
 _NONE = (0, "0")
 _HOSTNAME = "/hostname"
+_SERVICE_KEY = re.compile(r"service|serviceTemplate|(?P<part>[a-z]+)ServiceTemplate")
+"""An operator adds the part to the Service's name."""
 _ENDPOINTS = ("Endpoints", "EndpointSlice")
 _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")
 
@@ -43,6 +47,8 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
             facts["services"] += _find_services(chart_values, place)
         if not has_rendered_tunnel:
             facts["tunnels"] += _find_tunnels(chart_values, place)
+    for obj in filter(describes_program, objects):
+        facts["services"] += _find_services(obj.spec, place.of(obj)._replace(name=obj.name))
     facts["traefiks"] += _find_traefiks(values, place) or _find_traefik_classes(objects)
     if values and not facts["forwarders"] and all(map(_is_scaled_to_zero, values)):
         facts["forwarders"].append(DeclaredForwarder("", text(place.namespace), has_replicas=False))
@@ -127,22 +133,25 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
 
 
 def _find_services(values: Body, place: Place) -> Iterator[Service]:
-    """Yield the Services with a port outside the cluster that a chart's `service` asks for: one, or several by name."""
+    """Yield the Services with a port outside the cluster that values or a custom resource ask for, also by name."""
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False:
             continue
-        if key != "service":
+        match = _SERVICE_KEY.fullmatch(key)
+        if not match:
             yield from _find_services(section, place)
             continue
-        by_name = [mapping(entry) for name, entry in section.items() if name != "spec"]
+        own = place._replace(name=f"{place.name}-{match['part']}") if match["part"] else place
+        by_name = [mapping(entry) for name, entry in section.items() if name not in ("metadata", "spec")]
         for options in (section, *by_name):
-            if options.get("enabled") is not False and (service := _parse_service(options, place)):
+            if options.get("enabled") is not False and (service := _parse_service(options, own)):
                 yield service
 
 
 def _parse_service(options: Body, place: Place) -> Service | None:
     spec = options | mapping(options.get("spec"))
-    metadata = {"name": place.name, "annotations": _with_usual_prefix(mapping(options.get("annotations")))}
+    annotations = mapping(options.get("annotations") or dotted(options, "metadata.annotations"))
+    metadata = {"name": place.name, "annotations": _with_usual_prefix(annotations)}
     service: Service = parse_declared(_KINDS["services"], metadata, {"type": "LoadBalancer", **spec}, place)
     if spec.get("type") not in ("LoadBalancer", "NodePort") and service.on_tailnet:
         service = replace(service, dns_names=())

@@ -4,15 +4,19 @@ import re
 from collections.abc import Iterator
 
 from kubefolio.facts.dependencies import Offer
+from kubefolio.facts.kinship import GENERAL_CHARTS, is_store
 from kubefolio.sources.gitops.classes import list_with_embedded
 from kubefolio.sources.gitops.network import Place
 from kubefolio.sources.gitops.operated import describes_program, find_operator
 from kubefolio.sources.gitops.repository import (
+    Body,
     Build,
     Obj,
+    UnrenderedChart,
     dotted,
     mapping,
     string,
+    strings,
 )
 
 POSTGRES = "postgresql.cnpg.io"
@@ -31,6 +35,9 @@ _SERVER_KEYS = frozenset({"replicas", "replicaCount", "resources"})
 _SERVICES_BY_CHART = {
     "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
     "tenant": {"tenant": "minio"},
+    "aistor-objectstore": {"objectStore": "minio"},
+    "kiali-server": {"deployment": "kiali"},
+    "longhorn": {"longhornUI": "longhorn-frontend"},
     "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw", "cephClusterSpec": "rook-ceph-mgr"},
     "cilium": {"hubble": "hubble"},
     "flux-instance": {"instance": "webhook-receiver"},
@@ -39,6 +46,8 @@ _SERVICES_BY_CHART = {
     "external-secrets": {"bitwarden-sdk-server": "bitwarden-sdk-server"},
 }
 """What a chart's Services begin with if it isn't the release's name, by the section of its values."""
+_RESOURCE_NAMES = {"tenant": "tenant.name", "aistor-objectstore": "objectStore.name"}
+"""Where a chart's values have the name of the custom resource that an operator names Services after."""
 
 
 def list_offers(build: Build, place: Place) -> Iterator[Offer]:
@@ -56,13 +65,30 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
         elif _may_have_service(obj):
             yield Offer(namespace, obj.name, is_prefix=True, kind=obj.kind)
     for chart in build.unrendered:
-        namespace = place.of_chart(chart).namespace
-        names = {chart.full_name, chart.release or chart.name.replace("-", "")}
-        for section, service in _SERVICES_BY_CHART.get(chart.name, {}).items():
-            if dotted(chart.values, f"{section}.enabled") is not False:
-                names.add(service)
-        for name in sorted(names):
-            yield Offer(namespace, name, is_prefix=True)
+        yield from _list_chart_offers(chart, place.of_chart(chart).namespace)
+
+
+def _list_chart_offers(chart: UnrenderedChart, namespace: str) -> Iterator[Offer]:
+    names = {chart.full_name, chart.release or chart.name.replace("-", "")}
+    for section, service in _SERVICES_BY_CHART.get(chart.name, {}).items():
+        if dotted(chart.values, f"{section}.enabled") is not False:
+            names.add(service)
+    if path := _RESOURCE_NAMES.get(chart.name):
+        names.update(strings([dotted(chart.values, path)]))
+    for name in sorted(names):
+        yield Offer(namespace, name, is_prefix=True)
+    if chart.name == "kiali-operator" and dotted(chart.values, "cr.create") is True:
+        yield _describe_kiali(chart.values, namespace)
+    is_renamed = any(chart.values.get(key) for key in ("nameOverride", "fullnameOverride"))
+    if not (is_renamed or chart.name in GENERAL_CHARTS or is_store(chart.name)):  # any chart may bring a `redis`
+        yield Offer(namespace, chart.name, is_last_resort=True)
+
+
+def _describe_kiali(values: Body, namespace: str) -> Offer:
+    """Return the Service of the Kiali that its operator's chart asks for, which may be in another namespace."""
+    deployment = mapping(dotted(values, "cr.spec.deployment"))
+    home = deployment.get("namespace") or values.get("watchNamespace") or dotted(values, "cr.namespace")
+    return Offer(string(home) or namespace, string(deployment.get("instance_name")) or "kiali")
 
 
 def _may_have_service(obj: Obj) -> bool:

@@ -115,7 +115,8 @@ def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifes
         may_take_url = is_on or "parentRefs" in section
         hosts = _list_hosts(section) or strings([url_host] if may_take_url else [])
         if _INGRESS_KEY.fullmatch(key) and not (section.get("hostnames") and is_route):
-            yield from _list_ingresses(section, own_host, url_host if key == "ingress" else "")
+            own_services = mapping(values.get("service"))
+            yield from _list_ingresses(section, own_host, url_host if key == "ingress" else "", own_services)
         elif is_on and (route := _read_other_section(key, section, own_host)):
             yield route
         elif is_route and hosts and "hostnames" not in section and section.get("kind") not in _PORT_KINDS:
@@ -227,7 +228,7 @@ def _find_own_url_host(values: Body) -> str:
     return next(filter(None, (_find_url_host(url) for url in urls if "://" in url)), "")
 
 
-def _list_ingresses(section: Body, own_host: str, url_host: str) -> list[RouteManifest]:
+def _list_ingresses(section: Body, own_host: str, url_host: str, own_services: Body) -> list[RouteManifest]:
     """Return the routes of a chart's `ingress`, which is one or several by name."""
     gateway = mapping(section.get("gatewayAPI"))
     names = strings(gateway.get("hostnamesOverride")) or _list_hosts({"host": own_host or url_host})
@@ -236,18 +237,39 @@ def _list_ingresses(section: Body, own_host: str, url_host: str) -> list[RouteMa
     nested = {key: child for key, child in section.items() if key.lower() == "httproute" or _is_attached(child)}
     if http_routes := list(_routes_in_values(nested)):
         others = {key: child for key, child in section.items() if key not in nested}
-        return http_routes + _list_ingresses(others, "", "")
-    ingresses = []
+        return http_routes + _list_ingresses(others, "", "", own_services)
+    ingresses: list[RouteManifest] = []
     children = mappings([child for key, child in section.items() if not _SETTINGS_KEY.fullmatch(key)])
     if _is_shared(section):
         children = [_inherit(child, section) for child in children]
     for candidate in (section, *children):
         hosts = _list_hosts(candidate)
         if hosts and candidate.get("enabled", candidate.get("enable", True)) is True:
-            ingresses.append(_ingress(candidate, hosts))
+            ingresses += _divide_by_service(candidate, hosts, own_services)
     if not ingresses and section.get("enabled") is True and (hosts := _infer_hosts(section, own_host, url_host)):
         ingresses.append(_ingress(section, hosts))
     return ingresses
+
+
+def _divide_by_service(ingress: Body, hosts: Sequence[str], own_services: Body) -> Iterator[RouteManifest]:
+    """Yield an Ingress for the hosts that lead to the chart's own Services, and one for the paths that name others."""
+    rules: list[Body] = []
+    own_hosts = list(hosts)
+    for entry in mappings(ingress.get("hosts")):
+        host = _read_host(entry)
+        names = [string(dotted(path, "service.name")) for path in mappings(entry.get("paths"))]
+        others = [name for name in names if name and name not in own_services and "{" not in name]
+        if others and host in own_hosts:
+            rules.append(
+                {"host": host, "http": {"paths": [{"backend": {"service": {"name": name}}} for name in others]}}
+            )
+            if others == names:
+                own_hosts.remove(host)
+    if own_hosts:
+        yield _ingress(ingress, own_hosts)
+    if rules:
+        manifest = _ingress(ingress, ())
+        yield manifest._replace(spec=manifest.spec | {"rules": rules})
 
 
 def _is_attached(route: object) -> bool:
