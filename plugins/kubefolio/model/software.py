@@ -55,7 +55,7 @@ _SEARCH_ENGINE = re.compile(r"(?:es|elasticsearch|opensearch)(?=-)")
 _EVERYDAY = re.compile(
     "actual|argus|capsule|conduit|echo|element|firefly|fusion|ghost|glance|helloworld|homepage|karma|kite|maybe|outline"
     "|phoenix|photon|plane|radar|send|shelf|spark|stash|sure|synapse|twenty|velocity|webhook|blackbox|whisper"
-    "|baikal|cowrie|dendrite|lws|matrixstack|shiori|vane|murmur|nut|arc"
+    "|baikal|cowrie|dendrite|lws|matrixstack|shiori|vane|murmur|nut|arc|dagger"
     "|localpvprovisioner|localvolumeprovisioner|localhostpath|nfs(?:provisioner|client)|k8sdeviceplugin"
     "|(?:postgres|pg|vault|training|acme|sops|sm|ot)operator|notebookcontroller|certificatemanager|trafficmanager"
     "|gitopsdashboard|clusterlogging|clustermonitoring|k8smonitoring|headlesschrome"
