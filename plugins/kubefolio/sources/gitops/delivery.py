@@ -72,6 +72,8 @@ SOURCE_KINDS = frozenset(
     {"GitRepository", "OCIRepository", "HelmRepository", "HelmChart", "Bucket", "ConfigMap", "Secret"}
 )
 _COPIERS = frozenset({"ExternalSecret", "SecretStore", "ClusterSecretStore"})
+_KEPT_WITH_FLUX = frozenset({FLUX_SOURCE, "image.toolkit.fluxcd.io", "notification.toolkit.fluxcd.io"})
+"""Groups whose objects are often in Flux's namespace, wherever their application runs."""
 
 _Index = dict[tuple[str, str, str], Obj]
 """Objects by kind, namespace and name."""
@@ -318,7 +320,7 @@ class Delivery:
             node.parent = parent
             seen[key] = node
             self._register(node)
-            if _name_destination(obj) in ("", IN_CLUSTER):  # another cluster has its own Argo CD
+            if name_destination(obj) in ("", IN_CLUSTER):  # another cluster has its own Argo CD
                 self._clusters += list_clusters(node.build)
             queue.extend((child, f"{obj.kind}/{obj.name}") for child in node.children)
         return list(seen.values())
@@ -352,7 +354,9 @@ def deliveries(objects: Iterable[Obj]) -> list[Obj]:
 def find_home(build: Build, destination: str) -> str:
     """Return the namespace of most manifests, if nothing is in the destination; else, or if it's unclear, empty."""
     of_charts = [chart.namespace for chart in build.unrendered if chart.namespace == destination]
-    namespace_counts = Counter(filter(None, (*(obj.namespace for obj in build.objects), *build.places, *of_charts)))
+    has_workloads = any(obj.kind in WORKLOADS for obj in build.objects)
+    placed = (obj for obj in build.objects if not (has_workloads and obj.group in _KEPT_WITH_FLUX))
+    namespace_counts = Counter(filter(None, (*(obj.namespace for obj in placed), *build.places, *of_charts)))
     if destination and namespace_counts and any(obj.kind in WORKLOADS and not obj.namespace for obj in build.objects):
         return ""  # it runs in the destination
     namespace_counts = namespace_counts or Counter(obj.name for obj in build.objects if obj.kind == "Namespace")
@@ -411,7 +415,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
     makers = (item for item in build.objects if item.kind != "PersistentVolumeClaim")
     mounts.update(claim.name for claim in volumes.claims(makers, (), place))
-    destination = _name_destination(obj)
+    destination = name_destination(obj)
     application = DeclaredApplication(
         name=text(obj.name),
         runs_in=text(runs_in),
@@ -456,7 +460,8 @@ def _is_automated(obj: Obj) -> bool:
     return isinstance(automated, dict) and automated.get("enabled") is not False
 
 
-def _name_destination(obj: Obj) -> Untrusted:
+def name_destination(obj: Obj) -> Untrusted:
+    """Return the cluster that an Application deploys to; empty for what's Flux's."""
     target = mapping(obj.spec.get("destination"))
     return text(cluster(string(target.get("name")), string(target.get("server"))) if target else "")
 

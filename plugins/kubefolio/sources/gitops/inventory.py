@@ -17,7 +17,8 @@ from kubefolio.sources.gitops.conventions import APPLICATION_CHARTS
 from kubefolio.sources.gitops.delivery import Delivery, Node, declared
 from kubefolio.sources.gitops.grouping import Division, Group, distribute, number_division
 from kubefolio.sources.gitops.members import Members, is_workload
-from kubefolio.sources.gitops.repository import Build, Obj, UnrenderedChart, mapping, string, text
+from kubefolio.sources.gitops.repeats import without_repeats
+from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, Build, Obj, UnrenderedChart, mapping, string, text
 from kubefolio.sources.gitops.unread import is_remote
 
 _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
@@ -29,7 +30,7 @@ def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[Declar
     """Return the applications and steps of one environment, whose nodes come parents first."""
     companions: dict[bytes, Group] = {}
     applications: list[DeclaredApplication] = []
-    for node in nodes:
+    for node in without_repeats(nodes, delivery):
         if node.obj.kind != "ApplicationSet":
             applications += _divide(node, companions, delivery)
     return tuple(applications)
@@ -47,7 +48,8 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
     others = [group for group in groups if group is not own]
     if not others:
         runs_something = not (node.children or is_collection(whole.name)) and (is_remote(whole) or whole.images)
-        yield replace(whole, listed=bool(own or whole.role == "app" or runs_something))
+        is_application = not _is_remote_app_of_apps(whole) if whole.role == "app" else runs_something
+        yield replace(whole, listed=bool(own or is_application))
         return
 
     if own:
@@ -67,6 +69,13 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
         if whole.role == "app" or (is_in_one_place and not is_collection(whole.name)):
             group.former_names.add(whole.name)
         yield _declare_part(group, dataclasses.replace(node, build=build), whole, delivery)
+
+
+def _is_remote_app_of_apps(application: DeclaredApplication) -> bool:
+    """Return whether an Application is named as a root, and applies another repository where Applications are kept."""
+    is_named_so = is_collection(application.name) or "root" in application.name.split("-")
+    is_beside_itself = bool(application.namespace) and application.namespace == application.own_namespace
+    return is_named_so and is_beside_itself and OTHER_REPOSITORY in application.unknown
 
 
 def _recall_groups(

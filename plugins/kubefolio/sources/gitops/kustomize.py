@@ -37,6 +37,7 @@ from kubefolio.sources.gitops.repository import (
     string,
     strings,
 )
+from kubefolio.sources.gitops.submodules import locate_in_submodule
 from kubefolio.sources.gitops.transformers import as_kustomization, edit_kustomization
 from kubefolio.sources.gitops.uncertain import forget_tags, forget_unrendered_images
 from kubefolio.sources.gitops.values import Values
@@ -159,6 +160,7 @@ class Kustomize:
         return builder.build(folder) if builder and builder.repo.kustomization(folder) else None
 
     def elsewhere(self, file: str, entry: str, build: Build) -> None:
+        entry = locate_in_submodule(self.repo, file, entry) or entry
         if REMOTE.search(entry):
             shown = repository_path(entry.removeprefix("git::").partition("?")[0])
             self.repo.problem(file, 0, "not-read", f"a remote base belongs to another repository: {shown}")

@@ -51,7 +51,7 @@ from kubefolio.sources.gitops.revisions import Revisions
 from kubefolio.sources.gitops.roots import Roots, find_retired, named_paths
 from kubefolio.sources.gitops.settings import GitopsSettings
 from kubefolio.sources.gitops.standalone import read_standalone
-from kubefolio.sources.gitops.unread import find_dead_ends, find_other_tools, find_unreached
+from kubefolio.sources.gitops.unread import GITOPS_SETS, find_dead_ends, find_other_tools, find_unreached
 
 __all__ = ["GitopsFacts", "GitopsSettings", "read"]
 
@@ -186,7 +186,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     rest = [delivery.node(obj) for obj in find_retired(roots.written, nodes)]
     _forget_found_paths(repo, nodes)
     dead_ends = list(find_dead_ends(repo, applications, deployed_sets))
-    has_generators = any(part.kind in ("generator", "clusters") for part in dead_ends)
+    dead_ends += find_other_tools(repo, written, applications)
+    has_generators = any(part.kind in ("generator", "clusters") or part.tool == GITOPS_SETS for part in dead_ends)
     if has_generators or any(NO_JSONNET in node.build.unknown for node in nodes):
         unread = []  # generators and Jsonnet may well lead there
     if choice.left_out:
@@ -198,7 +199,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
             environment=Untrusted(choice.environment),
             shown_environments=tuple(map(Untrusted, choice.names)),
             remote=strip_credentials(own.url),
-            unread=(*unread, *dead_ends, *find_other_tools(repo, written, applications)),
+            unread=(*unread, *dead_ends),
         ),
         declared=applications,
         order=_list_steps(applications, choice.walks),

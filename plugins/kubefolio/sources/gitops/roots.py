@@ -5,8 +5,8 @@
 3. A patch, an object without a source or with placeholders, and everything in a folder that's named as retired, an
    example or a catalogue isn't a root.
 4. If a deployed source reads an object's folder but skips the object, the object is retired, unless it leads to that
-   source. So is what a kustomization comments out, or doesn't list beside others of its kind,
-   and what's in a folder `backup` beside that of an app-of-apps, unless something there is about backups.
+   source. So is what a kustomization comments out, or doesn't list beside others of its kind or most folders like its
+   own, and what's in a folder `backup` beside that of an app-of-apps, unless something there is about backups.
 5. Flux needs a Kustomization to apply a HelmRelease, so a HelmRelease is only a root if none applies a folder of this
    repository. If `flux bootstrap` or Flux Operator created one, nothing else of Flux is a root, except in another
    cluster's folder, or what that one depends on.
@@ -69,17 +69,26 @@ def named_paths(written: list[Obj]) -> Iterator[tuple[str, str]]:
 
 
 def _find_pointers(written: list[Obj]) -> set[tuple[str, int]]:
-    """Return the places of Kustomizations whose path only exists here as the folder that they're kept in."""
-    pointers = {}
+    """Return the places of Kustomizations whose path exists here without showing that their source is this repository.
+
+    That's the folder that only they are kept in, or that of a bootstrapped cluster, which has its own source.
+    """
+    paths: dict[Place, str | None] = {}
+    own_folders: dict[Place, str | None] = {}
     with_contents: set[str] = set()
+    with_bootstrap: set[str] = set()
     for obj in written:
-        folder = posixpath.dirname(obj.file)
-        is_own_folder = obj.kind == "Kustomization" and join("", string(obj.spec.get("path"))) == folder
-        if is_own_folder and dotted(obj.spec, "sourceRef.name") != BOOTSTRAPPED:
-            pointers[obj.place] = folder
+        path = join("", string(obj.spec.get("path")))
+        if obj.kind == "Kustomization" and dotted(obj.spec, "sourceRef.name") != BOOTSTRAPPED:
+            paths[obj.place] = path
+        elif obj.kind == "Kustomization" and obj.name == BOOTSTRAPPED:
+            with_bootstrap.update(filter(None, list_parents(obj.file)))
+        if obj.place in paths and path == posixpath.dirname(obj.file):
+            own_folders[obj.place] = path
         elif obj.is_delivery or obj.kind in WORKLOADS:
             with_contents.update(list_parents(obj.file))
-    return {place for place, folder in pointers.items() if folder not in with_contents}
+    pointers = {place for place, path in paths.items() if path in with_bootstrap}
+    return pointers | {place for place, folder in own_folders.items() if folder not in with_contents}
 
 
 def _list_values_files(application: Obj) -> Iterator[tuple[str, str]]:
@@ -383,10 +392,19 @@ class Roots:
 
     def is_passed_over(self, obj: Obj) -> bool:
         """Return whether a kustomization selects several of its siblings, but not this one."""
-        if obj.place in self.holders():
-            return False
+        holders = {folder for folder, _ in self.holders().get(obj.place, [])}
+        if holders:
+            return holders == {posixpath.dirname(obj.file)} and self._is_folder_passed_over(obj)
         picked = [places for key in neighbours(obj) for places in self.picked.get(key, {}).values()]
         return any(len(places) > 1 and not places & self.reaches[obj.place].places for places in picked)
+
+    def _is_folder_passed_over(self, obj: Obj) -> bool:
+        """Return whether a kustomization gathers most folders like the object's, which could each be applied alone."""
+        _, in_sibling_folders = neighbours(obj)
+        selections = [{file for file, _ in places} for places in self.picked[in_sibling_folders].values()]
+        gathered = max(selections, key=len)
+        reached = {file for file, _ in self.reaches[obj.place].places}
+        return len(gathered) > len(set().union(*selections) - gathered) and gathered.isdisjoint({obj.file, *reached})
 
     def as_applied(self, place: Place, written: list[Obj]) -> list[Start]:
         """Return objects as the outermost kustomizations render them, else as written."""

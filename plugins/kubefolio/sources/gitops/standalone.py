@@ -84,8 +84,13 @@ class _Reader:
         for environment, objects in by_environment.items():
             yield _Unit(environment, self._divide(objects))
         for folder in sorted(self._repo.charts - self._included):
-            if self._is_wanted(folder):
+            if self._is_wanted(folder) and not self._is_inflated_in_place(folder):
                 yield from self._read_chart(folder)
+
+    def _is_inflated_in_place(self, folder: str) -> bool:
+        """Return whether a chart's folder has a kustomization that renders it."""
+        name = self._delivery.helm.metadata(folder).get("name")
+        return any(chart.name == name for chart in self._builds.get(folder, Build()).local_charts)
 
     def _is_outermost(self, folder: str) -> bool:
         """Return whether a kustomization is applied by itself; one that its parent folder leaves out isn't."""

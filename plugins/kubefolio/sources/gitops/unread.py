@@ -17,7 +17,9 @@ from kubefolio.sources.gitops.flux_instances import NO_SYNC_PATH
 from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_trial_path, is_within, list_parents
 from kubefolio.sources.gitops.members import is_workload
 from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, OTHER_REPOSITORY, Obj, Repo, text
+from kubefolio.sources.gitops.submodules import list_submodules
 
+GITOPS_SETS = "GitOpsSets"
 _REMOTE_BASE = "a remote base isn't read"
 _DEFINITIONS = re.compile(r"\bcrds?\b|gateway-api")
 _MAKES_APPLICATIONS = re.compile(r"apps?-of-apps?|argo-?(cd)?-app(s|lications?)?$|app(lication)?-?sets?$")
@@ -67,7 +69,7 @@ _TOOLS = (
     _Tool(
         "Jinja",
         r"\.(ya?ml\.j2|j2\.ya?ml)$",
-        r"^kind: (Deployment|StatefulSet|HelmRelease|Application)$",
+        r"^kind: (Deployment|StatefulSet|HelmRelease|HelmChart|Application)$",
         r"^  name: (\S+)",
     ),
 )
@@ -80,8 +82,8 @@ _CONTROLLERS = {
     ("helm.crossplane.io", "Release"): "Crossplane",
     ("config.projectsveltos.io", "ClusterProfile"): "Sveltos",
     ("core.oam.dev", "Application"): "KubeVela",
-    ("templates.weave.works", "GitOpsSet"): "GitOpsSets",
-    ("sets.gitops.pro", "GitOpsSet"): "GitOpsSets",
+    ("templates.weave.works", "GitOpsSet"): GITOPS_SETS,
+    ("sets.gitops.pro", "GitOpsSet"): GITOPS_SETS,
     ("serving.knative.dev", "Service"): "Knative",
 }
 
@@ -123,7 +125,7 @@ def find_other_tools(repo: Repo, written: Sequence[Obj], known: Sequence[Declare
     if all(application.engine == "none" for application in known) and not any(obj.is_delivery for obj in written):
         yield from _report("values", (file for file in files if _is_stray_values(repo, file)))
         submodules = (problem.file for problem in repo.tree.problems if problem.kind_of_problem == "not-read")
-        yield from _report("repository", filter(is_wanted, submodules))
+        yield from _report("repository", filter(is_wanted, (*submodules, *list_submodules(repo))))
         yield from _report("unrendered", filter(is_wanted, _list_broken_workloads(repo)))
 
 
@@ -139,7 +141,10 @@ def _deploys_more(repo: Repo, file: str, tool: _Tool, known: set[str]) -> bool:
 def _is_stray_values(repo: Repo, file: str) -> bool:
     if not file.endswith(("values.yaml", "values.yml")):
         return False
-    return not any(folder in repo.charts or repo.kustomization(folder) for folder in list_parents(file))
+    *folders, root = list_parents(file)
+    if root in repo.charts or file in repo.text(repo.kustomization(root) or ""):
+        return False
+    return not any(folder in repo.charts or repo.kustomization(folder) for folder in folders)
 
 
 def _list_broken_workloads(repo: Repo) -> Iterator[str]:

@@ -1,0 +1,151 @@
+"""Each application that's deployed is listed once, and what can't be listed is named."""
+
+import pytest
+
+from tests.sources.gitops.manifests import URL, application, in_folder, kustomization, of_chart, release
+from tests.sources.gitops.test_layouts import FLUX, deployment, hosts, ingress, listed, manifest, unread
+
+CHART = {
+    "notes/Chart.yaml": "name: notes\nversion: 1.0.0\n",
+    "notes/templates/notes.yaml": deployment("notes"),
+}
+SUBMODULE = (
+    '[submodule "stack"]\n\tpath = apps/watch/stack\n\turl = https://me:hunter2@git.example.org/them/stack.git\n'
+)
+
+
+def places(facts):
+    return sorted(f"{item.runs_in or item.namespace}/{item.name}" for item in facts.declared if item.listed)
+
+
+def test_a_folder_that_a_kustomization_and_its_parent_apply_is_one_application(world):
+    files = {"apps/notes/ks.yaml": kustomization("notes", "./apps/notes"), "apps/wiki/app.yaml": deployment("wiki")}
+    facts = world(FLUX | files | {"apps/notes/app.yaml": deployment("notes") + ingress("notes")})
+    assert places(facts) == ["web/notes", "web/wiki"]
+    assert listed(facts)["notes"].file == "apps/notes/ks.yaml"
+    assert hosts(facts) == {"notes": ["notes.example.com"], "wiki": []}
+
+
+def test_a_release_that_the_parent_patches_keeps_the_route_beside_it(world):
+    patch = "  patches: [{target: {kind: HelmRelease}, patch: '[{op: add, path: /spec/maxHistory, value: 2}]'}]\n"
+    files = {"cluster/apps.yaml": kustomization("apps", "./apps", patch)}
+    files["apps/notes/ks.yaml"] = kustomization("notes", "./apps/notes")
+    facts = world(files | {"apps/notes/app.yaml": release("notes") + ingress("notes")})
+    assert hosts(facts) == {"notes": ["notes.example.com"]}
+
+
+def test_kustomizations_that_apply_each_other_keep_their_workload(world):
+    files = {f"apps/notes/{name}.yaml": kustomization(name, "./apps/notes") for name in ("notes", "notes-again")}
+    facts = world(FLUX | files | {"apps/notes/app.yaml": deployment("notes")})
+    assert [item.images for item in listed(facts).values()] == [("notes:1.0",)]
+
+
+@pytest.mark.parametrize(("namespace", "expected"), [("web", ["web/notes"]), ("copy", ["copy/notes", "web/notes"])])
+def test_a_manifest_is_only_repeated_if_it_goes_to_the_same_namespace(world, namespace, expected):
+    files = {"root.yaml": application("apps", in_folder("apps", ", directory: {recurse: true}"))}
+    files["apps/notes.yaml"] = application("notes", in_folder("apps/notes"), namespace=namespace)
+    assert places(world(files | {"apps/notes/app.yaml": deployment("notes", "")})) == expected
+
+
+def test_a_folder_that_is_applied_to_another_cluster_too_runs_twice(world):
+    remote = "  kubeConfig: {secretRef: {name: edge}}\n"
+    files = {"apps/ks.yaml": kustomization("notes", "./apps/notes", remote), "apps/notes/app.yaml": deployment("notes")}
+    assert places(world(FLUX | files)) == ["web/notes", "web/notes"]
+
+
+def test_an_image_policy_does_not_move_its_application_to_flux(world):
+    policy = manifest("ImagePolicy", "notes", {}, "flux-system", "image.toolkit.fluxcd.io/v1")
+    files = {"cluster/notes.yaml": kustomization("notes", "./notes"), "notes/app.yaml": deployment("notes") + policy}
+    assert places(world(files)) == ["web/notes"]
+
+
+@pytest.mark.parametrize(("folder", "is_own"), [("clusters/{}", False), ("extras/{}", True)])
+def test_a_repository_with_the_same_cluster_folders_is_another_one(world, folder, is_own):
+    def source(name, url):
+        return manifest("GitRepository", name, {"url": url}, "flux-system", "source.toolkit.fluxcd.io/v1")
+
+    files = {}
+    for cluster in ("home", "cloud"):
+        path = folder.format(cluster)
+        more = kustomization("extras", f"./{path}").replace("name: flux-system}", "name: private}")
+        sync = kustomization("flux-system", f"./clusters/{cluster}/flux")
+        files[f"clusters/{cluster}/flux/sync.yaml"] = sync + source("flux-system", URL)
+        files[f"clusters/{cluster}/flux/extras.yaml"] = more + source("private", "https://git.example.org/me/private")
+        files[f"{path}/game/app.yaml"] = deployment("game")
+    facts = world(files)
+    assert any(item.images for item in listed(facts).values()) is is_own
+    assert ("repository" in unread(facts)) is not is_own
+
+
+@pytest.mark.parametrize("has_files", [False, True])
+def test_a_base_in_a_submodule_is_named_as_unread(world, has_files):
+    files = {".gitmodules": SUBMODULE, "root.yaml": application("watch", in_folder("apps/watch"))}
+    files["apps/watch/kustomization.yaml"] = "resources: [./stack/deploy, boards.yaml]\n"
+    files["apps/watch/boards.yaml"] = application("boards", of_chart("boards"))
+    if has_files:
+        files["apps/watch/stack/deploy/kustomization.yaml"] = "resources: []\n"
+    facts = world(files)
+    assert unread(facts) == ({} if has_files else {"repository": ("root.yaml",)})
+    assert "hunter2" not in repr(facts)
+
+
+def test_a_submodule_beside_plain_manifests_is_named_as_unread(world):
+    facts = world({".gitmodules": SUBMODULE, "notes/app.yaml": deployment("notes")})
+    assert unread(facts) == {"repository": ("apps/watch/stack",)}
+
+
+def test_a_chart_that_the_kustomization_beside_it_renders_is_one_application(world):
+    inflating = "helmGlobals: {chartHome: ../}\nhelmCharts: [{name: notes}]\n"
+    facts = world(CHART | {"notes/kustomization.yaml": inflating})
+    assert [item.file for item in facts.declared if item.listed] == ["notes/kustomization.yaml"]
+
+
+def test_a_chart_that_the_kustomization_beside_it_ignores_is_still_listed(world):
+    assert list(listed(world(CHART | {"notes/kustomization.yaml": "resources: []\n"}))) == ["notes"]
+
+
+@pytest.mark.parametrize(("gathered", "expected"), [("abc", "abc"), ("ab", "abcde"), ("", "abcde")])
+def test_a_folder_is_not_deployed_if_a_kustomization_gathers_most_others(world, gathered, expected):
+    files = {f"base/{name}/app.yaml": application(name, of_chart("c")) for name in "abcde"}
+    files |= {f"base/{name}/kustomization.yaml": "resources: [app.yaml]\n" for name in "abcde"}
+    files["home/kustomization.yaml"] = f"resources: {[f'../base/{name}' for name in gathered]}\n"
+    assert sorted(listed(world(files))) == list(expected)
+
+
+def test_a_root_may_lie_beside_the_folders_that_it_gathers(world):
+    files = {f"base/{name}/app.yaml": application(name, of_chart("c")) for name in "ab"}
+    files["base/root/app.yaml"] = application("root", in_folder("home"))
+    files |= {f"base/{name}/kustomization.yaml": "resources: [app.yaml]\n" for name in ("a", "b", "root")}
+    facts = world(files | {"home/kustomization.yaml": "resources: [../base/a, ../base/b]\n"})
+    assert {item.parent for item in listed(facts).values()} == {"Application/root"}
+
+
+@pytest.mark.parametrize(
+    ("name", "namespace", "is_listed"),
+    [("apps", "argocd", False), ("shop-root", "argocd", False), ("apps", "web", True), ("notes", "argocd", True)],
+)
+def test_a_root_of_another_repository_is_no_application(world, name, namespace, is_listed):
+    source = 'repoURL: "https://git.example.org/me/other", path: elsewhere'
+    facts = world({"root.yaml": application(name, source, namespace=namespace)})
+    assert (name in listed(facts)) is is_listed
+    assert unread(facts) == {"repository": ("root.yaml",)}
+
+
+def test_what_a_gitops_set_may_deploy_is_not_called_unreached(world):
+    files = {f"stacks/{name}/app.yaml": deployment(name) for name in ("notes", "wiki", "shop")}
+    files["apps/set.yaml"] = manifest("GitOpsSet", "stacks", {}, api="templates.weave.works/v1alpha1")
+    assert unread(world(FLUX | files)) == {"GitOpsSets": ("apps/set.yaml",)}
+
+
+@pytest.mark.parametrize(
+    ("more", "expected"),
+    [("", {"values": ("wiki/values.yaml",)}), ("helmCharts: [{name: wiki, valuesFile: wiki/values.yaml}]\n", {})],
+)
+def test_a_kustomization_at_the_top_only_accounts_for_the_values_that_it_names(world, more, expected):
+    files = {"kustomization.yaml": f"resources: [notes.yaml]\n{more}", "notes.yaml": deployment("notes")}
+    assert unread(world(files | {"wiki/values.yaml": "replicas: 2\n"})) == expected
+
+
+@pytest.mark.parametrize(("kind", "expected"), [("HelmChart", ["Jinja"]), ("HelmChartConfig", [])])
+def test_a_template_of_a_k3s_chart_is_named_as_unread(world, kind, expected):
+    assert list(unread(world({"roles/notes.yaml.j2": f"kind: {kind}\nmetadata:\n  name: notes\n"}))) == expected
