@@ -233,7 +233,7 @@ INTEGRATION = Integration(
     name="Traefik",
     understood=(
         "Entry points and providers in its arguments, the routes that it serves or rejects, sign-in and allow lists, "
-        "but not its files, or what plugins do."
+        "but not its files, or what plugins do besides OIDC."
     ),
     kinds=(
         Kind("ingress_routes", f"{TRAEFIK} IngressRoute", **TRAEFIK_ROUTE),
