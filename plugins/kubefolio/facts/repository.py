@@ -14,6 +14,9 @@ from kubefolio.facts.grouping.members import Bond
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.storage import VolumeClaim
 
+UNKNOWN_CLASS = Untrusted("?")
+"""Of a claim or an Ingress that Git doesn't show in full. Without a class, it would get the default one."""
+
 Engine = Literal["argocd", "flux", "none"]
 
 Role = Literal["app", "app-of-apps", "kustomization", "manifests"]

@@ -12,14 +12,13 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.kinship import has_hidden_alias
 from kubefolio.facts.network import Route
-from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.repository import UNKNOWN_CLASS, DeclaredApplication
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.model.declared import Declared, check_unread, list_declared, name_environments
 from kubefolio.model.draft import ENGINES, Draft
 
 _PLACEHOLDER = re.compile(r"[${<\s]")
 _NOT_IN_GIT = Missing("Git doesn't declare the claim", "undecidable")
-_UNKNOWN_CLASS = Untrusted("?")
 """Without a class, a claim would get the default one."""
 
 
@@ -83,7 +82,7 @@ def _describe_undeclared(name: Untrusted, namespace: Untrusted) -> VolumeClaim:
         name=name,
         namespace=namespace,
         phase=Untrusted(""),
-        storage_class=_UNKNOWN_CLASS,
+        storage_class=UNKNOWN_CLASS,
         volume=Untrusted(""),
         requested_bytes=_NOT_IN_GIT,
         capacity_bytes=_NOT_IN_GIT,

@@ -2,13 +2,22 @@
 
 import json
 import subprocess
+from datetime import UTC, datetime
 
 import pytest
 import yaml
 
+from kubefolio.config.settings import Settings, SourcesSettings
+from kubefolio.model.applications import applications
+from kubefolio.model.reach.suggestions import suggest_option
+from kubefolio.model.zones import locate
+from kubefolio.pipeline.read import collect
+from kubefolio.rendering.pages.exposure import name_door
+from kubefolio.sources.gitops.settings import GitopsSettings
+from tests.model.dependencies.worlds import edges
 from tests.real.servers.programs import find_kubectl
 from tests.sources.gitops.conftest import write
-from tests.sources.gitops.manifests import application, in_folder
+from tests.sources.gitops.manifests import application, in_folder, of_chart
 from tests.sources.gitops.test_versions import WEB, read_web
 
 BASE = "https://git.example.org/maker/docker-web/k8s?ref=main"
@@ -98,3 +107,26 @@ def test_a_digest_replaces_the_manifests_tag_as_in_kustomize(tmp_path, tag, vers
     web = read_web(write(tmp_path, overlay(resources=["web.yaml"], images=images) | {"web/web.yaml": WEB}))
     (container,) = yaml.safe_load(run_kustomize(tmp_path / "web").stdout)["spec"]["template"]["spec"]["containers"]
     assert (list(web.images), web.version) == ([container["image"]], version)
+
+
+BY_FIELD = INGRESS | {"spec": {"ingressClassName": "traefik"}}
+BY_ANNOTATION = INGRESS | {"metadata": {"name": "web", "annotations": {"kubernetes.io/ingress.class": "traefik"}}}
+
+
+@pytest.mark.parametrize(
+    ("change", "door", "entry", "uses"),
+    [
+        (SMALLER, "Ingress", "old.example.org", set()),
+        (BY_FIELD, "Ingress traefik", "class/traefik", {"traefik"}),
+        (BY_ANNOTATION, "Ingress traefik", "class/traefik", {"traefik"}),
+    ],
+)
+def test_what_is_patched_has_no_default_class_since_the_base_may_set_another(tmp_path, change, door, entry, uses):
+    defaults = {f"{name}.yaml": application(name, of_chart(name)) for name in ("traefik", "longhorn")}
+    write(tmp_path, overlay(patches=[patch(WITH_HOST), patch(change)]) | defaults)
+    sources = SourcesSettings(gitops=GitopsSettings(url=str(tmp_path)))
+    facts = collect(Settings(sources=sources), datetime(2026, 11, 20, tzinfo=UTC))
+    (web,) = (each for each in applications(facts) if each.name == "web")
+    assert [name_door(way, web) for way in web.ways] == [door]
+    assert entry in suggest_option(locate(facts), web.ways)
+    assert {used for _, used, _ in edges(facts)} == uses

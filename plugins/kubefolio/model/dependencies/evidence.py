@@ -9,6 +9,7 @@ from kubefolio.facts.dependencies import STORAGE_DRIVERS, Connection, list_neare
 from kubefolio.facts.exposure import Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
+from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.integrations import cloudflare_tunnel, tailscale
 from kubefolio.integrations.mentions import list_url_hosts
 from kubefolio.model.applications import Application
@@ -149,7 +150,7 @@ class Evidence:
             nearest = self._find_beside(user, "software", "traefik") if self._source == "git" else None
             return nearest or self._find("software", "traefik") or Resource("", "traefik")
         namespace, _, name = way.entrance.rpartition("/")
-        if name in _NO_ENTRANCE or "$" in name:
+        if name in _NO_ENTRANCE or name == UNKNOWN_CLASS or "$" in name:
             return None
         return self._find("Gateway", namespace, name) or Resource(namespace, name)
 

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from kubefolio.facts.exposure import StatedExposure, Way, is_entry
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
+from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
 from kubefolio.model.reach.routes import MAY_BE_FORWARDED
 from kubefolio.model.reach.statements import format_option, name_entry
@@ -31,7 +32,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
             network.append(entrance)
         elif way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):
             network += (host for host in exact.hosts if is_entry(host) and host not in _list_public_hosts(located))
-        elif way.reason in _ABOUT_ENTRANCE:
+        elif way.reason in _ABOUT_ENTRANCE and way.entrance != UNKNOWN_CLASS:
             internet.append(entrance)
         elif not (_is_behind_tunnel(way) and _is_route(way)):
             internet += name_exactly(exact)

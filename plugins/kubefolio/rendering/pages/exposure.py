@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import Way, Zone
+from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.model.applications import Application
 from kubefolio.model.pod_groups import list_pod_groups
 from kubefolio.privacy.aliases import ALIAS
@@ -95,7 +96,7 @@ def name_door(way: Way, application: Application) -> str:
         return tr("{type} Services", type=next(types, ""))
     doors = {
         "gateway": tr("{name} gateway", name=name),
-        "class": f"Ingress {name}",
+        "class": "Ingress" if name == UNKNOWN_CLASS else f"Ingress {name}",
         "entrypoint": f"Traefik {name}",
         "router": tr("{name} router", name=name),
         "tunnel": tr("Tunnel"),

@@ -7,7 +7,7 @@ from dataclasses import replace
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import has_operator_version, is_bundle, is_product, is_similar_name, name_with_maker
-from kubefolio.facts.repository import DeclaredSource
+from kubefolio.facts.repository import UNKNOWN_CLASS, DeclaredSource
 from kubefolio.facts.software import ONLY_DEFINITIONS, find_known
 from kubefolio.sources.gitops.containers import SHORT_LIVED, has_lasting_workloads
 from kubefolio.sources.gitops.operated import describes_program
@@ -30,7 +30,7 @@ _NAMED_RELEASE = re.compile(
 _SUBCHART = re.compile(r"-(?:operator|stack)$")
 _DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
 _OUTLINES: dict[tuple[str, str], Body] = {
-    ("", "PersistentVolumeClaim"): {"storageClassName": "?"},  # without a class, it would get the default one
+    ("", "PersistentVolumeClaim"): {"storageClassName": str(UNKNOWN_CLASS)},
     ("networking.k8s.io", "Ingress"): {"rules": [{}]},  # for a JSON patch that sets the host
 }
 """The `spec` to start from, for the kinds that are worth knowing in part."""
@@ -65,7 +65,9 @@ def outline_patched(patch: Obj, bases: Sequence[UnrenderedChart]) -> list[Obj]:
     namespaces = {base.namespace or patch.namespace for base in bases}
     if len(namespaces) > 1:
         return []
-    metadata = {"name": patch.name, "namespace": namespaces.pop()}
+    metadata: Body = {"name": patch.name, "namespace": namespaces.pop()}
+    if patch.kind == "Ingress":  # a patch may set the class in either place, and the field wins
+        metadata["annotations"] = {"kubernetes.io/ingress.class": str(UNKNOWN_CLASS)}
     body = {"apiVersion": patch.body.get("apiVersion"), "kind": patch.kind, "metadata": metadata, "spec": spec}
     outline = Obj(body, patch.file, patch.line)
     outline.is_partial = True
