@@ -130,3 +130,13 @@ def test_what_is_patched_has_no_default_class_since_the_base_may_set_another(tmp
     assert [name_door(way, web) for way in web.ways] == [door]
     assert entry in suggest_option(locate(facts), web.ways)
     assert {used for _, used, _ in edges(facts)} == uses
+
+
+@pytest.mark.parametrize(
+    ("inner", "names"),
+    [({}, ["data"]), ({"namePrefix": "a-"}, []), ({"nameSuffix": "-a", "patches": [patch(SMALLER)]}, ["data-a"])],
+)
+def test_a_patch_does_not_tell_the_name_of_a_claim_that_was_renamed_before(world, inner, names):
+    files = overlay(resources=["../inner"], patches=[patch(SMALLER)])
+    files["inner/kustomization.yaml"] = yaml.safe_dump({"resources": [BASE]} | inner)
+    assert [claim.name for claim in world(files).declared[0].claims] == names

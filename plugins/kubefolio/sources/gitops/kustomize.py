@@ -243,6 +243,8 @@ class Kustomize:
         build.objects = _edit_metadata(spec, build)
         if namespace := string(spec.get("namespace")):
             build.unrendered = [replace(chart, namespace=namespace) for chart in build.unrendered]
+        if spec.get("namePrefix") or spec.get("nameSuffix"):
+            build.unrendered = [replace(chart, has_affix=True) for chart in build.unrendered]
         self._apply_patches(folder, file, {"patches": spec.get("patchesJson6902")}, build)
         build.objects = drop_vague_outlines(build.objects, has_replacements=bool(spec.get("replacements")))
         if rules := mappings(spec.get("images")) + mappings(spec.get("imageTags")):

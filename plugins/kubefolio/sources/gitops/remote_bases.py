@@ -63,7 +63,7 @@ def outline_patched(patch: Obj, bases: Sequence[UnrenderedChart]) -> list[Obj]:
     if spec is None or not bases or any(base.release for base in bases):  # a chart's values tell of its objects
         return []
     namespaces = {base.namespace or patch.namespace for base in bases}
-    if len(namespaces) > 1:
+    if len(namespaces) > 1 or any(base.has_affix for base in bases):  # a patch may use the name before or after
         return []
     metadata: Body = {"name": patch.name, "namespace": namespaces.pop()}
     if patch.kind == "Ingress":  # a patch may set the class in either place, and the field wins

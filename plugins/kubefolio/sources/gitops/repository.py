@@ -183,6 +183,8 @@ class UnrenderedChart:
     """The variables and files that patches give it."""
     is_definitions: bool = False
     """Whether it's a remote base of CRDs."""
+    has_affix: bool = field(default=False, compare=False)
+    """Whether kustomize has given its objects a prefix or a suffix."""
     version: str = ""
 
     @property
