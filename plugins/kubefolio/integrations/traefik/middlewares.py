@@ -24,8 +24,8 @@ _OPEN_PLUGIN = re.compile(
 )
 """Plugins that let ordinary visitors through, or ask them to sign in."""
 _OIDC_PLUGIN = re.compile(r"oidc|openid", re.IGNORECASE)
-_WIDE_BYPASS = re.compile(r"Host|!|PathPrefix\(`/`\)")
-"""In a rule of traefik-oidc-auth that may let all requests for a host pass."""
+_WIDE_BYPASS = re.compile(r"Host|!|Regexp|Method\(`GET|PathPrefix\(`/`\)")
+"""In a rule of traefik-oidc-auth that may let a visitor see all of a host's pages."""
 _PUNCTUATION = re.compile(r"[.-]+")
 
 Chain = Mapping[str, Middleware | None]
