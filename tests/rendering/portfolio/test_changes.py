@@ -184,3 +184,10 @@ def test_private_software_stays_private_with_the_name_of_an_environment():
     assert hiding.recall("Home Assistant (prod)") == ""
     aliasing = redactor(FactSet(), names=Choice(alias=("home-assistant",), others="publish"))
     assert aliasing.recall("Home Assistant (prod)") == f"{aliasing.recall('Home Assistant')} (prod)"
+
+
+def test_private_software_with_brackets_in_its_name_stays_private_with_an_environment():
+    hiding = redactor(FactSet(), names=Choice(hide=("matterbridge-chat",), others="publish"))
+    assert hiding.recall("matterbridge (chat)") == ""
+    assert hiding.recall("matterbridge (chat) (prod)") == ""
+    assert hiding.recall("Matterbridge (prod)") == "Matterbridge (prod)"
