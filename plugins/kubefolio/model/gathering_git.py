@@ -19,7 +19,6 @@ from kubefolio.model.draft import ENGINES, Draft
 
 _PLACEHOLDER = re.compile(r"[${<\s]")
 _NOT_IN_GIT = Missing("Git doesn't declare the claim", "undecidable")
-"""Without a class, a claim would get the default one."""
 
 
 def gather_declared(facts: FactSet) -> list[Draft]:
