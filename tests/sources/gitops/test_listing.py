@@ -149,3 +149,29 @@ def test_a_kustomization_at_the_top_only_accounts_for_the_values_that_it_names(w
 @pytest.mark.parametrize(("kind", "expected"), [("HelmChart", ["Jinja"]), ("HelmChartConfig", [])])
 def test_a_template_of_a_k3s_chart_is_named_as_unread(world, kind, expected):
     assert list(unread(world({"roles/notes.yaml.j2": f"kind: {kind}\nmetadata:\n  name: notes\n"}))) == expected
+
+
+@pytest.mark.parametrize("parent_path", ["./apps", "./apps/media"], ids=["through a sibling", "directly"])
+def test_a_kustomization_that_its_parent_leads_elsewhere_keeps_its_application(world, parent_path):
+    patch = "[{op: replace, path: /spec/path, value: ./home}]"
+    patches = f"  patches: [{{target: {{kind: Kustomization, name: notes}}, patch: '{patch}'}}]\n"
+    files = {"cluster/apps.yaml": kustomization("apps", parent_path, patches), "home/app.yaml": deployment("notes")}
+    files["apps/media/ks.yaml"] = kustomization("media", "./apps/media")
+    files["apps/media/notes.yaml"] = kustomization("notes", "./empty")
+    assert places(world(files | {"empty/settings.yaml": manifest("ConfigMap", "settings", {})})) == ["web/notes"]
+
+
+@pytest.mark.parametrize("file", ["apps/all.yaml", "apps/unit.yaml"], ids=["read first", "read last"])
+def test_a_folder_that_three_nested_kustomizations_apply_is_one_application(world, file):
+    files = {file: kustomization("media", "./apps/media"), "apps/media/notes/app.yaml": deployment("notes")}
+    files["apps/media/notes/ks.yaml"] = kustomization("notes", "./apps/media/notes")
+    assert places(world(FLUX | files)) == ["web/notes"]
+
+
+@pytest.mark.parametrize(("server", "expected"), [("a", ["copy"]), ("b", ["copy", "notes"])])
+def test_a_manifest_is_only_repeated_if_it_goes_to_the_same_server(world, server, expected):
+    root = application("apps", in_folder("apps", ", directory: {recurse: true}"))
+    child = application("copy", in_folder("apps/notes"))
+    files = {"root.yaml": root.replace("kubernetes.default.svc", "a.example.org")}
+    files["apps/copy.yaml"] = child.replace("kubernetes.default.svc", f"{server}.example.org")
+    assert sorted(listed(world(files | {"apps/notes/app.yaml": deployment("notes")}))) == expected
