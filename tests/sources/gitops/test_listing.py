@@ -175,3 +175,22 @@ def test_a_manifest_is_only_repeated_if_it_goes_to_the_same_server(world, server
     files = {"root.yaml": root.replace("kubernetes.default.svc", "a.example.org")}
     files["apps/copy.yaml"] = child.replace("kubernetes.default.svc", f"{server}.example.org")
     assert sorted(listed(world(files | {"apps/notes/app.yaml": deployment("notes")}))) == expected
+
+
+@pytest.mark.parametrize(
+    ("parent", "name", "source", "expected"),
+    [
+        ("base", "more", in_folder("more"), ["a", "b", "notes"]),
+        ("base", "argo-cd", of_chart("argo-cd"), ["a", "argo-cd", "b"]),
+        ("clusters", "hub", of_chart("c"), ["a", "b", "hub"]),
+        ("base", "hub", of_chart("c"), ["a", "b"]),
+    ],
+)
+def test_what_starts_a_cluster_need_not_be_gathered(world, parent, name, source, expected):
+    sources = {"a": of_chart("c"), "b": of_chart("c"), name: source}
+    files = {f"{parent}/{each}/app.yaml": application(each, sources[each]) for each in sources}
+    files |= {f"{parent}/{each}/kustomization.yaml": "resources: [app.yaml]\n" for each in sources}
+    files["home/kustomization.yaml"] = f"resources: [../{parent}/a, ../{parent}/b]\n"
+    if name == "more":
+        files["more/notes.yaml"] = application("notes", of_chart("notes"))
+    assert sorted(listed(world(files))) == expected

@@ -26,6 +26,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from kubefolio.facts.grouping.members import WORKLOADS
+from kubefolio.facts.software import plain
 from kubefolio.sources.gitops import environments
 from kubefolio.sources.gitops.argocd import sources_of
 from kubefolio.sources.gitops.checkout import join
@@ -400,11 +401,14 @@ class Roots:
 
     def _is_folder_passed_over(self, obj: Obj) -> bool:
         """Return whether a kustomization gathers most folders like the object's, which could each be applied alone."""
+        is_cluster = _find_cluster_folder(obj.file) == posixpath.dirname(obj.file)
+        if is_cluster or self.reaches[obj.place].places or plain(obj.name) == "argocd":
+            return False  # these are what people apply by hand
         _, in_sibling_folders = neighbours(obj)
         selections = [{file for file, _ in places} for places in self.picked[in_sibling_folders].values()]
         gathered = max(selections, key=len)
-        reached = {file for file, _ in self.reaches[obj.place].places}
-        return len(gathered) > len(set().union(*selections) - gathered) and gathered.isdisjoint({obj.file, *reached})
+        others = set().union(*selections) - gathered
+        return obj.file in others and len(gathered) > len(others)
 
     def as_applied(self, place: Place, written: list[Obj]) -> list[Start]:
         """Return objects as the outermost kustomizations render them, else as written."""
