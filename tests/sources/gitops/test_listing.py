@@ -194,3 +194,12 @@ def test_what_starts_a_cluster_need_not_be_gathered(world, parent, name, source,
     if name == "more":
         files["more/notes.yaml"] = application("notes", of_chart("notes"))
     assert sorted(listed(world(files))) == expected
+
+
+@pytest.mark.parametrize("password", ["a/hunter2", "a?hunter2", "a@hunter2"])
+def test_a_submodule_is_named_without_its_password(world, password):
+    files = {".gitmodules": SUBMODULE.replace("hunter2", password)}
+    files["root.yaml"] = application("watch", in_folder("apps/watch"))
+    facts = world(files | {"apps/watch/kustomization.yaml": "resources: [stack/deploy]\n"})
+    assert listed(facts)["watch"].unknown == ("a remote base isn't read: them/stack.git/deploy",)
+    assert "hunter2" not in repr(facts)

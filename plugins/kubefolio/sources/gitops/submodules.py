@@ -8,6 +8,8 @@ from kubefolio.sources.gitops.folders import is_within
 from kubefolio.sources.gitops.repository import Repo
 
 _SETTING = re.compile(r"^[ \t]*(path|url)[ \t]*=(.*)$", re.MULTILINE)
+_CREDENTIALS = re.compile(r"(?<=://).*@")
+"""Up to the last `@`: a password may have a slash that nobody escaped."""
 
 
 def list_submodules(repo: Repo) -> dict[str, str]:
@@ -17,7 +19,7 @@ def list_submodules(repo: Repo) -> dict[str, str]:
         settings = {key: value.strip().strip('"') for key, value in _SETTING.findall(section)}
         folder = join("", settings.get("path", ""))
         if folder and folder not in repo.tree.folders:
-            urls[folder] = settings.get("url", "")
+            urls[folder] = _CREDENTIALS.sub("", settings.get("url", ""))
     return urls
 
 
