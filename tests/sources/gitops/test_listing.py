@@ -203,3 +203,35 @@ def test_a_submodule_is_named_without_its_password(world, password):
     facts = world(files | {"apps/watch/kustomization.yaml": "resources: [stack/deploy]\n"})
     assert listed(facts)["watch"].unknown == ("a remote base isn't read: them/stack.git/deploy",)
     assert "hunter2" not in repr(facts)
+
+
+def test_an_application_that_is_kept_in_its_own_namespace_is_no_root(world):
+    source = 'repoURL: "https://git.example.org/me/other", path: elsewhere'
+    kept_there = application("monitoring", source, namespace="monitoring").replace("argocd", "monitoring")
+    assert places(world({"root.yaml": kept_there})) == ["monitoring/monitoring"]
+
+
+@pytest.mark.parametrize(
+    ("name", "expected", "parts"),
+    [("apps", ["wiki"], {"unrendered": ("root.yaml",)}), ("notes", ["notes", "wiki"], {})],
+)
+def test_a_root_whose_path_is_missing_is_no_application(world, name, expected, parts):
+    files = {"root.yaml": application(name, in_folder("gone"), namespace="argocd")}
+    files |= {"wiki.yaml": application("wiki", in_folder("wiki")), "wiki/app.yaml": deployment("wiki")}
+    facts = world(files)
+    assert sorted(listed(facts)) == expected
+    assert unread(facts) == parts
+
+
+@pytest.mark.parametrize(
+    ("name", "is_listed"), [("home-secrets", False), ("sealed-secrets", True), ("notes-manifests", True)]
+)
+def test_secrets_from_another_repository_are_no_application(world, name, is_listed):
+    def source(name, url):
+        return manifest("GitRepository", name, {"url": url}, "flux-system", "source.toolkit.fluxcd.io/v1")
+
+    unit = kustomization(name, "./elsewhere").replace("name: flux-system}", "name: private}")
+    files = {"apps/unit.yaml": unit + source("private", "https://git.example.org/me/private")}
+    facts = world(FLUX | files | {"apps/source.yaml": source("flux-system", URL)})
+    assert (name in listed(facts)) is is_listed
+    assert unread(facts) == {"repository": ("apps/unit.yaml",)}

@@ -18,7 +18,16 @@ from kubefolio.sources.gitops.delivery import Delivery, Node, declared
 from kubefolio.sources.gitops.grouping import Division, Group, distribute, number_division
 from kubefolio.sources.gitops.members import Members, is_workload
 from kubefolio.sources.gitops.repeats import without_repeats
-from kubefolio.sources.gitops.repository import OTHER_REPOSITORY, Build, Obj, UnrenderedChart, mapping, string, text
+from kubefolio.sources.gitops.repository import (
+    NO_PATH,
+    OTHER_REPOSITORY,
+    Build,
+    Obj,
+    UnrenderedChart,
+    mapping,
+    string,
+    text,
+)
 from kubefolio.sources.gitops.unread import is_remote
 
 _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
@@ -47,9 +56,7 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
         whole = _with_origin(whole, own)
     others = [group for group in groups if group is not own]
     if not others:
-        runs_something = not (node.children or is_collection(whole.name)) and (is_remote(whole) or whole.images)
-        is_application = not _is_remote_app_of_apps(whole) if whole.role == "app" else runs_something
-        yield replace(whole, listed=bool(own or is_application))
+        yield replace(whole, listed=own is not None or _is_application(node, whole))
         return
 
     if own:
@@ -71,11 +78,23 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
         yield _declare_part(group, dataclasses.replace(node, build=build), whole, delivery)
 
 
-def _is_remote_app_of_apps(application: DeclaredApplication) -> bool:
-    """Return whether an Application is named as a root, and applies another repository where Applications are kept."""
+def _is_application(node: Node, unit: DeclaredApplication) -> bool:
+    """Return whether a unit in which no application was found is one itself."""
+    if unit.role == "app":
+        return not _is_unread_app_of_apps(unit)
+    if node.children or is_collection(unit.name):
+        return False
+    holds_secrets = unit.name.endswith("secrets") and not is_product(unit.name, ())
+    return bool(unit.images) or (is_remote(unit) and not holds_secrets)
+
+
+def _is_unread_app_of_apps(application: DeclaredApplication) -> bool:
+    """Return whether an Application is named as a root, and applies what we can't read to Argo CD's namespace."""
     is_named_so = is_collection(application.name) or "root" in application.name.split("-")
     is_beside_itself = bool(application.namespace) and application.namespace == application.own_namespace
-    return is_named_so and is_beside_itself and OTHER_REPOSITORY in application.unknown
+    has_own_namespace = application.namespace == application.name  # Argo CD can watch any namespace
+    is_unread = any(reason.startswith((OTHER_REPOSITORY, NO_PATH)) for reason in application.unknown)
+    return is_named_so and is_beside_itself and is_unread and not has_own_namespace
 
 
 def _recall_groups(

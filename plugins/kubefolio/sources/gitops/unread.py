@@ -16,7 +16,7 @@ from kubefolio.sources.gitops.documents import decode
 from kubefolio.sources.gitops.flux_instances import NO_SYNC_PATH
 from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_trial_path, is_within, list_parents
 from kubefolio.sources.gitops.members import is_workload
-from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, OTHER_REPOSITORY, Obj, Repo, text
+from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, NO_PATH, OTHER_REPOSITORY, Obj, Repo, text
 from kubefolio.sources.gitops.submodules import list_submodules
 
 GITOPS_SETS = "GitOpsSets"
@@ -95,6 +95,11 @@ def is_remote(application: DeclaredApplication) -> bool:
     return any(not _DEFINITIONS.search(f"{about} {reason}") for reason in reasons)
 
 
+def _is_lost_root(application: DeclaredApplication) -> bool:
+    """Return whether it's listed as no application, and its path is missing."""
+    return application.listed is False and any(reason.startswith(NO_PATH) for reason in application.unknown)
+
+
 def _may_hide_applications(application: DeclaredApplication) -> bool:
     """Return whether it has a remote chart that's named for making Applications, in a way that we don't know."""
     names = {posixpath.basename(chart.name) for chart in application.charts} - APPLICATION_CHARTS
@@ -165,7 +170,7 @@ def find_dead_ends(
         is_incomplete = any(reason.startswith(HIDING_OBJECTS) for reason in application.unknown)
         if is_remote(application) and (is_step or OTHER_REPOSITORY in application.unknown):
             remote.append(application.file)
-        elif (is_step and is_incomplete) or _may_hide_applications(application):
+        elif (is_step and is_incomplete) or _is_lost_root(application) or _may_hide_applications(application):
             unrendered.append(application.file)
     yield from _report("repository", remote)
     unrendered += (problem.file for problem in repo.problems if problem.message == NO_SYNC_PATH)
