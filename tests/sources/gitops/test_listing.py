@@ -2,7 +2,15 @@
 
 import pytest
 
-from tests.sources.gitops.manifests import URL, application, in_folder, kustomization, of_chart, release
+from tests.sources.gitops.manifests import (
+    HELM_REPOSITORY,
+    URL,
+    application,
+    in_folder,
+    kustomization,
+    of_chart,
+    release,
+)
 from tests.sources.gitops.test_layouts import FLUX, deployment, hosts, ingress, listed, manifest, unread
 
 CHART = {
@@ -235,3 +243,12 @@ def test_secrets_from_another_repository_are_no_application(world, name, is_list
     facts = world(FLUX | files | {"apps/source.yaml": source("flux-system", URL)})
     assert (name in listed(facts)) is is_listed
     assert unread(facts) == {"repository": ("apps/unit.yaml",)}
+
+
+@pytest.mark.parametrize(("version", "count"), [("1.0.0", 1), ("2.0.0", 2)])
+def test_copies_are_alike_although_one_has_its_source_beside_it(world, version, count):
+    files = {f"clusters/{name}/apps.yaml": kustomization("apps", f"./{name}") for name in ("home", "cloud")}
+    files |= {"home/notes/app.yaml": release("notes"), "home/notes/source.yaml": HELM_REPOSITORY}
+    files["cloud/notes/app.yaml"] = release("notes", version=version)
+    files["cloud/sources.yaml"] = kustomization("sources", "./sources")
+    assert places(world(files | {"sources/charts.yaml": HELM_REPOSITORY})) == ["web/notes"] * count

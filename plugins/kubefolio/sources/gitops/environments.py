@@ -29,7 +29,7 @@ VALUES_FILE = re.compile(
 )
 _NO_ENVIRONMENT = re.compile(r"secret|sops|enc\b|example|sample|schema|default|override|template|seed|bootstrap|^ci$")
 PARAMETER = re.compile(r"\.Values\.(\w+(?:\.\w+)*)")
-_MAY_DIFFER = frozenset({"file", "line", "paths", "parent", "environments", "connections", "backends"})
+_MAY_DIFFER = frozenset({"file", "line", "paths", "parent", "object_names", "environments", "connections", "backends"})
 """Where the copies of an application are written, and what's added up over their clusters."""
 
 
