@@ -252,3 +252,9 @@ def test_copies_are_alike_although_one_has_its_source_beside_it(world, version, 
     files["cloud/notes/app.yaml"] = release("notes", version=version)
     files["cloud/sources.yaml"] = kustomization("sources", "./sources")
     assert places(world(files | {"sources/charts.yaml": HELM_REPOSITORY})) == ["web/notes"] * count
+
+
+@pytest.mark.parametrize(("name", "is_listed"), [("notes-${cluster}", True), ("${app}", False), ("${app}-db", False)])
+def test_a_release_is_no_template_if_only_the_end_of_its_name_varies(world, name, is_listed):
+    facts = world({"apps/notes/app.yaml": release(f'"{name}"'), "apps/wiki/app.yaml": release("wiki")})
+    assert (name in listed(facts)) is is_listed

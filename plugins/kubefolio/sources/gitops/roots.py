@@ -115,6 +115,8 @@ def addresses(value: Plain, url: str) -> Iterator[tuple[str, str]]:
 CATALOGUE = re.compile(r"(catalog(?:ue)?s?)/([^/]+)/")
 PLACEHOLDER = re.compile(r"\{\{|\$\{|<[\w -]+>")
 UNFILLED = re.compile(r"\$\{\{|<[\w -]+>")
+_FLUX_SUFFIX = re.compile(r"-\$\{\w+\}$")
+"""A variable that only tells the copies of a release apart, as in `notes-${cluster}`."""
 APPLICATION_TEMPLATE = re.compile(r"^\s*kind:\s*[\"']?Application(Set)?[\"']?\s*$", re.MULTILINE)
 _BACKUP_FOLDER = re.compile(r"_?(backups?|bak)", re.IGNORECASE)
 _ABOUT_BACKUPS = re.compile(r"backup|snap|dump|velero|volsync|k8up|kopia|restic|borg|barman|k10|stash", re.IGNORECASE)
@@ -139,7 +141,8 @@ def is_complete(obj: Obj) -> bool:
     unfilled = any(
         UNFILLED.search(string(source.get(key))) for source in sources_of(obj) for key in ("repoURL", "path")
     )
-    if not obj.name or unfilled or PLACEHOLDER.search(obj.name):
+    name = _FLUX_SUFFIX.sub("", obj.name) if obj.kind == "HelmRelease" else obj.name
+    if not name or unfilled or PLACEHOLDER.search(name):
         return False
     needed = {
         "Application": ("source", "sources", "sourceHydrator"),
