@@ -258,3 +258,15 @@ def test_copies_are_alike_although_one_has_its_source_beside_it(world, version, 
 def test_a_release_is_no_template_if_only_the_end_of_its_name_varies(world, name, is_listed):
     facts = world({"apps/notes/app.yaml": release(f'"{name}"'), "apps/wiki/app.yaml": release("wiki")})
     assert (name in listed(facts)) is is_listed
+
+
+@pytest.mark.parametrize("root", [{}, {"root.yaml": application("apps", in_folder("apps/notes"), namespace="argocd")}])
+def test_an_application_that_is_kept_among_its_own_manifests_is_listed(world, root):
+    files = {"apps/notes/unit.yaml": application("notes", in_folder("apps/notes"))}
+    facts = world(root | files | {"apps/notes/app.yaml": deployment("notes") + ingress("notes")})
+    assert places(facts) == ["web/notes"]
+    assert hosts(facts) == {"notes": ["notes.example.com"]}
+
+
+def test_a_root_that_only_applies_itself_is_no_application(world):
+    assert places(world({"apps/root.yaml": application("apps", in_folder("apps"), namespace="argocd")})) == []

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from kubefolio.facts.delivery import REMOTE
+from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.sources.gitops.argocd import sources_of
 from kubefolio.sources.gitops.delivery import Delivery, Node, name_destination
 from kubefolio.sources.gitops.repository import Obj, dotted, string
@@ -42,9 +43,10 @@ def without_repeats(nodes: Sequence[Node], delivery: Delivery) -> Iterator[Node]
 
 
 def _leave_to(children: Sequence[Node], node: Node) -> Node:
-    """Return a node without what these children apply, and a Kustomization without itself."""
+    """Return a node without what these children apply, and without itself, unless it's an app-of-apps."""
     unit = node.obj
-    taken = {_as_applied(unit, unit)} if unit.kind == "Kustomization" else set()
+    is_leaf = len(node.children) == 1 and any(obj.kind in WORKLOADS for obj in node.build.objects)
+    taken = {_as_applied(unit, unit)} if unit.kind == "Kustomization" or is_leaf else set()
     for child in children:
         if _as_applied(child.obj, unit) in taken:
             continue  # of children that apply each other, one must stay
