@@ -270,3 +270,32 @@ def test_an_application_that_is_kept_among_its_own_manifests_is_listed(world, ro
 
 def test_a_root_that_only_applies_itself_is_no_application(world):
     assert places(world({"apps/root.yaml": application("apps", in_folder("apps"), namespace="argocd")})) == []
+
+
+@pytest.mark.parametrize(("folder", "expected"), [("apps", {"unrendered": ("apps/shop.yaml",)}), ("archive", {})])
+def test_an_application_in_broken_yaml_is_named_as_unread(world, folder, expected):
+    files = {"apps/wiki.yaml": application("wiki", of_chart("wiki"))}
+    files[f"{folder}/shop.yaml"] = application("shop", of_chart("shop")) + "*** forgotten\n"
+    assert unread(world(files)) == expected
+
+
+def test_an_application_whose_template_fails_is_named_as_unread(world):
+    files = {"apps/Chart.yaml": "name: apps\nversion: 1.0.0\n"}
+    files["apps/templates/wiki.yaml"] = application("wiki", of_chart("wiki"))
+    files["apps/templates/shop.yaml"] = application("shop", of_chart("shop")) + "# {{ .Values.shop.owner.email }}\n"
+    facts = world(files)
+    assert list(listed(facts)) == ["wiki"]
+    assert unread(facts) == {"unrendered": ("apps/templates/shop.yaml",)}
+
+
+def test_a_virtual_machine_is_named_as_unread(world):
+    machine = manifest("VirtualMachine", "router", {"running": True}, api="kubevirt.io/v1")
+    facts = world(FLUX | {"apps/router/vm.yaml": machine, "apps/wiki/wiki.yaml": deployment("wiki")})
+    assert unread(facts) == {"KubeVirt": ("apps/router/vm.yaml",)}
+
+
+@pytest.mark.parametrize(("part", "expected"), [("app", "web/shop"), ("worker", "web/price-finder")])
+def test_a_workload_called_app_is_not_named_after_its_helper(world, part, expected):
+    files = {f"apps/shop/{name}.yaml": deployment(name) for name in (part, "price-finder")}
+    files["apps/wiki/wiki.yaml"] = deployment("wiki")
+    assert places(world(FLUX | files)) == [expected, "web/wiki"]

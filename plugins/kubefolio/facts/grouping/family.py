@@ -82,11 +82,17 @@ def unite(families: Sequence[Family], name: str, bond: Bond) -> list[Family]:
     if len(loose) == 1 or (list_mains(applications) and not mains):
         return list(families)
     helpers = {family for family in loose if family.is_store or family.name in COMPANIONS - {name}}
-    loose.sort(key=lambda family: (family in helpers, family.is_auxiliary, not is_similar_name(family.name, name)))
+    loose.sort(key=lambda family: (family in helpers, *_rank(family, name)))
     keeps_name = bond not in ("name", "label") and mains == loose[:1] and is_telling(mains[0].name)
     if keeps_name and not mains[0].name.startswith(f"{name}-"):
         name = mains[0].name
     return [*applications, _combine(loose, name, bond)]
+
+
+def _rank(family: Family, name: str) -> tuple[bool, bool, bool]:
+    """Sort first what the others serve: what has their shared name, else what is simply called `app`."""
+    is_the_app = family.name == "app"
+    return family.is_auxiliary and not is_the_app, not is_similar_name(family.name, name), not is_the_app
 
 
 def _choose_host(applications: Sequence[Family], loose: Sequence[Family], name: str) -> Family | None:

@@ -3,6 +3,7 @@
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from kubefolio.facts.base import Missing
@@ -16,13 +17,25 @@ from kubefolio.sources.gitops.documents import decode
 from kubefolio.sources.gitops.flux_instances import NO_SYNC_PATH
 from kubefolio.sources.gitops.folders import find_own_folder, is_retired_path, is_trial_path, is_within, list_parents
 from kubefolio.sources.gitops.members import is_workload
-from kubefolio.sources.gitops.repository import HIDING_OBJECTS, NO_INPUTS, NO_PATH, OTHER_REPOSITORY, Obj, Repo, text
+from kubefolio.sources.gitops.repository import (
+    HIDING_OBJECTS,
+    NO_INPUTS,
+    NO_PATH,
+    NOT_RENDERED,
+    OTHER_REPOSITORY,
+    Obj,
+    Repo,
+    text,
+)
 from kubefolio.sources.gitops.submodules import list_submodules
 
 GITOPS_SETS = "GitOpsSets"
 _REMOTE_BASE = "a remote base isn't read"
 _DEFINITIONS = re.compile(r"\bcrds?\b|gateway-api")
 _MAKES_APPLICATIONS = re.compile(r"apps?-of-apps?|argo-?(cd)?-app(s|lications?)?$|app(lication)?-?sets?$")
+_UNIT = re.compile(
+    r"^(kind: (Application|ApplicationSet|HelmRelease)\b|apiVersion: kustomize\.toolkit\.)", re.MULTILINE
+)
 _MIN_UNREACHED = 3
 
 
@@ -85,6 +98,7 @@ _CONTROLLERS = {
     ("templates.weave.works", "GitOpsSet"): GITOPS_SETS,
     ("sets.gitops.pro", "GitOpsSet"): GITOPS_SETS,
     ("serving.knative.dev", "Service"): "Knative",
+    ("kubevirt.io", "VirtualMachine"): "KubeVirt",
 }
 
 
@@ -111,14 +125,18 @@ def _report(kind: UnreadKind, files: Iterable[str], tool: str = "") -> Iterator[
         yield Unread(kind, tuple(map(text, places)), tool)
 
 
+def _find_top(repo: Repo) -> str:
+    return join("", repo.settings.path or "") or ""
+
+
+def _is_wanted(file: str, top: str) -> bool:
+    return is_within(file, top) and not is_retired_path(f"{posixpath.dirname(file).removeprefix(top)}/")
+
+
 def find_other_tools(repo: Repo, written: Sequence[Obj], known: Sequence[DeclaredApplication]) -> Iterator[Unread]:
     """Yield the files of tools that aren't read, below the entry point."""
-    top = join("", repo.settings.path or "") or ""
     names = {plain(application.name) for application in known}
-
-    def is_wanted(file: str) -> bool:
-        return is_within(file, top) and not is_retired_path(f"{posixpath.dirname(file).removeprefix(top)}/")
-
+    is_wanted = partial(_is_wanted, top=_find_top(repo))
     files = [file for file in repo.tree.files if is_wanted(file)]
     for tool in _TOOLS:
         candidates = filter(re.compile(tool.path).search, files)
@@ -159,6 +177,18 @@ def _list_broken_workloads(repo: Repo) -> Iterator[str]:
             yield file
 
 
+def _list_broken_units(repo: Repo) -> list[str]:
+    """Return the files and templates that would declare an Application or the like, if they could be read."""
+    top = _find_top(repo)
+    broken = {
+        problem.file
+        for problem in repo.problems
+        if problem.kind_of_problem == "broken" or problem.message.startswith(NOT_RENDERED)
+    }
+    wanted = (file for file in broken if _is_wanted(file, top) and not is_trial_path(file))
+    return [file for file in wanted if _UNIT.search(repo.text(file))]
+
+
 def find_dead_ends(
     repo: Repo, applications: Sequence[DeclaredApplication], sets: Sequence[DeclaredApplicationSet]
 ) -> Iterator[Unread]:
@@ -174,6 +204,7 @@ def find_dead_ends(
             unrendered.append(application.file)
     yield from _report("repository", remote)
     unrendered += (problem.file for problem in repo.problems if problem.message == NO_SYNC_PATH)
+    unrendered += _list_broken_units(repo)
     yield from _report("unrendered", unrendered)
     undecided = {item: item.children for item in sets if item.deployed is True and isinstance(item.children, Missing)}
     of_clusters = [item for item, why in undecided.items() if why.missing.startswith(NEEDS_CLUSTERS)]
