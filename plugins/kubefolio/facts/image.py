@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 from itertools import filterfalse
 
+from kubefolio.facts.urls import strip_credentials
+
 
 @dataclass(frozen=True)
 class Image:
@@ -89,6 +91,7 @@ _HOST = re.compile(r"(?:[^/@]*@)?[^/:@]+:(?:\d+(?:/|$))?(?P<path>.*)", re.DOTALL
 
 def repository_path(url: str) -> str:
     """Return the path of a repository's URL without its host, which may be private."""
+    url = strip_credentials(url)
     head, slash, rest = url.partition("/")
     path = rest if slash and "." in head.strip(".") else url
     if match := _ADDRESS.match(url) or _HOST.fullmatch(url):

@@ -4,13 +4,14 @@ import re
 
 from kubefolio.facts.base import Untrusted
 
-USERINFO = re.compile(r"^([a-zA-Z][a-zA-Z0-9+.-]*://)[^/?#]*@")
+USERINFO = re.compile(r"^([a-zA-Z][a-zA-Z0-9+.-]*://)(?:[^/?#]*|[^/?#:@\[]*:(?!\d+[/?#])[^@]*)@")
+"""What follows a colon and is no port is a password, even if nobody has escaped a slash in it."""
 
 
 def strip_credentials(url: str) -> Untrusted:
     """Remove user, password, query and fragment; `git@host:path` stays."""
-    bare = re.split(r"[?#]", url, maxsplit=1)[0]
-    return Untrusted(USERINFO.sub(r"\1", bare))
+    anonymous = USERINFO.sub(r"\1", url)
+    return Untrusted(re.split(r"[?#]", anonymous, maxsplit=1)[0])
 
 
 IN_TEXT = re.compile(r"([a-zA-Z][a-zA-Z0-9+.-]*://)[^\s/?#@]*@")

@@ -299,3 +299,15 @@ def test_a_workload_called_app_is_not_named_after_its_helper(world, part, expect
     files = {f"apps/shop/{name}.yaml": deployment(name) for name in (part, "price-finder")}
     files["apps/wiki/wiki.yaml"] = deployment("wiki")
     assert places(world(FLUX | files)) == [expected, "web/wiki"]
+
+
+@pytest.mark.parametrize("password", ["a/hunter2", "hunter2?a", "hunter2#a", "/hunter2", "a@hunter2"])
+def test_no_part_of_a_password_in_a_url_is_kept(world, password):
+    url = f"https://me:{password}@git.example.org/them/stack.git"
+    files = {"watch.yaml": application("watch", in_folder("apps/watch"))}
+    files["apps/watch/kustomization.yaml"] = f"resources: ['{url}/deploy?ref=v1']\n"
+    files["shop.yaml"] = application("shop", f"repoURL: '{url}', path: deploy")
+    files["wiki.yaml"] = application("wiki", f"repoURL: '{url}', chart: wiki, targetRevision: 1.0.0")
+    facts = world(files)
+    assert listed(facts)["watch"].unknown == ("a remote base isn't read: them/stack.git/deploy",)
+    assert "hunter2" not in repr(facts)

@@ -3,23 +3,22 @@
 import posixpath
 import re
 
+from kubefolio.facts.urls import strip_credentials
 from kubefolio.sources.gitops.checkout import join
 from kubefolio.sources.gitops.folders import is_within
 from kubefolio.sources.gitops.repository import Repo
 
 _SETTING = re.compile(r"^[ \t]*(path|url)[ \t]*=(.*)$", re.MULTILINE)
-_CREDENTIALS = re.compile(r"(?<=://).*@")
-"""Up to the last `@`: a password may have a slash that nobody escaped."""
 
 
 def list_submodules(repo: Repo) -> dict[str, str]:
     """Return the URL of each submodule whose files we don't have, by its folder."""
-    urls = {}
+    urls: dict[str, str] = {}
     for section in repo.text(".gitmodules").split("[submodule"):
         settings = {key: value.strip().strip('"') for key, value in _SETTING.findall(section)}
         folder = join("", settings.get("path", ""))
         if folder and folder not in repo.tree.folders:
-            urls[folder] = _CREDENTIALS.sub("", settings.get("url", ""))
+            urls[folder] = strip_credentials(settings.get("url", ""))
     return urls
 
 

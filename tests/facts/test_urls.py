@@ -1,0 +1,22 @@
+"""Credentials are removed from URLs, and nothing else."""
+
+import pytest
+from kubefolio.facts.urls import strip_credentials
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "https://git.example.org:8443/me/ops@v1",
+        "https://[2001:db8::1]/me/ops@v1",
+        "oci://registry.example.org/charts/notes@sha256:abc",
+        "git@git.example.org:me/ops.git",
+    ],
+)
+def test_an_at_sign_that_ends_no_password_stays(url):
+    assert strip_credentials(url) == url
+
+
+@pytest.mark.parametrize("user", ["token", "me:secret", "me:se/cr?e#t", ":se/cret", "me:12%2F3"])
+def test_credentials_and_the_query_are_removed(user):
+    assert strip_credentials(f"https://{user}@git.example.org/me/ops?ref=a@b") == "https://git.example.org/me/ops"
