@@ -1,6 +1,7 @@
 """Credentials are removed from URLs, and nothing else."""
 
 import pytest
+
 from kubefolio.facts.urls import strip_credentials
 
 

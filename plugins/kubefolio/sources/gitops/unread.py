@@ -194,7 +194,7 @@ def find_dead_ends(
 ) -> Iterator[Unread]:
     """Yield where the walk from the roots had to stop, though more applications may follow."""
     remote = []
-    unrendered = []
+    unrendered: list[str] = []
     for application in applications:
         is_step = application.listed is False and application.role != "app"
         is_incomplete = any(reason.startswith(HIDING_OBJECTS) for reason in application.unknown)
