@@ -311,3 +311,20 @@ def test_no_part_of_a_password_in_a_url_is_kept(world, password):
     facts = world(files)
     assert listed(facts)["watch"].unknown == ("a remote base isn't read: them/stack.git/deploy",)
     assert "hunter2" not in repr(facts)
+
+
+@pytest.mark.parametrize(
+    ("more", "expected"),
+    [
+        (deployment("notes") + "---\n" + application("db", of_chart("postgresql")), ["db", "notes"]),
+        (manifest("Cluster", "notes", {"instances": 1}, api="postgresql.cnpg.io/v1"), ["notes"]),
+        ("", ["notes"]),
+    ],
+    ids=["with a child", "an operator's object", "a remote base"],
+)
+@pytest.mark.parametrize("itself", ["unit.yaml, ", ""])
+def test_applying_itself_hides_no_application(world, more, expected, itself):
+    resource = "more.yaml" if more else "https://git.example.org/them/notes/deploy?ref=v1.0.0"
+    files = {"notes/unit.yaml": application("notes", in_folder("notes")), "notes/more.yaml": more}
+    files["notes/kustomization.yaml"] = f"resources: [{itself}'{resource}']\n"
+    assert sorted(listed(world(files))) == expected

@@ -9,6 +9,7 @@ from kubefolio.facts.delivery import REMOTE
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.sources.gitops.argocd import sources_of
 from kubefolio.sources.gitops.delivery import Delivery, Node, name_destination
+from kubefolio.sources.gitops.operated import describes_program
 from kubefolio.sources.gitops.repository import Obj, dotted, string
 
 
@@ -43,10 +44,10 @@ def without_repeats(nodes: Sequence[Node], delivery: Delivery) -> Iterator[Node]
 
 
 def _leave_to(children: Sequence[Node], node: Node) -> Node:
-    """Return a node without what these children apply, and without itself, unless it's an app-of-apps."""
+    """Return a node without what these children apply, and without itself, unless it's a mere app-of-apps."""
     unit = node.obj
-    is_leaf = len(node.children) == 1 and any(obj.kind in WORKLOADS for obj in node.build.objects)
-    taken = {_as_applied(unit, unit)} if unit.kind == "Kustomization" or is_leaf else set()
+    runs_something = node.build.unrendered or any(map(_is_program, node.build.objects))
+    taken = {_as_applied(unit, unit)} if unit.kind == "Kustomization" or runs_something else set()
     for child in children:
         if _as_applied(child.obj, unit) in taken:
             continue  # of children that apply each other, one must stay
@@ -55,6 +56,10 @@ def _leave_to(children: Sequence[Node], node: Node) -> Node:
     kept_objects = [obj for obj in node.build.objects if _as_applied(obj, unit) not in taken]
     kept_children = [obj for obj in node.children if _as_applied(obj, unit) not in taken]
     return replace(node, build=replace(node.build, objects=kept_objects), children=kept_children)
+
+
+def _is_program(obj: Obj) -> bool:
+    return obj.kind in WORKLOADS or describes_program(obj)
 
 
 def _as_applied(obj: Obj, unit: Obj) -> _Applied:
