@@ -328,3 +328,9 @@ def test_applying_itself_hides_no_application(world, more, expected, itself):
     files = {"notes/unit.yaml": application("notes", in_folder("notes")), "notes/more.yaml": more}
     files["notes/kustomization.yaml"] = f"resources: [{itself}'{resource}']\n"
     assert sorted(listed(world(files))) == expected
+
+
+@pytest.mark.parametrize(("folder", "expected"), [("apps", {"unrendered": ("apps/shop.yaml",)}), ("other", {})])
+def test_a_broken_release_that_the_entry_point_leads_to_is_named_as_unread(world, folder, expected):
+    files = {"apps/wiki.yaml": release("wiki"), f"{folder}/shop.yaml": release("shop") + "*** forgotten\n"}
+    assert unread(world(FLUX | files, path="cluster")) == expected

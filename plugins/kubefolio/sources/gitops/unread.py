@@ -177,7 +177,7 @@ def _list_broken_workloads(repo: Repo) -> Iterator[str]:
             yield file
 
 
-def _list_broken_units(repo: Repo) -> list[str]:
+def _list_broken_units(repo: Repo, applications: Sequence[DeclaredApplication]) -> list[str]:
     """Return the files and templates that would declare an Application or the like, if they could be read."""
     top = _find_top(repo)
     broken = {
@@ -185,7 +185,9 @@ def _list_broken_units(repo: Repo) -> list[str]:
         for problem in repo.problems
         if problem.kind_of_problem == "broken" or problem.message.startswith(NOT_RENDERED)
     }
-    wanted = (file for file in broken if _is_wanted(file, top) and not is_trial_path(file))
+    wanted = {file for file in broken if _is_wanted(file, top) and not is_trial_path(file)}
+    reached = {path for application in applications for path in application.paths}
+    wanted.update(file for file in broken if not reached.isdisjoint((file, posixpath.dirname(file))))
     return [file for file in wanted if _UNIT.search(repo.text(file))]
 
 
@@ -204,7 +206,7 @@ def find_dead_ends(
             unrendered.append(application.file)
     yield from _report("repository", remote)
     unrendered += (problem.file for problem in repo.problems if problem.message == NO_SYNC_PATH)
-    unrendered += _list_broken_units(repo)
+    unrendered += _list_broken_units(repo, applications)
     yield from _report("unrendered", unrendered)
     undecided = {item: item.children for item in sets if item.deployed is True and isinstance(item.children, Missing)}
     of_clusters = [item for item, why in undecided.items() if why.missing.startswith(NEEDS_CLUSTERS)]
