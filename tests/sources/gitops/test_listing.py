@@ -334,3 +334,14 @@ def test_applying_itself_hides_no_application(world, more, expected, itself):
 def test_a_broken_release_that_the_entry_point_leads_to_is_named_as_unread(world, folder, expected):
     files = {"apps/wiki.yaml": release("wiki"), f"{folder}/shop.yaml": release("shop") + "*** forgotten\n"}
     assert unread(world(FLUX | files, path="cluster")) == expected
+
+
+@pytest.mark.parametrize(
+    ("values", "parts"),
+    [("shop: {owner: {email: a}}", {}), ("other: 1", {"unrendered": ("apps/templates/shop.yaml",)})],
+)
+def test_a_template_that_only_needs_its_values_file_is_not_unread(world, values, parts):
+    files = {"apps/Chart.yaml": "name: apps\nversion: 1.0.0\n", "apps/values-dev.yaml": values}
+    files["apps/templates/shop.yaml"] = application("shop", in_folder("shop")) + "# {{ .Values.shop.owner.email }}\n"
+    files["shop/app.yaml"] = deployment("shop")
+    assert unread(world(files)) == parts

@@ -128,12 +128,20 @@ def of_chart(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]
     """Return the values for each environment of a chart that's installed by hand."""
     choices = parameters(repo, folder, render)
     files = list_values_files(repo, folder, set[str]().union(*choices.values()))
-    is_needed = len(files) > 1 or production(files) or (files and not render(folder, []).objects)
+    is_needed = len(files) > 1 or production(files) or (files and not _try_values(repo, folder, [], render).objects)
     values = {name: [body] for name, body in files.items()} if is_needed else {}
     for key, names in choices.items():
         for name in names:
             values.setdefault(name, []).append(set_values([{"name": key, "value": name}]))
     return values
+
+
+def _try_values(repo: Repo, folder: str, values: list[Body], render: Callable[[str, list[Body]], Build]) -> Build:
+    """Render a chart with values of our own choice. If a template fails, that's not the repository's problem."""
+    before = set(repo.problems)
+    built = render(folder, values)
+    repo.problems -= {item for item in repo.problems - before if item.kind_of_problem == "template"}
+    return built
 
 
 def list_values_files(repo: Repo, folder: str, known: Container[str] = ()) -> dict[str, Body]:
@@ -160,9 +168,8 @@ def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Buil
     templates = "".join(repo.text(path) for path in repo.tree.under(posixpath.join(folder, "templates")))
     current = {key: dotted(own, key) for key in sorted(set(PARAMETER.findall(templates)))}
     marks = {key: f"__{key}__" for key, value in current.items() if value is None or isinstance(value, str)}
-    before = set(repo.problems)
-    built = render(folder, [set_values([{"name": key, "value": mark} for key, mark in marks.items()])])
-    repo.problems -= {item for item in repo.problems - before if item.kind_of_problem == "template"}  # the marks' fault
+    marked = set_values([{"name": key, "value": mark} for key, mark in marks.items()])
+    built = _try_values(repo, folder, [marked], render)
     named = {path for obj in built.objects for source in sources_of(obj) for path in files_of(source)}
     choices: dict[str, set[str]] = {}
     for key, mark in marks.items():
