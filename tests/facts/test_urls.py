@@ -21,3 +21,9 @@ def test_an_at_sign_that_ends_no_password_stays(url):
 @pytest.mark.parametrize("user", ["token", "me:secret", "me:se/cr?e#t", ":se/cret", "me:12%2F3"])
 def test_credentials_and_the_query_are_removed(user):
     assert strip_credentials(f"https://{user}@git.example.org/me/ops?ref=a@b") == "https://git.example.org/me/ops"
+
+
+def test_a_variable_port_is_no_password():
+    url = "oci://registry.example.org:${PORT}/charts/notes@sha256:abc"
+    assert strip_credentials(url) == url
+    assert strip_credentials("https://me:${TOKEN}@git.example.org/me/ops") == "https://git.example.org/me/ops"

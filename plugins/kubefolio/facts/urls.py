@@ -4,7 +4,7 @@ import re
 
 from kubefolio.facts.base import Untrusted
 
-USERINFO = re.compile(r"^([a-zA-Z][a-zA-Z0-9+.-]*://)(?:[^/?#]*|[^/?#:@\[]*:(?!\d+[/?#])[^@]*)@")
+USERINFO = re.compile(r"^([a-zA-Z][a-zA-Z0-9+.-]*://)(?:[^/?#]*|[^/?#:@\[]*:(?!(?:\d+|\$\{\w+\})[/?#])[^@]*)@")
 """What follows a colon and is no port is a password, even if nobody has escaped a slash in it."""
 
 
