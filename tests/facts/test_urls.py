@@ -3,6 +3,7 @@
 import pytest
 
 from kubefolio.facts.urls import strip_credentials
+from kubefolio.sources.gitops.git import find_error_line
 
 
 @pytest.mark.parametrize(
@@ -27,3 +28,9 @@ def test_a_variable_port_is_no_password():
     url = "oci://registry.example.org:${PORT}/charts/notes@sha256:abc"
     assert strip_credentials(url) == url
     assert strip_credentials("https://me:${TOKEN}@git.example.org/me/ops") == "https://git.example.org/me/ops"
+
+
+@pytest.mark.parametrize("user", ["me:se/cret@", ""])
+def test_a_url_that_git_quotes_has_no_password(user):
+    told = "fatal: unable to access 'https://{}git.example.org/ops/': URL rejected"
+    assert find_error_line(told.format(user).encode()) == told.format("")

@@ -38,13 +38,14 @@ SIGNS = (
     (Message("its server did not answer"), r"timed out|refused|unreachable|(failed to|couldn't) connect|reset|hung up"),
 )
 """Reasons for readers, and Git's messages; the first match counts."""
+_URL = re.compile(r"[a-zA-Z]+://.*")
 
 
 def find_error_line(stderr: bytes, authorization: str = "") -> str:
     """Return Git's error without credentials. It may name hosts, so it's for the operator only."""
     lines = [line.strip() for line in stderr.decode(errors="replace").splitlines() if line.strip()]
     told = next((line for line in lines if line.startswith(("fatal:", "error:", "ERROR:"))), lines[-1] if lines else "")
-    words = [strip_credentials(word) if "://" in word else word for word in told.split()]
+    words = [_URL.sub(lambda url: strip_credentials(url[0]), word) for word in told.split()]
     text = " ".join(words)[:300]
     return text.replace(authorization, "") if authorization else text
 
