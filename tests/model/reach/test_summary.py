@@ -19,6 +19,8 @@ def test_the_columns_are_the_areas_of_the_map(capsys):
     others = deployment("blog/blog"), service("blog/blog"), deployment("job/worker")
     facts = cluster(TUNNEL, ingress(address=""), *others)
     show_exposure(applications(facts))
-    assert re.search("1 With a route or open port +3 No exposure found", capsys.readouterr().out)
+    headings, *rows = capsys.readouterr().out.splitlines()[-4:]
+    assert re.search("1 With a route or open port +3 No exposure found", headings)
+    assert {row.rindex(" ") + 1 for row in rows} == {headings.index("3 No")}
     areas = re.findall(r'class="sky"><b>(.)</b> <span>(.*?)<', str(render(facts, SITE)))
     assert set(areas) == {("1", "With a route or open port"), ("3", "No exposure found")}
