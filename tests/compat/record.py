@@ -58,7 +58,7 @@ def _list_urls(release):
 def _describe_package():
     modules = {}
     for module in pkgutil.walk_packages(kubefolio.__path__, "kubefolio."):
-        if not module.name.endswith("__main__"):
+        if "._" not in module.name:
             modules[module.name.removeprefix("kubefolio.")] = describe_module(import_module(module.name))
     return modules
 

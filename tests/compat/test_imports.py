@@ -17,7 +17,8 @@ from tests.compat.signatures import accepts, describe_parameters
 PACKAGE = Path(kubefolio.__file__).parent
 REORDERED = {("1.0.0", "sources.kubernetes.kinds.workloads"): ("SecurityWire", "ContainerWire")}
 """1.1.0 released these with their fields in another order, so only calls with keywords fit both."""
-each_release = pytest.mark.parametrize("release", ["1.0.0", "1.1.0"])
+RECORDED = ("1.0.0", "1.1.0", "1.2.0")
+each_release = pytest.mark.parametrize("release", RECORDED)
 
 
 def read_names(release):
@@ -94,6 +95,17 @@ def test_a_subclass_of_the_plugin_can_take_the_steps_of_its_content(tmp_path):
     assert plugin.site.places.above == "es/"
     assert "NOINDEX" in plugin.mark("<head>")
     assert list(plugin.variables) == ["facts"]
+
+
+def test_a_new_module_or_its_package_begins_with_an_underscore():
+    released = read_names("1.2.0")
+    public = []
+    for file in PACKAGE.rglob("*.py"):
+        module = ".".join(file.relative_to(PACKAGE).with_suffix("").parts).removesuffix(".__init__")
+        if "._" not in f".{module}":
+            public.append(module)
+    assert "core.errors" in public
+    assert [module for module in public if module not in released] == [], "a public module is promised forever"
 
 
 def test_no_old_path_hides_a_module():

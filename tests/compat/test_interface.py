@@ -32,6 +32,7 @@ CORRECTED = {
             ("gitops.share", "gitops.strays", "gitops.unmanaged"), "it took what the distribution creates for manual"
         ),
     },
+    "1.2.0": {},
 }
 """Measures that a release got wrong, and why."""
 NOT_READ = {"projects.description", "history.applications.last.author"}
