@@ -9,7 +9,7 @@ import pytest
 from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import NOT_RECORDED, attempt
 from kubefolio.facts.history import State, decode_lines, encode_lines, skip_misdated
-from kubefolio.facts.snapshot import decode_snapshot, read_snapshot, write_snapshot
+from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot, write_snapshot
 from kubefolio.measures.expression import parse_expression
 from kubefolio.pipeline.history import read_history, write_history
 from tests.compat.sites import FOLDER, RELEASES, SNAPSHOTS, edit, run
@@ -65,6 +65,15 @@ def test_rewriting_a_history_loses_nothing(release):
     rewritten = encode_lines(lines)
     assert list(decode_lines(rewritten, "history")) == lines
     assert rewritten.count(b'"note":[1]') == 2
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_what_a_release_stored_is_written_back_in_the_current_format(release):
+    facts = read_snapshot(SNAPSHOTS[release])
+    assert facts.schema == 5
+    assert decode_snapshot(encode_snapshot(facts)) == facts
+    history = encode_lines(decode_lines((FOLDER / release / "source/history.jsonl").read_bytes(), "history"))
+    assert json.loads(history.splitlines()[0])["schema"] == 5
 
 
 def test_a_newer_format_is_refused_untouched(tmp_path):

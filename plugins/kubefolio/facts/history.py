@@ -18,8 +18,8 @@ from kubefolio.core.versions import find_direction
 from kubefolio.facts.migrations.histories import is_whole_state, migrate_whole_state
 from kubefolio.facts.software import plain
 
-SCHEMA = 4
-"""Version of the format, in the first line. 0.1.0 and 1.0.0 wrote no number; 4 only adds to 3."""
+SCHEMA = 5
+"""Version of the format, in the first line. 0.1.0 and 1.0.0 wrote no number; 4 and 5 only add to 3."""
 
 Values = dict[str, str | int | float | None]
 YEAR = timedelta(days=365)
