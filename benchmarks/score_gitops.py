@@ -17,8 +17,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from kubefolio.facts.base import Missing
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import GitopsFacts, read
-from kubefolio.sources.gitops.settings import GitopsSettings
 
 Pairs = set[tuple[str, ...]]
 

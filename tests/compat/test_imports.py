@@ -118,6 +118,10 @@ def test_old_and_new_paths_give_the_same_object():
     assert "plain" in import_module("kubefolio.terminal").__all__
 
 
+def test_a_package_still_has_the_modules_that_moved_out_of_it():
+    assert import_module("kubefolio.sources.gitops").kustomize.Kustomize.__module__.endswith("._render.kustomize")
+
+
 def test_unknown_names_stay_errors():
     assert not hasattr(import_module("kubefolio.settings"), "nothing")
     with pytest.raises(ModuleNotFoundError):

@@ -5,9 +5,9 @@ import subprocess
 import pytest
 import yaml
 
-from kubefolio.sources.gitops.flux_variables import fill
+from kubefolio.sources.gitops._files.settings import GitopsSettings
+from kubefolio.sources.gitops._follow.flux_variables import fill
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.definitions import build_crds

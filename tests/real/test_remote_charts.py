@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 import pytest
 
-from kubefolio.sources.gitops.helm_program import run_helm
+from kubefolio.sources.gitops._files.helm_program import run_helm
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.real.servers import helm
 from tests.real.servers.nginx import running_nginx
 from tests.real.servers.programs import find_program

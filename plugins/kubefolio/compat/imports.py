@@ -10,6 +10,8 @@ from types import ModuleType
 from kubefolio.compat.moves import MOVED_MODULES, MOVED_NAMES, OLD_METHODS
 
 _PREFIX = "kubefolio."
+_WITH_OLD_NAMES = {*MOVED_NAMES, *OLD_METHODS, *(module.rpartition(".")[0] for module in MOVED_MODULES)}
+"""Modules that lost names or methods, and packages that lost modules."""
 
 
 def _find_name(module: str, name: str) -> object:
@@ -72,7 +74,7 @@ class OldPathFinder:
         module = name.removeprefix(_PREFIX)
         if module in MOVED_MODULES:
             return ModuleSpec(name, _Loader(name, ""), is_package=True)
-        spec = PathFinder.find_spec(name, path) if module in MOVED_NAMES or module in OLD_METHODS else None
+        spec = PathFinder.find_spec(name, path) if module in _WITH_OLD_NAMES else None
         if spec and isinstance(spec.loader, SourceFileLoader):
             spec.loader = _Loader(name, spec.loader.path)
         return spec

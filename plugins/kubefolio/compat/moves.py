@@ -1,6 +1,37 @@
 """Where the modules and names of earlier releases are now. All paths are below `kubefolio`."""
 
+_MOVED_INTO = {
+    "sources.gitops._files": (
+        "budget checkout documents folders git globs helm_program history patterns remote_charts repository revisions "
+        "selectors settings submodules yaml_output"
+    ),
+    "sources.gitops._render": (
+        "containers conventions field_specs gotemplate helm images kustomize name_references operated patches "
+        "remote_bases subscriptions template_functions transformers uncertain values"
+    ),
+    "sources.gitops._follow": (
+        "applicationset argocd clusters delivery environments flux flux_artifacts flux_instances flux_variables k3s "
+        "repeats roots"
+    ),
+    "sources.gitops._describe": (
+        "backup_jobs classes connections container_choice entrances grouping guards inventory keda main_images "
+        "members mentions network offers other_routes readmes security_policies standalone storage unread "
+        "volume_traits volumes"
+    ),
+    "sources.gitops._describe.guesses": "app_template unused_volumes value_images value_routes",
+    "integrations._shared": (
+        "addresses arguments backends base common decode destinations entrances evidence maker_labels manifest "
+        "mentions placement recogniser routes running safeguards"
+    ),
+}
+"""A private package → the modules that moved into it from the public package above it."""
+
 MOVED_MODULES = {
+    **{
+        f"{package.partition('._')[0]}.{module}": f"{package}.{module}"
+        for package, modules in _MOVED_INTO.items()
+        for module in modules.split()
+    },
     "content": "pipeline.content",
     "deploy": "scaffold.deploy",
     "errors": "core.errors",
@@ -338,6 +369,12 @@ MOVED_NAMES = {
     },
     "site_files": {
         "pipeline.history": "MAX_HISTORY_BYTES Show read_example_history read_history write_history",
+    },
+    "sources.gitops.delivery": {
+        "sources.gitops._describe.declaration": (
+            "HOOK WAVE application_set argocd_fields declared find_home flux_fields"
+        ),
+        "sources.gitops._describe.waves": "Identity LAST MAX_CHAIN PHASES depth rolling_sync steps",
     },
     "sources.gitops.documents": {
         "core.go_yaml": "BOOLEANS CONTROL ENDS INTEGER NULLS TYPES mapping resolve",

@@ -5,9 +5,9 @@ from typing import Any
 
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.integrations import Kind, argocd, flux
-from kubefolio.sources.gitops.documents import Plain
-from kubefolio.sources.gitops.images import change, find_in_values, list_pinned
-from kubefolio.sources.gitops.repository import Body
+from kubefolio.sources.gitops._files.documents import Plain
+from kubefolio.sources.gitops._files.repository import Body
+from kubefolio.sources.gitops._render.images import change, find_in_values, list_pinned
 from kubefolio.sources.http import Connection
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.lists import Lister

@@ -24,7 +24,7 @@ from kubefolio.core.text import Mistake, TextError, naming
 from kubefolio.core.yaml_nodes import child, find_key, find_repeated, line_of
 from kubefolio.privacy.decisions import FILE, read_decisions
 from kubefolio.rendering.portfolio.profile import Profile
-from kubefolio.sources.gitops.settings import is_scp_like
+from kubefolio.sources.gitops._files.settings import is_scp_like
 
 FILES = ("dump", "kubeconfig", "token_file", "password_file", "ca_file")
 """Options of sources that are file paths."""

@@ -19,7 +19,7 @@ from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.rendering.components.hardware import Device, Hardware
 from kubefolio.rendering.components.links import PageName
-from kubefolio.sources.gitops.settings import GitopsSettings
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
 

@@ -7,8 +7,8 @@ CONTRIBUTING.md shows how to add a tool.
 from importlib import import_module
 from itertools import chain
 
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import Kind
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import Kind
 
 __all__ = ["FORWARDERS", "INTEGRATIONS", "KINDS", "Integration", "Kind"]
 

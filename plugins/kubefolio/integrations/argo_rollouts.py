@@ -5,9 +5,9 @@ from collections.abc import Mapping
 import msgspec
 
 from kubefolio.facts.workloads import Progress
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import default, find_condition
-from kubefolio.integrations.decode import Text, convert
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import default, find_condition
+from kubefolio.integrations._shared.decode import Text, convert
 from kubefolio.integrations.kubernetes.progress import ReplicaStatusWire
 from kubefolio.integrations.kubernetes.workloads import workload_kind
 

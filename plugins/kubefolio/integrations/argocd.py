@@ -24,11 +24,11 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import ConditionWire, Kind, OwnerReference, find_condition, moment
-from kubefolio.integrations.decode import Text, Wire, constant, convert
-from kubefolio.integrations.recogniser import Recogniser
-from kubefolio.integrations.running import Delivery, HealthState
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import ConditionWire, Kind, OwnerReference, find_condition, moment
+from kubefolio.integrations._shared.decode import Text, Wire, constant, convert
+from kubefolio.integrations._shared.recogniser import Recogniser
+from kubefolio.integrations._shared.running import Delivery, HealthState
 
 AUTOMATED = "spec.syncPolicy.automated"
 ARGO = "argoproj.io/v1alpha1"

@@ -8,11 +8,11 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route
-from kubefolio.integrations.addresses import classify_clients, split_list
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import LABELS, Kind
-from kubefolio.integrations.decode import convert
-from kubefolio.integrations.entrances import Attachment, Guard
+from kubefolio.integrations._shared.addresses import classify_clients, split_list
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import LABELS, Kind
+from kubefolio.integrations._shared.decode import convert
+from kubefolio.integrations._shared.entrances import Attachment, Guard
 
 ANNOTATION = "metadata.annotations[alb.ingress.kubernetes.io/{}]"
 CLIENT_PATHS = tuple(map(ANNOTATION.format, ("inbound-cidrs", "security-groups", "security-group-prefix-lists")))

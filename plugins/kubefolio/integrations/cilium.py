@@ -7,9 +7,9 @@ import msgspec
 
 from kubefolio.facts.security import CiliumRule
 from kubefolio.facts.selector import Requirement, Selector
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import Kind, SelectorWire, condition, selector
-from kubefolio.integrations.decode import Text, Wire, convert
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import Kind, SelectorWire, condition, selector
+from kubefolio.integrations._shared.decode import Text, Wire, convert
 from kubefolio.integrations.istio import HBONE_PORT
 
 NAMESPACE_KEYS = frozenset(

@@ -8,11 +8,11 @@ from kubefolio.facts.image import is_image_of
 from kubefolio.facts.network import Backend
 from kubefolio.facts.proxies import Cloudflared
 from kubefolio.facts.routing import TunnelRule
-from kubefolio.integrations.addresses import find_service
-from kubefolio.integrations.arguments import Program, list_flags, read_variables
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.decode import Text
-from kubefolio.integrations.entrances import Forwarder
+from kubefolio.integrations._shared.addresses import find_service
+from kubefolio.integrations._shared.arguments import Program, list_flags, read_variables
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.decode import Text
+from kubefolio.integrations._shared.entrances import Forwarder
 
 IMAGE = "cloudflare/cloudflared"
 TUNNEL = re.compile(r"(?:.*/)?cloudflared(?:[:@].*)?")

@@ -9,16 +9,16 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import Database
 from kubefolio.facts.workloads import Progress
 from kubefolio.integrations import cloudnative_pg_backups as backups
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import (
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import (
     ConditionWire,
     Kind,
     default,
     find_condition,
     moment,
 )
-from kubefolio.integrations.decode import convert
-from kubefolio.integrations.running import PodOwner
+from kubefolio.integrations._shared.decode import convert
+from kubefolio.integrations._shared.running import PodOwner
 
 CNPG = "postgresql.cnpg.io/v1"
 _UPDATING = frozenset(

@@ -25,10 +25,10 @@ from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import Database, VolumeClaim
 from kubefolio.facts.workloads import Owner
-from kubefolio.integrations.common import ConditionWire, Kind, find_condition, moment, parse_moment
-from kubefolio.integrations.decode import Text, Wire, convert
-from kubefolio.integrations.destinations import agree_on, locate_address, locate_snapshot
-from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
+from kubefolio.integrations._shared.common import ConditionWire, Kind, find_condition, moment, parse_moment
+from kubefolio.integrations._shared.decode import Text, Wire, convert
+from kubefolio.integrations._shared.destinations import agree_on, locate_address, locate_snapshot
+from kubefolio.integrations._shared.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
 
 TOOL = "CloudNativePG"
 CLAIM = re.compile(r"(?P<database>.+)-\d+(-wal|-tbs-.+)?")

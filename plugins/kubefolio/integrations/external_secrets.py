@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import Kind, condition, reference
-from kubefolio.integrations.safeguards import Safeguard
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import Kind, condition, reference
+from kubefolio.integrations._shared.safeguards import Safeguard
 
 
 def _list_safeguards(facts: FactSet) -> Iterator[Safeguard]:

@@ -7,12 +7,11 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.network import GatewayListener
 from kubefolio.facts.routing import ParentRef, RouteRule
 from kubefolio.integrations import external_dns
-from kubefolio.integrations.addresses import split_list
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import LABELS, ConditionWire, Kind
-from kubefolio.integrations.decode import Conversion, Text, Wire, constant, convert
-from kubefolio.integrations.listeners import list_attachments, list_entrances
-from kubefolio.integrations.routes import (
+from kubefolio.integrations._shared.addresses import split_list
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import LABELS, ConditionWire, Kind
+from kubefolio.integrations._shared.decode import Conversion, Text, Wire, constant, convert
+from kubefolio.integrations._shared.routes import (
     ADDRESS_ANNOTATIONS,
     NAMESPACE,
     ROUTE,
@@ -22,6 +21,7 @@ from kubefolio.integrations.routes import (
     read_status,
     read_targets,
 )
+from kubefolio.integrations.listeners import list_attachments, list_entrances
 
 GATEWAY = "gateway.networking.k8s.io"
 

@@ -13,11 +13,11 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations import aws_load_balancer
-from kubefolio.integrations.addresses import classify_clients, split_list
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.decode import Text, convert
-from kubefolio.integrations.entrances import Attachment, Entrance, Guard, find_controllers, list_rules
-from kubefolio.integrations.routes import BASIC_AUTH, name_external_auth
+from kubefolio.integrations._shared.addresses import classify_clients, split_list
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.decode import Text, convert
+from kubefolio.integrations._shared.entrances import Attachment, Entrance, Guard, find_controllers, list_rules
+from kubefolio.integrations._shared.routes import BASIC_AUTH, name_external_auth
 
 _ANNOTATION = "metadata.annotations[nginx.ingress.kubernetes.io/{}]"
 _DENIES_ALL = re.compile(r"\bdeny\s+all\b|\$remote_addr\s+!|0\.0\.0\.0/[01]\b")

@@ -12,11 +12,11 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.security import PeerAuthentication
 from kubefolio.facts.selector import Selector
 from kubefolio.facts.workloads import Pod, Workload
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import Kind, length
-from kubefolio.integrations.decode import Wire, convert, pairs
-from kubefolio.integrations.recogniser import Recogniser
-from kubefolio.integrations.safeguards import Membership, Mesh
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import Kind, length
+from kubefolio.integrations._shared.decode import Wire, convert, pairs
+from kubefolio.integrations._shared.recogniser import Recogniser
+from kubefolio.integrations._shared.safeguards import Membership, Mesh
 
 ISTIO = "security.istio.io/v1 security.istio.io/v1beta1"
 ISTIOD = "istio/pilot"

@@ -12,8 +12,8 @@ from kubefolio.facts.cluster import NOT_STATED
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import LonghornJob, LonghornVolume
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import (
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import (
     LABELS,
     Kind,
     condition,
@@ -21,9 +21,9 @@ from kubefolio.integrations.common import (
     length,
     moment,
 )
-from kubefolio.integrations.decode import Conversion, Text, Wire, convert
-from kubefolio.integrations.destinations import agree_on, locate_address
-from kubefolio.integrations.evidence import BackupCopy, BackupDoubt, Manifest, NodeDisks, Redundancy, Reference
+from kubefolio.integrations._shared.decode import Conversion, Text, Wire, convert
+from kubefolio.integrations._shared.destinations import agree_on, locate_address
+from kubefolio.integrations._shared.evidence import BackupCopy, BackupDoubt, Manifest, NodeDisks, Redundancy, Reference
 from kubefolio.integrations.longhorn_placement import SETTINGS, list_volume_places, list_volume_releases
 
 LONGHORN = "longhorn.io/v1beta2"

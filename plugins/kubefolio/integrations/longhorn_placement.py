@@ -8,9 +8,9 @@ from msgspec.structs import replace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import LonghornNode, LonghornSetting
-from kubefolio.integrations.common import Kind
-from kubefolio.integrations.decode import Text, convert
-from kubefolio.integrations.placement import VolumePlace, VolumeRelease
+from kubefolio.integrations._shared.common import Kind
+from kubefolio.integrations._shared.decode import Text, convert
+from kubefolio.integrations._shared.placement import VolumePlace, VolumeRelease
 
 DRIVER = "driver.longhorn.io"
 _POLICY = "node-down-pod-deletion-policy"

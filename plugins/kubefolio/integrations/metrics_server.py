@@ -1,7 +1,7 @@
 """metrics-server: what nodes and pods use right now."""
 
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import (
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import (
     Kind,
     quantity,
 )

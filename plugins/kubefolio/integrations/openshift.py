@@ -8,13 +8,13 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.routing import ParentRef, RouteRule
-from kubefolio.integrations.addresses import classify_clients
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import ConditionWire, Kind
-from kubefolio.integrations.decode import Text, Wire, convert
-from kubefolio.integrations.entrances import Attachment, Detachment, Entrance
+from kubefolio.integrations._shared.addresses import classify_clients
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import ConditionWire, Kind
+from kubefolio.integrations._shared.decode import Text, Wire, convert
+from kubefolio.integrations._shared.entrances import Attachment, Detachment, Entrance
+from kubefolio.integrations._shared.routes import NAMESPACE, ROUTE, either, is_there, read_status, services
 from kubefolio.integrations.listeners import REFUSED
-from kubefolio.integrations.routes import NAMESPACE, ROUTE, either, is_there, read_status, services
 
 ROUTERS = "openshift-ingress"
 """The namespace of the routers."""

@@ -11,8 +11,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of, list_origins
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.evidence import BackupDoubt, Manifest
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.evidence import BackupDoubt, Manifest
 
 CLUSTER_WIDE = {
     "CloudCasa": "catalogicsoftware|amds-kagent",

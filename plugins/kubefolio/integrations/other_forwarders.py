@@ -2,8 +2,8 @@
 
 import re
 
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.entrances import Forwarder
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.entrances import Forwarder
 
 
 def _forwarder(name: str, repository: str, *charts: str) -> Forwarder:

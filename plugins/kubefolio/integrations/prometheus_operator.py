@@ -1,7 +1,7 @@
 """The Prometheus operator: what is scraped."""
 
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import Kind
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import Kind
 
 MONITOR = {
     "selector": "spec.selector",

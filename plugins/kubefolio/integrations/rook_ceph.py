@@ -9,11 +9,11 @@ from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import CephCluster, CephPool
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import Kind
-from kubefolio.integrations.decode import Wire, convert
-from kubefolio.integrations.evidence import Redundancy, StorageSystem
-from kubefolio.integrations.placement import DaemonGroup
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import Kind
+from kubefolio.integrations._shared.decode import Wire, convert
+from kubefolio.integrations._shared.evidence import Redundancy, StorageSystem
+from kubefolio.integrations._shared.placement import DaemonGroup
 
 TOOL = "Rook-Ceph"
 DRIVER = "csi.ceph.com"

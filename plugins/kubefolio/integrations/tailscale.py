@@ -4,9 +4,9 @@ from kubefolio.facts.exposure import Zone
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.network import Route
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import is_true
-from kubefolio.integrations.decode import convert
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import is_true
+from kubefolio.integrations._shared.decode import convert
 
 CLASS = "tailscale"
 

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Trait
 from kubefolio.facts.image import is_image_of
-from kubefolio.integrations.decode import Text
-from kubefolio.integrations.destinations import WITHOUT_SNAPSHOTS
-from kubefolio.integrations.evidence import Manifest
+from kubefolio.integrations._shared.decode import Text
+from kubefolio.integrations._shared.destinations import WITHOUT_SNAPSHOTS
+from kubefolio.integrations._shared.evidence import Manifest
 
 EXCLUDE_LABEL = "velero.io/exclude-from-backup"
 _VOLUME_RESOURCES = {

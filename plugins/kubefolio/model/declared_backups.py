@@ -13,7 +13,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.stages import stage
 from kubefolio.facts.storage import VolumeClaim
-from kubefolio.integrations.evidence import is_included
+from kubefolio.integrations._shared.evidence import is_included
 from kubefolio.model.applications import Application
 from kubefolio.model.declared import group_by_cluster
 

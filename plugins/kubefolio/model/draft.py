@@ -10,8 +10,8 @@ from kubefolio.facts.grouping.members import Bond
 from kubefolio.facts.network import Route, Service
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.workloads import Pod, Workload
-from kubefolio.integrations.evidence import Reference
-from kubefolio.integrations.running import PodOwner
+from kubefolio.integrations._shared.evidence import Reference
+from kubefolio.integrations._shared.running import PodOwner
 from kubefolio.model.declared import Declared
 
 Deployer = Literal["Argo CD", "Flux", "Helm", ""]

@@ -12,8 +12,8 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS
-from kubefolio.integrations.evidence import Reference
-from kubefolio.integrations.running import Delivery, HealthState
+from kubefolio.integrations._shared.evidence import Reference
+from kubefolio.integrations._shared.running import Delivery, HealthState
 from kubefolio.model.draft import Draft
 from kubefolio.model.ownership import Key, identify, index_deliveries, key_of
 from kubefolio.model.selection import index_pods

@@ -10,8 +10,8 @@ from kubefolio.facts.gaps import pick
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.workloads import Tracked, Workload
-from kubefolio.integrations.maker_labels import ADD_ON, DISTRIBUTION
-from kubefolio.integrations.recogniser import Recogniser
+from kubefolio.integrations._shared.maker_labels import ADD_ON, DISTRIBUTION
+from kubefolio.integrations._shared.recogniser import Recogniser
 from kubefolio.model.platform import platform
 
 Maker = Literal["operator", "distribution", "person", "unknown"]

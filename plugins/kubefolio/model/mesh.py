@@ -10,7 +10,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import check_read
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS
-from kubefolio.integrations.safeguards import Membership, Mesh
+from kubefolio.integrations._shared.safeguards import Membership, Mesh
 from kubefolio.model.pod_groups import list_running_pods
 
 

@@ -14,8 +14,8 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import known, known_gitops_applications, known_workloads, seen
 from kubefolio.facts.workloads import Pod, Tracked, Workload
 from kubefolio.integrations import INTEGRATIONS, KINDS
-from kubefolio.integrations.recogniser import Recogniser
-from kubefolio.integrations.running import Delivery
+from kubefolio.integrations._shared.recogniser import Recogniser
+from kubefolio.integrations._shared.running import Delivery
 from kubefolio.model.makers import Maker, judge_maker
 
 Key = tuple[str, str, str]

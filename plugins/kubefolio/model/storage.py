@@ -9,7 +9,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import LonghornVolume, VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
-from kubefolio.integrations.evidence import NodeDisks, Redundancy, StorageSystem
+from kubefolio.integrations._shared.evidence import NodeDisks, Redundancy, StorageSystem
 from kubefolio.model.backups import BackupCopy, find_backups
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 

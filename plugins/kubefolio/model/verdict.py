@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Generic, TypeAlias, TypeVar
 
 from kubefolio.facts.base import Missing
-from kubefolio.integrations.evidence import Reference
+from kubefolio.integrations._shared.evidence import Reference
 
 T_co = TypeVar("T_co", covariant=True)
 

@@ -19,7 +19,7 @@ from kubefolio.facts.kinship import (
 )
 from kubefolio.facts.repository import Chart, DeclaredApplication
 from kubefolio.facts.software import Software, find_known
-from kubefolio.integrations.evidence import Reference
+from kubefolio.integrations._shared.evidence import Reference
 from kubefolio.model.draft import Draft
 from kubefolio.model.images import list_side_images
 from kubefolio.model.ownership import identify

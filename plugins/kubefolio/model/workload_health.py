@@ -8,8 +8,8 @@ from typing import get_args
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.workloads import Pod, Workload
-from kubefolio.integrations.evidence import Reference
-from kubefolio.integrations.running import HealthState, PodOwner
+from kubefolio.integrations._shared.evidence import Reference
+from kubefolio.integrations._shared.running import HealthState, PodOwner
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
 

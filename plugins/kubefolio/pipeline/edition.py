@@ -31,8 +31,8 @@ from kubefolio.privacy.known import KnownIndex, KnownValue
 from kubefolio.privacy.names import Names, in_repository
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.unapproved import drop_our_words, is_home_of_software, list_unapproved
-from kubefolio.sources.gitops import git
-from kubefolio.sources.gitops.checkout import normal
+from kubefolio.sources.gitops._files import git
+from kubefolio.sources.gitops._files.checkout import normal
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.signing import sign
 

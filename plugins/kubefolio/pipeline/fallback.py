@@ -17,7 +17,7 @@ from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.pipeline.callbacks import Warn
 from kubefolio.pipeline.losses import is_other_cluster
-from kubefolio.sources.gitops import git
+from kubefolio.sources.gitops._files import git
 
 
 def read_untracked(path: Path) -> FactSet:

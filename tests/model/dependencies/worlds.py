@@ -7,7 +7,7 @@ import yaml
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.read import collect
-from kubefolio.sources.gitops.settings import GitopsSettings
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 
 
 def manifest(version, kind, place, **body):

@@ -14,8 +14,8 @@ from kubefolio.model.applications import applications
 from kubefolio.rendering.pages.application.source import find_forge
 from kubefolio.rendering.pages.application.storage import describe_volume, name_claim
 from kubefolio.rendering.pages.base import World
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.scenarios import SITE
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import GitFolder, write

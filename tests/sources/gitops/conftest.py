@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import GitopsFacts, read
-from kubefolio.sources.gitops.settings import GitopsSettings
 
 World = Callable[..., GitopsFacts]
 IDENTITY = {"GIT_AUTHOR_NAME": "Ann Author", "GIT_COMMITTER_NAME": "Ann Author"} | {

@@ -5,10 +5,10 @@ import os
 
 import pytest
 
-from kubefolio.sources.gitops import globs
-from kubefolio.sources.gitops.budget import LimitError, limited_to
-from kubefolio.sources.gitops.gotemplate import TemplateLimitError, render
-from kubefolio.sources.gitops.patterns import MAX_MATCHING_S
+from kubefolio.sources.gitops._files import globs
+from kubefolio.sources.gitops._files.budget import LimitError, limited_to
+from kubefolio.sources.gitops._files.patterns import MAX_MATCHING_S
+from kubefolio.sources.gitops._render.gotemplate import TemplateLimitError, render
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder

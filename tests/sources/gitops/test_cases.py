@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from benchmarks.score_gitops import forbidden, has_inventory, main, score
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.comparisons import CASES
 
 NAMES = sorted(path.stem for path in (CASES / "truth").glob("*.json"))

@@ -4,10 +4,10 @@ from itertools import permutations
 
 import pytest
 
-from kubefolio.sources.gitops.flux_variables import substituted
+from kubefolio.sources.gitops._files.repository import Obj
+from kubefolio.sources.gitops._files.settings import GitopsSettings
+from kubefolio.sources.gitops._follow.flux_variables import substituted
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.repository import Obj
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.sources.gitops.manifests import DEPLOYMENT, URL, kustomization, release
 
 WEB = DEPLOYMENT.replace("nginx:1.25", "${IMAGE}:${TAG}")

@@ -3,8 +3,8 @@
 import pytest
 import yaml
 
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.sources.gitops.manifests import URL, application, in_folder, kustomization, of_chart, release
 
 

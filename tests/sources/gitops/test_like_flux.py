@@ -5,12 +5,12 @@ import subprocess
 import pytest
 import yaml
 
-from kubefolio.sources.gitops import checkout
-from kubefolio.sources.gitops.delivery import Delivery
-from kubefolio.sources.gitops.flux_variables import fill
+from kubefolio.sources.gitops._files import checkout
+from kubefolio.sources.gitops._files.repository import BlobCache, Obj, Repo, nested
+from kubefolio.sources.gitops._files.settings import GitopsSettings
+from kubefolio.sources.gitops._follow.delivery import Delivery
+from kubefolio.sources.gitops._follow.flux_variables import fill
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.repository import BlobCache, Obj, Repo, nested
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.real.servers.programs import find_program
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import kustomization

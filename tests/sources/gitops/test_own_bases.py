@@ -2,8 +2,8 @@
 
 import pytest
 
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.sources.gitops.conftest import GitFolder
 from tests.sources.gitops.manifests import DEPLOYMENT, URL, application, in_folder
 

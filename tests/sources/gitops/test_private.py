@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 
 from kubefolio.core.errors import SettingsError, SourceError
-from kubefolio.sources.gitops.git import is_public
+from kubefolio.sources.gitops._files.git import is_public
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.sources.gitops.conftest import GitFolder
 from tests.sources.gitops.manifests import application, of_chart
 

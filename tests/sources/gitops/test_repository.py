@@ -13,10 +13,10 @@ import msgspec
 import pytest
 
 from kubefolio.core.errors import SourceError
-from kubefolio.sources.gitops import git
-from kubefolio.sources.gitops.git import explain_fetch
+from kubefolio.sources.gitops._files import git
+from kubefolio.sources.gitops._files.git import explain_fetch
+from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import GitopsFacts, read
-from kubefolio.sources.gitops.settings import GitopsSettings
 from tests.sources.gitops.conftest import GitFolder, World, write
 from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, of_chart
 

@@ -12,13 +12,13 @@ import pytest
 import yaml
 
 from kubefolio.facts.base import Untrusted
-from kubefolio.sources.gitops import checkout, documents
-from kubefolio.sources.gitops.documents import is_object
-from kubefolio.sources.gitops.helm import Helm, Release
-from kubefolio.sources.gitops.images import of_objects
-from kubefolio.sources.gitops.kustomize import CLUSTER_SCOPED, Kustomize
-from kubefolio.sources.gitops.repository import BlobCache, Body, Obj, Repo, mapping, string
-from kubefolio.sources.gitops.settings import GitopsSettings
+from kubefolio.sources.gitops._files import checkout, documents
+from kubefolio.sources.gitops._files.documents import is_object
+from kubefolio.sources.gitops._files.repository import BlobCache, Body, Obj, Repo, mapping, string
+from kubefolio.sources.gitops._files.settings import GitopsSettings
+from kubefolio.sources.gitops._render.helm import Helm, Release
+from kubefolio.sources.gitops._render.images import of_objects
+from kubefolio.sources.gitops._render.kustomize import CLUSTER_SCOPED, Kustomize
 from tests import comparisons
 from tests.real.servers import helm
 from tests.real.servers.programs import find_kubectl

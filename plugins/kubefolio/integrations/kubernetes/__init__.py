@@ -1,6 +1,6 @@
 """The kinds of Kubernetes itself."""
 
-from kubefolio.integrations.base import Integration
+from kubefolio.integrations._shared.base import Integration
 from kubefolio.integrations.kubernetes import cluster, ingress, network, security, storage, workloads
 
 INTEGRATION = Integration(

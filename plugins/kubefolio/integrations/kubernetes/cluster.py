@@ -5,7 +5,7 @@ from hashlib import sha256
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Condition, Taint
-from kubefolio.integrations.common import (
+from kubefolio.integrations._shared.common import (
     LABELS,
     Amounts,
     ConditionWire,
@@ -17,7 +17,7 @@ from kubefolio.integrations.common import (
     parse_moment,
     parse_resources,
 )
-from kubefolio.integrations.decode import Text, Wire, convert
+from kubefolio.integrations._shared.decode import Text, Wire, convert
 from kubefolio.integrations.kubernetes import scheduling
 
 ROLE_PREFIX = "node-role.kubernetes.io/"

@@ -10,9 +10,9 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service
 from kubefolio.integrations import cloudflare_tunnel, ingress_nginx, tailscale
-from kubefolio.integrations.addresses import find_service
-from kubefolio.integrations.backends import drop_wrong_ports
-from kubefolio.integrations.entrances import (
+from kubefolio.integrations._shared.addresses import find_service
+from kubefolio.integrations._shared.backends import drop_wrong_ports
+from kubefolio.integrations._shared.entrances import (
     Attachment,
     Detachment,
     Entrance,

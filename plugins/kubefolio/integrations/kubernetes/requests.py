@@ -5,8 +5,8 @@ from decimal import Decimal
 import msgspec
 
 from kubefolio.facts.scheduling import Quantities
-from kubefolio.integrations.common import Amounts, parse_amount
-from kubefolio.integrations.decode import Conversion, Text, Wire, convert
+from kubefolio.integrations._shared.common import Amounts, parse_amount
+from kubefolio.integrations._shared.decode import Conversion, Text, Wire, convert
 from kubefolio.integrations.kubernetes.pod_security import HandlerWire, LifecycleWire, SecurityWire
 
 

@@ -16,8 +16,8 @@ from kubefolio.facts.scheduling import (
     VolumeRules,
 )
 from kubefolio.facts.selector import Requirement, Selector
-from kubefolio.integrations.common import LABELS, Amounts, RequirementWire, SelectorWire, parse_amount, selector
-from kubefolio.integrations.decode import Text, Wire, convert, pairs
+from kubefolio.integrations._shared.common import LABELS, Amounts, RequirementWire, SelectorWire, parse_amount, selector
+from kubefolio.integrations._shared.decode import Text, Wire, convert, pairs
 from kubefolio.integrations.kubernetes.requests import HostPortWire, InitContainerWire, list_other_requests
 
 UNREACHABLE = Text("node.kubernetes.io/unreachable")

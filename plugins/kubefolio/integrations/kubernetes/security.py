@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 import msgspec
 
-from kubefolio.integrations.common import Kind, SelectorWire, length, selector, selector_part
-from kubefolio.integrations.decode import Wire, convert
+from kubefolio.integrations._shared.common import Kind, SelectorWire, length, selector, selector_part
+from kubefolio.integrations._shared.decode import Wire, convert
 from kubefolio.integrations.istio import HBONE_PORT
 
 Raw = msgspec.Raw

@@ -2,14 +2,14 @@
 
 import re
 
-from kubefolio.integrations.common import (
+from kubefolio.integrations._shared.common import (
     LABELS,
     Amounts,
     Kind,
     is_true,
     parse_bytes,
 )
-from kubefolio.integrations.decode import Conversion, Wire, constant, convert
+from kubefolio.integrations._shared.decode import Conversion, Wire, constant, convert
 from kubefolio.integrations.kubernetes.scheduling import OF_VOLUME, TermWire
 from kubefolio.integrations.velero_schedules import EXCLUDE_LABEL
 

@@ -12,8 +12,7 @@ from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.proxies import Cloudflared, Traefik
 from kubefolio.facts.workloads import TEMPLATE_OWNERS, Change, Container, PodSpec, Stop, Tracking
 from kubefolio.integrations import other_backups
-from kubefolio.integrations.cloudflare_tunnel import read_cloudflared
-from kubefolio.integrations.common import (
+from kubefolio.integrations._shared.common import (
     HELM,
     LABELS,
     SCRAPE,
@@ -33,7 +32,9 @@ from kubefolio.integrations.common import (
     selector_part,
     tracking,
 )
-from kubefolio.integrations.decode import Conversion, Text, Wire, constant, convert, pairs
+from kubefolio.integrations._shared.decode import Conversion, Text, Wire, constant, convert, pairs
+from kubefolio.integrations._shared.mentions import find_mentions
+from kubefolio.integrations.cloudflare_tunnel import read_cloudflared
 from kubefolio.integrations.kubernetes import progress, scheduling
 from kubefolio.integrations.kubernetes.pod_security import (
     ConfinementWire,
@@ -44,7 +45,6 @@ from kubefolio.integrations.kubernetes.pod_security import (
     read_pod_security,
 )
 from kubefolio.integrations.kubernetes.requests import InitContainerWire, pod_request
-from kubefolio.integrations.mentions import find_mentions
 from kubefolio.integrations.traefik.arguments import read_traefik
 
 Amount = str | int | float

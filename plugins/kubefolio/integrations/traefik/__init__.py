@@ -16,15 +16,15 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations import external_dns
-from kubefolio.integrations.addresses import classify_clients
-from kubefolio.integrations.base import Integration
-from kubefolio.integrations.common import LABELS, Kind
-from kubefolio.integrations.decode import Conversion, Text, Wire, constant, convert
-from kubefolio.integrations.entrances import (
+from kubefolio.integrations._shared.addresses import classify_clients
+from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.common import LABELS, Kind
+from kubefolio.integrations._shared.decode import Conversion, Text, Wire, constant, convert
+from kubefolio.integrations._shared.entrances import (
     Attachment,
     Guard,
 )
-from kubefolio.integrations.routes import (
+from kubefolio.integrations._shared.routes import (
     BASIC_AUTH,
     NAMESPACE,
     ROUTE,

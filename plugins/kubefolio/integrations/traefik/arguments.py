@@ -5,9 +5,9 @@ from collections.abc import Iterable, Mapping
 
 from kubefolio.facts.image import is_image_of, parse_image
 from kubefolio.facts.proxies import EntryPoint, Provider, Traefik
-from kubefolio.integrations.addresses import is_placeholder, split_list
-from kubefolio.integrations.arguments import Program, list_flags, read_variables
-from kubefolio.integrations.decode import Text
+from kubefolio.integrations._shared.addresses import is_placeholder, split_list
+from kubefolio.integrations._shared.arguments import Program, list_flags, read_variables
+from kubefolio.integrations._shared.decode import Text
 from kubefolio.integrations.traefik.middlewares import split_middlewares
 
 _Options = Mapping[str, str]

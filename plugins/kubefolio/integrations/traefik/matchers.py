@@ -7,7 +7,7 @@ from itertools import product
 from typing import NamedTuple
 
 from kubefolio.facts.exposure import Clients
-from kubefolio.integrations.addresses import classify_clients
+from kubefolio.integrations._shared.addresses import classify_clients
 
 SYNTAXES = ("v2", "v3")
 _TOKEN = re.compile(r'`[^`]*`|"(?:[^"\\]|\\.)*"|\w+|&&|\|\||\S')

@@ -9,9 +9,9 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route
 from kubefolio.facts.routing import Middleware
-from kubefolio.integrations.addresses import split_list
-from kubefolio.integrations.decode import Text
-from kubefolio.integrations.entrances import Attachment, Guard
+from kubefolio.integrations._shared.addresses import split_list
+from kubefolio.integrations._shared.decode import Text
+from kubefolio.integrations._shared.entrances import Attachment, Guard
 
 OF_CRD = "@kubernetescrd"
 OF_INGRESS = "@kubernetes"

@@ -6,7 +6,7 @@ from typing import Literal, TypeAlias, get_args
 
 from kubefolio.facts.dependencies import Rule
 from kubefolio.facts.factset import FactSet
-from kubefolio.integrations.recogniser import Recogniser
+from kubefolio.integrations._shared.recogniser import Recogniser
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.ownership import Key
 

@@ -12,7 +12,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.failure import RecordedForecast, Toll
 from kubefolio.facts.scheduling import Doubt, Fate
 from kubefolio.facts.workloads import Pod
-from kubefolio.integrations.recogniser import Recogniser
+from kubefolio.integrations._shared.recogniser import Recogniser
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.failure.control_plane import ControlPlane

@@ -13,7 +13,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.roles import Role
 from kubefolio.facts.scheduling import DownReason, Fate
 from kubefolio.facts.workloads import Pod
-from kubefolio.integrations.recogniser import Recogniser
+from kubefolio.integrations._shared.recogniser import Recogniser
 from kubefolio.model.failure.daemons import StorageDaemons
 from kubefolio.model.failure.fates import rank
 from kubefolio.model.failure.software import find_quorum_rule

@@ -11,8 +11,8 @@ from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.routing import TunnelRule
 from kubefolio.integrations import INTEGRATIONS, aws_load_balancer, cloudflare_tunnel, external_dns
-from kubefolio.integrations.addresses import covers, is_placeholder, overlap
-from kubefolio.integrations.entrances import Attachment, Entrance, Guard, hop
+from kubefolio.integrations._shared.addresses import covers, is_placeholder, overlap
+from kubefolio.integrations._shared.entrances import Attachment, Entrance, Guard, hop
 from kubefolio.model.reach.ports import (
     ALLOW_LIST,
     MASQUERADED,

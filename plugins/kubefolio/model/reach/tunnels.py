@@ -18,8 +18,8 @@ from kubefolio.facts.proxies import Cloudflared
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import FORWARDERS, cloudflare_tunnel
-from kubefolio.integrations.addresses import LOCAL_DOMAINS, covers, is_placeholder, overlap
-from kubefolio.integrations.entrances import Forwarder
+from kubefolio.integrations._shared.addresses import LOCAL_DOMAINS, covers, is_placeholder, overlap
+from kubefolio.integrations._shared.entrances import Forwarder
 
 HIDDEN_RULES = mark("{tool} runs with rules that can't be read, and they may lead to any Service")
 

@@ -28,30 +28,25 @@ from kubefolio.facts.repository import (
 )
 from kubefolio.facts.stages import PRODUCTION, production, promotion, stage
 from kubefolio.facts.urls import strip_credentials
-from kubefolio.sources.gitops import checkout, environments, flux
-from kubefolio.sources.gitops.checkout import OwnRepository
-from kubefolio.sources.gitops.connections import connect_applications, forget_mentions
-from kubefolio.sources.gitops.delivery import (
-    Delivery,
-    Node,
-    application_set,
-    declared,
-    rolling_sync,
-    steps,
-    without_archives,
-)
-from kubefolio.sources.gitops.environments import Start
-from kubefolio.sources.gitops.git import NOT_THERE, cache_name
-from kubefolio.sources.gitops.history import read_history
-from kubefolio.sources.gitops.inventory import list_applications
-from kubefolio.sources.gitops.readmes import add_readmes
-from kubefolio.sources.gitops.remote_charts import RemoteCharts
-from kubefolio.sources.gitops.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo, text
-from kubefolio.sources.gitops.revisions import Revisions
-from kubefolio.sources.gitops.roots import Roots, find_retired, named_paths
-from kubefolio.sources.gitops.settings import GitopsSettings
-from kubefolio.sources.gitops.standalone import read_standalone
-from kubefolio.sources.gitops.unread import GITOPS_SETS, find_dead_ends, find_other_tools, find_unreached
+from kubefolio.sources.gitops._describe.connections import connect_applications, forget_mentions
+from kubefolio.sources.gitops._describe.declaration import application_set, declared
+from kubefolio.sources.gitops._describe.inventory import list_applications
+from kubefolio.sources.gitops._describe.readmes import add_readmes
+from kubefolio.sources.gitops._describe.standalone import read_standalone
+from kubefolio.sources.gitops._describe.unread import GITOPS_SETS, find_dead_ends, find_other_tools, find_unreached
+from kubefolio.sources.gitops._describe.waves import rolling_sync, steps
+from kubefolio.sources.gitops._files import checkout
+from kubefolio.sources.gitops._files.checkout import OwnRepository
+from kubefolio.sources.gitops._files.git import NOT_THERE, cache_name
+from kubefolio.sources.gitops._files.history import read_history
+from kubefolio.sources.gitops._files.remote_charts import RemoteCharts
+from kubefolio.sources.gitops._files.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo, text
+from kubefolio.sources.gitops._files.revisions import Revisions
+from kubefolio.sources.gitops._files.settings import GitopsSettings
+from kubefolio.sources.gitops._follow import environments, flux
+from kubefolio.sources.gitops._follow.delivery import Delivery, Node, without_archives
+from kubefolio.sources.gitops._follow.environments import Start
+from kubefolio.sources.gitops._follow.roots import Roots, find_retired, named_paths
 
 __all__ = ["GitopsFacts", "GitopsSettings", "read"]
 

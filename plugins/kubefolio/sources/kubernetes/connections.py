@@ -12,8 +12,8 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations.entrances import list_rules
-from kubefolio.integrations.mentions import list_services_meant
+from kubefolio.integrations._shared.entrances import list_rules
+from kubefolio.integrations._shared.mentions import list_services_meant
 
 _STORES: Mapping[str, Store] = {"Cluster": "database", "Pooler": "database", "Dragonfly": "cache"}
 """By the kind of a Service's owner."""

@@ -16,7 +16,7 @@ from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.cluster import ServerVersion
 from kubefolio.integrations import Kind
-from kubefolio.sources.gitops.repository import Body, mapping, mappings, string
+from kubefolio.sources.gitops._files.repository import Body, mapping, mappings, string
 from kubefolio.sources.kubernetes.dump_files import DumpFile
 from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeError
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, BUNDLE_OBJECTS, KindIndex

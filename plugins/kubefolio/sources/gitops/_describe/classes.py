@@ -1,0 +1,286 @@
+"""Find the application behind each ingress class, Gateway and storage class."""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import cached_property
+
+from kubefolio.facts.base import need
+from kubefolio.facts.dependencies import STORAGE_DRIVERS, ClassKind, Connection, DeclaredClass
+from kubefolio.facts.image import list_origins
+from kubefolio.facts.network import Route
+from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.software import find_known
+from kubefolio.sources.gitops._describe.network import Place
+from kubefolio.sources.gitops._files.documents import is_object
+from kubefolio.sources.gitops._files.repository import (
+    Body,
+    Build,
+    Obj,
+    UnrenderedChart,
+    dotted,
+    mapping,
+    mappings,
+    nested,
+    string,
+)
+
+_DEFAULT = ""
+"""The name of the class that objects get if they name none."""
+_DEFAULT_MARKS = ("ingressclass.kubernetes.io/is-default-class", "storageclass.kubernetes.io/is-default-class")
+_NO_PROVISIONER = "kubernetes.io/no-provisioner"
+"""Such a class has no driver, so it belongs to the application that's there to declare it."""
+_DRIVER_WORDS = re.compile(r"(^|-)(csi|provisioner)(-driver|-plugin)?(-|$)")
+_PROXIES = {
+    "ingressgateway": ("istio-gateway", "istio"),
+    "nginx": ("ingress-nginx", "nginx-ingress-controller"),
+    "alb": ("aws-load-balancer-controller",),
+    "cloudflare": ("cloudflare-operator",),
+    "konghq": ("kong",),
+    "projectcontour": ("contour",),
+    **{name: (name,) for name in ("apisix", "cilium", "contour", "haproxy", "istio", "kgateway", "kong", "ngrok")},
+    **{name: (name,) for name in ("pomerium", "tailscale", "traefik")},
+    **dict.fromkeys(("envoy", "envoyproxy"), ("envoy-gateway",)),
+}
+"""IDs in the catalogue, by a word in the name of a controller or of its usual class."""
+_ROOK_CLASSES = {
+    "cephBlockPools": "ceph-block",
+    "cephFileSystems": "ceph-filesystem",
+    "cephObjectStores": "ceph-bucket",
+}
+"""What Rook's chart for a cluster creates, unless the values have this list."""
+
+
+def list_with_embedded(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
+    """Yield the manifests, also those in the values of charts that weren't rendered, each with its namespace."""
+    for obj in build.objects:
+        yield obj, place.of(obj).namespace
+    for chart in build.unrendered:
+        for section in filter(is_object, nested(chart.values)):
+            extra = Obj(section, chart.file, 0)
+            yield extra, extra.namespace or place.of_chart(chart).namespace
+
+
+def list_classes(build: Build, place: Place) -> Iterator[DeclaredClass]:
+    """Yield the classes and Gateways in manifests, and those that charts create."""
+    for obj, namespace in list_with_embedded(build, place):
+        yield from _read_object(obj, namespace)
+    for chart in build.unrendered:
+        yield from _read_proxy_chart(chart, place.of_chart(chart).namespace)
+        software = find_known(chart.name)
+        yield from _read_storage_chart(chart.values, software.id if software else chart.name)
+        if chart.name == "rook-ceph-cluster":
+            for name in (name for key, name in _ROOK_CLASSES.items() if key not in chart.values):
+                yield from _declare("StorageClass", name, is_default=name == "ceph-block")
+
+
+def _declare(kind: ClassKind, name: str, controller: str = "", *, is_default: bool = False) -> Iterator[DeclaredClass]:
+    if name:
+        yield DeclaredClass(kind, name, controller)
+    if is_default:
+        yield DeclaredClass(kind, _DEFAULT, controller)
+
+
+def _read_object(obj: Obj, namespace: str) -> Iterator[DeclaredClass]:
+    if obj.kind in ("IngressClass", "StorageClass"):
+        is_default = any(string(obj.annotations.get(mark)) == "true" for mark in _DEFAULT_MARKS)
+        controller = string(obj.spec.get("controller") or obj.body.get("provisioner"))
+        kind: ClassKind = "IngressClass" if obj.kind == "IngressClass" else "StorageClass"
+        yield from _declare(kind, obj.name, controller, is_default=is_default)
+    elif obj.kind == "GatewayClass":
+        yield from _declare("GatewayClass", obj.name, string(obj.spec.get("controllerName")))
+    elif obj.kind == "Gateway":
+        of_istio = "ingressgateway" if obj.group == "networking.istio.io" else ""
+        yield from _declare("Gateway", f"{namespace}/{obj.name}", of_istio or string(obj.spec.get("gatewayClassName")))
+    elif obj.kind == "Deployment":
+        for container in mappings(dotted(obj.spec, "template.spec.containers")):
+            for variable in mappings(container.get("env")):
+                if variable.get("name") == "PROVISIONER_NAME":
+                    yield from _declare("Provisioner", string(variable.get("value")))
+
+
+def _read_proxy_chart(chart: UnrenderedChart, namespace: str) -> Iterator[DeclaredClass]:
+    def read(path: str) -> str:
+        return string(dotted(chart.values, path))
+
+    if chart.name == "traefik":
+        if read("ingressClass.enabled") != "false":
+            is_default = read("ingressClass.isDefaultClass") != "false"
+            yield from _declare("IngressClass", read("ingressClass.name") or chart.full_name, is_default=is_default)
+        yield from _declare("IngressClass", read("providers.kubernetesIngress.ingressClass"))
+        yield from _declare("IngressClass", read("providers.kubernetesCRD.ingressClass"))
+        if read("providers.kubernetesGateway.enabled") == "true":
+            class_name = read("gatewayClass.name") or "traefik"
+            yield from _declare("GatewayClass", class_name)
+            if read("gateway.enabled") != "false":
+                name = f"{read('gateway.namespace') or namespace}/{read('gateway.name') or 'traefik-gateway'}"
+                yield from _declare("Gateway", name, class_name)
+    elif chart.name == "ingress-nginx":
+        marks = (read("controller.ingressClassResource.default"), read("controller.watchIngressWithoutClass"))
+        name = read("controller.ingressClassResource.name") or "nginx"
+        yield from _declare("IngressClass", name, is_default="true" in marks)
+    elif chart.name == "cilium":
+        yield from _declare("IngressClass", "cilium", is_default=read("ingressController.default") == "true")
+    else:
+        for path in ("controller.ingressClassResource", "controller.ingressClass", "ingressClass"):
+            yield from _declare("IngressClass", read(f"{path}.name"))
+
+
+def _read_storage_chart(values: Body, software: str) -> Iterator[DeclaredClass]:
+    if software not in STORAGE_DRIVERS.values() and not _DRIVER_WORDS.search(software):
+        return
+    usual_name = "nfs-client" if software == "nfs-subdir-external-provisioner" else ""
+    is_default = software == "longhorn" and dotted(values, "persistence.defaultClass") is not False
+    yield from _declare("StorageClass", "" if "storageClass" in values else usual_name, is_default=is_default)
+    for section in nested(values):
+        for entry in (mapping(section.get("storageClass")), *mappings(section.get("storageClasses"))):
+            options = mapping(entry.get("storageClass")) | entry
+            if options and False not in (options.get("create"), options.get("enabled")):
+                is_default = any(options.get(key) is True for key in ("defaultClass", "isDefault", "isDefaultClass"))
+                yield from _declare("StorageClass", string(options.get("name")) or usual_name, is_default=is_default)
+
+
+def _list_software(application: DeclaredApplication) -> set[str]:
+    """Return the IDs of what it installs: by its charts, its main images, and its name."""
+    names: list[str] = [chart.name.rpartition("/")[2] for chart in application.charts]
+    names += [origin for image in need(application.main_images) for origin in list_origins(image)]
+    if names or application.images or not application.is_rendered:
+        names.append(application.name)
+    known = (find_known(name) for name in names if "crd" not in name)
+    return {software.id for software in known if software}.union(application.remote_software)
+
+
+def _list_driver_names(application: DeclaredApplication) -> set[str]:
+    """Return what a provisioner may be named after, if it's this application's: a chart, or `x` of `x-csi`."""
+    charts = {chart.name.rpartition("/")[2] for chart in application.charts}
+    drivers = filter(_DRIVER_WORDS.search, (*charts, application.name))
+    return charts | {_DRIVER_WORDS.sub("", name) for name in drivers}
+
+
+class Classes:
+    """Knows who declares the classes and Gateways of one cluster, and who runs their controllers."""
+
+    def __init__(self) -> None:
+        self._declared = defaultdict[tuple[ClassKind, str], list[tuple[Connection | None, str]]](list)
+        """The application that declares each, unless a step does, and its controller."""
+        self._runners = defaultdict[str, set[Connection]](set)
+        self._drivers = defaultdict[str, set[Connection]](set)
+        self._with_own_class: set[tuple[ClassKind, Connection | None]] = set()
+
+    def add(self, application: DeclaredApplication, target: Connection | None) -> None:
+        """Note what an application declares and runs. A step has no `target`."""
+        runs_nothing = application.is_rendered and not application.images
+        for declared in application.classes:
+            is_own = runs_nothing and declared.controller == _NO_PROVISIONER
+            self._declared[declared.kind, declared.name].append((target, "" if is_own else declared.controller))
+            self._with_own_class.add((declared.kind, target))
+        if target:
+            for software in _list_software(application):
+                self._runners[software].add(target)
+            for name in _list_driver_names(application):
+                self._drivers[name].add(target)
+
+    def list_entrances(self, route: Route) -> Iterator[Collection[Connection]]:
+        """Yield the candidates for each application that a route's requests pass."""
+        if route.kind == "Ingress":
+            yield self.list_ingress_controllers("".join(route.parents))
+        elif route.kind == "VirtualServer":  # another controller's class has the same usual name
+            yield self._find_controllers("IngressClass", route.class_name) - self._drivers["ingress-nginx"]
+        elif route.class_name:
+            yield self.list_ingress_controllers(route.class_name)
+        elif route.kind.startswith("IngressRoute"):
+            yield self._runners["traefik"]
+        for gateway in (parent for parent in route.parents if "/" in parent):  # not an entry point of Traefik
+            declarations = self._declared["Gateway", gateway]
+            yield {declarer for declarer, _ in declarations if declarer}
+            for class_name in {class_name for _, class_name in declarations} or {gateway}:
+                yield self._find_controllers("GatewayClass", class_name)
+            if "$" in gateway and not declarations:
+                yield self._common_controller
+
+    def list_unserved(self, route: Route, user: Connection) -> Iterator[str]:
+        """Yield the classes of a route's Gateways that are its user's own, if no application is their controller."""
+        for gateway in route.parents:
+            for declarer, name in self._declared.get(("Gateway", gateway), ()):
+                is_known = self._find_controllers("GatewayClass", name) or self._find_runners("GatewayClass", name)
+                if declarer == user and not is_known and name in _PROXIES:
+                    yield name
+
+    @cached_property
+    def _common_controller(self) -> set[Connection]:
+        """The controller of all Gateways, which a route uses whichever a variable names; empty if they differ."""
+        gateways = [declared for (kind, _), declared in self._declared.items() if kind == "Gateway"]
+        names = {class_name for declarations in gateways for _, class_name in declarations}
+        controllers = {frozenset(self._find_controllers("GatewayClass", name)) for name in names}
+        return set(controllers.pop()) if len(controllers) == 1 else set()
+
+    def list_ingress_controllers(self, class_name: str) -> Collection[Connection]:
+        """Return the applications that may serve an ingress class."""
+        return self._find_controllers("IngressClass", class_name)
+
+    def list_drivers(self, class_name: str) -> Collection[Connection]:
+        """Return the applications that may provide a storage class."""
+        return self._find_controllers("StorageClass", class_name) if class_name else ()
+
+    def is_proxy(self, application: Connection) -> bool:
+        """Return whether an application runs a controller of Ingresses or Gateways."""
+        return any(application in self._runners[software] for products in _PROXIES.values() for software in products)
+
+    def list_proxies(self, namespace: str, service: str) -> Collection[Connection]:
+        """Return the controllers of the Gateway that a Service is named after."""
+        name = service.removeprefix("cilium-gateway-").removesuffix("-istio")
+        declarations = self._declared.get(("Gateway", f"{namespace}/{name}"), ())
+        return set().union(*(self._find_controllers("GatewayClass", class_name) for _, class_name in declarations))
+
+    def list_runners(self, software: str) -> Collection[Connection]:
+        """Return the applications that install the software with this ID, else those with its operator."""
+        return self._find_first([software, f"{software}-operator"])
+
+    def list_tailscale_operators(self) -> Collection[Connection]:
+        """Return the applications that install Tailscale's operator, and not only a router."""
+        named = {runner for runner in self._runners["tailscale"] if "operator" in runner.name}
+        return self._drivers["tailscale-operator"] or named
+
+    def index_storage(self) -> Mapping[Connection, list[str]]:
+        """Return the storage classes of each driver. The default class has an empty name."""
+        by_driver = defaultdict[Connection, list[str]](list)
+        for name in sorted(name for kind, name in self._declared if kind == "StorageClass"):
+            if len(drivers := self._find_controllers("StorageClass", name)) == 1:
+                by_driver[drivers.pop()].append(name)
+        return by_driver
+
+    def _find_controllers(self, kind: ClassKind, name: str) -> set[Connection]:
+        declarations = self._declared[kind, name]
+        if not declarations:  # its name may tell, unless that controller is known to have other classes
+            runners = self._find_runners(kind, name)
+            return {runner for runner in runners if (kind, runner) not in self._with_own_class}
+        controllers: set[Connection] = set()
+        for declarer, controller in declarations:
+            runners = self._find_runners(kind, controller)
+            is_own = not controller or declarer in runners or (kind != "StorageClass" and not runners)
+            found = {declarer} if declarer and is_own else runners
+            if not found and name == _DEFAULT:
+                return set()  # another default may win
+            controllers |= found
+        return controllers
+
+    def _find_runners(self, kind: ClassKind, controller: str) -> set[Connection]:
+        if kind == "StorageClass":
+            return self._find_drivers(controller)
+        words = re.findall("[a-z]+", controller)
+        return self._find_first([software for word in words for software in _PROXIES.get(word, ())])
+
+    def _find_drivers(self, provisioner: str) -> set[Connection]:
+        if named := {runner for runner, _ in self._declared["Provisioner", provisioner] if runner}:
+            return named
+        products = [software for word, software in STORAGE_DRIVERS.items() if word in provisioner]
+        name, is_domain, _ = provisioner.removeprefix("csi.").partition(".")
+        if not products and is_domain and "/" not in provisioner:
+            return self._drivers[name]
+        runners = self._find_first(products)
+        part = name if provisioner.endswith(".csi.ceph.com") else ""  # each of its drivers is a release of its own
+        own = {runner for runner in runners if part and part in runner.name}
+        return own or {runner for runner in runners if runner.name.endswith("-cluster")} or runners
+
+    def _find_first(self, products: Sequence[str]) -> set[Connection]:
+        return next(filter(None, (self._runners[software] for software in products)), set[Connection]())

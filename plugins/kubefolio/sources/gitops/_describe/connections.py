@@ -1,0 +1,351 @@
+"""Look up the names in each application's settings among what the others declare, and forget all other names."""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import cached_property
+
+from msgspec.structs import replace
+
+from kubefolio.facts.dependencies import SIGN_IN_PROXIES, Connection, Mention, Offer, Rule, list_nearest
+from kubefolio.facts.kinship import is_component, is_store, list_prefixes
+from kubefolio.facts.network import Backend, DeclaredNetwork, Route
+from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.routing import Middleware
+from kubefolio.integrations._shared.entrances import is_controller_of
+from kubefolio.integrations._shared.mentions import list_services_meant
+from kubefolio.integrations.traefik import DASHBOARD_SERVICES
+from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
+from kubefolio.sources.gitops._describe.classes import Classes
+from kubefolio.sources.gitops._describe.guards import DEFINED, MIDDLEWARE
+from kubefolio.sources.gitops._describe.mentions import BUCKET_CLASS
+from kubefolio.sources.gitops._describe.security_policies import SecurityPolicies
+from kubefolio.sources.gitops._describe.volume_traits import describe_default_class
+from kubefolio.sources.gitops._files.repository import text
+
+_OPERATORS_PREFIX = re.compile(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
+"""What VictoriaMetrics' operator puts before the name of a chart's object, to name its Service."""
+_Hosts = defaultdict[str, set[Connection]]
+
+
+def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[DeclaredApplication, ...]:
+    """Return the applications with their connections in place of their mentions.
+
+    Only a route's host leads to another environment.
+    """
+    hosts = defaultdict[object, _Hosts](lambda: defaultdict(set))
+    directories: dict[object, _Directory] = {}
+    placed = []
+    for application in applications:
+        cluster = (application.cluster, application.server)
+        if cluster not in directories:
+            directories[cluster] = _Directory(hosts[application.destination or "in-cluster", application.server])
+        placed.append((application, directories[cluster]))
+    for application, directory in placed:
+        directory.add(application)
+    for application, directory in placed:
+        directory.add_routes(application)
+        directory.add_mentions(application)
+    for application, directory in placed:
+        directory.add_tunnels(application)
+    return tuple(forget_mentions(directory.connect(application)) for application, directory in placed)
+
+
+def forget_mentions(application: DeclaredApplication) -> DeclaredApplication:
+    """Return an application without anything that was read from its settings."""
+    return replace(application, mentions=(), offers=(), classes=(), server="")
+
+
+def _as_target(application: DeclaredApplication) -> Connection:
+    return Connection(application.runs_in or application.namespace, application.name, "address")
+
+
+def _name_sign_in(service: str) -> str:
+    """Return the ID of the software that creates a Service for its proxy; empty for other Services."""
+    return next((software for prefix, software in SIGN_IN_PROXIES.items() if service.startswith(prefix)), "")
+
+
+def _abbreviates(word: str, kind: str) -> bool:
+    """Return whether a word is short for a kind, as `el` is for EventListener."""
+    letters = iter(kind.lower())
+    return word[:1] == kind[:1].lower() and all(letter in letters for letter in word)
+
+
+def _is_shared_store(offer: Offer, declarer: DeclaredApplication) -> bool:
+    """Return whether a store isn't its declarer's: that is a step, or only one part of a program, like its worker."""
+    if declarer.listed is not True:
+        return bool(offer.store)
+    is_part = is_component(declarer.name.rpartition("-")[2]) and not is_store(declarer.name)
+    runs_program = bool(declarer.charts)
+    return bool(offer.store) and is_part and runs_program and not offer.store_name.startswith(declarer.name)
+
+
+def _narrow(route: Route, service: tuple[str, str]) -> Route:
+    """Return a route without the rules that lead only to other Services."""
+    rules = (rule for rule in route.rules if not rule.backends or Backend(*map(text, service)) in rule.backends)
+    return replace(route, rules=tuple(rules))
+
+
+class _Directory:
+    """What the applications of one cluster offer."""
+
+    def __init__(self, all_hosts: _Hosts) -> None:
+        self._all_hosts = all_hosts
+        """Those of the other environments' routes, too."""
+        self._services = defaultdict[tuple[str, str], set[Connection]](set)
+        self._stores = defaultdict[tuple[str, str], set[Connection]](set)
+        """Those that may belong to no application."""
+        self._releases = defaultdict[tuple[str, str], set[Connection]](set)
+        self._charts = defaultdict[tuple[str, str], set[Connection]](set)
+        self._operated = defaultdict[tuple[str, str], set[tuple[str, Connection]]](set)
+        """The kind and the declarer of the custom resources with a name."""
+        self._reflected = defaultdict[str, set[tuple[str, str]]](set)
+        """The Services of databases whose Secrets are copied to other namespaces, by name."""
+        self._hosts = defaultdict[str, set[Connection]](set)
+        self._balanced = defaultdict[str, set[Connection]](set)
+        """By the hosts and addresses of their own load balancers."""
+        self._proxy_addresses = set[str]()
+        """These may lead to any application, or be the nodes' own."""
+        self._files: dict[tuple[str, str], str] = {}
+        self._classes = Classes()
+        self._routes = defaultdict[Connection, list[Route]](list)
+        self._backends = defaultdict[Connection, set[Backend]](set)
+        self._sign_in_by_host: dict[str, str] = {}
+        """The software whose proxy a path leads to."""
+        self._names_by_host = defaultdict[str, set[str]](set)
+        """The applications that the other paths lead to."""
+        self._mentions = defaultdict[Connection, list[Mention]](list)
+        """Those that have a caller, by the application that runs it."""
+        self._definitions = defaultdict[str, dict[tuple[str, Connection], set[Mention]]](dict)
+        """What a middleware, a policy, a bound host, a provider or a composed kind stands for, by file and declarer."""
+        self._chains: dict[str, Middleware] = {}
+        self._policies = SecurityPolicies()
+
+    def add(self, application: DeclaredApplication) -> None:
+        """Note what an application or a step offers."""
+        declarer = (application.file, _as_target(application))
+        middlewares = (application.network or DeclaredNetwork()).middlewares
+        for middleware in middlewares:
+            self._definitions[f"{middleware.namespace}-{middleware.name}"].setdefault(declarer, set())
+        for mention in application.mentions:
+            if mention.middleware:
+                self._definitions[mention.middleware].setdefault(declarer, set()).add(mention)
+        self._chains |= index_middlewares(middlewares)
+        self._policies.add(application)
+        self._classes.add(application, _as_target(application) if application.listed is True else None)
+        for offer in application.offers:
+            if offer.is_reflected:
+                self._reflected[offer.service].add((offer.namespace, offer.service))
+            if _is_shared_store(offer, application):
+                store = Connection(text(offer.namespace), text(offer.store_name), "address", offer.store)
+                self._stores[offer.namespace, offer.service].add(store)
+        if application.listed is not True:
+            return
+        target = _as_target(application)
+        self._files[target.namespace, target.name] = application.file
+        for offer in application.offers:
+            self._add_offer(offer, application)
+        if application.charts or not application.is_rendered:
+            self._releases[target.namespace, target.name].add(target)
+        self._add_balancers(application.network or DeclaredNetwork(), target)
+
+    def _add_offer(self, offer: Offer, application: DeclaredApplication) -> None:
+        target = _as_target(application)
+        place = (offer.namespace, offer.service)
+        index = self._releases if offer.is_prefix else self._services
+        if offer.is_last_resort:
+            self._charts[place].add(target)
+        elif not _is_shared_store(offer, application):
+            index[place].add(replace(target, store=offer.store))
+        if offer.kind:
+            self._operated[place].add((offer.kind, target))
+
+    def _add_balancers(self, network: DeclaredNetwork, target: Connection) -> None:
+        for service in network.services:
+            addresses = service.requested_addresses or service.external_addresses
+            if service.type != "LoadBalancer":
+                addresses = ()
+            elif self._classes.is_proxy(target):
+                self._proxy_addresses.update(addresses)
+            for host in (*service.dns_names, *addresses):
+                self._balanced[host].add(target)
+
+    def add_routes(self, declarer: DeclaredApplication) -> None:
+        """Note each route for the applications that it leads to, else for the one that declares it."""
+        for route in declarer.routes:
+            for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
+                if sign_in := _name_sign_in(service[1]):
+                    self._sign_in_by_host |= dict.fromkeys(hosts, sign_in)
+                is_dashboard = service[1] in DASHBOARD_SERVICES
+                servers = self._find_traefik(route, declarer) if is_dashboard else self._find_servers(service, declarer)
+                for target in servers:
+                    self._backends[target].add(Backend(*map(text, service)))
+                may_be_own = declarer.listed is True and (sign_in or declarer.may_serve(route, service[0]))
+                for target in servers or ([_as_target(declarer)] if may_be_own else []):
+                    self._routes[target].append(_narrow(route, service))
+                    for host in hosts:
+                        self._hosts[host].add(target)
+                        self._all_hosts[host].add(target)
+                        if not sign_in:
+                            self._names_by_host[host].add(target.name)
+
+    def add_mentions(self, declarer: DeclaredApplication) -> None:
+        """Note the names that have a caller for the application that runs it: their declarer, or the only one."""
+        for mention in declarer.mentions:
+            callers = set(self._classes.list_runners(mention.caller) if mention.caller else ())
+            callers = callers & {_as_target(declarer)} or callers
+            if len(callers) == 1:
+                self._mentions[callers.pop()].append(mention)
+
+    def add_tunnels(self, declarer: DeclaredApplication) -> None:
+        """Note the Services that a tunnel leads to without a proxy, and their hosts unless a route has those."""
+        for tunnel in (declarer.network or DeclaredNetwork()).tunnels:
+            for rule in tunnel.rules:
+                if rule.service and (target := self._find_behind_tunnel(rule.service.namespace, rule.service.service)):
+                    self._backends[target].add(rule.service)
+                    self._hosts[rule.host] = self._hosts[rule.host] or {target}
+
+    def _find_behind_tunnel(self, namespace: str, service: str) -> Connection | None:
+        if is_controller_of("", service) or self._classes.list_proxies(namespace, service):
+            return None
+        servers = self._services[namespace, service] or self._find_release(namespace, service)
+        return replace(min(servers), store="") if len(servers) == 1 else None
+
+    def _find_traefik(self, route: Route, declarer: DeclaredApplication) -> Collection[Connection]:
+        """Return the Traefik that shows its own dashboard at a route, unless several may."""
+        entrances = set[Connection]().union(*self._classes.list_entrances(route))
+        traefiks = entrances.intersection(self._classes.list_runners("traefik"))
+        traefiks = traefiks & {_as_target(declarer)} or traefiks
+        return traefiks if len(traefiks) == 1 else ()
+
+    def _find_servers(self, service: tuple[str, str], declarer: DeclaredApplication) -> Collection[Connection]:
+        """Return the applications with a Service. A name is only a guess, so a declarer's own chart comes first."""
+        own = {_as_target(declarer)} if declarer.listed is True else set()
+        if targets := {replace(target, store="") for target in self._services[service]}:
+            return targets & own or targets
+        releases = self._find_release(*service)
+        may_be_own = own and not declarer.is_rendered and service[0] == _as_target(declarer).namespace
+        if releases and may_be_own and not self._releases[service]:
+            return own
+        return releases if len(releases) == 1 else ()
+
+    def connect(self, application: DeclaredApplication) -> DeclaredApplication:
+        """Return an application with what it uses, and with its Services that routes lead to."""
+        if application.listed is not True:
+            return replace(application, connections=())
+        connections = tuple(sorted(set(self._list_connections(application))))
+        backends = tuple(sorted(self._backends[_as_target(application)]))
+        storage_classes = tuple(map(text, self._storage_classes.get(_as_target(application), ())))
+        traits = application.volume_traits
+        if "" in storage_classes:
+            traits += tuple(describe_default_class(chart.name) for chart in application.charts)
+        return replace(
+            application,
+            connections=connections,
+            backends=backends,
+            storage_classes=storage_classes,
+            volume_traits=traits,
+        )
+
+    @cached_property
+    def _storage_classes(self) -> Mapping[Connection, list[str]]:
+        return self._classes.index_storage()
+
+    def _list_connections(self, application: DeclaredApplication) -> Iterator[Connection]:
+        mentions = [mention for mention in application.mentions if not (mention.middleware or mention.caller)]
+        mentions += self._mentions[_as_target(application)]
+        for route in self._routes[_as_target(application)]:
+            for candidates in self._classes.list_entrances(route):
+                yield from _choose(self._keep_nearest(candidates, application), "gateway", application)
+            for class_name in self._classes.list_unserved(route, _as_target(application)):
+                yield Connection(text(""), text(class_name), "gateway")
+            hosts = [host for _, served in route.list_served() for host in served] or route.hosts
+            for host in hosts:
+                if host in self._sign_in_by_host and len(self._names_by_host[host]) <= 1:
+                    mentions.append(Mention("guard", "", "", software=self._sign_in_by_host[host]))
+            guards = [*self._policies.list_inherited(route), *hosts]
+            for rule in route.rules:
+                guards += follow_chains(rule.middlewares, self._chains)
+            mentions += [mention for name in guards for mention in self._look_up(name, application)]
+        mentions += [call for mention in mentions for call in self._list_middleware_calls(mention, application)]
+        if any(service.on_tailnet for service in (application.network or DeclaredNetwork()).services):
+            operators = self._classes.list_tailscale_operators()
+            yield from _choose(self._keep_nearest(operators, application), "gateway", application)
+        for mention in mentions:
+            yield from _choose(self._find(mention, application), mention.rule, application)
+
+    def _look_up(self, name: str, user: DeclaredApplication) -> set[Mention]:
+        """Return what a name stands for. Of several definitions, the user's own counts, or what the nearest share."""
+        definitions = self._definitions[name]
+        own = (user.file, _as_target(user))
+        nearest = [own] if own in definitions else list_nearest(user.file, {key: key[0] for key in definitions})
+        return set.intersection(*(definitions[key] for key in nearest)) if nearest else set()
+
+    def _list_middleware_calls(self, mention: Mention, user: DeclaredApplication) -> Iterator[Mention]:
+        if mention.name.startswith(MIDDLEWARE):
+            for name in follow_chains([mention.name.removeprefix(MIDDLEWARE)], self._chains):
+                yield from self._look_up(MIDDLEWARE + name, user)
+                yield from (replace(guard, rule="address") for guard in self._look_up(name, user))
+
+    def _keep_nearest(self, targets: Collection[Connection], user: DeclaredApplication) -> Collection[Connection]:
+        """Choose among those with one Service or class. They run in several clusters, which Git may call alike."""
+        if len(targets) <= 1:
+            return targets
+        return list_nearest(user.file, {each: self._files.get((each.namespace, each.name), "") for each in targets})
+
+    def _find(self, mention: Mention, user: DeclaredApplication) -> Collection[Connection]:
+        if mention.software:
+            return self._keep_nearest(self._classes.list_runners(mention.software), user)
+        if mention.rule == "gateway":
+            return self._keep_nearest(self._classes.list_ingress_controllers(mention.name), user)
+        if mention.name.startswith(BUCKET_CLASS):
+            return self._keep_nearest(self._classes.list_drivers(mention.name.removeprefix(BUCKET_CLASS)), user)
+        if mention.name.startswith(DEFINED):
+            return {target for each in self._look_up(mention.name, user) for target in self._find(each, user)}
+        return self._find_by_name(mention, user)
+
+    def _find_by_name(self, mention: Mention, user: DeclaredApplication) -> Collection[Connection]:
+        for place in self._list_places(mention):
+            if targets := self._services[place] or self._stores[place]:
+                return self._keep_nearest(targets, user)
+            if mention.rule == "credentials":
+                continue
+            if guessed := self._find_release(*place) or self._classes.list_proxies(*place):
+                return self._keep_nearest(guessed, user)
+        if sign_in := _name_sign_in(mention.name):
+            return self._classes.list_runners(sign_in)
+        routed = self._hosts[mention.name] or self._all_hosts[mention.name]
+        if routed and mention.rule in ("issuer", "guard", "endpoint"):
+            return routed
+        balanced = self._balanced[mention.name]
+        is_proxy = mention.name in self._proxy_addresses or not self._hosts[mention.name] <= balanced
+        return () if is_proxy else balanced
+
+    def _list_places(self, mention: Mention) -> Iterator[tuple[str, str]]:
+        yield from list_services_meant(mention)
+        if mention.rule == "credentials" and len(originals := self._reflected[mention.name]) == 1:
+            yield from originals
+
+    def _find_release(self, namespace: str, service: str) -> Collection[Connection]:
+        """Return who has the release or custom resource with the longest name that a Service's begins with.
+
+        An operator may put the kind before it, or a short form of that. Failing both, a chart may have its very name.
+        """
+        for name in list_prefixes(service):
+            if makers := self._releases[namespace, name]:
+                return makers
+        word, _, rest = service.partition("-")
+        for name in list_prefixes(rest):
+            operated = {maker for kind, maker in self._operated[namespace, name] if _abbreviates(word, kind)}
+            if makers := self._releases[namespace, name] if _OPERATORS_PREFIX.match(service) else operated:
+                return makers
+        return self._charts[namespace, service]
+
+
+def _choose(targets: Collection[Connection], rule: Rule, user: DeclaredApplication) -> Iterator[Connection]:
+    """Yield the only target. Of the user's own, only a Gateway is kept: it would seem to be nobody's."""
+    if len(targets) == 1:
+        (target,) = targets
+        is_own = (target.namespace, target.name) == (user.runs_in or user.namespace, user.name)
+        if not is_own or rule == "gateway":
+            yield replace(target, rule=rule)

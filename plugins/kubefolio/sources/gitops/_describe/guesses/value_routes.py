@@ -1,0 +1,332 @@
+"""Turn Helm values, and the settings of custom resources, into the routes that are usually made of them."""
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from kubefolio.integrations import tailscale
+from kubefolio.integrations._shared.addresses import zone_of
+from kubefolio.integrations._shared.mentions import list_url_hosts
+from kubefolio.sources.gitops._describe.guesses import app_template
+from kubefolio.sources.gitops._files.documents import Plain, is_object
+from kubefolio.sources.gitops._files.repository import (
+    Body,
+    Obj,
+    UnrenderedChart,
+    dotted,
+    mapping,
+    mappings,
+    sequence,
+    string,
+    strings,
+)
+from kubefolio.sources.gitops._render.operated import describes_program, read_ingress_settings
+
+_RELEASE_NAME = "{{ .Release.Name }}"
+_INGRESS_KEY = re.compile(r"ingress(es)?|[a-z]+Ingress|ingressGrpc")
+_ROUTE_KEY = re.compile(r"httproute|gatewayapi", re.IGNORECASE)
+_ROUTE_LIST_KEY = re.compile(r"(extra|additional)?(http)?routes?", re.IGNORECASE)
+_HOSTS_KEY = re.compile(r"(extra|additional)?(host(name)?|fqdn)s?|domains", re.IGNORECASE)
+_SETTINGS_KEY = re.compile(r"spec|hosts?|tls|ssl|cert-?manager|certificates?|acme|letsencrypt", re.IGNORECASE)
+"""Keys within an Ingress that aren't the names of further ones."""
+_PART_HOST_KEY = re.compile(r"(app|api|web|ui|frontend|admin|dashboard|public)Host(name)?")
+_OWN_URL_KEY = re.compile(r"(app|external|public|root|site)_?url", re.IGNORECASE)
+_OWN_HOSTS = (
+    *("hostname", "host", "fqdn", "global.hostname", "global.host", "global.domain"),
+    *("nextcloud.host", "zitadel.configmapConfig.ExternalDomain"),
+)
+_CLASS_PATHS = ("className", "ingressClassName", "ingressClass", "class", "spec.ingressClassName")
+_CLASS_ANNOTATION = "kubernetes.io/ingress.class"
+_GATEWAY_KEYS = frozenset({"parentRefs", "hostnames", "gateway", "gatewayName"})
+_PORT_KINDS = ("TCPRoute", "UDPRoute")
+_GATEWAY_KINDS = ("GRPCRoute", "TLSRoute", *_PORT_KINDS)
+"""Besides HTTPRoute."""
+_INGRESS_BY_DEFAULT = re.compile("rancher")
+"""Charts that make an Ingress unless it's switched off."""
+_NOT_IN_HOST = re.compile(r"^/|^[^{]*,")
+"""Shows that a value is a path, or a list."""
+_LISTEN_ADDRESS = re.compile(r"[\d.:\[\]]+|localhost")
+
+
+class RouteManifest(NamedTuple):
+    """A route that isn't parsed yet. Without a name, it has its release's, which a template mostly gives."""
+
+    kind: str
+    metadata: Body
+    spec: Body
+
+
+def read_route_values(chart: UnrenderedChart) -> Body:
+    """Return a chart's values with the routes switched on or off that `enabled` doesn't tell, and with known names."""
+    values = chart.values
+    if chart.name == app_template.CHART:
+        return app_template.name_routes(values, chart.full_name, chart.version)
+    ingress = mapping(values.get("ingress"))
+    if _INGRESS_BY_DEFAULT.fullmatch(chart.name) or _is_ingress_for(string(values.get("host")), ingress):
+        return values | {"ingress": {"enabled": True} | ingress}
+    shared = mapping(dotted(values, "global.ingress"))
+    if chart.name == "gitlab" and string(dotted(values, "global.hosts.domain")) and _is_shared(shared):
+        return values | {"ingress": shared | {"hosts": _list_gitlab_hosts(values["global"]["hosts"])}}
+    expose = mapping(values.get("expose"))
+    if expose.keys() & {"type", "ingress"}:  # `type` chooses one of its sections
+        chosen = string(expose.get("type")).lower() or "ingress"
+        return values | {"expose": {key: value for key, value in expose.items() if key.lower() in (chosen, "enabled")}}
+    return values
+
+
+def _list_gitlab_hosts(hosts: Body) -> list[str]:
+    """Return the host of GitLab itself, and that of its registry if `global.hosts` names it."""
+    label = "-".join(filter(None, ("gitlab", string(hosts.get("hostSuffix")))))
+    own = string(dotted(hosts, "gitlab.name")) or f"{label}.{hosts['domain']}"
+    return strings([own, dotted(hosts, "registry.name")])
+
+
+def list_chart_routes(values: Body) -> Iterator[RouteManifest]:
+    """Yield the routes that a chart's values ask for."""
+    return _routes_in_values(_share_ingress_settings(values), _find_own_host(values))
+
+
+def list_operator_routes(obj: Obj) -> Iterator[RouteManifest]:
+    """Yield the routes that a custom resource asks its operator for."""
+    ingress = mapping(obj.spec.get("ingress"))
+    if describes_program(obj):
+        yield from _routes_in_values(read_ingress_settings(obj))
+    elif _read_class(ingress) or ingress.get("enabled") is True:
+        yield from _routes_in_values({"ingress": ingress})
+
+
+def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifest]:
+    """Yield the routes that Helm values define, by `hostnames`, `ingressHost` or a section such as `ingress`."""
+    has_only_a_port = values.get("kind") in _PORT_KINDS and mappings(values.get("parentRefs"))
+    if sequence(values.get("hostnames")) or has_only_a_port:
+        kind = values["kind"] if values.get("kind") in _GATEWAY_KINDS else "HTTPRoute"
+        metadata = {"name": values.get("forceRename"), "labels": values.get("labels")}
+        yield RouteManifest(kind, metadata, _name_gateway(values) | values)
+    if host := string(values.get("ingressHost")):
+        yield _ingress(values, [host])
+    url_host = _find_own_url_host(values)
+    for key, section in values.items():
+        for entry in mappings(section):
+            yield from _routes_in_values(_as_section(key, entry))
+        if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
+            continue
+        is_on = section.get("enabled", section.get("create")) is True
+        is_route = _ROUTE_KEY.fullmatch(key) or "parentRefs" in section or (is_on and _name_gateway(section))
+        may_take_url = is_on or "parentRefs" in section
+        hosts = _list_hosts(section) or strings([url_host] if may_take_url else [])
+        if _INGRESS_KEY.fullmatch(key) and not (section.get("hostnames") and is_route):
+            own_services = mapping(values.get("service"))
+            yield from _list_ingresses(section, own_host, url_host if key == "ingress" else "", own_services)
+        elif is_on and (route := _read_other_section(key, section, own_host)):
+            yield route
+        elif is_route and hosts and "hostnames" not in section and section.get("kind") not in _PORT_KINDS:
+            yield from _routes_in_values(section | {"hostnames": hosts})
+        else:
+            inner_host = _find_own_host(section) if section.keys() & {"ingress", "route"} else ""
+            yield from _routes_in_values(section, inner_host or (own_host if key == "server" else ""))
+
+
+def _read_other_section(key: str, section: Body, own_host: str) -> RouteManifest | None:
+    """Return the route of an enabled section for Traefik, Istio or OpenShift."""
+    metadata = {"annotations": section.get("annotations")}
+    hosts = _list_hosts(section)
+    gateways = strings(section.get("gateways")) or strings([section.get("gateway")])
+    if rules := _list_traefik_rules(key, section):
+        return RouteManifest("IngressRoute", {"name": f"{_RELEASE_NAME}-{key}"}, section | {"routes": rules})
+    if key.lower() == "virtualservice" and hosts and gateways:
+        return RouteManifest("VirtualService", metadata, {"hosts": hosts, "gateways": gateways})
+    host = next(iter(hosts), own_host)
+    if key == "route" and host and not section.keys() & _GATEWAY_KEYS:
+        return RouteManifest("Route", metadata, {"host": host})
+    return None
+
+
+def _share_ingress_settings(values: Body) -> Body:
+    """Return values in which each Ingress has the class and annotations that are set once for all of them."""
+    top = mapping(values.get("ingress"))
+    is_charts_own = top.get("enabled") is True and _infer_hosts(top, _find_own_host(values), _find_own_url_host(values))
+    candidates = mappings([None if is_charts_own else top, dotted(values, "global.ingress")])
+    shared = next(filter(_is_shared, candidates), None)
+    return _with_ingress_defaults(values, shared) if shared else values
+
+
+def _is_shared(ingress: Body) -> bool:
+    return bool(_read_class(ingress)) and not _list_hosts(ingress) and ingress.get("enabled") is not False
+
+
+def _with_ingress_defaults(values: Body, shared: Body) -> Body:
+    completed = dict(values)
+    for key, section in values.items():
+        if isinstance(section, dict):
+            is_ingress = _INGRESS_KEY.fullmatch(key)
+            completed[key] = _inherit(section, shared) if is_ingress else _with_ingress_defaults(section, shared)
+    return completed
+
+
+def _inherit(ingress: Body, shared: Body) -> Body:
+    """Return an Ingress's values with the shared class and annotations, unless it has a class of its own."""
+    annotations = mapping(shared.get("annotations")) | mapping(ingress.get("annotations"))
+    if _read_class(ingress) or _CLASS_ANNOTATION in annotations:
+        return ingress
+    return ingress | {"className": _read_class(shared), "annotations": annotations}
+
+
+def _read_class(ingress: Body) -> str:
+    return next(filter(None, (string(dotted(ingress, path)) for path in _CLASS_PATHS)), "")
+
+
+def _is_ingress_for(host: str, ingress: Body) -> bool:
+    """Return whether an Ingress has a class and no other switch, and the chart's `host` is one for visitors."""
+    has_switch = bool(ingress.keys() & {"enable", "create"})
+    return (
+        bool(_read_class(ingress)) and not has_switch and "." in host and bool(_find_url_host(host.removeprefix("*.")))
+    )
+
+
+def _as_section(list_key: str, entry: Body) -> Body:
+    """Return an entry of a list as a chart with only one of them would have it."""
+    if list_key.lower().endswith("ingresses"):  # a list called `ingress` has a tunnel's or a network policy's rules
+        return {"ingress": entry}
+    if not (_ROUTE_LIST_KEY.fullmatch(list_key) or "parentRefs" in entry):
+        return {"entry": entry | {"hostnames": None}}  # as of `hostAliases`
+    return {"route": _name_gateway(entry) | entry}
+
+
+def _name_gateway(section: Body) -> Body:
+    """Return the `parentRefs` of a route whose values name its Gateway in another way."""
+    by_keys = {"name": section.get("gatewayName"), "namespace": section.get("gatewayNamespace")}
+    gateway = mapping(section.get("gateway")) or by_keys
+    return {"parentRefs": [gateway]} if gateway.get("name") else {}
+
+
+def _list_traefik_rules(key: str, section: Body) -> list[Body]:
+    """Return the rules of Traefik's dashboard, or of a chart's `ingressRoute`."""
+    if "matchRule" in section:
+        return [{"match": section["matchRule"], "middlewares": section.get("middlewares")}]
+    if key.lower() != "ingressroute":
+        return []
+    rules: list[Body] = []
+    for rule in mappings(section.get("routes")) or [section]:
+        match = string(rule.get("match") or rule.get("rule"))
+        match = match or " || ".join(f"Host(`{host}`)" for host in _list_hosts(rule))
+        if match:
+            rules.append({"match": match, "middlewares": mappings(rule.get("middlewares"))})
+    return rules
+
+
+def _find_own_host(values: Body) -> str:
+    """Return the host that a chart takes for an Ingress that names none."""
+    cookies = mappings(dotted(values, "configMap.session.cookies"))  # Authelia's
+    if cookies and (domain := string(cookies[0].get("domain"))):
+        return f"{string(cookies[0].get('subdomain'))}.{domain}".lstrip(".")
+    hosts = (string(dotted(values, path)) for path in _OWN_HOSTS)
+    return next((host for host in hosts if host and not _LISTEN_ADDRESS.fullmatch(host)), "")
+
+
+def _find_own_url_host(values: Body) -> str:
+    urls = (string(url) for key, url in values.items() if _OWN_URL_KEY.fullmatch(key))
+    return next(filter(None, (_find_url_host(url) for url in urls if "://" in url)), "")
+
+
+def _list_ingresses(section: Body, own_host: str, url_host: str, own_services: Body) -> list[RouteManifest]:
+    """Return the routes of a chart's `ingress`, which is one or several by name."""
+    gateway = mapping(section.get("gatewayAPI"))
+    names = strings(gateway.get("hostnamesOverride")) or _list_hosts({"host": own_host or url_host})
+    if names and gateway.get("enabled") is True:  # then Authelia's chart makes an HTTPRoute instead
+        return list(_routes_in_values({"hostnames": names} | gateway))
+    nested = {key: child for key, child in section.items() if key.lower() == "httproute" or _is_attached(child)}
+    if http_routes := list(_routes_in_values(nested)):
+        others = {key: child for key, child in section.items() if key not in nested}
+        return http_routes + _list_ingresses(others, "", "", own_services)
+    ingresses: list[RouteManifest] = []
+    children = mappings([child for key, child in section.items() if not _SETTINGS_KEY.fullmatch(key)])
+    if _is_shared(section):
+        children = [_inherit(child, section) for child in children]
+    for candidate in (section, *children):
+        hosts = _list_hosts(candidate)
+        if hosts and candidate.get("enabled", candidate.get("enable", True)) is True:
+            ingresses += _divide_by_service(candidate, hosts, own_services)
+    if not ingresses and section.get("enabled") is True and (hosts := _infer_hosts(section, own_host, url_host)):
+        ingresses.append(_ingress(section, hosts))
+    return ingresses
+
+
+def _divide_by_service(ingress: Body, hosts: Sequence[str], own_services: Body) -> Iterator[RouteManifest]:
+    """Yield an Ingress for the hosts that lead to the chart's own Services, and one for the paths that name others."""
+    rules: list[Body] = []
+    own_hosts = list(hosts)
+    for entry in mappings(ingress.get("hosts")):
+        host = _read_host(entry)
+        names = [string(dotted(path, "service.name")) for path in mappings(entry.get("paths"))]
+        others = [name for name in names if name and name not in own_services and "{" not in name]
+        if others and host in own_hosts:
+            rules.append(
+                {"host": host, "http": {"paths": [{"backend": {"service": {"name": name}}} for name in others]}}
+            )
+            if others == names:
+                own_hosts.remove(host)
+    if own_hosts:
+        yield _ingress(ingress, own_hosts)
+    if rules:
+        manifest = _ingress(ingress, ())
+        yield manifest._replace(spec=manifest.spec | {"rules": rules})
+
+
+def _is_attached(route: object) -> bool:
+    return mapping(route).keys() >= {"hostnames", "parentRefs"}
+
+
+def _infer_hosts(ingress: Body, own_host: str, url_host: str) -> list[str]:
+    """Return the hosts of an Ingress that has none under a usual key."""
+    if host := _find_url_host(string(ingress.get("url"))) or own_host:
+        return [host]
+    certified = [host for entry in mappings(ingress.get("tls")) for host in strings(entry.get("hosts"))]
+    named = [string(host) for key, host in ingress.items() if _PART_HOST_KEY.fullmatch(key)]
+    may_be_short = _read_class(ingress) == tailscale.CLASS
+    for hosts in (certified, named, [url_host]):
+        if exact := [host for host in hosts if host and ("." in host or may_be_short) and "*" not in host]:
+            return exact
+    return []
+
+
+def _find_url_host(url: str) -> str:
+    """Return the host of a URL, which may lack its scheme; empty if it only works inside the cluster."""
+    host = "".join(list_url_hosts(url if "://" in url else f"https://{url}")[:1])
+    return "" if _LISTEN_ADDRESS.fullmatch(host) or zone_of(host) == "inside" else host
+
+
+def _list_hosts(values: Body) -> list[str]:
+    """Return the hosts of an Ingress or a route, in any of the usual shapes. `domain` completes a short name."""
+    entries = []
+    for key in filter(_HOSTS_KEY.fullmatch, values):
+        value = values[key]
+        by_name = mapping(value).values() if key.endswith("s") else ()
+        entries += [*sequence(value), *by_name] or [value]
+    rules = values.get("rulesOverride") or values.get("rules") or dotted(values, "spec.rules")
+    entries += [rule.get("host") for rule in (*mappings(rules), *mappings(values.get("extraRules")))]
+    hosts = list(filter(None, map(_read_host, entries)))
+    domain = string(values.get("domain") or values.get("domainName"))
+    if not domain or (hosts and _read_class(values) == tailscale.CLASS):
+        return hosts
+    short_names = hosts or strings([values.get("subdomain")])
+    return [host if _is_whole(host) else f"{host}.{domain}" for host in short_names] or [domain]
+
+
+def _read_host(entry: Plain) -> str:
+    if isinstance(entry, dict) and entry.get("enabled") is not False:
+        name = string(entry.get("name"))  # a short one only labels the entry
+        entry = entry.get("host") or entry.get("hostname") or (name if _is_whole(name) else "")
+    return entry if isinstance(entry, str) and not _NOT_IN_HOST.match(entry) else ""
+
+
+def _is_whole(host: str) -> bool:
+    return "." in host or "{" in host
+
+
+def _ingress(values: Body, hosts: Sequence[str]) -> RouteManifest:
+    spec: Body = {
+        "rules": [{"host": host} for host in hosts],
+        "ingressClassName": _read_class(values) or None,
+        "tls": [{}] if values.get("tls") else [],
+    }
+    return RouteManifest("Ingress", {"annotations": values.get("annotations")}, spec)

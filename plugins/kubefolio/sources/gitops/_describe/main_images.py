@@ -1,0 +1,228 @@
+"""Tell an application's own images from those of its databases, sidecars and jobs."""
+
+import posixpath
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from kubefolio.facts.base import Untrusted
+from kubefolio.facts.image import is_image_of, parse_image
+from kubefolio.facts.kinship import (
+    GENERAL_CHARTS,
+    RUNTIMES,
+    STORE_IMAGES,
+    is_accessory,
+    is_companion,
+    is_product,
+    is_same_name,
+    is_similar_name,
+    is_store,
+    list_prefixes,
+    list_runs,
+)
+from kubefolio.facts.repository import DeclaredSource
+from kubefolio.facts.software import find_known, list_publishers, plain
+from kubefolio.sources.gitops._describe.container_choice import (
+    choose_images,
+    is_named_exactly,
+    is_own_image,
+    is_similar_image,
+    list_upstream_images,
+)
+from kubefolio.sources.gitops._describe.guesses.value_images import find_bare_tag, list_value_containers
+from kubefolio.sources.gitops._files.repository import (
+    OTHER_REPOSITORY,
+    Build,
+    Obj,
+    UnrenderedChart,
+)
+from kubefolio.sources.gitops._render.containers import (
+    LONG_RUNNING,
+    SHORT_LIVED,
+    Container,
+    has_lasting_workloads,
+    list_containers,
+    list_operated_containers,
+    name_subject,
+)
+from kubefolio.sources.gitops._render.images import read_image
+from kubefolio.sources.gitops._render.operated import (
+    describes_program,
+    find_operator,
+    name_written_image,
+)
+from kubefolio.sources.gitops._render.remote_bases import describe_source
+from kubefolio.sources.gitops._render.subscriptions import find_subscribed, is_subscription
+
+
+class MainImages(NamedTuple):
+    """What can name an application's version."""
+
+    images: tuple[Untrusted, ...] = ()
+    tag: Untrusted = Untrusted("")
+    """Set if values give the main image a tag, and leave its name to the chart."""
+
+
+def find_main_images(name: str, build: Build) -> MainImages:
+    """Return the images that may be the application itself; none if it's in a part that wasn't rendered."""
+    chart_names = _name_own_charts(name, build)
+    own_charts = [chart for chart in build.unrendered if chart.name in chart_names]
+    names = [name, *sorted(chart_names - GENERAL_CHARTS)]
+    if build.unrendered and not chart_names:
+        names += list_prefixes(name)[1:]  # `n8n-service` beside a remote base
+
+    containers = _list_lasting_containers(name, build)
+    subscribed = find_subscribed(name, build.objects)
+    if subscribed and not own_charts and not _has_similar_image(containers, names):
+        return MainImages(tag=Untrusted(subscribed.version))
+
+    for product in _list_products_run_by_others(name, build.objects):
+        containers = [one for one in containers if product in plain(one.image) or is_named_exactly(one, names)]
+    if own_charts or not all(_is_helper(chart, name) for chart in build.unrendered):
+        containers = [container for container in containers if is_named_exactly(container, names)]
+    elif not _has_similar_image(containers, names):
+        containers = _prefer_own_jobs(containers, build, names)
+    if is_product(name, ()) and not is_companion(name) and (stores := _list_sole_stores(containers)):
+        if not _may_run_more(name, build):
+            return MainImages(stores)
+        containers = []
+    return _choose(containers, names) if containers else _find_in_values(own_charts, names)
+
+
+def _list_sole_stores(containers: Sequence[Container]) -> tuple[Untrusted, ...]:
+    """Return the images of databases, if all other containers only help them."""
+    programs = {container.image: parse_image(container.image).name for container in containers}
+    if not all(program in STORE_IMAGES or is_companion(program) for program in programs.values()):
+        return ()
+    return tuple(Untrusted(image) for image in sorted(programs) if programs[image] in STORE_IMAGES)
+
+
+def _may_run_more(name: str, build: Build) -> bool:
+    """Return whether something that wasn't read, a job or an operator may run a program beside a build's databases."""
+    containers = list_operated_containers(build.objects) + list_containers(build.objects, SHORT_LIVED)
+    programs = {parse_image(container.image).name for container in containers} - RUNTIMES - STORE_IMAGES.keys()
+    if build.unrendered or build.unknown or not all(map(is_companion, programs)):
+        return True
+    others = [obj for obj in build.objects if not find_operator(obj)]
+    if any(is_similar_name(name, obj.kind) or name in obj.group.split(".") for obj in others if "." in obj.group):
+        return True
+    return any(obj.is_delivery or describes_program(obj) or is_subscription(obj) for obj in others)
+
+
+def _list_lasting_containers(name: str, build: Build) -> list[Container]:
+    """Return those of workloads and operators. Beside another program, an operator's must be in the name."""
+    containers = list_containers(build.objects, LONG_RUNNING)
+    operated = list_operated_containers(build.objects)
+    if containers or build.unrendered:
+        operated = [container for container in operated if _is_in_name(container.image, name)]
+    return containers + operated + _list_custom_programs(name, build.objects)
+
+
+def _is_in_name(image: str, name: str) -> bool:
+    runs = list_runs(name)
+    return is_own_image(image, runs) or any(is_image_of(image, *list_upstream_images(run)) for run in runs)
+
+
+def _list_custom_programs(name: str, objects: Sequence[Obj]) -> list[Container]:
+    """Return the images of the resources that unknown operators run, if the application is called after them."""
+    custom = [obj for obj in objects if describes_program(obj) and not find_operator(obj)]
+    containers = [Container(read_image(name_written_image(obj)), obj.name) for obj in custom]
+    return [container for container in containers if is_same_name(parse_image(container.image).name, name)]
+
+
+def _has_similar_image(containers: Sequence[Container], names: Sequence[str]) -> bool:
+    return any(is_similar_image(container.image, names) for container in containers)
+
+
+def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[str]) -> list[Container]:
+    """Return the jobs whose image is called like the application, else the containers. Most jobs run general tools."""
+    is_own = is_own_image if containers else is_similar_image
+    upstream = () if containers else list_upstream_images(names[0])
+    jobs = list_containers(build.objects, SHORT_LIVED)
+    own = [job for job in jobs if is_own(job.image, names) or is_image_of(job.image, *upstream)]
+    return own or containers or _list_sole_job(build, names[0])
+
+
+def _list_sole_job(build: Build, name: str) -> list[Container]:
+    """Return the containers of CronJobs if nothing else runs, and one of this name runs no general tool."""
+    jobs = list_containers(build.objects, frozenset({"CronJob"}))
+    if len({job.image for job in jobs}) != 1 or build.unrendered or build.unknown or is_product(name, ()):
+        return []
+    image = parse_image(jobs[0].image)
+    is_tool = image.name in RUNTIMES or is_store(image.name) or find_known(image.name)
+    is_published = posixpath.basename(posixpath.dirname(image.repository)) in {"", "library", *list_publishers()}
+    is_own = is_named_exactly(jobs[0], [name]) and not (is_tool or is_published)
+    return jobs if is_own and has_only_jobs(name, build.objects) else []
+
+
+def _find_in_values(charts: Sequence[UnrenderedChart], names: Sequence[str]) -> MainImages:
+    """Return what the values of the application's charts, or the releases of its remote bases, tell."""
+    releases = {find_bare_tag(base, names) for base in charts if not base.release} - {""}
+    if len(releases) > 1:
+        return MainImages()
+    containers: list[Container] = []
+    for chart in charts:
+        if tag := find_bare_tag(chart, names):
+            return MainImages(tag=Untrusted(tag))
+        containers += list_value_containers(chart, names)
+    return _choose(containers, names)
+
+
+def _choose(containers: list[Container], names: Sequence[str]) -> MainImages:
+    return MainImages(tuple(map(Untrusted, sorted(choose_images(containers, names)))))
+
+
+def find_release_tag(name: str, main: MainImages, build: Build, sources: Sequence[DeclaredSource]) -> Untrusted:
+    """Return the main tag. Unless values set one, a chart in its software's own Git repository has that release's."""
+    if main.tag or any(parse_image(image).tag or parse_image(image).digest for image in main.images):
+        return main.tag
+    bases = [describe_source(source) for source in sources if source.path or not source.ref]
+    is_all = len(bases) == len(build.unrendered) == 1 and not has_lasting_workloads(build)
+    is_in_git = not any(chart.version for chart in build.charts)
+    are_values_read = set(build.unknown) <= {OTHER_REPOSITORY}
+    if is_all and is_in_git and are_values_read and bases[0].images and is_similar_name(bases[0].name, name):
+        return Untrusted(bases[0].images[0].tag)
+    return main.tag
+
+
+def has_only_jobs(name: str, objects: Sequence[Obj]) -> bool:
+    """Return whether there are jobs, and nothing else that may run the software in an application's name."""
+    may_last = any(obj.kind in LONG_RUNNING or describes_program(obj) or is_subscription(obj) for obj in objects)
+    has_jobs = any(obj.kind in SHORT_LIVED for obj in objects)
+    return has_jobs and not may_last and not _list_products_run_by_others(name, objects)
+
+
+def _list_products_run_by_others(name: str, objects: Sequence[Obj]) -> set[str]:
+    """Return the known software in a name that an unknown operator runs, or an application that this one declares."""
+    products = {plain(run) for run in list_runs(name) if is_product(run, ())}
+    subjects = {plain(obj.name.partition("-")[0]) if obj.is_delivery else name_subject(obj) for obj in objects}
+    return products & subjects
+
+
+def _name_own_charts(name: str, build: Build) -> set[str]:
+    """Return the charts that install the application, rather than something that it needs."""
+    charts = {str(chart.name) for chart in build.charts} | {chart.name for chart in build.unrendered}
+    is_alone = len(charts) == 1 and not (build.unrendered and has_lasting_workloads(build))
+    if is_alone and not (is_companion(min(charts), name) and _may_serve_objects(min(charts), build)):
+        return charts
+    same = {chart for chart in charts if is_same_name(chart, name)}
+    similar = {chart for chart in charts if is_similar_name(chart, name) and not is_companion(chart, name)}
+    return same or similar | (charts & GENERAL_CHARTS) or _name_own_bases(name, build)
+
+
+def _may_serve_objects(chart: str, build: Build) -> bool:
+    """Return whether a chart with a helper's name has something to help. Alone, a device plugin is the program."""
+    may_run = any(obj.kind in LONG_RUNNING or obj.is_delivery or describes_program(obj) for obj in build.objects)
+    return may_run or bool(build.objects and is_store(chart))
+
+
+def _name_own_bases(name: str, build: Build) -> set[str]:
+    """Return the released remote bases of software that's in an application's name, if nothing else runs."""
+    if has_lasting_workloads(build) or build.charts:
+        return set()
+    named = set(filter(None, map(find_known, list_runs(name))))
+    return {base.name for base in build.unrendered if base.images and find_known(base.name) in named}
+
+
+def _is_helper(chart: UnrenderedChart, name: str) -> bool:
+    """Return whether a chart runs beside the application, or runs nothing. Known software may be called like that."""
+    return is_companion(chart.name, name) or (is_accessory(chart.name, name) and not find_known(chart.name))

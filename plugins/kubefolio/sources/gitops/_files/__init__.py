@@ -1,0 +1,1 @@
+"""Step 1: fetch repositories and charts, and parse their files within limits."""

@@ -1,0 +1,45 @@
+"""Follow the artifacts that an ArtifactGenerator copies together back to the folders of their sources."""
+
+import posixpath
+import re
+from collections.abc import Callable, Iterator
+
+from kubefolio.sources.gitops._files.checkout import Tree, join
+from kubefolio.sources.gitops._files.repository import Body, Obj, mappings, string
+
+
+def list_artifacts(generator: Obj) -> Iterator[Obj]:
+    """Yield the ExternalArtifacts of a generator, each with its copy rules and the generator's sources."""
+    sources = [{"namespace": generator.namespace} | source for source in mappings(generator.spec.get("sources"))]
+    for artifact in mappings(generator.spec.get("artifacts")):
+        metadata = {"name": artifact.get("name")}
+        spec = artifact | {"sources": sources}
+        yield generator.with_body({"kind": "ExternalArtifact", "metadata": metadata, "spec": spec})
+
+
+def list_origins(artifact: Obj, path: str) -> Iterator[tuple[Body, str]]:
+    """Yield each source that a folder of an artifact may come from, with its path there; the last copy first."""
+    sources = {f"@{source.get('alias')}": source for source in mappings(artifact.spec.get("sources"))}
+    wanted = join("", path)
+    for copy in reversed(mappings(artifact.spec.get("copy"))):
+        alias, _, pattern = string(copy.get("from")).partition("/")
+        copied = join("", re.split(r"[*?\[{]", pattern, maxsplit=1)[0])
+        target = join("", string(copy.get("to")).partition("/")[2])
+        if wanted is None or copied is None or target is None:
+            continue
+        below = posixpath.relpath(wanted or ".", target or ".")
+        if not wanted:
+            yield sources.get(alias, {}), copied
+        elif not below.startswith(".."):
+            yield sources.get(alias, {}), join(copied, below) or ""
+
+
+def artifact_folder(
+    artifact: Obj, path: str, tree: Tree, locate: Callable[[Body, str], str | None] = lambda _, path: path
+) -> str | None:
+    """Return the repository's folder for a path in an artifact; `locate` does so for a path in one of its sources."""
+    for source, origin in list_origins(artifact, path):
+        folder = locate(source, origin)
+        if folder in tree.folders:
+            return folder
+    return None

@@ -1,0 +1,44 @@
+"""Take back the versions that something unread may have changed."""
+
+from dataclasses import replace
+
+from kubefolio.sources.gitops._files.budget import spend_on_values
+from kubefolio.sources.gitops._files.repository import Body, Build, Obj, chart, nested, string
+from kubefolio.sources.gitops._render.images import change_images, join_image, split_image
+
+UNREAD_REVISION = "kubefolio/unread-revision"
+"""Annotation on a delivery object that was read from another revision than the one that's deployed."""
+
+
+def forget_tags(build: Build, certain: Body | None = None) -> None:
+    """Remove the tags of all images, except those that the `certain` values name."""
+    spend_on_values(certain)
+    kept: set[str] = set()
+    for section in nested(certain):
+        for value in map(string, section.values()):
+            kept.add(value.partition("@")[0].rpartition(":")[2])
+
+    def forget(image: str) -> str:
+        name, tag, digest = split_image(image)
+        return join_image(name, tag, digest) if tag and tag in kept else name
+
+    change_images(build, forget)
+
+
+def forget_versions(build: Build, revision: str) -> None:
+    """Remove all versions from a build that stands in for a revision, and mark what it deploys in turn."""
+    forget_tags(build)
+    build.charts = [chart(remote.name, "", remote.repository) for remote in build.charts]
+    build.local_charts = [chart(local.name, "", "") for local in build.local_charts]
+    build.objects = [_mark(obj, revision) if obj.is_delivery else obj for obj in build.objects]
+    build.unknown.append(f"it's pinned to a revision that wasn't read: {revision[:200]}")
+
+
+def _mark(obj: Obj, revision: str) -> Obj:
+    return obj.with_metadata(annotations=obj.annotations | {UNREAD_REVISION: revision})
+
+
+def forget_unrendered_images(build: Build) -> None:
+    """Remove the images that values name, after a patch to the manifests that we don't have."""
+    build.unrendered = [replace(unrendered, images=()) for unrendered in build.unrendered]
+    build.unknown.append("a patch changes an image of a chart that wasn't rendered")
