@@ -1,4 +1,4 @@
-"""Who can reach an application at one moment, as far as two moments can be compared."""
+"""Who can reach an application, in a form that lets two days of the history be compared."""
 
 from dataclasses import dataclass
 from itertools import chain
@@ -8,7 +8,10 @@ from kubefolio.model.applications import Application
 
 @dataclass(frozen=True)
 class Access:
-    """A zone with its hosts. Where Git alone tells no zone, it's empty, and the entrances stand in."""
+    """Who can reach an application (`zone`, such as `internet`), and at which hosts.
+
+    If only Git was read and doesn't tell the zone, `zone` is empty and `entrances` names the Gateways or classes.
+    """
 
     zone: str
     hosts: tuple[str, ...] = ()
@@ -16,7 +19,7 @@ class Access:
 
 
 def find_access(zone: str, application: Application | None) -> Access:
-    """Return the access to an application in a recorded zone. A day of the history has only the zone."""
+    """Return an application's zone with its hosts; only the zone for None, as the history keeps no hosts."""
     if application is None:
         return Access(zone)
     ways = [way for way in application.ways if way.through]
@@ -30,6 +33,6 @@ def find_access(zone: str, application: Application | None) -> Access:
 
 
 def is_opened(before: Access | None, after: Access) -> bool:
-    """Return whether the internet newly reaches an application, which may be new itself."""
+    """Return whether an application has become reachable from the internet; `before` is None if it's new."""
     may_have_been_open = before is not None and before.zone in ("internet", "unknown")
     return after.zone == "internet" and not may_have_been_open

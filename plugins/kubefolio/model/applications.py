@@ -1,6 +1,6 @@
-"""The applications of a cluster, whoever deployed them.
+"""The applications of a cluster, whether Argo CD, Flux, Helm or a person deployed them.
 
-`facts.grouping` has the rules, for a cluster as for Git. The owner's corrections come last.
+`facts.grouping` decides which objects form one application. The corrections in `mkdocs.yml` are applied last.
 """
 
 from collections.abc import Iterable, Iterator
@@ -47,67 +47,67 @@ _UNJUDGED = NotKnown(NOT_RECORDED)
 
 @dataclass(frozen=True, eq=False)
 class Application:
-    """An application, whoever deployed it. Compared by identity."""
+    """Workloads that belong together, with their Services, routes, PVCs and verdicts. Compared by identity."""
 
     name: str
     namespace: str
-    """Destination; empty if each object has its own."""
+    """The namespace that the application is deployed to; empty if each manifest names a namespace."""
     deployed_by: Deployer
-    """Empty if it was applied by hand."""
+    """The tool that deployed the application; empty if it was applied by hand."""
     gitops: GitopsApplication | None
-    """Its Argo CD Application, HelmRelease or Kustomization."""
+    """The Argo CD Application, HelmRelease or Kustomization that deploys the application."""
     declared: Declared | None
     workloads: tuple[Workload, ...]
-    """Without the Jobs of a CronJob."""
+    """The application's workloads, without the Jobs that its CronJobs started."""
     pods: tuple[Pod, ...]
-    """Including those that operators created for it, but not those that have finished."""
+    """The application's unfinished pods, including pods that an operator created for it."""
     services: tuple[Service, ...]
     routes: tuple[Route, ...]
     claims: tuple[VolumeClaim, ...]
     health: str
-    """As Argo CD calls it; empty if only Git is known."""
+    """The health status in Argo CD's terms, such as `Degraded`; empty if no cluster was read."""
     images: tuple[str, ...]
     charts: tuple[Chart, ...]
     version: str
-    """As in `v2.9.1`; never that of a chart or a commit. Empty while none of its pods has started."""
+    """The software's version, such as `v2.9.1`, never a chart version or a commit. Empty until a pod has started."""
     software: Software | None
     zone: Zone
     team: str
-    """Empty in the public edition."""
+    """The team that owns the application; empty on the public site."""
     ways: tuple[Way, ...] = ()
     exposure: Verdict[Zone] = _UNJUDGED
-    """The verdict behind `zone`."""
+    """Who can reach the application, with the evidence or the reason why that isn't known. `zone` is its value."""
     finished_pods: tuple[Pod, ...] = ()
     health_verdict: Shown[Health] | NotKnown = NO_CLUSTER
     version_verdict: Shown[Version] | NotKnown = NO_VERSION
     git_verdict: Shown[Comparison] | NotKnown = NO_CONTROLLER
     bonds: tuple[Bond, ...] = ()
-    """Why its objects are one application."""
+    """The reasons for grouping these objects into one application, such as a shared Helm release or label."""
     former: tuple[tuple[str, str], ...] = ()
-    """Namespace and name of the applications that its objects are in without a division or a correction."""
+    """Namespace and name of each application that these objects belonged to before they were split off or merged."""
     is_part: bool = False
-    """Whether its unit applies other applications, too."""
+    """Whether the application shares its Argo CD Application or Flux Kustomization with other applications."""
     declarations: tuple[Declared, ...] = ()
-    """Its own, and those of the applications that the owner has merged into it."""
+    """What Git declares for this application, and for each application that `mkdocs.yml` merges into it."""
     commit_tag: str = ""
-    """As in `sha-4f2a1bc`, if its image has such a tag and nothing names a version."""
+    """The image's commit tag, such as `sha-4f2a1bc`; only set if nothing names a version."""
     environments: tuple[str, ...] = ()
-    """Those that deploy it, if Git alone shows several together."""
+    """The environments that deploy the application, such as `prod`, if a site built from Git alone shows several."""
 
     @property
     def may_have_more(self) -> bool:
-        """Return whether only Git is known, and its charts may add volumes, routes and images."""
+        """Return whether the application isn't seen running, and unrendered charts may add PVCs, routes or images."""
         is_rendered = all(declared.application.is_rendered is True for declared in self.declarations)
         return not (self.is_local or is_rendered)
 
     @property
     def former_names(self) -> tuple[str, ...]:
-        """Return the other names by which addresses, notes and options may still refer to it."""
+        """Return the application's names before regrouping, which page URLs, notes and options may still use."""
         return tuple(sorted({name for _, name in self.former} - {self.name}))
 
     @property
     def key(self) -> Key:
-        """Return kind, namespace and name, which are unique within an environment."""
+        """Return the application's kind, namespace and name, which together are unique within an environment."""
         if self.gitops and not self.is_part:
             return identify(self.gitops)
         place = self.declared.place if self.declared else ""
@@ -115,29 +115,29 @@ class Application:
 
     @property
     def sync(self) -> str:
-        """Return its sync status; empty without a GitOps controller."""
+        """Return `Synced`, `OutOfSync` or `Unknown`; empty if no GitOps controller deploys the application."""
         if isinstance(self.git_verdict, Shown):
             return "Synced" if self.git_verdict.value.is_same else "OutOfSync"
         return "Unknown" if self.gitops else ""
 
     @property
     def product(self) -> str:
-        """Return the name by which its icon is found."""
+        """Return the name under which to look up the application's icon."""
         return (self.software.icon or self.software.name if self.software else "") or str(self.name)
 
     @property
     def is_local(self) -> bool:
-        """Return whether it runs in the cluster that was read."""
+        """Return whether the application runs in the cluster that was read, and not in a remote one."""
         return self.gitops.is_local if self.gitops else bool(self.workloads or self.pods or self.finished_pods)
 
     @property
     def has_address(self) -> bool:
-        """Return whether something leads to it from outside the cluster, wherever from."""
+        """Return whether the application is exposed outside the cluster, to a private network or the internet."""
         return any(way.through and way.zone != "inside" for way in self.ways)
 
     @property
     def exposed(self) -> tuple[Service, ...]:
-        """Return its Services that can be reached without a route."""
+        """Return the application's Services that can be reached from outside the cluster without a route."""
         return tuple(service for service in self.services if service.zone != "inside")
 
 
@@ -156,7 +156,7 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
 
 
 def list_copies(known: Iterable[Application]) -> Iterator[tuple[Application, str]]:
-    """Yield each application for each of its environments, with the suffix of its name in the history."""
+    """Yield each application once per environment, with the suffix for its name in the history, like ` (prod)`."""
     for application in known:
         for environment in application.environments or ("",):
             yield application, f" ({environment})" if environment else ""
@@ -207,7 +207,7 @@ def _finish(draft: Draft, facts: FactSet, software: Software | None, team: str) 
 
 
 def _judge_whole_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
-    """Return its health. What the owner has merged into it has a controller of its own, which may know worse."""
+    """Return the worst health among an application and the applications that `mkdocs.yml` merges into it."""
     verdicts = [judge_health(part, facts) for part in (draft, *draft.merged)]
     for status in ("Degraded", "Missing", "Unknown", "Progressing"):
         for verdict in verdicts:
@@ -217,7 +217,7 @@ def _judge_whole_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnow
 
 
 def _compare_whole(draft: Draft, facts: FactSet, main_image: str) -> Shown[Comparison] | NotKnown:
-    """Return whether it's as in Git, with all that the owner has merged into it."""
+    """Return whether an application matches Git, including the applications that `mkdocs.yml` merges into it."""
     verdicts = [compare_with_git(part, facts, main_image) for part in (draft, *draft.merged)]
     differing = [verdict for verdict in verdicts if isinstance(verdict, Shown) and not verdict.value.is_same]
     unknown = [verdict for verdict in verdicts if isinstance(verdict, NotKnown)]

@@ -20,13 +20,13 @@ _OLDER = Missing("its last backup is older than the volume", "undecidable")
 
 
 class Backups:
-    """The evidence of all backup tools."""
+    """The backups, schedules, failures and restores that all backup tools report, indexed by PVC."""
 
     def __init__(self, facts: FactSet) -> None:
         self.schedules: list[Reference] = []
         self.restores: list[Restores] = []
         self.unread: dict[str, Missing] = {}
-        """What could hold backups and wasn't read, by its name on a page."""
+        """Why each kind of backup object couldn't be read, by the name that pages show for that kind."""
         self._runs: list[BackupRun] = []
         self._copies: dict[ClaimKey, list[BackupCopy]] = defaultdict(list)
         self._doubts: dict[ClaimKey, Missing] = {}
@@ -69,13 +69,13 @@ class Backups:
                 self._copies[copy.claim].append(copy)
 
     def copies_of(self, claim: VolumeClaim) -> tuple[BackupCopy, ...]:
-        """Return the last backup of a claim by each schedule and destination, sorted by tool."""
+        """Return a PVC's last backup for each schedule and destination, sorted by tool. Local snapshots don't count."""
         copies = sorted(self._copies.get((claim.namespace, claim.name), []), key=lambda copy: copy.last)
         latest = {(copy.by, copy.destination): copy for copy in copies if copy.destination != "snapshot"}
         return tuple(sorted(latest.values(), key=lambda copy: copy.tool))
 
     def judge(self, claim: VolumeClaim) -> Verdict[bool]:
-        """Return whether a claim is backed up. If it only has snapshots on its own disks, they're the evidence."""
+        """Return whether a PVC is backed up. Snapshots on the volume's disks don't count, but are cited for a "no"."""
         if copies := self.copies_of(claim):
             return Shown(True, _gather_evidence(copies))
         setting = _write_setting("backed_up", claim)
@@ -86,7 +86,10 @@ class Backups:
         return Shown(False, _gather_evidence(self._copies.get((claim.namespace, claim.name), [])))
 
     def judge_off_cluster(self, claim: VolumeClaim) -> Verdict[bool]:
-        """Return whether a claim has a backup outside the cluster. The owner's word never overrides an object."""
+        """Return whether a PVC has a backup outside the cluster.
+
+        The `backups` option only counts where no object tells.
+        """
         copies = self.copies_of(claim)
         if outside := [copy for copy in copies if copy.destination == "outside"]:
             return Shown(True, _gather_evidence(outside))
@@ -102,21 +105,21 @@ class Backups:
         return Shown(False, _gather_evidence(copies))
 
     def _find_doubt(self, claim: VolumeClaim) -> Missing | None:
-        """Return why a claim may have a backup that wasn't seen."""
+        """Return why a PVC may have a backup that wasn't seen, such as a kind of backup that couldn't be read."""
         scopes = ((claim.namespace, claim.name), (claim.namespace, ""), ("", ""))
         doubts = [*self.unread.values(), *(self._doubts[scope] for scope in scopes if scope in self._doubts)]
         return doubts[0] if doubts else None
 
     def failure_of(self, claim: VolumeClaim) -> BackupRun | None:
-        """Return the last run for a claim or its namespace, if it failed."""
+        """Return the last backup run for a PVC or its namespace, if that run failed."""
         return self._failures.get((claim.namespace, claim.name)) or self.last_failure(claim.namespace)
 
     def archiving_fails_since(self, claim: VolumeClaim) -> datetime | None:
-        """Return since when the database on a claim can't archive its log."""
+        """Return since when the database on a PVC has failed to archive its write-ahead log; None if it hasn't."""
         return self._archiving_failures.get((claim.namespace, claim.name))
 
     def last_failure(self, namespace: str | None = None) -> BackupRun | None:
-        """Return the last run for a namespace, or the last of all, if it failed."""
+        """Return the last backup run that covers a namespace (any namespace for None), if that run failed."""
         for run in self._runs:
             if namespace is None or run.covers(namespace):
                 return None if run.is_complete else run
@@ -130,7 +133,7 @@ def find_backups(facts: FactSet) -> Backups:
 
 
 def list_unarchived_databases(facts: FactSet, namespace: str) -> list[str]:
-    """Return the names of the databases that make no backups of their own."""
+    """Return the names of a namespace's operator-run databases that have no built-in backup configured."""
     databases = [database for database in seen(facts.databases) if database.namespace == namespace]
     return [database.name for database in databases if not database.archives]
 

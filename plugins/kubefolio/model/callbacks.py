@@ -1,4 +1,4 @@
-"""A sign-in proxy answers a path on each host that it guards, such as `/oauth2`. Those hosts aren't its own."""
+"""Keep a sign-in proxy from listing the hosts that it guards, where it only answers a path such as `/oauth2`."""
 
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
@@ -11,11 +11,11 @@ from kubefolio.model.draft import Draft
 
 _SIGN_IN_PROXY = re.compile(r"(^|-)(authentik|oauth2-proxy)(-server|-outposts?)?$")
 _MAIN_ROUTE = re.compile(r"authentik(-server|-main|-app|-internal|-external)?")
-"""Its own chart's name for it, and the usual ones in app-template."""
+"""Names of the route to authentik's login page: in authentik's chart, and as usually written with app-template."""
 
 
 def drop_guarded_hosts(drafts: Sequence[Draft]) -> None:
-    """Take the hosts of other applications from sign-in proxies. The ways stay: they tell who can reach one."""
+    """Remove other applications' hosts from the routes of authentik and oauth2-proxy, but keep the exposure."""
     proxies = [draft for draft in drafts if _SIGN_IN_PROXY.search(draft.name)]
     guarded: set[str] = set()
     for draft in drafts:
@@ -29,7 +29,7 @@ def drop_guarded_hosts(drafts: Sequence[Draft]) -> None:
 
 
 def _list_sign_in_hosts(proxy: Draft) -> Iterator[str]:
-    """Yield the host of authentik's main route. Another application may serve a path there, such as WebFinger."""
+    """Yield the host of authentik's main route, which stays authentik's even if another application shares it."""
     for route in proxy.routes:
         if _MAIN_ROUTE.fullmatch(route.name) and route.namespace == proxy.namespace:
             yield from route.hosts[:1]

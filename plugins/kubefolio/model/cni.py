@@ -26,9 +26,9 @@ NETWORKS = {
     "cloudnativelabs/kube-router": "kube-router",
     "kubeovn/kube-ovn": "Kube-OVN",
 }
-"""By the image of their DaemonSet; the first match counts."""
+"""The name of each CNI plugin, by the image of its DaemonSet; the first match counts."""
 OWN_NETWORKS = {"ovnkube-node": "OVN-Kubernetes", "sdn": "OpenShift SDN"}
-"""DaemonSets of OpenShift, whose images only have digests."""
+"""OpenShift's CNI plugins by the name of their DaemonSet, since their images only have digests."""
 FLANNEL = "flannel.alpha.coreos.com/backend-type"
 """Annotation of nodes with Flannel; k3s runs it without a pod."""
 ENFORCERS = (
@@ -45,9 +45,9 @@ ENFORCERS = (
 )
 """Images of DaemonSets that enforce network policies."""
 IGNORANT = frozenset({"Amazon VPC CNI", "Azure CNI", "Flannel"})
-"""Networks that don't enforce network policies themselves."""
+"""CNI plugins that don't enforce network policies."""
 _LABELLED = {"cilium": "cilium/cilium", "calico-node": "calico/node", "canal": "calico/node"}
-"""Images by the label `k8s-app`, which upstream's manifests set whatever the image is called."""
+"""The CNI image that each value of the label `k8s-app` stands for, which recognises renamed images too."""
 _CALICO = ("calico/node", "calico/calico")
 _WITH_OWN_POLICIES = ("antrea/antrea-agent", "antrea/antrea", "kubeovn/kube-ovn")
 _PLAIN_NETWORKS = tuple(image for image, name in NETWORKS.items() if name in IGNORANT)
@@ -60,13 +60,13 @@ _BYSTANDERS = (
     "sig-storage/csi-node-driver-registrar",
     "sig-storage/livenessprobe",
 )
-"""Images that filter nothing, and aren't in the catalogue."""
+"""Images of DaemonSets that are known not to enforce network policies, and aren't in the software catalogue."""
 _FILTERS = frozenset({"antrea", "calico", "cilium", "kube-ovn", "neuvector"})
-"""Software of the catalogue that may enforce policies under any of its images."""
+"""IDs in the software catalogue of products that may enforce network policies, with any of their images."""
 
 
 class NetworkPlugin:
-    """Recognises the plugin by the DaemonSets that run, and by the marks of nodes."""
+    """Recognises the CNI plugin by the DaemonSets that run, and by the labels and annotations of nodes."""
 
     def __init__(self, facts: FactSet) -> None:
         self._facts = facts
@@ -78,7 +78,7 @@ class NetworkPlugin:
 
     @property
     def name(self) -> str:
-        """Return its name; empty if unknown."""
+        """Return the CNI plugin's name, such as `Cilium`; empty if unknown."""
         for image, name in NETWORKS.items():
             if any(_runs(daemon_set, image) for daemon_set in self._daemon_sets):
                 return name
@@ -117,7 +117,7 @@ def _enforces(daemon_set: Workload) -> bool:
 
 
 def _may_enforce(daemon_set: Workload) -> bool:
-    """Return whether a DaemonSet could filter a node's traffic, and has a container that may be there for that."""
+    """Return whether a DaemonSet could enforce network policies, such as a privileged one with an unknown image."""
     if daemon_set.enforces_policies is None:
         return True
     is_privileged = any(container.privileged for container in daemon_set.containers)
@@ -140,7 +140,7 @@ def _recognise(role: Role, has_role: Callable[[Workload], bool]) -> Recogniser:
 
 
 def _list_with_unread_policies(facts: FactSet) -> Iterator[tuple[str, str, str]]:
-    """Yield the agents whose own policies aren't read. Calico can keep them in etcd, and a dump can lack them."""
+    """Yield the DaemonSets of CNI plugins whose custom policies weren't read: Antrea, Kube-OVN, at times Calico."""
     calicos = facts.calico_global_policies.value
     lacks_calicos = isinstance(calicos, Missing) and calicos.cause in ("absent", "not-dumped")
     for daemon_set in _list_ready(facts):
@@ -149,7 +149,7 @@ def _list_with_unread_policies(facts: FactSet) -> Iterator[tuple[str, str, str]]
 
 
 def has_unread_policies(facts: FactSet) -> bool:
-    """Return whether the network has policies of its own that aren't read."""
+    """Return whether the CNI plugin has custom policy kinds that weren't read, as Antrea does."""
     return bool(_WITH_UNREAD_POLICIES.find(facts))
 
 

@@ -20,19 +20,19 @@ PARTLY_READ = Missing(mark("a part of the repository wasn't read"), "undecidable
 
 @dataclass(frozen=True)
 class Declared:
-    """An application in Git."""
+    """An application as Git declares it, with its commit history."""
 
     application: DeclaredApplication
     history: ApplicationHistory | None
 
     @property
     def is_part(self) -> bool:
-        """Return whether it has no object of its own, but is one of several that are applied together."""
+        """Return whether the application is plain manifests, without an Application or HelmRelease just for it."""
         return self.application.role == "manifests"
 
     @property
     def place(self) -> str:
-        """Return the file that declares it, with the line if that's known."""
+        """Return the file that declares the application, as `path:line` if the line is known."""
         if self.application.line:
             return f"{self.application.file}:{self.application.line}"
         return self.application.file
@@ -57,7 +57,7 @@ def list_declared(facts: FactSet) -> tuple[Declared, ...]:
 
 
 def name_environments(facts: FactSet, application: DeclaredApplication) -> tuple[str, ...]:
-    """Return the environments that deploy an application, if several are shown together and Git tells."""
+    """Return the environments that deploy an application, such as `prod`; none unless the site shows several."""
     if application.is_shared:
         return ()
     names = [name for repository in seen(facts.repository) for name in repository.shown_environments]
@@ -66,7 +66,10 @@ def name_environments(facts: FactSet, application: DeclaredApplication) -> tuple
 
 @once
 def list_comparable(facts: FactSet) -> tuple[Declared, ...]:
-    """Return what Git declares for the live cluster. Of copies that may each be its own, that's what they share."""
+    """Return the applications in Git that can be compared with the live cluster.
+
+    If Git has copies for `staging` and `prod` and the cluster may be either, only what both agree on is kept.
+    """
     copies = defaultdict[tuple[str, ...], list[Declared]](list)
     for declared in list_declared(facts):
         unit = declared.application.parent if declared.is_part else ""
@@ -81,7 +84,7 @@ def list_comparable(facts: FactSet) -> tuple[Declared, ...]:
 
 
 def _find_possible_environments(facts: FactSet) -> set[int]:
-    """Return the environments that the live cluster may be, by the folders that it applies."""
+    """Return the numbers of the Git environments that the live cluster may be, by the folders that it syncs."""
     folders = defaultdict[tuple[str, str], list[tuple[set[str], tuple[int, ...]]]](list)
     possible = set[int]()
     for declared in seen(facts.declared_applications):
@@ -99,7 +102,7 @@ def _list_folders(unit: DeclaredApplication | GitopsApplication) -> set[str]:
 
 
 def _keep_common(copies: Sequence[Declared]) -> list[Declared]:
-    """Return one declaration without the versions that differ, or none if the copies are in different files."""
+    """Merge an application's per-environment copies, dropping versions that differ; nothing if their files differ."""
     first = copies[0].application
     others = [copy.application for copy in copies[1:]]
     if any(other.file != first.file for other in others):
@@ -118,7 +121,7 @@ def _keep_common(copies: Sequence[Declared]) -> list[Declared]:
 
 @once
 def index_declared(facts: FactSet) -> Mapping[tuple[str, str], Declared]:
-    """Return what Git declares by kind and name, without duplicates. Git often doesn't tell the object's namespace."""
+    """Return Git's applications by kind and name, as Git often omits the namespace. Ambiguous names are left out."""
     by_name: dict[tuple[str, str], list[Declared]] = defaultdict(list)
     for declared in list_comparable(facts):
         by_name[declared.application.kind, declared.application.name].append(declared)
@@ -127,7 +130,7 @@ def index_declared(facts: FactSet) -> Mapping[tuple[str, str], Declared]:
 
 @once
 def group_by_cluster(facts: FactSet) -> Mapping[object, Sequence[DeclaredApplication]]:
-    """Return what's deployed to each cluster. A namespace and a name mean something only within one."""
+    """Return Git's applications by the cluster that they're deployed to, as names are only unique within a cluster."""
     members: dict[object, list[DeclaredApplication]] = {}
     for application in seen(facts.declared_applications):
         for cluster in application.clusters:
@@ -136,13 +139,13 @@ def group_by_cluster(facts: FactSet) -> Mapping[object, Sequence[DeclaredApplica
 
 
 def list_unread(facts: FactSet) -> tuple[Unread, ...]:
-    """Return the parts of the repository that may deploy more applications."""
+    """Return the parts of the repository that couldn't be read, and may deploy more applications."""
     repositories = facts.repository.value
     return () if isinstance(repositories, Missing) or not repositories else repositories[0].unread
 
 
 def check_unread(facts: FactSet, count: int) -> None:
-    """Mark a count of declared applications as partial if there may be more; raise NotReadError if it would be 0."""
+    """Mark a count of Git's applications as partial if parts of Git weren't read; raise NotReadError if it's 0."""
     origin = facts.declared_applications.origin
     if not facts.declared_applications.known:
         for application_set in seen(facts.declared_application_sets):

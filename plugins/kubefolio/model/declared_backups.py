@@ -26,35 +26,35 @@ _DUMPED = (
     re.compile(r"influx"),
     re.compile(r"vault(?!warden)|bao\b|^raft/"),
 )
-"""The words that a database and the programs that dump it have in their names."""
+"""For each kind of database, the words found in its name and in its dump tool's: `pg` in `pg_dump`."""
 _Address = tuple[str, str]
 """An application's namespace and name."""
 
 
 def list_declared_backups(facts: FactSet, application: Application) -> list[DeclaredBackup]:
-    """Return the backups that it declares, and those of others that cover one of its claims."""
+    """Return the backups that Git declares for an application, including cluster-wide ones that cover its PVCs."""
     return list(_find_coverage(facts, application))
 
 
 def name_backup_tool(backup: DeclaredBackup) -> str:
-    """Return a backup's tool, in the reader's language unless it's a name."""
+    """Return the name of a backup's tool. Only the generic label for an export job is translated."""
     return tr(EXPORT_JOB) if backup.tool == EXPORT_JOB else backup.tool
 
 
 def count_covered_claims(facts: FactSet, application: Application) -> int:
-    """Return how many of its claims a declared backup may cover."""
+    """Return how many of an application's PVCs are possibly covered by a backup that Git declares."""
     return len(set().union(*_find_coverage(facts, application).values()))
 
 
 class _Plan:
-    """The backups of a cluster, and the settings that they depend on."""
+    """All backups that Git declares for one cluster, with the labels and settings that decide which PVCs they cover."""
 
     def __init__(self, declarations: Sequence[DeclaredApplication]) -> None:
         self._shared: dict[DeclaredBackup, None] = {}
         self._cluster_traits: set[Trait] = set()
         self._objects: dict[tuple[str, str, str], list[VolumeTraits]] = defaultdict(list)
         self._by_namespace = defaultdict[str, list[DeclaredBackup]](list)
-        """The backups of named claims and databases, by namespace: any unit may declare them."""
+        """The backups that name a PVC or a database, by namespace, whichever application declares them."""
         self._claims = defaultdict[str, list[VolumeClaim]](list)
         self._dumps = _index_dumps(declarations)
         for declared in declarations:
@@ -73,7 +73,7 @@ class _Plan:
     def find_coverage(
         self, application: Application, declared: DeclaredApplication
     ) -> dict[DeclaredBackup, list[VolumeClaim]]:
-        """Return its backups with the claims of each. Git may not show the claim that one of its own is for."""
+        """Return an application's backups, each with the PVCs that it covers; with none if Git doesn't show the PVC."""
         coverage: dict[DeclaredBackup, list[VolumeClaim]] = {}
         for part in application.declarations:
             coverage.update(self._list_own(part.application, application.claims))
@@ -103,7 +103,7 @@ class _Plan:
     def _list_naming(
         self, declared: DeclaredApplication, claims: Sequence[VolumeClaim]
     ) -> Iterator[tuple[DeclaredBackup, list[VolumeClaim]]]:
-        """Yield the backups that name what an application has or mounts, whoever declares them."""
+        """Yield each backup that names a PVC or database of an application, whoever declares it, with the PVCs."""
         home = declared.runs_in or declared.namespace
         for namespace in sorted({home, *(claim.namespace for claim in claims)} - {""}):
             for backup in self._by_namespace[namespace]:
@@ -158,7 +158,7 @@ def _locate(declared: DeclaredApplication) -> _Address:
 
 
 def _index_dumps(applications: Sequence[DeclaredApplication]) -> dict[tuple[_Address, str], list[DeclaredBackup]]:
-    """Return the dumps that others make of each application, by its address and file. Of namesakes, the nearest."""
+    """Return the dump jobs, such as `pg_dump`, by namespace, name and file of the application that they dump."""
     files = defaultdict[_Address, dict[str, str]](dict)
     mounters = defaultdict[tuple[str, str], set[_Address]](set)
     for declared in applications:
@@ -178,7 +178,7 @@ def _index_dumps(applications: Sequence[DeclaredApplication]) -> dict[tuple[_Add
 
 
 def _name_site(file: str) -> list[str]:
-    """Return the folders of a file that may tell its cluster: Git may call several clusters alike."""
+    """Return the folders of a path that may name its cluster: `clusters` and `home` for `clusters/home/db/x.yaml`."""
     folders = pairwise(("", *file.split("/")[:-1]))
     return [folder for parent, folder in folders if parent in ("", "clusters") or stage(folder) is not None]
 
@@ -186,9 +186,10 @@ def _name_site(file: str) -> list[str]:
 def _find_dumped(
     backup: DeclaredBackup, declarer: DeclaredApplication, mounters: Mapping[tuple[str, str], set[_Address]]
 ) -> _Address | None:
-    """Return the only database of a dump's kind that its application connects to; for SQLite, shares a claim with.
+    """Return namespace and name of the application that a dump job dumps; None unless exactly one fits.
 
-    Without one, it's part of the application that the job is called after, or one that an operator runs.
+    Among the job's connections, `pg_dump` fits `shop-postgres`; else the job `shop-dump` fits `shop`; else `pg_dump`
+    fits a database that an operator runs. An SQLite dump fits the application that shares the job's PVC.
     """
     if backup.tool == "sqlite3":
         return _find_sharer(backup.namespace, declarer, mounters)
@@ -208,7 +209,7 @@ def _find_dumped(
 def _find_sharer(
     namespace: str, job: DeclaredApplication, mounters: Mapping[tuple[str, str], set[_Address]]
 ) -> _Address | None:
-    """Return the only application that shares a job's claims, unless the job may read one that a chart makes."""
+    """Return the only other application that mounts a job's PVCs; None if one of them may belong to another chart."""
     sharers = {claim: mounters.get((namespace, claim), set()) - {_locate(job)} for claim in job.mounts}
     unshared = {claim for claim, others in sharers.items() if not others}
     everyone = set().union(*sharers.values())

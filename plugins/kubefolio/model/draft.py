@@ -20,14 +20,14 @@ ENGINES: Mapping[str, Deployer] = {"argocd": "Argo CD", "flux": "Flux", "none": 
 
 @dataclass(frozen=True)
 class RunningImage:
-    """The image of a container."""
+    """The image that a container runs, and the one that its pod template asks for."""
 
     image: str
     asked: str
     """The image in the pod template."""
     subject: Reference
     is_pending: bool = False
-    """Whether there are pods, but none has started."""
+    """Whether the workload has pods, but none has started."""
 
 
 @dataclass(eq=False)
@@ -45,30 +45,30 @@ class Draft:
     routes: list[Route] = field(default_factory=list)
     claims: list[VolumeClaim] = field(default_factory=list)
     ways: list[Way] = field(default_factory=list)
-    """Those that Git shows apart from its routes."""
+    """The network paths to the application that Git shows apart from its routes, such as a LoadBalancer Service."""
     scheduled_jobs: list[Workload] = field(default_factory=list)
-    """The Jobs of its CronJobs, and those that it starts as an operator."""
+    """The Jobs that the application's CronJobs started, and the Jobs that it created as an operator."""
     pod_owners: list[PodOwner] = field(default_factory=list)
     loose_pods: list[Pod] = field(default_factory=list)
-    """Those of its pods whose owner wasn't read, or that have none."""
+    """The application's pods that have no owner, or whose owner wasn't read."""
     images: tuple[RunningImage, ...] = ()
     bonds: set[Bond] = field(default_factory=set)
     former: list[tuple[str, str]] = field(default_factory=list)
-    """Namespace and name of the applications that its objects are in without a division or a correction."""
+    """Namespace and name of each application that these objects belonged to before they were split off or merged."""
     is_part: bool = False
-    """Whether its unit applies other applications, too."""
+    """Whether the application shares its Argo CD Application or Flux Kustomization with other applications."""
     is_divided: bool = False
-    """Whether other applications have taken what it runs."""
+    """Whether workloads of this application were split off into other applications."""
     merged: list["Draft"] = field(default_factory=list)
-    """The applications that the owner has added to it, as they were."""
+    """The applications that `mkdocs.yml` merges into this one, as they were before the merge."""
     stated_name: str = ""
     version_image: str = ""
-    """The image that gives its version, by the owner's word."""
+    """The image whose tag is the application's version, if `mkdocs.yml` names one."""
     environments: tuple[str, ...] = ()
-    """Those that deploy it, if Git alone shows several together."""
+    """The environments that deploy the application, such as `prod`, if a site built from Git alone shows several."""
 
     def declare(self, declared: Declared | None) -> None:
-        """Add what Git says about it."""
+        """Attach the application's declaration in Git, with the grouping reasons and former names found there."""
         if declared:
             self.declared = declared
             self.is_part = declared.is_part
@@ -76,19 +76,19 @@ class Draft:
             self.former += [(self.namespace, name) for name in declared.application.former_names]
 
     def make_part(self, name: str, namespace: str) -> "Draft":
-        """Return a new application for some of its objects."""
+        """Return a new, empty application for objects that are split off from this one."""
         former = [(self.namespace, self.name), *self.former]
         return Draft(name, namespace, self.deployed_by, self.gitops, former=former, is_part=True)
 
     def make_declared_part(self, declared: Declared) -> "Draft":
-        """Return a new application for those of its objects that are one in Git."""
+        """Return a new, empty application for the share of this one's objects that Git groups as `declared`."""
         part = Draft(declared.application.name, declared.application.namespace, self.deployed_by, self.gitops)
         part.declare(declared)
         return part
 
     @property
     def is_step(self) -> bool:
-        """Return whether it only applies other applications, or what they need."""
+        """Return whether this only deploys other applications or their settings, like a Kustomization without pods."""
         if self.is_divided:
             return not self.pod_owners and all(workload.kind == "Job" for workload in self.workloads)
         if self.is_part or self.gitops is None or self.gitops.kind != "Kustomization":
@@ -97,5 +97,5 @@ class Draft:
 
     @property
     def is_leftover(self) -> bool:
-        """Return whether it was applied by hand, and has no Service and no volume."""
+        """Return whether the application was applied by hand and has no Service and no PVC, like a debugging pod."""
         return not (self.gitops or self.deployed_by or self.services or self.claims or self.is_part)

@@ -1,4 +1,4 @@
-"""Whether an application runs as Git declares it. That's only said if something compared the two."""
+"""Whether an application runs as Git declares it. There's only a verdict if the two were actually compared."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -38,16 +38,16 @@ class Comparison:
 
     is_same: bool
     by_controller: bool
-    """Whether its controller says so; else only the versions of charts and images were compared."""
+    """Whether Argo CD or Flux gave the result. If not, only the versions of charts and images were compared."""
     mismatches: tuple[Mismatch, ...] = ()
     unread: Missing | None = None
-    """Why some of its pods or workloads may not have been looked at."""
+    """Why some of the application's pods or workloads may be missing from the comparison."""
     ignores_fields: bool = False
-    """Whether its controller is told to overlook some differences."""
+    """Whether the GitOps controller is told to ignore some fields, as with Argo CD's `ignoreDifferences`."""
 
 
 def compare_with_git(draft: Draft, facts: FactSet, main_image: str) -> Shown[Comparison] | NotKnown:
-    """Return whether an application is as in Git, by its controller and by the versions that run."""
+    """Return whether an application matches Git, by its GitOps controller's status and by the versions that run."""
     gitops = draft.gitops
     if gitops is None:
         gap = find_gap(*pick(facts, APPLICATION_FIELDS), tolerate={"not-configured"})
@@ -75,7 +75,7 @@ def compare_with_git(draft: Draft, facts: FactSet, main_image: str) -> Shown[Com
 
 
 def list_uncompared(facts: FactSet) -> dict[Missing, list[GitopsApplication]]:
-    """Return all that a controller should compare and doesn't, parents too, by the reason."""
+    """Return the Argo CD and Flux objects that their controller fails to compare with Git, grouped by the reason."""
     by_reason = defaultdict(list)
     for delivery in index_deliveries(facts).values():
         if delivery.is_faulty and delivery.application.sync != "OutOfSync":
@@ -84,12 +84,12 @@ def list_uncompared(facts: FactSet) -> dict[Missing, list[GitopsApplication]]:
 
 
 def list_generators(facts: FactSet) -> Sequence[ApplicationSet]:
-    """Return what generates applications in the cluster."""
+    """Return the cluster's ApplicationSets."""
     return seen(facts.application_sets)
 
 
 def _runs_unseen_image(draft: Draft, gitops: GitopsApplication) -> bool:
-    """Return whether a workload has rolled out a version since its controller last listed the images of the pods."""
+    """Return whether a workload has rolled out an image tag that the GitOps controller's status doesn't list yet."""
     listed = _index_versions(gitops.images)
     children = {(str(child.kind), child.namespace, child.name) for child in gitops.objects}
     for workload in draft.workloads:
@@ -115,13 +115,13 @@ def _compare_charts(draft: Draft) -> Iterator[Mismatch]:
 
 
 def _is_same_chart(wanted: str, observed: str) -> bool:
-    """Compare versions. A label has `_` in place of `+`, and Flux appends the digest of an OCI chart."""
+    """Return whether two chart versions match. `1.2.0` matches `1.2.0_ab12` from a label and Flux's `1.2.0+ab12`."""
     observed = observed.removeprefix("v").replace("_", "+")
     return wanted.removeprefix("v").replace("_", "+") in (observed, observed.partition("+")[0])
 
 
 def _compare_images(wanted: dict[str, set[str]], draft: Draft) -> Iterator[Mismatch]:
-    """Yield the images that differ. One that only one side names doesn't: charts add images of their own."""
+    """Yield the images that run with a tag that isn't wanted. Images that only one side names are ignored."""
     in_pods = [running.image for running in draft.images]
     in_templates = [running.asked for running in draft.images]
     observed = _index_versions(in_pods + in_templates)

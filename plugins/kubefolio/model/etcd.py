@@ -1,4 +1,4 @@
-"""The members of the cluster's own etcd."""
+"""The members of the etcd that stores the cluster's state."""
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod
@@ -15,7 +15,7 @@ def etcd_pods(facts: FactSet) -> tuple[Pod, ...]:
 
 
 def find_etcd_members(facts: FactSet) -> dict[str, bool]:
-    """Return whether the member on each node is healthy; nothing if etcd isn't visible."""
+    """Return, by node name, whether the etcd member on that node is healthy; nothing if etcd isn't visible."""
     nodes = facts.nodes.known
     if pods := etcd_pods(facts):
         return {pod.node: pod.ready for pod in pods}

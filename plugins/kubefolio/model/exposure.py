@@ -1,4 +1,4 @@
-"""Who can reach an application: the verdict on all ways to it. `zones` has stored those with the facts."""
+"""Who can reach an application: one verdict from all network paths to it, which `zones` has worked out."""
 
 from collections.abc import Iterator, Sequence
 
@@ -36,7 +36,7 @@ RECOGNISERS = (_FORWARDING,)
 
 
 def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
-    """Return the ways to an application: by routes, by Services, and by ports of nodes."""
+    """Return the network paths to an application: through routes, Services and host ports."""
     ways = list(draft.ways)
     own = {Backend(service.namespace, service.name) for service in draft.services}
     for route in draft.routes:
@@ -57,7 +57,7 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
 
 
 def _list_unseen_ways(facts: FactSet) -> Iterator[Way]:
-    """Yield what a hidden tunnel makes of the Services that nothing else leads to."""
+    """Yield the paths that a tunnel with unreadable rules may open to Services that are otherwise unexposed."""
     for service in seen(facts.services):
         yield from (way for way in service.ways if not way.through)
 
@@ -70,7 +70,7 @@ def _find_way_to_nodes(facts: FactSet) -> Way | None:
 
 
 def judge_ways(ways: Sequence[Way], draft: Draft, facts: FactSet) -> Verdict[Zone]:
-    """Return who can reach an application. Anything less than the internet needs a complete look."""
+    """Return who can reach an application. Any answer but `internet` needs every kind of route to have been read."""
     deciding = widest(ways)
     if deciding.zone != "internet" and (reason := _find_blind_spot(draft, facts, deciding)):
         return NotKnown(reason)
@@ -99,13 +99,13 @@ def _find_blind_spot(draft: Draft, facts: FactSet, deciding: Way) -> Missing | N
 
 
 def _list_deciding_fields() -> Iterator[str]:
-    """Yield the kinds that can lead to an application, from any namespace."""
+    """Yield the `FactSet` fields of all kinds that can expose an application, such as routes, Services and tunnels."""
     yield from (*ROUTE_FIELDS, "services", *_TUNNEL_FIELDS)
     for integration in INTEGRATIONS:
         yield from integration.exposure_fields
 
 
 def is_only_entrance(ways: Sequence[Way]) -> bool:
-    """Return whether an application has its zone only because it's the gateway for others."""
+    """Return whether an application is only as exposed as it is because it's the gateway for other applications."""
     own = widest(way for way in ways if not way.is_entrance)
     return own.zone != widest(ways).zone

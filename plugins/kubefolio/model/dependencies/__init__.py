@@ -1,4 +1,4 @@
-"""What each application uses. There may always be more: addresses in Secrets aren't seen."""
+"""The dependencies between applications. There may always be more, since addresses in Secrets aren't read."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -14,7 +14,7 @@ __all__ = ["Dependencies", "Dependency", "Resource", "Target", "find_dependencie
 
 
 class Dependencies:
-    """Edges, at most one from each application to each target."""
+    """The dependency graph, with at most one edge from each application to each thing that it uses."""
 
     def __init__(self, edges: Iterable[Dependency] = ()) -> None:
         self.edges = tuple(edges)
@@ -26,21 +26,21 @@ class Dependencies:
 
     @property
     def targets(self) -> tuple[Target, ...]:
-        """Everything that's used."""
+        """Every application, storage class, Gateway and database that some application uses."""
         return tuple(self._by_target)
 
     def uses(self, application: Application) -> Sequence[Dependency]:
-        """Return the edges from an application, by kind and name."""
+        """Return an application's dependencies, sorted by kind and name."""
         return self._by_user.get(application, ())
 
     def used_by(self, target: Target) -> Sequence[Dependency]:
-        """Return the edges to something, by the name of their user."""
+        """Return the dependencies on a target, sorted by the name of the application that uses the target."""
         return self._by_target.get(target, ())
 
 
 @once
 def find_dependencies(facts: FactSet) -> Dependencies:
-    """Return all edges with the owner's corrections, or raise NotReadError if the applications aren't known."""
+    """Return the dependency graph, corrected by `mkdocs.yml`; raise NotReadError if the applications aren't known."""
     candidates: list[Dependency] = []
     by_environment = defaultdict[str, list[Application]](list)
     everywhere = sorted({name for application in applications(facts) for name in application.environments}) or [""]
@@ -70,7 +70,7 @@ def find_dependencies(facts: FactSet) -> Dependencies:
 
 
 def _is_own(edge: Dependency) -> bool:
-    """Return whether an application names itself. Its own URL may be copied from another instance's settings."""
+    """Return whether a dependency points back to its application, or by a URL to another copy of that software."""
     software = software_id(edge.user) if edge.reason == "endpoint" else ""
     return edge.user is edge.used or bool(software and software == software_id(edge.used))
 

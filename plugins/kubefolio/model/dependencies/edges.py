@@ -1,4 +1,4 @@
-"""The types of what uses what."""
+"""The types of the dependency graph: an edge, its kind, its reason and its target."""
 
 from collections.abc import Container
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ Source = Literal["cluster", "git", "owner"]
 
 @dataclass(frozen=True)
 class Resource:
-    """Something that's used and belongs to no known application: a storage class, a Gateway or a database."""
+    """A storage class, Gateway or database that an application uses, and that belongs to no known application."""
 
     namespace: str
     name: str
@@ -29,7 +29,7 @@ Target: TypeAlias = Application | Resource
 
 @dataclass(frozen=True)
 class Dependency:
-    """An application is configured to use something. It may well run without it."""
+    """An edge of the graph: the application `user` is configured to use `used`, but may well run without it."""
 
     user: Application
     used: Target
@@ -39,12 +39,12 @@ class Dependency:
 
 
 def software_id(target: Target) -> str:
-    """Return its ID in the software catalogue; empty if it has none."""
+    """Return the ID of a target's software in the software catalogue, such as `postgresql`; empty if it has none."""
     return target.software.id if isinstance(target, Application) and target.software else ""
 
 
 def is_telemetry(edge: Dependency, observers: Container[Key] = ()) -> bool:
-    """Return whether an application only sends logs, metrics or traces, and so works without the receiver."""
+    """Return whether a dependency only carries logs, metrics or traces, as from a shop to Loki, so isn't vital."""
     if edge.kind != "application" or edge.reason == "stated":
         return False
     return _is_observability(edge.used, observers) and not _is_observability(edge.user, observers)

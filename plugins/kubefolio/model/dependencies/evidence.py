@@ -1,4 +1,4 @@
-"""Find what an application uses: by its settings, its volumes, the ways to it, and the repositories that it reads."""
+"""Find what an application depends on, from its settings, volumes, gateways, tunnels and Git repositories."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -21,17 +21,17 @@ from kubefolio.model.zones import has_only_git
 _IN_GIT = "declared"
 _ENTRANCES = ("gateway", "class", "entrypoint", "router")
 _NO_ENTRANCE = frozenset({"", "disabled", "dummy", "false", "ignore", "none"})
-"""Classes that keep controllers from an Ingress that a chart always makes."""
+"""Ingress class names that people set so that no controller serves an Ingress which a chart always creates."""
 _TUNNELS = frozenset(forwarder.name for forwarder in cloudflare_tunnel.INTEGRATION.forwarders)
 
 
 def is_tunnel_hop(hop: Hop) -> bool:
-    """Return whether a step of a way in is a tunnel."""
+    """Return whether a hop on the network path to an application is a Cloudflare Tunnel."""
     return hop.kind in _TUNNELS
 
 
 class Evidence:
-    """Knows which application each Service, Gateway and storage class belongs to."""
+    """Finds dependencies, by looking up which application each Service, Gateway and storage class belongs to."""
 
     def __init__(self, facts: FactSet, applications: Sequence[Application], environment: str = "") -> None:
         self._source: Source = "git" if has_only_git(facts) else "cluster"
@@ -39,7 +39,7 @@ class Evidence:
         self._service_owners = {(service.namespace, service.name): service.owner for service in seen(facts.services)}
         self._owners = defaultdict[tuple[str, ...], set[Application]](set)
         self._repositories = defaultdict[str, set[str]](set)
-        """URLs, by the controller that reads them."""
+        """The URLs of the repositories that each GitOps controller reads."""
         self._repositories["Flux"].update(source.url for source in seen(facts.flux_git_repositories))
         elsewhere = defaultdict[tuple[str, ...], set[Application]](set)
         for application in applications:
@@ -54,7 +54,10 @@ class Evidence:
                 self._owners.setdefault(key, owners)
 
     def list_uses(self, user: Application) -> Iterator[Dependency]:
-        """Yield each piece of evidence; several may be about the same thing, or about the application itself."""
+        """Yield a dependency for each piece of evidence.
+
+        Duplicates, and edges to the application itself, are included.
+        """
         declared = list(self._read_git(user))
         yield from self._read_pod_specs(user)
         yield from declared
@@ -72,7 +75,7 @@ class Evidence:
         return next(iter(owners)) if len(owners) == 1 else None
 
     def _find_beside(self, user: Application, *key: str) -> Application | None:
-        """Like `_find`, but of several, return the one whose file is nearest."""
+        """Return the application that has a key; of several, the one whose file in Git is nearest to that of `user`."""
         if only := self._find(*key):
             return only
         nearest = list_nearest(_find_file(user), {owner: _find_file(owner) for owner in self._owners.get(key, ())})
@@ -141,7 +144,7 @@ class Evidence:
             yield Dependency(user, entrance, "gateway", "gateway", (self._source,))
 
     def _find_entrance(self, user: Application, way: Way) -> Target | None:
-        """Return the application with the proxy's Service, else with the Gateway, else the entrance itself."""
+        """Return the proxy that a network path enters through: its application if known, else the Gateway or class."""
         for kind in ("Service", "Gateway"):
             for hop in reversed(way.hops):
                 if hop.kind == kind and (owner := self._find(kind, hop.namespace, hop.name)):
@@ -156,7 +159,7 @@ class Evidence:
 
 
 def _list_keys(application: Application) -> Iterator[tuple[str, ...]]:
-    """Yield everything by which others refer to an application."""
+    """Yield the lookup keys of an application, such as `("Service", namespace, name)` and `("host", host)`."""
     for declaration in application.declarations:
         declared = declaration.application
         yield _IN_GIT, declared.runs_in or declared.namespace, declared.name

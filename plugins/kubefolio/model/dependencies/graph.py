@@ -1,4 +1,4 @@
-"""Order a graph that may have circles."""
+"""Sort a dependency graph that may have cycles."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
@@ -8,7 +8,7 @@ T = TypeVar("T")
 
 
 def list_components(needs: Mapping[T, Collection[T]]) -> list[list[T]]:
-    """Return the strongly connected components, each after all that it needs (Kosaraju's algorithm)."""
+    """Return a graph's strongly connected components, dependencies first (Kosaraju's algorithm)."""
     needed_by = defaultdict[T, list[T]](list)
     for node, targets in needs.items():
         for target in targets:
@@ -22,7 +22,7 @@ def list_components(needs: Mapping[T, Collection[T]]) -> list[list[T]]:
 
 
 def _walk(start: T, edges: Mapping[T, Collection[T]], visited: set[T]) -> Iterator[T]:
-    """Yield the unvisited nodes that can be reached, in post-order. Chains may be longer than Python's stack."""
+    """Yield the unvisited nodes that `start` reaches, in post-order, without recursion so that chains can be long."""
     if start in visited:
         return
     visited.add(start)

@@ -1,4 +1,4 @@
-"""The order in which a cluster's applications can be brought back, and the circles that stand in its way."""
+"""The order in which to restore a cluster's applications, and the dependency cycles that hinder a restore."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
@@ -20,7 +20,7 @@ from kubefolio.model.dependencies.start import find_wave, index_awaited
 SecretKeeper = Literal["sealed-secrets", "sops", "external-secrets"]
 _NEEDED_TO_START: tuple[Kind, ...] = ("storage", "database", "cache")
 _Rank = tuple[int, int]
-"""Sync wave, and position within it."""
+"""An application's place in the start order: its sync wave, and its position within that wave."""
 
 
 @dataclass(frozen=True)
@@ -29,11 +29,11 @@ class Stage:
 
     applications: list[Application]
     is_foundation: bool = False
-    """Whether they're the network and the GitOps controller, which come before anything that's deployed."""
+    """Whether this is the first stage: the CNI plugin, DNS and the GitOps controller."""
 
 
 def list_stages(facts: FactSet) -> list[Stage]:
-    """Return the order of start: by sync wave, each after its `dependsOn`, its stores and its backup tool."""
+    """Return the start order: by sync wave, each application after its `dependsOn`, databases and backup tool."""
     needs = _index_needs(facts, _NEEDED_TO_START)
     _add_backup_tools(facts, needs)
     foundation = [application for application in needs if software_id(application) in FOUNDATION]
@@ -68,7 +68,7 @@ def _add_backup_tools(facts: FactSet, needs: Mapping[Application, set[Applicatio
 
 
 def _rank(needs: Mapping[Application, Collection[Application]]) -> dict[Application, _Rank]:
-    """Return the earliest rank of each application; those in a circle share one."""
+    """Return the earliest sync wave and position at which each application can start; a cycle shares one."""
     ranks: dict[Application, _Rank] = {}
     for component in list_components(needs):
         earliest = [(find_wave(member), 0) for member in component]
@@ -81,7 +81,7 @@ def _rank(needs: Mapping[Application, Collection[Application]]) -> dict[Applicat
 
 @once
 def list_circles(facts: FactSet) -> list[list[Application]]:
-    """Return the groups of applications that use or wait for each other, sorted by name."""
+    """Return the dependency cycles: groups of applications that use or wait for each other, sorted by name."""
     needs = _index_needs(facts, (*_NEEDED_TO_START, "sign-in", "application"))
     circles = [component for component in list_components(needs) if len(component) > 1]
     for edge in find_dependencies(facts).edges:
@@ -95,7 +95,7 @@ def list_circles(facts: FactSet) -> list[list[Application]]:
 
 
 def _index_needs(facts: FactSet, kinds: Collection[Kind]) -> dict[Application, set[Application]]:
-    """Return what each application of this cluster waits for, or uses as one of these kinds."""
+    """Return the applications that each local application needs: by `dependsOn`, or a dependency of these kinds."""
     here = [application for application in applications(facts) if application.is_local or not application.gitops]
     local = frozenset(here)
     awaited = index_awaited(facts)
@@ -107,7 +107,7 @@ def _index_needs(facts: FactSet, kinds: Collection[Kind]) -> dict[Application, s
 
 
 def list_secret_keepers(facts: FactSet) -> Iterator[SecretKeeper]:
-    """Yield the tools that need a key of their own before they can restore Secrets."""
+    """Yield the secret tools in use, such as SOPS, each of which needs its key before Secrets can be restored."""
     kinds = {document.kind for document in seen(facts.documents)}
     if seen(facts.sealed_secrets) or "SealedSecret" in kinds:
         yield "sealed-secrets"

@@ -1,4 +1,4 @@
-"""What software is to those that use it, by its ID in the catalogue."""
+"""The role that software plays for applications that use it, such as database or cache, by its catalogue ID."""
 
 from collections.abc import Mapping
 
@@ -17,7 +17,7 @@ ROLES: Mapping[str, Kind] = {
     **dict.fromkeys(_DIRECTORIES.split(), "sign-in"),
 }
 IDENTITY_PROVIDERS = frozenset({"authelia", "authentik", "dex", "kanidm", "keycloak", "pocket-id", "zitadel"})
-"""Their address alone doesn't show sign-in: dashboards and exporters call them, too."""
+"""Single sign-on servers. An address of one doesn't prove sign-in: dashboards and exporters call them, too."""
 CONTROLLERS = {"argo-cd": "Argo CD", "flux": "Flux"}
 FOUNDATION = ("cilium", "calico", "flannel", "coredns", "flux-operator", *CONTROLLERS)
-"""What has to run before anything else can be deployed, in order."""
+"""The software that has to run before anything else can be deployed, in start order."""

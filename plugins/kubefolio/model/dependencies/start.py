@@ -31,7 +31,7 @@ def index_awaited(facts: FactSet) -> Mapping[Application, list[Application]]:
 
 
 class _Units:
-    """Flux's objects: what each waits for, and which applications it applies, also through others."""
+    """Flux's Kustomizations and HelmReleases: the `dependsOn` of each, and the applications that each one deploys."""
 
     def __init__(self, facts: FactSet) -> None:
         self._needs: dict[_Unit, list[_Unit]] = {}
@@ -80,7 +80,7 @@ class _Units:
         return appliers
 
     def list_awaited(self, application: Application) -> list[Application]:
-        """Return what an application waits for; a step without applications stands for what that waits for."""
+        """Return the applications that Flux waits for first. `dependsOn` is followed through empty Kustomizations."""
         waiting = self._list_appliers(application)
         visited = set(waiting)
         awaited: set[Application] = set()
