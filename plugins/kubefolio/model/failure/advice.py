@@ -1,4 +1,4 @@
-"""What would help: try changes on the facts, keep the most useful one, and go on from there."""
+"""Advise how to survive a node failure: simulate changes, such as a second replica, keep the best, and repeat."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
@@ -24,11 +24,11 @@ from kubefolio.model.ownership import Key
 _MAX_STEPS = 8
 _PODS_PER_STEP = 2_000
 _PODS_IN_ALL = 20_000
-"""Each trial goes through all pods, so a large cluster gets fewer trials, and fewer steps."""
+"""Limits the steps of advice: each simulated change goes through all pods, so a large cluster gets fewer."""
 _MIN_STEPS = 2
 
 _Proposal = tuple[int, Callable[[], Applied | None]]
-"""How many applications a change may help, and how to make it."""
+"""A change to try: how many applications it may help, and a function that simulates it."""
 
 
 @dataclass(frozen=True)
@@ -42,12 +42,12 @@ class Prospect:
 
     @cached_property
     def tolls(self) -> dict[str, Toll]:
-        """How many applications each failure reaches."""
+        """For each node, how many applications its failure would affect."""
         return {name: loss.count_toll(len(self.needs.running)) for name, loss in self.losses.items()}
 
     @cached_property
     def harm(self) -> tuple[int, ...]:
-        """A key that's lower for a better cluster: the worst failure first, then all of them."""
+        """A sort key that's lower for a more resilient cluster: by the worst node failure, then by the sum of all."""
         stopped, uncertain = zip(*(toll.severity for toll in self.tolls.values()), strict=True)
         down = sum(toll.down for toll in self.tolls.values())
         control_planes = sum(loss.stops_control_plane is not False for loss in self.losses.values())
@@ -56,7 +56,7 @@ class Prospect:
 
     @cached_property
     def obstacles(self) -> set[tuple[str, Key, str]]:
-        """Each failure with the workloads that stay down, and why."""
+        """Failed node, workload and reason, for each workload that would stay down after a node failure."""
         obstacles: set[tuple[str, Key, str]] = set()
         for name, loss in self.losses.items():
             obstacles.update((name, key, fate.reason) for key, fate in loss.workloads.items() if fate.reason in DOWN)
@@ -65,7 +65,10 @@ class Prospect:
 
 @once
 def advise(facts: FactSet) -> Advice | None:
-    """Return what would help; None if public facts don't say. Raise NotReadError if there's no forecast."""
+    """Return the changes that would help the cluster survive a node failure; None if a public snapshot has none.
+
+    Raise NotReadError if node failures can't be simulated.
+    """
     if facts.edition == "public":
         return facts.forecast.advice if facts.forecast else None
     steps, last = plan_steps(facts)
@@ -79,7 +82,7 @@ def advise(facts: FactSet) -> Advice | None:
 
 
 def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
-    """Return the changes in their order, and the cluster after all of them."""
+    """Return the advised changes against node failures, in order, and the simulated cluster after all of them."""
     losses = forecast_failures(facts).nodes
     by_node, _ = find_pod_outcomes(facts)
     current = best = Prospect(facts, find_needs(facts), by_node, losses)
@@ -105,7 +108,7 @@ def _limit_steps(facts: FactSet) -> int:
 
 
 def _try_changes(before: Prospect, operators: Provider, limit: int) -> Iterator[tuple[Remedy, Prospect]]:
-    """Yield the changes that help, or that remove one of several obstacles."""
+    """Yield each simulated change that lessens the harm of node failures or removes a cause, with its result."""
     proposals = sorted(_propose(before), key=lambda proposal: -proposal[0])
     changes = (make() for _, make in proposals[: limit + _MAX_STEPS])
     for applied in islice(filter(None, changes), limit):
@@ -144,7 +147,7 @@ def _explain(prospect: Prospect, pod: Pod) -> str:
 
 
 def _weigh_workloads(prospect: Prospect) -> Counter[Key]:
-    """Return the workloads that may stay down or that interrupt others, each with the applications at stake."""
+    """Return the workloads that a node failure may stop or interrupt, each weighted by the applications at stake."""
     needs = prospect.needs
     stakes = Counter[Key]()
     for loss in prospect.losses.values():
@@ -197,7 +200,7 @@ def _describe_step(remedy: Remedy, before: Prospect, after: Prospect) -> Step:
 
 
 def _list_holdouts(prospect: Prospect) -> Iterator[Holdout]:
-    """Yield each application that stays down once, with its gravest reason."""
+    """Yield each application that a node failure still leaves down after all advice, once, with the worst reason."""
     replicas = group_replicas(prospect.facts)
     listed: set[Application] = set()
     for loss in prospect.losses.values():

@@ -19,19 +19,19 @@ _ANY_LABEL = ("", "")
 
 @dataclass(frozen=True, eq=False)
 class Party:
-    """The pods on one side of a term: those that have it, or those that it selects."""
+    """The pods on one side of an affinity or spread term: the pods that have the term, or the pods that it selects."""
 
     term: PodTerm
     domains: NodeSet
-    """All nodes in a topology domain that has one of the pods."""
+    """All nodes in the topology domains (such as zones) in which one of this group's pods runs."""
     lowest_priority: int
     pods: Sequence[Pod] = ()
-    """Those that have a node."""
+    """The pods of this group that are scheduled to a node."""
 
 
 @dataclass
 class Ties:
-    """The parties that a pod belongs to, must avoid, must join, and is spread among."""
+    """A pod's affinity relations: the groups of pods that it's in, must avoid, must join, and is spread among."""
 
     belongs: list[Party] = field(default_factory=list)
     avoids: list[Party] = field(default_factory=list)
@@ -40,15 +40,15 @@ class Ties:
 
     @property
     def is_exact(self) -> bool:
-        """Whether we model them. Several terms of affinity must all select the same pod, which we don't check."""
+        """Whether the simulation can evaluate all of a pod's affinity terms. It can't with two required affinities."""
         return len(self.joins) <= 1 and all(party.term.is_exact for party in (*self.avoids, *self.joins))
 
 
 class Affinities:
-    """The ties of all pods. Each distinct term is evaluated once."""
+    """The affinity, anti-affinity and spread relations of all pods. Each distinct term is evaluated once."""
 
     def __init__(self, nodes: NodeIndex, pods: Sequence[Pod]) -> None:
-        """Take the pods that are on these nodes, or wait for one."""
+        """Index the affinity terms of these pods, which run on these nodes or are pending."""
         self._nodes = nodes
         self._none = Ties()
         self._ties = defaultdict[tuple[str, str], Ties](Ties)
@@ -83,7 +83,7 @@ class Affinities:
                 self._ties[pod.namespace, pod.name].spreads.append((spread, party))
 
     def of(self, pod: Pod) -> Ties:
-        """Return the ties of a pod."""
+        """Return a pod's affinity, anti-affinity and spread relations."""
         return self._ties.get((pod.namespace, pod.name), self._none)
 
     def _keep_away(self, pods: Iterable[Pod], party: Party) -> None:
@@ -99,7 +99,7 @@ class Affinities:
         return party
 
     def _select(self, term: PodTerm) -> list[Pod]:
-        """Return the pods that a term selects, looking only at those with its rarest label."""
+        """Return the pods that an affinity term selects. For speed, only pods with its rarest label are tested."""
         selected: list[Pod] = []
         for namespace in term.namespaces or (_ANY_NAMESPACE,):
             index = self._by_label(namespace)

@@ -1,4 +1,4 @@
-"""Whether a new pod finds a node, whichever nodes the other new pods take first."""
+"""Whether a replacement pod is sure to find a node after a failure, whichever nodes other new pods take first."""
 
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
@@ -11,28 +11,28 @@ from kubefolio.model.failure.affinity import Party, Ties
 from kubefolio.model.failure.nodes import Demand, NodeIndex, NodeSet, Room, list_positions
 
 _FEW_NODES = 16
-"""Up to so many nodes are looked at one by one. More get a rougher bound that's cheaper, and errs towards doubt."""
+"""Up to this many candidate nodes are checked one by one. More get a cheaper estimate that errs towards "unsure"."""
 
 
 @dataclass(slots=True)
 class Replacement:
-    """The pod that would replace a lost one. Each set of nodes is part of the one before."""
+    """A new pod for one lost with its node, and where it may go: `suitable`, then `permitted`, then `candidates`."""
 
     pod: Pod
     alike: Sequence[Pod]
-    """All lost pods that the scheduler can't tell from it, and itself."""
+    """All lost pods with the same scheduling rules and requests as this pod, itself included."""
     demand: Demand
     ties: Ties
     suitable: NodeSet
-    """Nodes that are up, and allowed by its own rules and those of its volumes."""
+    """The nodes that are up, and that the pod's selector, node affinity, tolerations and volumes allow."""
     permitted: NodeSet
-    """Those that anti-affinity leaves."""
+    """The suitable nodes that pod anti-affinity doesn't rule out."""
     candidates: NodeSet
-    """Those that have room."""
+    """The permitted nodes that have room for the pod's requests."""
 
 
 class Contest:
-    """The pods that look for a node after one failure."""
+    """The pods that compete for the remaining nodes after one node or zone has failed."""
 
     def __init__(
         self,
@@ -41,7 +41,7 @@ class Contest:
         replacements: Sequence[Replacement],
         pending: Mapping[NodeSet, Demand] | None = None,
     ) -> None:
-        """Add up what new and pending pods request. One that fits nowhere takes nothing from the others."""
+        """Add up the requests of replacement and pending pods, apart from pods that fit on no node."""
         self._nodes = nodes
         self._room = room
         self._count = 0
@@ -64,7 +64,7 @@ class Contest:
                 self.moving[party] += copies
 
     def is_sure(self, replacement: Replacement, candidates: NodeSet) -> bool:
-        """Return whether the other pods can't close all of these nodes to a pod."""
+        """Return whether a pod is sure to get one of these nodes, wherever the competing pods are scheduled."""
         closed = self._count_closed_by_anti_affinity(replacement.ties)
         remaining = candidates.bit_count() - closed
         if remaining <= 0:
@@ -82,7 +82,7 @@ class Contest:
         return len(roomy) > closed
 
     def keeping_room(self, replacement: Replacement, candidates: NodeSet) -> NodeSet:
-        """Return the candidates that have room for a pod even after all the others."""
+        """Return the candidate nodes that have room for a pod even if all competing pods land there too."""
         total = self._add_demands(_widen(candidates, replacement))
         return self._room.fitting({resource: total[resource] for resource in replacement.demand}, candidates)
 
@@ -104,7 +104,7 @@ class Contest:
         return self._totals[nodes]
 
     def _count_filled(self, replacement: Replacement, resource: str, nodes: NodeSet) -> int:
-        """Return the most nodes on which the others can leave too little of a resource: the fullest ones first."""
+        """Return on how many nodes, at most, competing pods can leave too little of a resource for this pod."""
         needed = replacement.demand[resource]
         of_others = self._add_demands(nodes)[resource] - needed
         amounts, sums = self._rank(resource, nodes)
@@ -116,7 +116,7 @@ class Contest:
         return bisect_right(range(1, len(amounts) - first + 1), of_others, key=cost_to_fill)
 
     def _rank(self, resource: str, nodes: NodeSet) -> tuple[list[int], list[int]]:
-        """Return the free amounts of these nodes in ascending order, and their running sums."""
+        """Return how much of a resource each of these nodes has free, in ascending order, and the running sums."""
         if (resource, nodes) not in self._rankings:
             free = self._room.supply(resource).free
             amounts = sorted(free[position] for position in list_positions(nodes))
@@ -125,5 +125,5 @@ class Contest:
 
 
 def _widen(candidates: NodeSet, replacement: Replacement) -> NodeSet:
-    """Return few candidates as they are; for many, the suitable nodes, which most pods have in common."""
+    """Return up to 16 candidate nodes as they are; for more, all nodes that suit the pod, so pods share cached sums."""
     return candidates if candidates.bit_count() <= _FEW_NODES else replacement.suitable

@@ -14,10 +14,10 @@ _UNHEALTHY_NODES = 3
 
 
 class ControlPlane:
-    """The nodes of the API servers and of etcd. If none is visible, they run elsewhere and aren't affected."""
+    """The nodes that run the API servers and etcd. If none is visible, as on EKS, no node failure affects them."""
 
     def __init__(self, facts: FactSet) -> None:
-        """Find etcd. If it isn't visible, it may be on the control plane."""
+        """Find the etcd members. If none is visible, assume one on each control-plane node."""
         nodes = facts.nodes.known
         servers = [node for node in nodes if node.is_control_plane]
         members = find_etcd_members(facts)
@@ -28,7 +28,7 @@ class ControlPlane:
         self._down_already = Counter(node.zone for node in nodes if node.ready is not True)
 
     def find_obstacle(self, lost: Sequence[Node]) -> Literal["control-plane", "quorum", "disruption"] | None:
-        """Return why pods aren't replaced, or may not be, without these nodes of one zone."""
+        """Return why losing these nodes of one zone may stop pods from being replaced, such as a lost etcd quorum."""
         names = {node.name for node in lost}
         if self._servers and self._servers <= names:
             return "control-plane"

@@ -1,4 +1,4 @@
-"""Whether a failure takes more daemons than a storage system can spare."""
+"""Whether a node failure takes down more daemons, such as Ceph monitors, than a storage system can spare."""
 
 from collections.abc import Collection, Iterator, Mapping
 
@@ -11,33 +11,33 @@ from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
 
 AT_RISK = Fate("storage")
-"""The fate of a daemon that may be needed. The public edition goes by it, as it has aliases for roles."""
+"""The outcome for a lost storage daemon that may be needed. The public site, which lacks real names, relies on it."""
 
 
 class StorageDaemons:
     """The daemons in the cluster that serve volumes."""
 
     def __init__(self, facts: FactSet) -> None:
-        """Find the ready pods of each group."""
+        """Find the ready pods of each group of storage daemons, such as Ceph's monitors."""
         self.groups: list[tuple[DaemonGroup, list[Pod]]] = []
         for integration in INTEGRATIONS:
             for group in integration.list_daemon_groups(facts):
                 self.groups.append((group, list(_list_ready(facts, group))))
 
     def list_pods(self) -> Iterator[Pod]:
-        """Yield the daemons that are ready."""
+        """Yield the pods of the storage daemons that are ready."""
         for _, ready in self.groups:
             yield from ready
 
     def list_needed(self, nodes: Collection[str]) -> Iterator[Pod]:
-        """Yield the daemons on these nodes that have peers elsewhere, but maybe too few."""
+        """Yield the storage daemons on these nodes whose loss leaves some peers running, but fewer than needed."""
         for group, ready in self.groups:
             lost = [pod for pod in ready if pod.node in nodes]
             if 0 < len(ready) - len(lost) < group.needed:
                 yield from lost
 
     def may_stop(self, nodes: Collection[str], fates: Mapping[tuple[str, str], Fate]) -> bool:
-        """Return whether these nodes have a daemon that's needed, or all daemons of a role."""
+        """Return whether losing these nodes may stop storage: they have a needed daemon, or all daemons of one type."""
         for _, ready in self.groups:
             lost = [pod for pod in ready if pod.node in nodes]
             if lost and len(lost) == len(ready):

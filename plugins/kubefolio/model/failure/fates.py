@@ -28,26 +28,26 @@ from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
 
 REASONS: tuple[Reason, ...] = (*get_args(DownReason), *get_args(Doubt), "moves")
-"""The gravest first."""
+"""All reasons for what becomes of a pod after a node failure, from the worst to `moves`."""
 _RANKS = {reason: position for position, reason in enumerate(REASONS)}
 _PLAIN = {reason: Fate(reason) for reason in REASONS}
 _BUILT_IN_OWNERS = frozenset({"ReplicaSet", "ReplicationController", "Job", "StatefulSet", "DaemonSet", "Node"})
 _TRAITS = attrgetter(
     "namespace", "owner", "rules", "cpu_request_cores", "memory_request_bytes", "claims", "is_terminating"
 )
-"""All that `_describe_shape` asks of a pod. Replicas are listed together, and agree in it."""
+"""Reads the fields of a pod that decide how it's rescheduled. Replicas agree in them, so are judged once."""
 _ENDS_WITH_NEW_NODE = frozenset({"pinned", "anti-affinity", "spread", "room", "stateful", "attached", "not-evicted"})
-"""What no longer holds if the lost node is deleted, and another joins."""
+"""The reasons for staying down that no longer apply if an autoscaler deletes the lost node and adds a new one."""
 _ON_FAILED_NODE = NodeTaint(UNREACHABLE, Untrusted(""), Untrusted("NoSchedule"))
 
 
 def rank(fate: Fate) -> int:
-    """Return a number that's lower for a graver fate."""
+    """Return a sort key for a pod's outcome after a node failure: the worse the outcome, the lower the number."""
     return _RANKS[fate.reason]
 
 
 def is_of_operator(pod: Pod) -> bool:
-    """Return whether a pod's controller isn't one of Kubernetes' own."""
+    """Return whether a pod is owned by a custom resource, and not by a built-in kind such as ReplicaSet."""
     return pod.owner is not None and pod.owner.kind not in _BUILT_IN_OWNERS
 
 
@@ -73,7 +73,7 @@ def group_zones(nodes: Iterable[Node]) -> Mapping[str, list[Node]]:
 
 
 def group_nodes(facts: FactSet) -> Mapping[str, list[Node]]:
-    """Return each node that's up as a group of its own."""
+    """Return `{name: [node]}` for each ready node: the single-node failures to simulate."""
     return {node.name: [node] for node in facts.nodes.known if node.ready is True}
 
 
@@ -82,14 +82,14 @@ class PodOutcomes:
     """What the failures of nodes, or of zones, do to pods."""
 
     fates: dict[PodKey, Fate]
-    """After the failure that takes each pod's own node."""
+    """What becomes of each pod when the node or zone that it runs in fails."""
     evictions: dict[PodKey, tuple[Untrusted, ...]]
-    """The other failures after which it may be preempted."""
+    """For each pod, the other nodes or zones after whose failure the pod may be preempted."""
 
 
 @once
 def find_pod_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
-    """Return what the failures of nodes do, and those of zones; raise NotReadError unless all that matters was read."""
+    """Return what node failures do to pods, and what zone failures do; raise NotReadError if an input wasn't read."""
     check_complete(facts.nodes, facts.pods, facts.deployments, facts.volume_claims, facts.volumes)
     if facts.edition == "public":
         return _recall_outcomes(facts)
@@ -99,7 +99,7 @@ def find_pod_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
 
 @once
 def index_cluster(facts: FactSet) -> "Cluster":
-    """Return the cluster of private facts."""
+    """Return the cluster indexed for simulating failures. It needs unredacted facts."""
     return Cluster(facts)
 
 
@@ -122,7 +122,7 @@ def _recall_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
 
 
 def find_fates(facts: FactSet) -> Mapping[PodKey, Fates]:
-    """Return the fates of the pods on nodes that are up; raise NotReadError unless all that matters was read."""
+    """Return what becomes of each pod if its node or zone fails; raise NotReadError if an input wasn't read."""
     by_node, by_zone = find_pod_outcomes(facts)
     combine = cache(Fates)  # most pods have the same
     return {
@@ -132,7 +132,7 @@ def find_fates(facts: FactSet) -> Mapping[PodKey, Fates]:
 
 
 def record_fates(facts: FactSet) -> FactSet:
-    """Store with each pod its fates, for an edition that lacks the labels and rules that they follow from."""
+    """Store with each pod what a node failure does to it, since the public site lacks the data to work that out."""
     if facts.edition == "public":
         return facts
     fates = attempt(lambda: find_fates(facts))
@@ -146,7 +146,7 @@ class Cluster:
     """A cluster as it is now, indexed so that a failure only costs as much as the pods that it takes down."""
 
     def __init__(self, facts: FactSet) -> None:
-        """Index private facts; raise NotReadError if they lack the scheduler's rules."""
+        """Index unredacted facts; raise NotReadError if they lack scheduling rules such as affinity and taints."""
         self.scheduler = Scheduler(facts)
         self._facts = facts
         self._nodes = self.scheduler.nodes
@@ -158,7 +158,7 @@ class Cluster:
             if workload.has_node_name is True:
                 self._assigned.update((pod.namespace, pod.name) for pod in index_pods(facts).get(key_of(workload), ()))
         self._pods = defaultdict[str, defaultdict[int, list[Pod]]](lambda: defaultdict(list))
-        """By node and shape."""
+        """The pods by node name, and then by a number that pods with the same scheduling rules share."""
         shapes: dict[Hashable, int] = {}
         for _, group in groupby(self.scheduler.pods, _TRAITS):
             replicas = list(group)
@@ -186,7 +186,7 @@ class Cluster:
         return is_of_node or (pod.namespace, pod.name) in self._assigned
 
     def _describe_shape(self, pod: Pod) -> Hashable:
-        """Return all that a pod's fate depends on, so that it's decided once for pods that are alike."""
+        """Return a key of all that decides how a pod is rescheduled, so that equal pods are simulated only once."""
         return (
             replace(recorded(pod.rules), labels=()),
             tuple(self.scheduler.affinities.of(pod).belongs),
@@ -253,7 +253,7 @@ class Cluster:
         return None if None in releases else False
 
     def _explain_no_replacement(self, pod: Pod) -> Reason | None:
-        """Return why no controller creates another pod for this one, or may not."""
+        """Return why no controller would replace a pod on a lost node, such as `no-controller`; None if one would."""
         if pod.owner is None or pod.is_terminating is True:
             return "no-controller"
         if not is_of_operator(pod) and not recorded(pod.rules).is_evicted:
@@ -261,14 +261,14 @@ class Cluster:
         return self._unless_deleted(pod, "stateful") if pod.owner.kind == "StatefulSet" else None
 
     def _unless_deleted(self, pod: Pod, reason: Reason) -> Reason | None:
-        """Return what remains of an obstacle that ends when the lost pod is deleted."""
+        """Return `reason` if a lost pod is never force-deleted, None if it is, and `release` if that isn't known."""
         is_deleted = self._is_force_deleted(pod)
         if is_deleted is None:
             return "release"
         return None if is_deleted else reason
 
     def _list_obstacles(self, replacement: Replacement, alive: NodeSet) -> Iterator[Reason | None]:
-        """Yield what keeps a pod down, or may, whatever the other pods do."""
+        """Yield the reasons why a lost pod may stay down however much room there is, such as a local volume."""
         pod = replacement.pod
         rules = recorded(pod.rules)
         has_operator = is_of_operator(pod)

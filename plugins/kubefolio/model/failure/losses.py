@@ -40,7 +40,7 @@ from kubefolio.model.failure.volumes import (
 from kubefolio.model.ownership import Key, key_of
 
 Outcome = Literal["down", "affected", "unknown", "moves", "runs"]
-"""affected: its own pods run or move, but something that it needs stays down."""
+"""What a failure does to an application. `affected`: its pods run or move, but a dependency stays down."""
 
 NOTHING_RUNS = Missing("no application has a pod that's ready", "undecidable")
 _LOST_DATA = Fate("data")
@@ -49,7 +49,7 @@ _EVICTED = Fate("eviction")
 
 
 def judge_fate(fate: Fate) -> Outcome:
-    """Return whether a fate means that something stays down, moves, or that we can't tell."""
+    """Return `down`, `moves` or `unknown` for the detailed outcome of a pod or workload after a node failure."""
     if fate.reason == "moves":
         return "moves"
     return "down" if fate.reason in DOWN else "unknown"
@@ -57,42 +57,42 @@ def judge_fate(fate: Fate) -> Outcome:
 
 @dataclass(eq=False)
 class Loss:
-    """The failure of one node or zone."""
+    """What the failure of one node or zone does to the cluster's applications."""
 
     name: str
     nodes: Sequence[Node]
     stops_control_plane: bool | None
-    """None if we can't tell."""
+    """Whether the failure stops the control plane; None if that isn't known."""
     doubt: Doubt | None = None
     """Why even applications on other nodes may stop."""
     fates: dict[Application, Fate] = field(default_factory=dict)
-    """Applications that lose a workload, or may, with the gravest fate among those workloads."""
+    """The applications that may lose a workload in this failure, each with the worst outcome among its workloads."""
     storage_users: frozenset[Application] = frozenset()
-    """Applications whose storage may stop, wherever they run. Failures share one set."""
+    """The applications whose storage may stop in this failure, on whichever node they run."""
     workloads: dict[Key, Fate] = field(default_factory=dict)
-    """Those that it takes down, or may, whether or not they belong to an application."""
+    """The outcome for each workload that this failure may take down, whether or not it belongs to an application."""
     providers: dict[Provider, Outcome] = field(default_factory=dict)
-    """DNS, tunnels and gateways that don't keep running."""
+    """The DNS servers, tunnels, gateways and databases that this failure interrupts, with the outcome for each."""
     positions: Mapping[Application, int] = field(default_factory=dict)
-    """Of the bits in the next two."""
+    """The bit that stands for each application in the bit sets `affected` and `doubtful`."""
     affected: ApplicationBits = 0
     doubtful: ApplicationBits = 0
-    """Applications that need something which may stay down."""
+    """A bit set of the applications that may stop in this failure, because their storage or a dependency may."""
     recorded: Toll | None = None
-    """What private facts gave, if that's graver."""
+    """The counts worked out before redaction, if they're worse than the counts that the public facts give."""
 
     def judge_pods(self, application: Application) -> Outcome:
-        """Return what happens to the pods of an application that runs now."""
+        """Return what this failure does to a running application's pods, ignoring its dependencies."""
         if application in self.fates:
             return judge_fate(self.fates[application])
         return "unknown" if self.doubt or application in self.storage_users else "runs"
 
     def judge(self, application: Application) -> Outcome:
-        """Return what happens to an application that runs now, with all that it needs."""
+        """Return what this failure does to a running application, taking its dependencies into account."""
         return self._judge_needs(application) or self.judge_pods(application)
 
     def judge_needed(self, needed: Needed) -> Outcome:
-        """Return what happens to something that applications need."""
+        """Return what this failure does to a dependency: an application, DNS, a tunnel, a gateway or a database."""
         return self.providers.get(needed, "runs") if isinstance(needed, Provider) else self.judge(needed)
 
     def _judge_needs(self, application: Application) -> Outcome | None:
@@ -102,7 +102,7 @@ class Loss:
         return "unknown" if self.doubtful & bit else None
 
     def count_toll(self, running: int) -> Toll:
-        """Return how many of the running applications it reaches."""
+        """Return how many applications this failure stops, affects through a dependency, may stop, or moves."""
         if self.recorded:
             return self.recorded
         # Thousands may share their storage, and `doubtful` counts them at once.
@@ -127,7 +127,7 @@ class Loss:
         }
 
     def trace_affected(self, users: Mapping[Application, Iterable[Application]]) -> dict[Application, Application]:
-        """Return the applications that use one that stays down, directly or not, each with the one that it uses."""
+        """Return each application that depends, even indirectly, on one that stays down, with its direct dependency."""
         pending = deque(application for application in self.fates if self.judge(application) == "down")
         affected: dict[Application, Application] = {}
         while pending:
@@ -141,7 +141,7 @@ class Loss:
 
 @dataclass(frozen=True)
 class Forecast:
-    """The failures of all nodes that are up, and of all zones if there are several."""
+    """The simulated failure of each ready node, and of each zone if there are several."""
 
     running: tuple[Application, ...]
     """Applications with a pod that's ready, apart from those of Jobs."""
@@ -168,14 +168,14 @@ RECOGNISERS = (_OPERATORS,)
 
 
 def find_operators(facts: FactSet) -> Provider:
-    """Return the running workloads that can promote a database's replica."""
+    """Return the running CloudNativePG operators, which can promote a database's replica."""
     running = _OPERATORS.find(facts).intersection(find_needs(facts).owners)
     return Provider("database", tuple(sorted(running)))
 
 
 @once
 def forecast_failures(facts: FactSet) -> Forecast:
-    """Return what each failure would do; raise NotReadError if that can't be worked out."""
+    """Return what the failure of each node and zone would do; raise NotReadError if that can't be worked out."""
     try:
         by_node, by_zone = find_pod_outcomes(facts)
     except NotReadError as error:
@@ -212,7 +212,7 @@ def _gather_with_users(needs: Needs, members: Collection[Needed]) -> Application
 
 
 def _follow_needs(loss: Loss, needs: Needs, at_risk: ApplicationBits) -> None:
-    """Note the applications that need something which stays down, or may."""
+    """Record in `loss` which applications depend on something that stays down, and which on something that may."""
     by_outcome = defaultdict[Outcome, list[Needed]](list)
     for application, fate in loss.fates.items():
         by_outcome[judge_fate(fate)].append(application)
@@ -246,7 +246,7 @@ def _count_survivors(losses: Iterable[Loss], needs: Needs) -> int:
 
 
 def _add_recorded(forecast: Forecast, recorded: RecordedForecast) -> Forecast:
-    """Use the totals of the private facts where they're graver: public ones lack some dependencies."""
+    """Use the counts stored before redaction where they're worse, since public facts lack some dependencies."""
     running = len(forecast.running)
     if recorded.running != running:  # the owner has regrouped applications since
         return forecast
@@ -258,7 +258,7 @@ def _add_recorded(forecast: Forecast, recorded: RecordedForecast) -> Forecast:
 
 
 def _note(loss: Loss, application: Application, fate: Fate) -> None:
-    """Give an application this fate, unless it has a graver one."""
+    """Record an application's outcome in a failure, unless a worse outcome is recorded already."""
     if fate == MOVES and loss.doubt:
         fate = Fate(loss.doubt)
     elif fate == MOVES and application in loss.storage_users:
@@ -349,7 +349,7 @@ class _Losses:
         return frozenset(users)
 
     def add_failovers(self, operators: Provider) -> None:
-        """Note what waits for an operator. Only CloudNativePG is modelled, and any lost instance may be the primary."""
+        """Record the workloads that need an operator to fail over. Only CloudNativePG is known to do that."""
         for loss, key, pod in self._failovers:
             outcome = _judge_provider(operators, loss)
             can_promote = loss.stops_control_plane is False and operators.workloads and outcome in ("runs", "moves")

@@ -1,4 +1,4 @@
-"""What applications need in order to work: DNS, their ways in, and the applications that they use."""
+"""What applications need in order to work: DNS, their tunnels and gateways, and the applications that they use."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -25,18 +25,18 @@ _RESOLVERS = recognise_by_pods("dns", is_cluster_dns)
 _TUNNELS = recognise_by_pods("tunnel", is_tunnel)
 RECOGNISERS = (_RESOLVERS, _TUNNELS)
 ApplicationBits = int
-"""A bit for each running application, as one failure can reach thousands."""
+"""A set of running applications with one bit for each, since one failure can affect thousands."""
 
 
 @dataclass(frozen=True)
 class Provider:
-    """Workloads that applications need, whether or not they're an application themselves."""
+    """The workloads behind a shared dependency: cluster DNS, a tunnel, a gateway or a database."""
 
     kind: Literal["dns", "tunnel", "gateway", "database"]
     workloads: tuple[Key, ...]
-    """Which of several carries a request isn't known."""
+    """The workloads that provide the service. Which of several handles a given request isn't known."""
     is_certain: bool = True
-    """False if its users may not need it."""
+    """False if the applications may not really depend on this provider."""
 
 
 Needed = Application | Provider
@@ -46,7 +46,7 @@ class Needs:
     """The running applications, their workloads, and who needs what."""
 
     def __init__(self, facts: FactSet, replicas: Mapping[Key, Replicas]) -> None:
-        """Find what each application needs, and follow that from user to user."""
+        """Find each application's direct dependencies, and from these who depends on what indirectly."""
         self.owners = _index_owners(applications(facts), replicas)
         self.running = tuple(dict.fromkeys(self.owners.values()))
         self.positions = {application: position for position, application in enumerate(self.running)}
@@ -60,14 +60,14 @@ class Needs:
                 users.setdefault(needed, []).append(application)
         self.providers = [needed for needed in users if isinstance(needed, Provider)]
         self.users: dict[Needed, ApplicationBits] = {}
-        """Direct or not."""
+        """For each dependency, a bit set of the applications that need it, directly or indirectly."""
         for circle in list_components(users):
             direct_users = {user for needed in circle for user in users[needed]}
             reached = self.gather(direct_users) | unite(self.users.get(user, 0) for user in direct_users)
             self.users |= dict.fromkeys(circle, reached)
 
     def gather(self, members: Iterable[Needed]) -> ApplicationBits:
-        """Return the set of the applications among these."""
+        """Return a bit set of the applications among these members; providers such as DNS are skipped."""
         return unite(1 << self.positions[member] for member in members if isinstance(member, Application))
 
 
@@ -104,7 +104,7 @@ class _Providers:
         self._tunnels = tuple(key for key in replicas if key in tunnels)
 
     def list_needed(self, application: Application, edges: Iterable[Dependency]) -> Iterator[Needed]:
-        """Yield what an application needs. Storage is left out, as it's judged volume by volume."""
+        """Yield the DNS, tunnels, gateways and applications that an application needs. Storage is judged elsewhere."""
         uses_nodes_dns = application.workloads and all(workload.host_network for workload in application.workloads)
         if self._dns.workloads and not uses_nodes_dns:
             yield self._dns
@@ -122,7 +122,7 @@ class _Providers:
                 yield Provider("database", (key,))
 
     def _find_tunnel(self, way: Way) -> Provider | None:
-        """Return the tunnel that a way begins with. The owner's word doesn't say which, so all count."""
+        """Return the tunnel workloads that a network path may depend on; all of them if the path doesn't name one."""
         if way.zone == "network" or not (way.through or way.is_stated) or not self._tunnels:
             return None
         if way.hops and is_tunnel_hop(way.hops[0]):

@@ -14,9 +14,9 @@ from kubefolio.facts.workloads import Pod
 
 PodKey = tuple[str, str]
 NodeSet = int
-"""A bit for each node, so that a question about 5,000 nodes takes one step."""
+"""A set of nodes with one bit for each, so that 5,000 nodes are filtered in one operation."""
 Demand = Mapping[str, int]
-"""Requests by resource, without zeros."""
+"""A pod's resource requests by resource name, without zeros."""
 
 _CORDON = NodeTaint(Untrusted("node.kubernetes.io/unschedulable"), Untrusted(""), Untrusted("NoSchedule"))
 
@@ -27,7 +27,7 @@ def unite(sets: Iterable[NodeSet]) -> NodeSet:
 
 
 def list_positions(nodes: NodeSet) -> Iterator[int]:
-    """Yield the position of each node in a set."""
+    """Yield the index of each node in a bit set of nodes."""
     while nodes:
         position = nodes.bit_length() - 1
         nodes ^= 1 << position
@@ -35,7 +35,7 @@ def list_positions(nodes: NodeSet) -> Iterator[int]:
 
 
 def count_demand(pod: Pod) -> Demand:
-    """Return all that a pod takes up on a node."""
+    """Return a pod's requests by resource: memory in bytes, CPU in millicores, one of `pods`, and any others."""
     demand = {"pods": 1}
     if pod.memory_request_bytes:
         demand["memory"] = pod.memory_request_bytes
@@ -96,7 +96,7 @@ class NodeIndex:
         return unite(reduce(and_, map(self._meeting, term)) for term in terms if term)
 
     def beside(self, node: str, topology_key: Untrusted) -> NodeSet:
-        """Return the nodes that have the same value of a label as this one."""
+        """Return the nodes in the same topology domain as a node: with the same value of the label `topology_key`."""
         value = self._labels[self.positions[node]].get(topology_key)
         return 0 if value is None else self._domains(topology_key)[value]
 
@@ -143,7 +143,7 @@ class Supply:
     """How much of one resource each node has free."""
 
     def __init__(self, free: Sequence[int]) -> None:
-        """Take the free amount at each node's position."""
+        """Index the free amounts, which are given in the order of the nodes."""
         self.free = free
         by_amount = defaultdict[int, NodeSet](int)
         for position, amount in enumerate(free):
@@ -159,7 +159,7 @@ class Supply:
         return self._at_least[bisect_left(self._amounts, amount)]
 
     def most(self, nodes: NodeSet) -> int:
-        """Return the most that one of these nodes has free."""
+        """Return the largest amount of the resource that any one of these nodes has free."""
         first_without = bisect_left(self._at_least, 1, key=lambda roomy: not roomy & nodes)
         return max(self._amounts[first_without - 1], 0)
 
@@ -177,7 +177,7 @@ class Room:
         self.supply = cache(self._measure)
 
     def fitting(self, demand: Demand, among: NodeSet) -> NodeSet:
-        """Return the nodes that have room for a demand."""
+        """Return the nodes, out of `among`, that have room for these resource requests."""
         for resource, amount in demand.items():
             among &= self.supply(resource).at_least(amount)
         return among

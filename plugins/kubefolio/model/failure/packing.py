@@ -11,17 +11,17 @@ _MAX_RIVALS = 10
 
 @dataclass(frozen=True)
 class Packing:
-    """A pod, and the other pods that look for a node."""
+    """A bin-packing question: can the other pods that need a node leave no room for this pod?"""
 
     room: Room
     demand: Demand
     rivals: Sequence[tuple[Demand, NodeSet]]
-    """What each requests, and where it may go."""
+    """The requests of each competing pod, and the nodes that it may be scheduled to."""
     freed: NodeSet
     """Nodes on which evictions may make room for more than fits now."""
 
     def may_shut_out(self, nodes: NodeSet) -> bool:
-        """Return whether the rivals can fill all of these nodes; True if there are too many ways to try."""
+        """Return whether competing pods can fill all of these nodes; True if there are too many placements to try."""
         if nodes.bit_count() > _MAX_NODES or len(self.rivals) > _MAX_RIVALS:
             return True
         teams = {frozenset[int]()}
@@ -31,7 +31,7 @@ class Packing:
         return bool(teams)
 
     def _list_fillers(self, position: int, placed: tuple[int, ...]) -> Iterator[tuple[int, ...]]:
-        """Yield each set of rivals that begins with the placed ones, and leaves too little on a node."""
+        """Yield each set of competing pods, extending `placed`, that leaves too little room on one node."""
         if not self._fits(self.demand, position, placed):
             yield placed
             return

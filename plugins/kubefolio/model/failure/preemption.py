@@ -20,29 +20,29 @@ def priority_of(pod: Pod) -> int:
 
 @dataclass(frozen=True)
 class Preemption:
-    """A pod's attempt at one node."""
+    """A pod's attempt to make room on one node by evicting pods of lower priority."""
 
     preemptor: Pod
     free: Demand
     """What the node has left of each resource that the pod requests."""
     residents: Sequence[Pod]
     newcomers: Sequence[Pod]
-    """Other pods that may get there first."""
+    """Other unscheduled pods that may get to the node before the preempting pod."""
     budgeted: Container[str]
     """Namespaces that may have a disruption budget."""
 
     def is_sure(self) -> bool:
-        """Return whether evictions make enough room, whoever comes first."""
+        """Return whether evictions make enough room for the preempting pod, whichever other pods arrive first."""
         equals = [pod for pod in self.newcomers if not self._is_lower(pod)]
         return not self._find_scarce(filter(self._is_lower, self.residents), equals)
 
     def is_possible(self, victims: Container[PodKey]) -> bool:
-        """Return whether evictions may make enough room, with those of other preemptors."""
+        """Return whether the pod fits once all pods of lower priority, and the `victims` of other pods, are gone."""
         leaving = [pod for pod in self.residents if self._is_lower(pod) or (pod.namespace, pod.name) in victims]
         return not self._find_scarce(leaving, ())
 
     def list_victims(self) -> Iterator[Pod]:
-        """Yield the residents that may not fit when it's their turn to be put back."""
+        """Yield the node's pods of lower priority that the scheduler may evict for the preempting pod."""
         lower = list(filter(self._is_lower, self.residents))
         for pod in lower:
             later = [other for other in lower if self._yields_to(other, pod, is_younger=_is_younger(other, pod))]

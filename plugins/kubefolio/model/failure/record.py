@@ -1,4 +1,4 @@
-"""Store what the public edition can't work out for itself."""
+"""Store the results of simulated node failures before redaction, since the public site can't work them out."""
 
 from collections.abc import Iterator
 
@@ -13,7 +13,7 @@ from kubefolio.model.failure.losses import Forecast, forecast_failures
 
 
 def record_forecast(facts: FactSet, *, shows_gaps: bool) -> FactSet:
-    """Return the facts with each pod's fates and each failure's toll; with advice only if weak points are public."""
+    """Return the facts with the results of simulated node failures; with advice only if weak points are published."""
     if facts.edition == "public":
         return (
             replace(facts, forecast=replace(facts.forecast, advice=None))

@@ -1,4 +1,4 @@
-"""The changes that may be advised. Each returns the facts as they'd be afterwards, or None if it can't be made."""
+"""Changes that help against node failures. Each returns the facts after the change, or None if it can't be made."""
 
 from bisect import bisect_left
 from collections import Counter
@@ -28,19 +28,19 @@ _MEMBERS = 3
 
 @dataclass(frozen=True)
 class Applied:
-    """A change, and the facts after it."""
+    """A simulated change, such as one more replica, and the facts as they'd be after it."""
 
     remedy: Remedy
     facts: FactSet
 
 
 def release_volumes(facts: FactSet) -> Applied:
-    """Let Longhorn delete the pods of a lost node."""
+    """Simulate setting Longhorn to delete the pods of a lost node, which frees their volumes."""
     return Applied(Remedy("release"), longhorn_placement.release_all(facts))
 
 
 def replicate_volumes(facts: FactSet, users: dict[str, Pod]) -> Applied | None:
-    """Give each of these Longhorn volumes, which come with a pod that mounts them, a replica on another node."""
+    """Simulate one more replica, on another node, for each Longhorn volume; `users` has a pod for each volume."""
     changed = longhorn_placement.add_replicas(facts, users)
     places = longhorn_placement.list_volume_places(changed)
     helped = [users[place.volume] for place in places if place.volume in users and len(place.replica_nodes) > 1]
@@ -48,7 +48,7 @@ def replicate_volumes(facts: FactSet, users: dict[str, Pod]) -> Applied | None:
 
 
 def can_add_replica(facts: FactSet, replicas: Replicas) -> bool:
-    """Return whether a single pod is known to allow a second one. No two would share a volume."""
+    """Return whether a workload with one pod can safely run two: CloudNativePG, or stateless software like CoreDNS."""
     pod = replicas.pods[0]
     if len(replicas.pods) > 1 or pod.owner is None:
         return False
@@ -56,7 +56,7 @@ def can_add_replica(facts: FactSet, replicas: Replicas) -> bool:
 
 
 def add_replica(facts: FactSet, pod: Pod) -> Applied | None:
-    """Run a second pod on another node. That of a database gets a volume of its own."""
+    """Simulate a second pod on another node; None if no node takes it. A database's pod gets a separate volume."""
     node = _find_place(facts, replace(pod, claims=()), [pod])
     if node is None:
         return None
@@ -66,7 +66,7 @@ def add_replica(facts: FactSet, pod: Pod) -> Applied | None:
 
 
 def can_spread(facts: FactSet, replicas: Replicas) -> bool:
-    """Return whether several pods share a node, but no volume that only one node can mount."""
+    """Return whether a workload has several pods on one node, and no shared ReadWriteOnce volume keeps them there."""
     first = replicas.pods[0]
     if len({pod.node for pod in replicas.pods}) == len(replicas.pods):
         return False
@@ -81,7 +81,7 @@ def can_spread(facts: FactSet, replicas: Replicas) -> bool:
 
 
 def spread_replicas(facts: FactSet, replicas: Replicas) -> Applied | None:
-    """Move pods to nodes that have none, until the workload can spare any node."""
+    """Simulate moving a workload's pods to other nodes until it survives any node's loss; None if that fails."""
     pods = list(replicas.pods)
     moved: list[Pod] = []
     while True:
@@ -100,7 +100,7 @@ def spread_replicas(facts: FactSet, replicas: Replicas) -> Applied | None:
 
 
 def _find_place(facts: FactSet, pod: Pod, peers: Iterable[Pod]) -> Untrusted | None:
-    """Return the roomiest node without a peer that takes such a pod now."""
+    """Return the node with the most free memory that can take this pod and runs none of its `peers`."""
     cluster = index_cluster(facts)
     scheduler = cluster.scheduler
     nodes = scheduler.nodes
@@ -120,7 +120,7 @@ def _find_place(facts: FactSet, pod: Pod, peers: Iterable[Pod]) -> Untrusted | N
 
 
 def _choose_roomiest(scheduler: Scheduler, choices: Iterable[NodeSet]) -> Untrusted | None:
-    """Return the node that's in most of these sets, and has the most free memory among those."""
+    """Return the node that's in the most of these node sets; on a tie, the one with the most free memory."""
     votes = Counter[int]()
     for nodes in choices:
         votes.update(list_positions(nodes))
@@ -132,7 +132,7 @@ def _choose_roomiest(scheduler: Scheduler, choices: Iterable[NodeSet]) -> Untrus
 
 
 def add_members(facts: FactSet) -> Applied | None:
-    """Give workers the roles and static pods of a control plane node, until there are three. They get no taint."""
+    """Simulate promoting workers until there are three control-plane nodes. The promoted nodes get no taint."""
     nodes = facts.nodes.known
     servers = [node for node in nodes if node.is_control_plane]
     workers = [node.name for node in nodes if node.ready is True and not node.is_control_plane]
@@ -149,7 +149,7 @@ def add_members(facts: FactSet) -> Applied | None:
 
 
 def add_room(facts: FactSet, lost: Node, stranded: Sequence[Pod]) -> Applied | None:
-    """Enlarge one node by as little as helps the most pods of a lost one, in whole GiB and cores."""
+    """Simulate adding to one node the fewest GiB and cores that let the most pods of a lost node be rescheduled."""
     scheduler = index_cluster(facts).scheduler
     alive = scheduler.nodes.ready & ~scheduler.nodes.named([lost.name])
     rescheduling = Rescheduling(scheduler, alive, [], scheduler.pods_by_node[lost.name])

@@ -1,4 +1,4 @@
-"""The pods that stand in for each other, and what they do together when some are lost."""
+"""Group pods into the replicas of each workload, and judge whether a workload survives losing some of them."""
 
 from collections import defaultdict
 from collections.abc import Callable, Sequence
@@ -21,7 +21,7 @@ from kubefolio.model.ownership import Key, key_of
 
 DOWN = frozenset(get_args(DownReason))
 ONE_ON_EACH_NODE = ("Node", "InstanceManager")
-"""Owners of static pods and of a storage system's engines. Each node has its own, and they stand in for each other."""
+"""Owner kinds of static pods and of Longhorn's engines: one pod per node, counted as replicas of one workload."""
 
 
 @dataclass(frozen=True)
@@ -33,7 +33,7 @@ class Replicas:
     quorum_rule: Literal["majority", "consensus"] | None = None
 
     def combine(self, lost: Sequence[Fate]) -> Fate | None:
-        """Return the workload's fate, given those of its lost pods; None if enough are left."""
+        """Return the workload's outcome, given the outcomes of its lost pods; None if enough replicas are left."""
         lacking = self.needed - (len(self.pods) - len(lost))
         if lacking <= 0:
             return None
@@ -46,7 +46,7 @@ class Replicas:
 
 @once
 def group_replicas(facts: FactSet) -> dict[Key, Replicas]:
-    """Return the pods that serve now, by workload. Those of a Rollout are listed as a Deployment's."""
+    """Return the ready pods on ready nodes, by workload. An Argo Rollout is listed with the kind Deployment."""
     ready_nodes = {node.name for node in facts.nodes.known if node.ready is True}
     serving = [
         pod for pod in facts.pods.known if pod.ready and pod.is_terminating is not True and pod.node in ready_nodes
@@ -82,7 +82,7 @@ def _count_needed(facts: FactSet, key: Key, pods: list[Pod], members: int) -> Re
 
 
 def recognise_by_pods(role: Role, has_role: Callable[[Pod], bool]) -> Recogniser:
-    """Return a recogniser for the workloads of such pods."""
+    """Return a `Recogniser` that gives a role, such as `dns`, to each workload with a pod that passes `has_role`."""
     return Recogniser(role, lambda facts: map(_name_workload, filter(has_role, seen(facts.pods))))
 
 

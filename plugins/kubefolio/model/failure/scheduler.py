@@ -18,7 +18,7 @@ from kubefolio.model.failure.volumes import UNKNOWN_MOUNT, Mount, index_mounts
 
 MOVES = Fate("moves")
 _MAX_VICTIMS = 500
-"""Beyond so many, any pod counts as one."""
+"""With more possible victims of preemption than this, the simulation assumes that any pod may be evicted."""
 
 
 class Scheduler:
@@ -41,11 +41,11 @@ class Scheduler:
         self._mounts = index_mounts(facts)
 
     def list_mounts(self, pod: Pod) -> list[Mount]:
-        """Return what each claim of a pod means for it."""
+        """Return, for each PVC of a pod, where it can be mounted and what keeps it from moving."""
         return [self._mounts.get((pod.namespace, claim), UNKNOWN_MOUNT) for claim in pod.claims]
 
     def plan(self, pods: Sequence[Pod], alive: NodeSet) -> Replacement:
-        """Return where new pods for these, which are alike, could go if nothing else changed."""
+        """Return the nodes that could take replacements for these equal pods, if no other pod moved."""
         pod = pods[0]
         suitable = alive & self.nodes.suiting(recorded(pod.rules))
         for mount in self.list_mounts(pod):
@@ -60,7 +60,7 @@ class Scheduler:
 
 
 def is_modelled(replacement: Replacement) -> bool:
-    """Return whether we know all that decides where a pod can go."""
+    """Return whether the simulation understands all of a pod's scheduling rules."""
     return replacement.ties.is_exact and not recorded(replacement.pod.rules).has_other_rules
 
 
@@ -75,20 +75,20 @@ class Rescheduling:
         lost: Collection[Pod] = (),
         deleted: Collection[Pod] = (),
     ) -> None:
-        """Find the possible victims, and theirs in turn. The scheduler keeps seeing lost pods that aren't deleted."""
+        """Find the pods that may be preempted, also by preempted pods. Lost pods count for affinity until deleted."""
         self.victims: dict[PodKey, Pod] = {}
         self._scheduler = scheduler
         self._alive = alive
         self._arriving = list(arriving)
         self._rivals: list[Replacement] = []
-        """The same, each with all nodes that it may get."""
+        """The pods that need a node, each with every node that it could get, also through evictions."""
         self._freed: NodeSet = 0
         """Nodes that may get room by an eviction."""
         self._leaving: set[PodKey] = set()
         self._changing = Counter[Party]()
         self._moving: set[Party] = set()
         self._unsettled: set[Party] = set()
-        """Parties that may vanish from a domain."""
+        """The groups of pods, as affinity terms select them, that may vanish from a topology domain."""
         self._skews = Skews(scheduler.nodes, alive, self._leaving, self._changing)
         self._note_change([*lost, *scheduler.pods_by_node[""]])
         for pod in deleted:
@@ -100,11 +100,11 @@ class Rescheduling:
 
     @property
     def may_evict_any(self) -> bool:
-        """Whether there are too many possible victims to follow."""
+        """Whether so many pods may be preempted that the simulation gives up, and assumes that any pod may be."""
         return len(self.victims) > _MAX_VICTIMS
 
     def place(self, replacement: Replacement) -> Fate:
-        """Return whether these pods find a node; of those of a Deployment, at least one."""
+        """Return whether replacement pods find a node, or why not. For a Deployment, one pod is enough."""
         if not is_modelled(replacement):
             return Fate("constraint")
         if self._finds_node(replacement, is_one_enough=True) or self._wins_node(replacement):
@@ -176,7 +176,7 @@ class Rescheduling:
             self._unsettled.update(replacement.ties.belongs)
 
     def _find_victims(self) -> dict[PodKey, Pod]:
-        """Return the further pods that may be evicted for one that finds no node."""
+        """Return the pods, beyond the known victims, that may be preempted by a pod that finds no free node."""
         victims: dict[PodKey, Pod] = {}
         for replacement in self._arriving:
             if not self._may_preempt(replacement) or self._finds_node(replacement):
@@ -208,7 +208,7 @@ class Rescheduling:
         return not Packing(self._scheduler.room, replacement.demand, rivals, self._freed).may_shut_out(candidates)
 
     def _may_meet_opponent(self, replacement: Replacement) -> bool:
-        """Return whether another pod that this one must avoid looks for a node."""
+        """Return whether a pod has anti-affinity to another pod that also needs a node."""
         ties = replacement.ties
         return any(self._contest.moving[party] > (party in ties.belongs) for party in ties.avoids)
 
@@ -252,7 +252,7 @@ class Rescheduling:
 
 
 def _count_siblings(pods: Sequence[Pod]) -> int:
-    """Return how many of these pods at least stand in for each one. A StatefulSet may need several."""
+    """Return the fewest pods that any one ReplicaSet has among these pods; 1 for other owners, like a StatefulSet."""
     if pods[0].owner is None or pods[0].owner.kind != "ReplicaSet":
         return 1
     return min(Counter((pod.namespace, pod.owner) for pod in pods).values())

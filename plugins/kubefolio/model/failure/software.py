@@ -30,7 +30,7 @@ _MAYBE_WITH_QUORUM = (
     "valkey-sentinel",
     "vault",
 )
-"""It depends on their settings, or on members in another workload."""
+"""Images that may need a quorum, depending on their settings or on members in another workload."""
 _REPLICABLE = (
     *_DNS,
     "cloudflare/cloudflared",
@@ -67,7 +67,7 @@ def find_quorum_rule(pod: Pod) -> Literal["majority", "consensus"] | None:
 
 
 def allows_replicas(pod: Pod) -> bool:
-    """Return whether all software in a pod is made to run several times."""
+    """Return whether every image of a pod is known to be safe with several replicas, as CoreDNS and Traefik are."""
     return bool(pod.images) and all(is_image_of(image, *_REPLICABLE) for image, _ in pod.images)
 
 

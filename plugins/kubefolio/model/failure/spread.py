@@ -17,12 +17,12 @@ class Skews:
     nodes: NodeIndex
     alive: NodeSet
     leaving: Container[PodKey]
-    """Pods that lose their node, or may."""
+    """The pods that lose their node, or may lose it, through the failure or a preemption."""
     changing: Counter[Party]
-    """How many of each party leave or arrive."""
+    """For each group of pods that a constraint selects, how many leave a node or need one."""
 
     def find_open(self, replacement: Replacement) -> tuple[NodeSet, NodeSet]:
-        """Return the nodes that are open wherever the other pods end up, and those that may be."""
+        """Return the nodes that a pod's spread constraints surely allow, and the nodes that they possibly allow."""
         rules = recorded(replacement.pod.rules)
         surely = possibly = self.nodes.every
         for spread, party in replacement.ties.spreads:
@@ -55,7 +55,7 @@ class Skews:
 
 
 def _keep_within(nodes: NodeSet, counts: Counter[NodeSet], limit: int) -> NodeSet:
-    """Return the nodes whose domain has at most so many pods."""
+    """Return the nodes whose topology domain has at most `limit` matching pods."""
     if limit < 0:
         return 0
     return nodes & ~unite(domain for domain, count in counts.items() if count > limit)

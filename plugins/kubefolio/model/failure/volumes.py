@@ -35,19 +35,19 @@ ClaimKey = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Mount:
-    """What a claim means for a pod that has to move."""
+    """How a PVC restricts a pod that has to move: the nodes that can mount it, and what may block the move."""
 
     node_terms: NodeTerms
     obstacle: Reason | None
     released_for: frozenset[str] | None = frozenset()
-    """Kinds of owners whose lost pods its storage system deletes; None if that isn't known."""
+    """Owner kinds, like StatefulSet, whose pods the storage system deletes from a lost node; None if not known."""
 
 
 UNKNOWN_MOUNT = Mount((), "storage")
 
 
 def index_mounts(facts: FactSet) -> Mapping[ClaimKey, Mount]:
-    """Return what each bound claim means for its pods."""
+    """Return, for each bound PVC, where it can be mounted and what keeps its pods from moving."""
     releases: dict[str, frozenset[str] | None] = {}
     for integration in INTEGRATIONS:
         releases |= {release.driver: release.owner_kinds for release in integration.list_volume_releases(facts)}
@@ -80,12 +80,12 @@ def _find_obstacle(claim: VolumeClaim, volume: Volume) -> Reason | None:
 
 
 def find_claims(facts: FactSet, *drivers: str) -> set[ClaimKey]:
-    """Return the claims whose driver has one of these endings."""
+    """Return the PVCs whose CSI driver's name ends with one of `drivers`."""
     return {(claim.namespace, claim.name) for claim, volume in _list_bound(facts) if volume.driver.endswith(drivers)}
 
 
 def find_unlocated_claims(facts: FactSet, served_drivers: Iterable[str]) -> set[ClaimKey]:
-    """Return the claims whose data may be on any node, given the drivers whose daemons were found."""
+    """Return the PVCs whose data may be on any node: not local, not external, and not of one of `served_drivers`."""
     located = (*_PROVIDERS_DISKS, *_PROVIDERS_SHARES, *_APPLIANCES, *served_drivers)
     on_servers_elsewhere = () if _has_file_server(facts) else ("", *_SHARES)
     claims: set[ClaimKey] = set()
@@ -98,7 +98,7 @@ def find_unlocated_claims(facts: FactSet, served_drivers: Iterable[str]) -> set[
 
 
 def _has_file_server(facts: FactSet) -> bool:
-    """Return whether pods serve NFS or SMB, other than for a volume whose place is known."""
+    """Return whether a Service in the cluster serves NFS or SMB, apart from a storage system's per-volume shares."""
     volumes = {place.volume for place in _index_places(facts).values()}
     for service in seen(facts.services):
         serves_files = any(port.port in _SHARE_PORTS for port in service.ports)
