@@ -43,9 +43,9 @@ _OUTSIDE_TEMPLATE = ("kind", "name", "owner", "tracking", "desired", "ready", "p
 
 
 def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> list[Draft]:
-    """Return the applications of a cluster.
+    """Return the applications of a cluster, each with its objects.
 
-    If Argo CD or Flux deploys others, a single workload without them doesn't count, such as a pod for debugging.
+    If the cluster uses Argo CD or Flux, what was applied by hand and has no Service or PVC is left out.
     """
     grouping = _start(facts, declared)
     drafts = [draft for draft in grouping.collect() if not draft.is_step]
@@ -57,7 +57,7 @@ def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> list
 
 
 class Outline(NamedTuple):
-    """The applications of a cluster without their objects, and the groups that they were made of."""
+    """The applications of a cluster without their objects, and the decisions that grouped workloads into them."""
 
     drafts: Sequence[Draft]
     groups: tuple[Group, ...]
@@ -65,7 +65,7 @@ class Outline(NamedTuple):
 
 @once
 def outline(facts: FactSet) -> Outline:
-    """Return what the public edition needs to know before names are replaced."""
+    """Return the cluster's applications and grouping decisions, to be recorded before names get aliases."""
     grouping = _start(facts, index_declared(facts))
     return Outline(grouping.list_drafts(), tuple(sorted(grouping.record.used, key=lambda group: group.members)))
 
@@ -83,7 +83,10 @@ def _start(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> "_Gr
 
 
 def _fill_templates(workloads: Sequence[Workload]) -> Iterable[Workload]:
-    """Give each workload the pod template that it refers to. A Deployment that's only a template is left out."""
+    """Give each workload the pod template that it borrows, as a Rollout does by `workloadRef`.
+
+    A Deployment with no replicas that only lends its template is left out.
+    """
     by_key = {key_of(workload): workload for workload in workloads}
     filled = dict(by_key)
     for workload in workloads:
@@ -97,14 +100,14 @@ def _fill_templates(workloads: Sequence[Workload]) -> Iterable[Workload]:
 
 
 def _list_presumed(namespace: str, neighbours: Sequence[Draft]) -> list[tuple[str, str]]:
-    """Return the application that an unmarked workload would be in, if sharing a namespace were enough."""
+    """Return former names for an unlabelled workload: the only application in its namespace, or the namespace."""
     if len(neighbours) == 1:
         return [(neighbours[0].namespace, neighbours[0].name), *neighbours[0].former]
     return [] if neighbours or namespace == "default" else [(namespace, namespace)]
 
 
 def _list_absorbed(group: Group) -> list[tuple[str, str]]:
-    """Return the members that would be applications of their own, if only a namesake or a namespace took them in."""
+    """Return former names for a group's workloads: `web` and `db`, but not `web-worker`, whose name contains `web`."""
     if group.name == group.namespace or group.joins or len(group.members) == 1:
         return []
     names = {member.name for member in group.members}
@@ -127,7 +130,7 @@ class _Grouping:
         self._workloads = {key_of(workload): workload for workload in workloads}
         self._selected = index_selected(seen(facts.services), self._workloads.values())
         self._objects: dict[Key, Tracked] = dict(self._workloads)
-        """What was read and can own other objects."""
+        """The objects that were read and can own other objects: workloads, Gateways and operators' custom resources."""
         for gateway in seen(facts.gateways):
             self._objects["Gateway", gateway.namespace, gateway.name] = gateway
         self._pod_owners: dict[Key, PodOwner] = {}
@@ -143,7 +146,7 @@ class _Grouping:
         self.record = GroupRecord(facts)
         self._units = Units(facts, delivered, declared, self._members, self.record)
         self._split_off: dict[tuple[Draft | None, str], Draft] = {}
-        """By the application that it has left, and its name."""
+        """The applications that `mkdocs.yml` splits off, by the application that each was taken from and its name."""
         self._by_object: dict[Key, Draft | None] = {}
         self._by_name: dict[tuple[str, str], Draft] = {}
         for draft in self._units.list_drafts():
@@ -200,7 +203,7 @@ class _Grouping:
         return self._by_object[key]
 
     def _find_unread(self, key: Key) -> Draft | None:
-        """Return the application of an object that wasn't read: the one that lists it, else by its pods' marks."""
+        """Return the application of an object that wasn't read: by a GitOps inventory, else by its pods' labels."""
         if gitops := self._register.listed.get(key):
             return self._units.find(gitops, key)
         for pod in self._pods.get(key, ()):
@@ -219,7 +222,7 @@ class _Grouping:
         return self._find_by_release(item) or self._find_by_labels(item) or self._find_by_operator(item)
 
     def _find_by_operator(self, item: Tracked) -> Draft | None:
-        """Return the application of the operator that created an object beside itself."""
+        """Return the application of the operator that created an object, if both are in one namespace."""
         operator = find_operator(self._facts, item)
         return self._find(key_of(operator)) if operator else None
 
@@ -250,7 +253,10 @@ class _Grouping:
         return draft
 
     def _assign_unmarked(self, namespace: str, keys: Sequence[Key], neighbours: Mapping[str, Draft]) -> None:
-        """Assign objects that no controller, release or label accounts for. What another one made follows that."""
+        """Group the workloads that no GitOps controller, Helm release or label claims.
+
+        An owned one follows its owner.
+        """
         made = [key for key in keys if self._has_known_owner(key)]
         roots = sorted(set(keys).difference(made))
         known = dict(neighbours)
@@ -279,7 +285,7 @@ class _Grouping:
         return owner in self._workloads or owner in self._pod_owners
 
     def _split(self) -> None:
-        """Take out of each application what the owner names."""
+        """Split off the workloads that `mkdocs.yml` declares to be separate applications."""
         by_draft = defaultdict[Draft, list[Key]](list)
         for key, draft in self._by_object.items():
             if draft:
@@ -349,7 +355,7 @@ class _Grouping:
         return by_service
 
     def _find_for_service(self, service: Service) -> Draft | None:
-        """Return the application whose pods it selects, else the one that it has the marks of."""
+        """Return the application whose pods a Service selects, else the one that the Service's labels point to."""
         marked = self._find_by_marks("Service", service)
         selected = [self._find(key) for key in self._selected[service.namespace, service.name]]
         if marked and marked in selected:
@@ -357,7 +363,7 @@ class _Grouping:
         return next(filter(None, selected), marked)
 
     def _add_routes(self, by_service: Mapping[tuple[str, str], Draft]) -> None:
-        """Add routes to the applications that they lead to, else to the one that owns them."""
+        """Add each route to the applications behind its backends, else to the application that deploys the route."""
         traefiks = {draft for draft in self.list_drafts() for workload in draft.workloads if workload.runs("traefik")}
         for route in seen(*(getattr(self._facts, name) for name in ROUTE_FIELDS)):
             reached = set()

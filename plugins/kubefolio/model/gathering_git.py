@@ -1,4 +1,4 @@
-"""Give the applications in Git their routes and claims: as in a cluster, by what these lead to or are mounted by."""
+"""Build applications from Git alone. A route goes to the application that it leads to, a PVC to the one mounting it."""
 
 import re
 from collections import defaultdict
@@ -57,7 +57,7 @@ def _start(facts: FactSet, declared: Declared) -> Draft:
 
 
 def _add_undeclared_claims(declarations: Sequence[Declared], drafts: Sequence[Draft | None]) -> None:
-    """Add the claims that are only mounted, unless they may be ones that Git shows under another name."""
+    """Add the PVCs that applications mount and Git doesn't declare, unless Git may have them under another name."""
     names = defaultdict[object, set[str]](set)
     with_placeholders: set[tuple[object, str]] = set()
     for declared in declarations:

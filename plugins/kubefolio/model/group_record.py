@@ -1,4 +1,4 @@
-"""Keep what the rules of grouping decide. The public edition repeats that, since its aliases say nothing."""
+"""Record which workloads were grouped into which application, since the public site can't group by aliases."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -11,7 +11,7 @@ from kubefolio.model.ownership import Key
 
 
 class GroupRecord:
-    """The groups that came with the facts, and those that were used."""
+    """The grouping decisions that a snapshot has stored, and the decisions that this build has used."""
 
     def __init__(self, facts: FactSet) -> None:
         self.used: list[Group] = []
@@ -23,11 +23,11 @@ class GroupRecord:
                 self._by_member[member, "stated" in group.bonds] = heading
 
     def has(self, key: Key) -> bool:
-        """Return whether the rules' decision on an object came with the facts."""
+        """Return whether the snapshot records which application the grouping rules put an object in."""
         return (MemberKey(*key), False) in self._by_member
 
     def recall(self, keys: Iterable[Key], *, stated: bool = False) -> list[Group]:
-        """Return the recorded groups of these objects: those of the rules, or those that the owner split off."""
+        """Return the recorded groups of these objects: by the grouping rules, or if `stated`, by `mkdocs.yml`."""
         members = defaultdict[Group, list[MemberKey]](list)
         for key in keys:
             if heading := self._by_member.get((MemberKey(*key), stated)):
@@ -35,7 +35,7 @@ class GroupRecord:
         return [replace(heading, members=tuple(keys)) for heading, keys in members.items()]
 
     def use(self, groups: Iterable[Group]) -> list[Group]:
-        """Note and return the groups that change something: not one that stays with its unit."""
+        """Record and return these groups, except empty ones and any that stays in its Application or Kustomization."""
         changing = [group for group in groups if group.members and not group.is_unit]
         self.used += changing
         return changing

@@ -43,7 +43,7 @@ _STATUSES: Mapping[HealthState, str] = {
     "scheduled": "Healthy",
     "completed": "Healthy",
 }
-"""State → Argo CD's term; all others are Degraded."""
+"""Argo CD's health status for each of our states. A state that isn't listed is Degraded."""
 
 
 @dataclass(frozen=True)
@@ -51,23 +51,23 @@ class Health:
     """The health of an application."""
 
     parts: tuple[PartHealth, ...]
-    """The one that decides comes first."""
+    """The health of each workload, pod and controller report of the application, the worst first."""
     unread: Missing | None = None
-    """Why some of its objects may not have been looked at."""
+    """Why some of the application's objects may be missing from the verdict."""
 
     @property
     def state(self) -> HealthState:
-        """Return the state of the part that decides."""
+        """Return the state of the application's worst part, such as `crashing`."""
         return self.parts[0].state
 
     @property
     def status(self) -> str:
-        """Return the state as Argo CD calls it."""
+        """Return the health status in Argo CD's terms, such as `Degraded`."""
         return _STATUSES.get(self.state, "Degraded")
 
 
 def name_status(verdict: Shown[Health] | NotKnown) -> str:
-    """Return a verdict as Argo CD calls it; empty if only Git is known."""
+    """Return a health verdict in Argo CD's terms, such as `Healthy` or `Unknown`; empty if no cluster was read."""
     if isinstance(verdict, Shown):
         return verdict.value.status
     return "" if verdict is NO_CLUSTER else "Unknown"
@@ -100,7 +100,7 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
 
 
 def waits_for_address(application: GitopsApplication, facts: FactSet) -> bool:
-    """Return whether an Ingress without an address keeps an application Progressing. Behind a tunnel, it needs none."""
+    """Return whether an application is Progressing and has an Ingress without an address, as is usual with a tunnel."""
     children = ((child.kind, child.namespace, child.name) for child in application.objects)
     return application.health == "Progressing" and not _list_ingresses_without_address(facts).isdisjoint(children)
 
@@ -142,7 +142,7 @@ def _list_current_jobs(draft: Draft) -> list[Workload]:
 
 
 def _ask_controller(delivery: Delivery, *, has_parts: bool) -> Iterator[PartHealth]:
-    """Yield the state that a GitOps controller reports, unless the pods know better."""
+    """Yield the health that a GitOps controller reports, unless it adds nothing to what the workloads show."""
     is_about_delivery = delivery.application.last_sync == "no-source" or delivery.state == "starting"
     adds_nothing = delivery.state == "healthy" or (is_about_delivery and not delivery.watches_health)
     if delivery.state and not (has_parts and adds_nothing):
@@ -160,7 +160,7 @@ def _find_missing_workloads(delivery: Delivery, facts: FactSet) -> Iterator[Part
 
 
 def _find_doubt(draft: Draft, facts: FactSet, *, has_parts: bool) -> NotKnown | None:
-    """Return why a failure could have been overlooked. Pods and workloads can stand in for each other."""
+    """Return why an application's failure could go unnoticed, as when neither its pods nor workloads were read."""
     if draft.gitops and not draft.gitops.is_local:
         return _ELSEWHERE
     of_workloads = find_gap(*pick(facts, WORKLOAD_FIELDS), namespace=draft.namespace, tolerate=NEWER_KINDS)
@@ -173,7 +173,7 @@ def _find_doubt(draft: Draft, facts: FactSet, *, has_parts: bool) -> NotKnown | 
 
 
 def _list_inputs() -> tuple[str, ...]:
-    """Return the fields of FactSet that can change a verdict."""
+    """Return the fields of FactSet that can change an application's health."""
     fields = ["pods", *WORKLOAD_FIELDS, "nodes", *APPLICATION_FIELDS]
     for integration in INTEGRATIONS:
         fields.extend(integration.pod_owner_fields)

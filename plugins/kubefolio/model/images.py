@@ -12,7 +12,7 @@ from kubefolio.model.selection import index_pods
 
 
 def list_running_images(draft: Draft, facts: FactSet) -> tuple[RunningImage, ...]:
-    """Return the images of its workloads' main containers; without workloads, those of its pods."""
+    """Return the images of the main containers of an application's workloads; without workloads, of its pods."""
     images: list[RunningImage] = []
     for workload in sorted(draft.workloads, key=_rank):
         images.extend(_list_of_workload(workload, index_pods(facts).get(key_of(workload), ())))
@@ -25,7 +25,7 @@ def list_running_images(draft: Draft, facts: FactSet) -> tuple[RunningImage, ...
 
 
 def _rank(workload: Workload) -> tuple[bool, bool]:
-    """Sort what runs first, and Jobs last: they keep the image that they once ran."""
+    """Return a sort key: workloads with replicas first, and Jobs last, as a Job keeps the image that it once ran."""
     return (workload.kind == "Job", not workload.desired)
 
 
@@ -54,7 +54,7 @@ def _find_other_image(workload: Workload, position: int, pod: Pod) -> str:
 
 
 def list_side_images(draft: Draft) -> Iterator[str]:
-    """Yield the images of its sidecars and init containers, and of the pods that operators run for it."""
+    """Yield the images of an application's sidecars and init containers, and of pods that operators run for it."""
     for workload in draft.workloads:
         yield from (container.image for container in workload.all_containers[len(workload.containers) :])
     for pod in draft.pods:

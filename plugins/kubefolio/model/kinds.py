@@ -1,6 +1,6 @@
-"""What Kubernetes calls the lists that are read."""
+"""The Kubernetes kind behind each field of `FactSet`, as pages name it."""
 
 from kubefolio.integrations import KINDS
 
 KIND_NAMES = {kind.field: f"{kind.name} ({kind.groups[-1]})" if "." in kind.groups[-1] else kind.name for kind in KINDS}
-"""Field of the facts → its kind, with the API group: several tools have a Backup."""
+"""The kind for each `FactSet` field, with the API group if that has a dot: `Backup (velero.io)`."""

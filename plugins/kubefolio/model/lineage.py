@@ -1,4 +1,4 @@
-"""What the public edition must know about grouping, before it replaces names."""
+"""How applications were grouped, split and merged, which redaction must know before it replaces their names."""
 
 from collections.abc import Iterator
 
@@ -10,17 +10,17 @@ from kubefolio.facts.merge import seen
 from kubefolio.model.gathering import outline
 
 Descent = tuple[tuple[str, str], tuple[str, str]]
-"""Namespace and name of an application, and of another that it has objects of."""
+"""Namespace and name of an application, and of the application that it took objects from."""
 
 
 def record_groups(facts: FactSet) -> FactSet:
-    """Return the facts with what the rules made of the cluster's objects."""
+    """Return the facts with a record of which workloads the grouping rules put into which application."""
     cluster = attempt(lambda: outline(facts))
     return facts if isinstance(cluster, Missing) else replace(facts, groups=cluster.groups)
 
 
 def list_places(facts: FactSet) -> Iterator[tuple[str, str]]:
-    """Yield namespace and name of each application, before the owner's corrections."""
+    """Yield namespace and name of each application, before the renames and merges from `mkdocs.yml`."""
     for declared in seen(facts.declared_applications):
         if declared.is_application:
             yield declared.runs_in or declared.namespace, declared.name
@@ -30,7 +30,7 @@ def list_places(facts: FactSet) -> Iterator[tuple[str, str]]:
 
 
 def list_lineage(facts: FactSet) -> Iterator[Descent]:
-    """Yield where applications have their objects from, in the order of regrouping."""
+    """Yield each application with each application that it took objects from, by a split, a merge or a rename."""
     declarations = seen(facts.declared_applications)
     units = {f"{unit.kind}/{unit.name}": unit for unit in declarations}
     for declared in declarations:

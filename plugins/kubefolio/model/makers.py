@@ -21,13 +21,13 @@ _INSTALLERS = re.compile(
     r"|skaffold|tanka|timoni|tilt|manual(ly)?)\b(?!.*operator)",
     re.IGNORECASE,
 )
-"""What people install with. Its name on an object doesn't mean that an operator created it."""
+"""Names of tools that people deploy with. In a `managed-by` label, these don't mean that an operator is at work."""
 _CREATING_COMMANDS = ("kubectl", "kubectl-client-side-apply", "kubectl-create", "kubectl-replace", "oc")
 _SERVERS_FOLDER = "deploy@"
 """The field manager of k3s and RKE2 for the files in their folder of manifests."""
 _CONTROLLER = re.compile("operator|controller|manager")
 _ADD_ONS = frozenset({"coredns", "kube-dns", "kube-proxy", "konnectivity-agent"})
-"""What most distributions put into kube-system, without a mark."""
+"""Names of add-ons that most distributions put into kube-system without an identifying label."""
 _OWN_ADD_ONS = {
     "Talos Linux": "kube-system/kube-flannel|default/talos",
     "k3s": "kube-system/(local-path-provisioner|helm-install-(traefik|traefik-crd|gateway-api-crd))",
@@ -36,19 +36,19 @@ _OWN_ADD_ONS = {
     "MicroK8s": "kube-system/calico-.*",
     "Amazon EKS": "kube-system/(aws-node|eks-.*)",
 }
-"""What else comes with a distribution, as `namespace/name`."""
+"""For each distribution, a pattern for the `namespace/name` of further objects that come with it."""
 _MARKED_ADD_ONS = {
     "k3s": "kube-system/metrics-server",
     "k0s": "kube-system/(kube-router|calico-.*|metrics-server)|k0s-system/.*",
     "Google Kubernetes Engine": "kube-system/.*",
     "Azure Kubernetes Service": "kube-system/.*",
 }
-"""The same, if it's marked as an add-on. In a cloud, the owner has no access to the folder."""
+"""For each distribution, the `namespace/name` of objects that come with it if they're labelled as add-ons."""
 _OWN_NAMESPACES = {
     "Google Kubernetes Engine": "(gke-managed-.*|(gke-)?gmp-system)/.*",
     "OpenShift": "openshift(-.*)?/.*|default/openshift",
 }
-"""The same, unless somebody applied it."""
+"""For each distribution, the `namespace/name` of objects that come with it unless kubectl created them."""
 _OWN_RELEASES = {"RKE2": "kube-system/rke2-.*"}
 """The Helm releases of a distribution."""
 
@@ -72,7 +72,7 @@ def judge_maker(facts: FactSet, item: Tracked) -> Maker:
 
 
 def find_operator(facts: FactSet, item: Tracked) -> Workload | None:
-    """Return the workload in its own namespace that an object's labels name as what created it."""
+    """Return the operator that created an object, if the object's labels name a workload in the same namespace."""
     operators = _index_operators(facts)
     if operator := operators.find(item):
         return operator
@@ -96,12 +96,12 @@ def _name_marking_operator(item: Tracked) -> str:
 
 
 class _Operators:
-    """Finds the workloads that labels name, and remembers them."""
+    """Finds, with a cache, the operator's workload that a label such as `managed-by` names."""
 
     def __init__(self, facts: FactSet) -> None:
         self.by_namespace = defaultdict[str, list[Workload]](list)
         self._by_name = defaultdict[str, dict[str, Workload | None]](dict)
-        """By name or image, and then by namespace."""
+        """Possible operators by workload name or image name, and then by namespace."""
         for workload in seen(facts.deployments, facts.daemon_sets, facts.stateful_sets):
             if _name_marking_operator(workload):
                 continue
@@ -122,7 +122,10 @@ class _Operators:
         return self._by_name[name].get(item.namespace) if name and not _INSTALLERS.search(name) else None
 
     def has_maker_of(self, item: Tracked) -> bool:
-        """Return whether what it names runs. In another namespace, a namesake must be called like a controller."""
+        """Return whether the operator that an object's labels name is running.
+
+        In another namespace, only a name with `operator`, `controller` or `manager` counts, such as `redis-operator`.
+        """
         name = item.tracking.managed_by
         return bool(self.find(item) or (_CONTROLLER.search(name) and self._by_name[name]))
 
@@ -148,7 +151,7 @@ def _comes_with_distribution(facts: FactSet, item: Tracked, *, is_applied: bool)
 
 
 def _is_repackaged_for_k3s(facts: FactSet, item: Tracked) -> bool:
-    """Return whether it's k3s' own copy of software that owners often replace with upstream's."""
+    """Return whether an object is of the Traefik or metrics-server that k3s bundles, and not of an upstream install."""
     if not _is_listed(facts, {"k3s": "traefik|metrics-server"}, item.name):
         return False
     images = [container.image for container in item.containers] if isinstance(item, Workload) else []

@@ -1,4 +1,4 @@
-"""Describe what runs in a cluster for the rules of grouping."""
+"""Describe a cluster's workloads as `Member`s: the input of the rules that group workloads into applications."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -32,14 +32,14 @@ class Members:
         self._workloads = workloads
         self._selected = selected
         self._by_owner: dict[Key, Key] = {}
-        """A workload of each custom resource that nothing else is known about."""
+        """For each custom resource of an unknown kind, one workload that it owns, which stands for it in grouping."""
         for key, workload in sorted(workloads.items()):
             if workload.owner and workload.kind in WORKLOADS and workload.owner.kind not in _KNOWN_KINDS:
                 self._by_owner.setdefault((workload.owner.kind, workload.namespace, workload.owner.name), key)
 
     @cached_property
     def _hosts(self) -> Mapping[Key, set[str]]:
-        """The hosts of everything that has a Service."""
+        """The hostnames that routes send to each workload that has a Service."""
         by_service = defaultdict[tuple[str, str], set[str]](set)
         for route in seen(*pick(self._facts, ROUTE_FIELDS)):
             for service, hosts in route.list_served():
@@ -51,11 +51,11 @@ class Members:
         return by_key
 
     def has_service(self, key: Key) -> bool:
-        """Return whether a Service selects its pods."""
+        """Return whether a Service selects the pods of a workload."""
         return key in self._hosts
 
     def list_applied(self, unit: GitopsApplication) -> Iterator[Key]:
-        """Yield what a unit lists and runs, whether or not it was read. Flux's own controllers stay with it."""
+        """Yield what has pods in an Application's or Kustomization's inventory, apart from Flux's controllers."""
         for child in unit.objects:
             key = (child.kind, child.namespace, child.name)
             is_flux = key in self._workloads and self._workloads[key].tracking.part_of == "flux"
@@ -64,7 +64,7 @@ class Members:
                 yield key
 
     def describe(self, key: Key) -> Member:
-        """Return a workload or another owner of pods as a member."""
+        """Return what the grouping rules need to know of a workload or other pod owner: labels, images, hosts, uses."""
         member_key = MemberKey(*key)
         if key in self._by_owner:
             return replace(self.describe(self._by_owner[key]), key=member_key)
@@ -86,7 +86,7 @@ class Members:
 
 
 def describe_application(draft: Draft, namespace: str) -> Member:
-    """Return an application as a member that others in a namespace can join."""
+    """Describe an existing application to the grouping rules, so that workloads in a namespace can join it."""
     sources = draft.gitops.sources if draft.gitops and not draft.is_part else ()
     return Member(
         MemberKey("", namespace, draft.name),

@@ -20,14 +20,14 @@ class Encryption:
 
     mesh: Mesh
     mode: str | Missing = ""
-    """STRICT, PERMISSIVE or DISABLE; empty without Istio."""
+    """Istio's mutual TLS mode: STRICT, PERMISSIVE or DISABLE; empty without Istio."""
     pods: int = 0
     meshed: int = 0
-    """Pods with the proxy."""
+    """How many of the workload's running pods have the mesh's proxy."""
 
     @property
     def is_required(self) -> bool:
-        """Return whether all its pods are in the mesh and require mutual TLS."""
+        """Return whether all of the workload's pods are in the mesh and require mutual TLS."""
         return self.mode == "STRICT" and 0 < self.pods == self.meshed
 
 

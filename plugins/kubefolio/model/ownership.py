@@ -26,7 +26,7 @@ OBJECTS = {kind.field: kind.name for kind in KINDS if issubclass(kind.fact, Trac
 
 _API_SERVERS_OWN = ("Service", "default", "kubernetes")
 _KNOWN_KINDS = frozenset((group, kind.name) for kind in KINDS for group in kind.groups)
-"""A route or a sealed secret in Git doesn't vouch for what an operator creates beside it."""
+"""The kinds that kubefolio reads. A custom resource of any other kind in Git may explain an operator's objects."""
 
 
 @dataclass(frozen=True)
@@ -34,10 +34,10 @@ class Ownership:
     """Which workloads GitOps controllers manage."""
 
     owned: tuple[tuple[Workload, str], ...]
-    """With the owner as `kind/name`."""
+    """The workloads that a GitOps controller manages, each with its Application or Flux object as `kind/name`."""
     unmanaged: tuple[Workload, ...]
     undecided: tuple[Workload, ...] = ()
-    """Those that may be a manual change, or an operator's work for something in Git."""
+    """The workloads that may have been created by hand, or by an operator for something in Git."""
 
 
 @dataclass(frozen=True)
@@ -58,7 +58,7 @@ class Register:
         self._destinations: set[str] = set()
         """Namespaces that get unknown custom resources, or a release whose objects aren't listed."""
         self._charts: set[str] = set()
-        """The releases that k3s installs for a HelmChart."""
+        """The names of the Helm releases that k3s installs for HelmChart objects in Git."""
         for application in delivered:
             if application.is_local:
                 self._add(application)
@@ -90,18 +90,24 @@ class Register:
         )
 
     def find_manager(self, kind: str, item: Tracked) -> GitopsApplication | None:
-        """Return the owner, unless it has left the object out of its inventory: labels outlast that, and get copied."""
+        """Return the Argo CD or Flux object that manages an object.
+
+        Flux's labels don't count if its inventory disagrees.
+        """
         owner = self.owner_of(kind, item)
         has_inventory = owner and owner.kind == "Kustomization" and owner.objects and owner.last_sync == "succeeded"
         is_left_out = has_inventory and not item.owner and (kind, item.namespace, item.name) not in self.listed
         return None if is_left_out else owner
 
     def has_chart_of(self, item: Tracked) -> bool:
-        """Return whether Git has the HelmChart for an object's release."""
+        """Return whether an object's Helm release comes from a k3s HelmChart that a GitOps controller applies."""
         return item.tracking.helm_release.partition("/")[2] in self._charts
 
     def may_have_owner_of(self, item: Tracked) -> bool:
-        """Return whether Git can be behind an operator's object. Owners of owners aren't read."""
+        """Return whether an operator's object may stem from a custom resource in Git.
+
+        Only its direct owner is known.
+        """
         if not item.owner or item.tracking.made_by or item.namespace in self._destinations:
             return True
         return any((item.owner.kind, namespace, item.owner.name) in self.listed for namespace in (item.namespace, ""))
@@ -125,7 +131,7 @@ def index_deliveries(facts: FactSet) -> Mapping[Key, Delivery]:
 
 
 def resolve(facts: FactSet, delivered: Iterable[GitopsApplication]) -> list[GitopsApplication]:
-    """Return applications with the cluster that they really run in, and with the addresses of their sources."""
+    """Return Argo CD and Flux objects with their destination cluster and their sources' URLs filled in."""
     deliveries = index_deliveries(facts)
     return [deliveries[identify(application)].application for application in delivered]
 
@@ -137,7 +143,7 @@ def _build_register(facts: FactSet) -> Register:
 
 @once
 def find_managed_workloads(facts: FactSet) -> Ownership:
-    """Return which workloads GitOps controllers manage, without those of operators and of the distribution."""
+    """Return which workloads GitOps controllers manage, leaving out what operators and the distribution created."""
     workloads = known_workloads(facts)
     register = _build_register(facts)
     owned = []
@@ -155,7 +161,10 @@ def find_managed_workloads(facts: FactSet) -> Ownership:
 
 
 def _list_made_by(wanted: Maker, facts: FactSet) -> Iterator[Key]:
-    """Yield the workloads outside Git that have this maker. An operator that Git isn't behind is an unknown one."""
+    """Yield the workloads outside Git whose creator is `wanted`.
+
+    An operator counts as `unknown` unless Git drives it.
+    """
     workloads = known_workloads(facts)
     register = _build_register(facts)
     for workload in workloads:
@@ -219,10 +228,10 @@ def stateful_sets_of(claim: Tracked, known: Container[tuple[str, str]]) -> tuple
 
 
 def key_of(workload: Workload) -> Key:
-    """Return the key of a workload."""
+    """Return a workload's kind, namespace and name."""
     return (workload.kind, workload.namespace, workload.name)
 
 
 def identify(application: GitopsApplication) -> Key:
-    """Return the key of an Argo CD or Flux object."""
+    """Return kind, namespace and name of an Argo CD or Flux object."""
     return (str(application.kind), str(application.namespace), str(application.name))

@@ -30,7 +30,7 @@ SYSTEMS = {
     "Alpine Linux": r"Alpine Linux v?(?P<version>\S+)",
     "Raspbian": r"Raspbian GNU/Linux (?P<version>\d+)",
 }
-"""Operating systems, as kubelets report them."""
+"""For each operating system, a pattern for the `osImage` that its nodes report."""
 RUNTIMES = {"containerd": "containerd", "CRI-O": "cri-o", "Docker Engine": "docker"}
 MANAGED = {
     "Amazon EKS": r"v(?P<version>\S+-eks-\w+)|eks\.amazonaws\.com/nodegroup",
@@ -39,7 +39,7 @@ MANAGED = {
     "DigitalOcean Kubernetes": r"doks\.digitalocean\.com/node-id",
     "Linode Kubernetes Engine": r"lke\.linode\.com/pool-id",
 }
-"""Distributions with a managed control plane, by version, label or annotation."""
+"""Distributions with a managed control plane, each with a pattern for a node's version, label or annotation."""
 DISTRIBUTIONS = MANAGED | {
     "OpenShift": r"node\.openshift\.io/os_id",
     "k3s": r"v(?P<version>\S+\+k3s\d+)",
@@ -51,7 +51,7 @@ DISTRIBUTIONS = MANAGED | {
     "kind": r"kind://",
     "kubeadm": r"kubeadm\.alpha\.kubernetes\.io/cri-socket",
 }
-"""The first match counts, since minikube and kind use kubeadm."""
+"""A pattern for the nodes of each distribution. The first match counts, since minikube and kind use kubeadm."""
 PROVIDERS = {
     "aws": "AWS",
     "gce": "Google Cloud",
@@ -63,7 +63,7 @@ PROVIDERS = {
     "vsphere": "vSphere",
     "scaleway": "Scaleway",
 }
-"""By the scheme of a node's provider ID."""
+"""The name of each cloud provider, by the scheme of a node's provider ID, such as `aws://`."""
 
 
 @dataclass(frozen=True)
@@ -79,9 +79,9 @@ class Platform:
     """What a cluster runs on."""
 
     distribution: Reported | None
-    """Such as Amazon EKS, k3s or OpenShift."""
+    """The Kubernetes distribution, such as Amazon EKS, k3s or OpenShift; None if unknown."""
     provider: str
-    """The cloud, or empty."""
+    """The cloud provider, such as `AWS`; empty if none is known."""
     is_managed: bool
     """Whether the provider runs the control plane."""
     network: str
@@ -126,7 +126,7 @@ def _marks(node: Node) -> Iterable[str]:
 def _match_nodes(
     nodes: Iterable[Node], patterns: Mapping[str, str], texts_of: Callable[[Node], Iterable[str]]
 ) -> Iterator[Reported]:
-    """Yield the names whose pattern matches some nodes, with their versions."""
+    """Yield each software whose pattern matches a text of some node, such as its OS image, with the versions found."""
     for name, pattern in patterns.items():
         versions = set()
         for node in nodes:

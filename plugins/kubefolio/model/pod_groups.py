@@ -1,6 +1,6 @@
-"""Protections are judged on pods, whatever made them.
+"""List everything that has pod settings, so that security checks cover every pod.
 
-A workload's template speaks for its pods. A pod without one, such as a database's, is a workload of the kind `Pod`.
+A workload's template stands for its pods. A pod without a workload, like a database's, is a workload of kind `Pod`.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -19,7 +19,10 @@ _NO_TEMPLATE = Missing("it has pods whose workload wasn't read", "undecidable")
 
 
 def list_pod_groups(facts: FactSet, workloads: Iterable[Workload], pods: Iterable[Pod]) -> tuple[Workload, ...]:
-    """Return these workloads, and one for each of these pods that has none. Raise NotReadError if one is unread."""
+    """Return the workloads, plus a stand-in workload of kind `Pod` for each of the pods that belongs to none.
+
+    Raise NotReadError if a pod belongs to a workload that wasn't read.
+    """
     groups = list(workloads)
     loose = _index_loose_pods(facts)
     for pod in pods:
@@ -33,13 +36,13 @@ def list_pod_groups(facts: FactSet, workloads: Iterable[Workload], pods: Iterabl
 
 
 def list_all_pod_groups(facts: FactSet) -> tuple[Workload, ...]:
-    """Return the workloads of a cluster, and one for each pod that has settings of its own."""
+    """Return all workloads of a cluster, plus a stand-in workload of kind `Pod` for each pod that belongs to none."""
     pods = [pod for pod in _index_loose_pods(facts).values() if pod.spec]
     return list_pod_groups(facts, known_workloads(facts), pods)
 
 
 def list_running_pods(facts: FactSet, workload: Workload) -> Sequence[Pod]:
-    """Return the running pods that a workload speaks for."""
+    """Return a workload's running pods; for a stand-in workload of kind `Pod`, that pod if it runs."""
     if workload.kind == "Pod":
         pods: Sequence[Pod] = [_index_loose_pods(facts)[workload.namespace, workload.name]]
     else:
@@ -49,7 +52,7 @@ def list_running_pods(facts: FactSet, workload: Workload) -> Sequence[Pod]:
 
 @once
 def _index_loose_pods(facts: FactSet) -> Mapping[tuple[str, str], Pod]:
-    """Return the pods of no workload that was read, without static pods and those that are going away."""
+    """Return the pods that belong to no workload that was read, except static, finished and terminating pods."""
     read = set(map(key_of, seen(*pick(facts, WORKLOAD_FIELDS))))
     loose: dict[tuple[str, str], Pod] = {}
     for key, pods in index_pods(facts).items():

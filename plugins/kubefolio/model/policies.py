@@ -23,7 +23,7 @@ CILIUM_NAMESPACE_NAME = Untrusted("io.cilium.k8s.namespace.labels.kubernetes.io/
 CILIUM_ACCOUNT = Untrusted("io.cilium.k8s.policy.serviceaccount")
 """The labels that Cilium's selectors use for namespaces and service accounts."""
 CILIUM_OWN = "io.cilium."
-"""Other labels with this prefix, or with a source such as `reserved:host`, are unknown."""
+"""The prefix of labels that Cilium adds. Apart from the namespace and service account, their values aren't known."""
 UNDECIDED = Missing("a Cilium policy selects by labels that weren't read", "undecidable")
 _UP_TO_OTHERS = Missing("a Calico or admin network policy may change it, and its selector isn't read", "undecidable")
 _UNREAD = Missing("the network has policies of its own, which weren't read", "undecidable")
@@ -35,22 +35,22 @@ class Policy:
     """A network policy of Kubernetes, or a rule of a Cilium policy."""
 
     namespace: str
-    """Empty for a cluster-wide policy."""
+    """The policy's namespace; empty for a cluster-wide policy."""
     name: str
     selector: Selector
     closes: frozenset[str]
-    """Directions that it denies by default."""
+    """The directions, Ingress or Egress, in which the policy denies traffic by default."""
     opens: frozenset[str]
-    """Directions in which a rule allows everything."""
+    """The directions, Ingress or Egress, in which a rule of the policy allows all traffic."""
     opens_cluster: bool
-    """Whether a rule allows all namespaces."""
+    """Whether an ingress rule of the policy allows traffic from all namespaces."""
     blocks: frozenset[str] = frozenset()
-    """Directions in which it denies all pods, whatever other policies allow."""
+    """The directions in which a Cilium deny rule blocks all pods, whatever other policies allow."""
     opens_mesh: bool = False
-    """Whether a rule allows all namespaces on the port through which the ambient mesh reaches all others."""
+    """Whether a rule allows all namespaces on the tunnel port of Istio's ambient mesh, which leads to every port."""
 
     def selects(self, labels: Labels) -> bool | None:
-        """Return whether it selects a pod with these labels; None if that depends on unknown labels."""
+        """Return whether the policy selects a pod with these labels; None if that depends on unknown labels."""
         known = Selector(
             tuple((key, value) for key, value in self.selector.match_labels if _is_known(key, labels)),
             tuple(requirement for requirement in self.selector.expressions if _is_known(requirement.key, labels)),
@@ -60,7 +60,7 @@ class Policy:
         return True if known == self.selector else None
 
     def allows(self, direction: Direction) -> bool:
-        """Return whether it allows all traffic in a direction, at least from the whole cluster."""
+        """Return whether the policy allows all traffic in a direction; for Ingress, all from the cluster is enough."""
         return direction in self.opens or (direction == "Ingress" and self.opens_cluster)
 
 
@@ -69,16 +69,16 @@ class Isolation:
     """How network policies isolate a workload in one direction."""
 
     closed_by: tuple[Policy, ...] = ()
-    """Policies that deny by default."""
+    """The policies that select the workload and deny traffic by default."""
     opened_by: tuple[Policy, ...] = ()
-    """Policies that allow everything."""
+    """The policies that select the workload and allow all traffic."""
     beyond: bool = False
-    """Network policies don't apply to pods on the host network."""
+    """Whether the workload uses the host network, where network policies don't apply."""
 
     enforced: bool | None = None
-    """None if unknown."""
+    """Whether the cluster's CNI plugin enforces network policies; None if unknown."""
     is_open_to_mesh: bool = False
-    """Whether `opened_by` only open the mesh's port. The mesh's own policies aren't read, and may close it."""
+    """Whether the policies in `opened_by` only open the ambient mesh's port, which unread mesh policies may guard."""
 
     @property
     def is_closed(self) -> bool:
@@ -164,7 +164,7 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
 
 
 def _check_other_policies(facts: FactSet, namespace: str, direction: Direction, *, is_closed: bool) -> None:
-    """Raise NotReadError if a policy of another kind could open what's closed, or close what's open."""
+    """Raise NotReadError if a Calico, admin or other unevaluated policy could change a workload's isolation."""
     if has_unread_policies(facts):
         raise NotReadError(_UNREAD)
     tolerated: Collection[Cause] = NEWER_KINDS if is_closed else ()
@@ -191,7 +191,7 @@ def _index_ordered(facts: FactSet) -> Mapping[str, list[OrderedPolicy]]:
 
 
 def _accepts_tunnels(facts: FactSet, workload: Workload) -> bool:
-    """Return whether its pods listen on the ambient mesh's port. Beside that mesh, sidecars do too."""
+    """Return whether a workload's pods listen on the tunnel port of Istio's ambient mesh, as sidecars then do too."""
     if not _has_ambient_mesh(facts):
         return False
     return any(pod.proxy in ("ambient", "istio-proxy") for pod in list_running_pods(facts, workload))

@@ -48,7 +48,7 @@ class Protection:
         return self._meshes.encryption(workload)
 
     def requires_encryption(self, workloads: Iterable[Workload]) -> bool:
-        """Return whether these workloads have running pods, and all of those require mutual TLS."""
+        """Return whether these workloads have running pods, and all running pods require mutual TLS."""
         check_read(self._facts.pods)
         running = [workload for workload in workloads if list_running_pods(self._facts, workload)]
         return bool(running) and all(self.encryption(workload).is_required for workload in running)
@@ -59,7 +59,7 @@ class Protection:
         return self._meshes.namespaces
 
     def mounts_token(self, workload: Workload) -> bool:
-        """Return whether its pods get the token of their service account."""
+        """Return whether a workload's pods get the token of their service account."""
         if workload.automount_token is not None:
             return workload.automount_token
         name = workload.service_account or name_of_default_namespace(self._facts)
@@ -67,7 +67,7 @@ class Protection:
         return all(account.automount is not False for account in accounts if account.name == name)
 
     def budgets(self, workload: Workload) -> tuple[DisruptionBudget, ...]:
-        """Return the PodDisruptionBudgets that select its pods."""
+        """Return the PodDisruptionBudgets that select a workload's pods."""
         labels = dict(workload.labels)
         budgets = self._list("disruption_budgets", workload.namespace)
         return tuple(budget for budget in budgets if budget.has_selector and budget.selector.selects(labels))
@@ -112,7 +112,7 @@ class Protection:
         return self._indexes[field].get(namespace, [])
 
     def _list_monitors(self, field: str, namespace: str) -> list[Monitor]:
-        """Return the monitors that select a namespace."""
+        """Return the PodMonitors or ServiceMonitors that select a namespace."""
         if field not in self._indexes:
             self._indexes[field] = _by_target(seen(getattr(self._facts, field)))
         return [*self._indexes[field].get(namespace, ()), *self._indexes[field].get("*", ())]
