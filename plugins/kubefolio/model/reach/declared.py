@@ -1,4 +1,4 @@
-"""Find the ways in from Git alone, by treating what it declares as a cluster."""
+"""Find the network paths into a cluster from Git alone, by treating the declared objects as a live cluster."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
@@ -46,7 +46,10 @@ def as_cluster(facts: FactSet) -> FactSet:
 
 @once
 def _assume_services(facts: FactSet) -> Mapping[tuple[str, str], list[Service]]:
-    """Return the Services that tunnels or the owner name and Git lacks, by the release that they belong to."""
+    """Return stand-ins for Services that a tunnel or the `exposure` option names and Git lacks, by Helm release.
+
+    For example, `grafana-http` is assumed to come from the unrendered chart of the release `grafana`.
+    """
     applications = seen(facts.declared_applications)
     targets = set(_list_named_services(facts))
     for application in applications:
@@ -83,7 +86,7 @@ def _identify(application: DeclaredApplication) -> tuple[str, str]:
 
 
 def locate_applications(facts: FactSet, survey: Survey) -> Iterator[DeclaredApplication]:
-    """Yield the applications with the ways in their own clusters. `survey` is that of all clusters together."""
+    """Yield Git's applications with their network paths, judged per cluster. `survey` covers all clusters together."""
     members = group_by_cluster(facts)
     if len(members) == 1:
         yield from _locate_in_cluster(facts, survey)
@@ -100,7 +103,7 @@ def locate_applications(facts: FactSet, survey: Survey) -> Iterator[DeclaredAppl
 
 
 def _merge_ways(first: DeclaredApplication, other: DeclaredApplication) -> DeclaredApplication:
-    """Return an application with the ways that another cluster adds."""
+    """Return an application with the network paths that its copy in another cluster adds."""
     routes = []
     for route, same in zip(first.routes, other.routes, strict=True):
         ways = _add_open_ways(route.ways, same.ways)
@@ -109,7 +112,7 @@ def _merge_ways(first: DeclaredApplication, other: DeclaredApplication) -> Decla
 
 
 def _add_open_ways(ways: tuple[Way, ...], others: tuple[Way, ...]) -> tuple[Way, ...]:
-    """Leave out a way that another cluster closes: its copy of the route may have other hosts."""
+    """Return `ways` plus the new network paths among `others` that may be reachable from outside the cluster."""
     return (*ways, *(way for way in others if way.zone != "inside" and way not in ways))
 
 

@@ -1,4 +1,4 @@
-"""Who can connect to an address, a Service, an entrance or the nodes."""
+"""Who can connect to an IP address, a Service, a Gateway, an ingress controller or the nodes."""
 
 from collections.abc import Collection, Iterable, Iterator
 
@@ -30,23 +30,23 @@ _PRECEDENCE: tuple[Zone, ...] = ("internet", "unknown", "network", "inside")
 
 
 def widest(ways: Iterable[Way]) -> Way:
-    """Return the way that decides. One that isn't known could be open to all, so only the internet outranks it."""
+    """Return the most exposed of these network paths, in the order internet, unknown, private network, cluster."""
     return min(ways, key=_rank, default=CLOSED)
 
 
 def _rank(way: Way) -> tuple[int, bool]:
-    """One piece of evidence proves the internet, but one statement is enough to make "no further" the owner's word."""
+    """Return a sort key for network paths: most exposed first; evidence first for the internet, else stated first."""
     comes_later = way.is_stated if way.zone == "internet" else not way.is_stated
     return _PRECEDENCE.index(way.zone), comes_later
 
 
 def doubt(way: Way, reason: Missing) -> Way:
-    """Return a way whose zone isn't known."""
+    """Return a copy of a network path with its exposure set to unknown, for this reason."""
     return replace(way, zone="unknown", reason=reason, is_stated=False)
 
 
 def restrict(way: Way, clients: Clients | None) -> Way:
-    """Return a way behind an allow list. Public ranges may be a CDN's, which lets everybody in."""
+    """Return a network path as an IP allow list limits it. Public ranges make it unknown: they may be a CDN's."""
     if way.zone in ("network", "inside") or clients in (None, "any"):
         return way
     if clients == "private":
@@ -73,7 +73,7 @@ def listens_on_nodes(workload: Workload) -> bool:
 
 
 class Ports:
-    """Judges the addresses of one cluster, without tunnels and the owner's word."""
+    """Judges who can connect to a cluster's addresses, ignoring tunnels and the `exposure` option."""
 
     def __init__(self, facts: FactSet) -> None:
         self._facts = facts
@@ -116,7 +116,7 @@ class Ports:
             yield Way("unknown", reason=_STREAM)
 
     def of_entrance(self, entrance: Entrance, dns_targets: Collection[str] = ()) -> Way:
-        """Return who can connect to an entrance: by its Services and addresses, else by what DNS points to."""
+        """Return who can connect to a Gateway or ingress controller: by its Services and addresses, else by DNS."""
         if entrance.zone:
             return Way(entrance.zone)
         if isinstance(self._facts.services.value, Missing):  # they have the source ranges

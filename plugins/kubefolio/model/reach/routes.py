@@ -1,4 +1,4 @@
-"""Who can reach the hosts of a rule: by its entrance's address, tunnels and the owner's word, then past its guards."""
+"""Who can reach a route's hosts, by its gateway's address, tunnels, the `exposure` option and allow lists."""
 
 import re
 from collections import defaultdict
@@ -39,16 +39,16 @@ _STATED_OPEN = Way("internet", is_stated=True)
 
 
 def is_conjectured(way: Way) -> bool:
-    """Return whether requests only may take a way's hops, or the owner denies that those from the internet do."""
+    """Return whether a network path's hops are only a guess, or the `exposure` option calls the path private."""
     return way.reason in (UNCLEAR_TARGET, UNCLEAR_HOST, _MAY_MATCH) or (way.is_stated and way.zone == "network")
 
 
 class RouteJudge:
-    """Finds the ways to the rules of one cluster."""
+    """Finds the network paths to the rules of one cluster's routes."""
 
     def __init__(self, facts: FactSet, wiring: Wiring, ports: Ports, statements: Statements) -> None:
         self.open_names: set[str] = set()
-        """Entries that `network` mustn't get: the entrances and hosts that the internet reaches, or may."""
+        """The gateways and hosts that the internet may reach, which must never be suggested for `exposure.network`."""
         self._facts = facts
         self._wiring = wiring
         self._ports = ports
@@ -56,7 +56,7 @@ class RouteJudge:
         self._shared = SharedPorts(wiring.attachments, wiring.entrances)
 
     def list_ways(self, attachment: Attachment) -> Iterator[Way]:
-        """Yield a way for each group of hosts that fare alike."""
+        """Yield the network paths to a route's rule: one for each group of its hosts with the same exposure."""
         guards = self._list_guards(attachment)
         hosts_by_way = defaultdict[Way, list[Untrusted]](list)
         for host in attachment.rule.hosts or (attachment.rule.pattern_domain,):
@@ -117,7 +117,7 @@ class RouteJudge:
         return way if way.zone in ("unknown", at_most.zone) else doubt(way, _MAY_SHARE)
 
     def _may_be_forwarded(self, entrance: Entrance) -> bool:
-        """Return whether an entrance is named like a public one, and neither a tunnel nor the owner explains that."""
+        """Return whether a gateway is named `external` or `public`, and no tunnel or `exposure` entry explains that."""
         if self._statements.lists_internet or not _OUTWARD_NAME.search(entrance.name):
             return False
         return not self._wiring.tunnels.hidden and not self._wiring.has_tunnel(entrance)
@@ -133,7 +133,7 @@ class RouteJudge:
         return way
 
     def _through_other_routes(self, attachment: Attachment, host: str, guards: Sequence[Guard]) -> Iterator[Way]:
-        """Yield the ways through routes that lead to this route's entrance, such as a cloud's Ingress to Istio."""
+        """Yield the network paths through outer routes to this route's gateway, such as a cloud's Ingress to Istio."""
         for service in attachment.entrance.services:
             for outer in self._wiring.leading_to.get(place_of(service), ()):
                 if service in outer.entrance.services:
@@ -145,7 +145,7 @@ class RouteJudge:
     # --- the owner's word
 
     def _state(self, way: Way, attachment: Attachment, host: str, names: list[str], guards: Sequence[Guard]) -> Way:
-        """Return a way as the owner states it. Only its own host speaks for a route; the rest speaks for its port."""
+        """Apply the `exposure` option to a route's path. Its exact host overrides allow lists; other entries don't."""
         statement = self._statements.find(names, host, self._shared.list_names(attachment))
         if statement and _is_exact(host) and statement.entry.lower() == host.lower():
             return statement.apply(way)
@@ -186,7 +186,7 @@ class RouteJudge:
                 yield Way("unknown", reason=_MAY_MATCH)
 
     def _state_by_backend(self, way: Way, attachment: Attachment) -> Way:
-        """A rule without a host has no name of its own, so the owner names its Service."""
+        """Settle a path of unknown exposure by the `exposure` entry for its backend, such as `service/shop/web`."""
         if way.zone != "unknown":
             return way
         names = []
@@ -198,7 +198,7 @@ class RouteJudge:
     # --- tunnels
 
     def _through_tunnels(self, attachment: Attachment, host: str, *, has_record: bool) -> Iterator[Way]:
-        """Yield the ways by the rules of tunnels. Where those don't tell, a DNS record that points to one does."""
+        """Yield the paths from tunnels to a route's host: by the tunnels' rules, else by a DNS record for a tunnel."""
         tunnels = self._wiring.tunnels
         if has_record and (tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)):
             yield Way("internet", hops=() if tunnels.readable else tunnels.sole_hop)
@@ -224,7 +224,10 @@ class RouteJudge:
         return any(self._wiring.leads_to(rule, other) for other in named)  # any controller fits one without a class
 
     def _is_sure_match(self, rule: TunnelRule, attachment: Attachment, host: str) -> bool:
-        """Return whether a route gets some of a tunnel's requests. One that names their host may take them all."""
+        """Return whether a route surely gets requests from a tunnel's rule.
+
+        A wildcard route may lose to an exact one.
+        """
         asked = rule.host_header or rule.host
         if attachment.rule.has_host_pattern:
             return bool(host) and covers(asked, host)
@@ -234,7 +237,7 @@ class RouteJudge:
 
 
 def _fits_port(rule: TunnelRule, attachment: Attachment) -> bool:
-    """Return whether a tunnel connects where a rule is served. Traefik keeps plain and TLS routers apart."""
+    """Return whether a tunnel connects to the port that serves a route. Traefik keeps plain and TLS routers apart."""
     minds_tls = attachment.entrance.is_exact and attachment.route.kind not in _WITHOUT_HOSTS
     if minds_tls and rule.tls not in (None, attachment.tls):
         return False
@@ -246,7 +249,7 @@ def _is_exact(host: str) -> bool:
 
 
 def _guard_tunnel(way: Way, guards: Iterable[Guard]) -> Way:
-    """Return a way through a tunnel or a proxy. An allow list may see that one's private address."""
+    """Make a public path through a tunnel or proxy unknown if it has an allow list, which may only see the proxy."""
     for guard in guards:
         reason = guard.unread if guard.clients == "any" else ALLOW_LIST
         if reason and way.zone == "internet":

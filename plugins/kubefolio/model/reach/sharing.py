@@ -1,4 +1,4 @@
-"""Which routes share a port. Whoever reaches one of them there can ask for the others."""
+"""Which routes share a port of an ingress controller. Whoever reaches that port can request any of these routes."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -11,14 +11,14 @@ from kubefolio.model.reach.statements import list_names, matches_host
 
 
 class Port(NamedTuple):
-    """A port of a controller."""
+    """A port of an ingress controller or Gateway, such as Traefik's `websecure`."""
 
     controller: object
     name: str
 
 
 def list_ports(attachment: Attachment) -> set[Port]:
-    """Return the ports that serve a rule."""
+    """Return the ingress controller's or Gateway's ports that serve a route's rule."""
     controller = _identify_controller(attachment.entrance)
     return {Port(controller, name) for name in attachment.ports}
 
@@ -36,13 +36,13 @@ def _identify_controller(entrance: Entrance) -> object:
 
 
 def _find_pods(entrance: Entrance) -> object:
-    """Return what tells the pods of an entrance; None unless its Services agree."""
+    """Return a key for the proxy pods behind a gateway: namespace and selector; None unless its Services agree."""
     pods = {(service.namespace, service.selector or service.name) for service in entrance.services}
     return pods.pop() if len(pods) == 1 and not entrance.zone else None
 
 
 def _may_go_to(vague: Entrance, other: Entrance) -> bool:
-    """An Ingress without a class goes to the default one. Traefik's classes for IngressRoutes and the rest differ."""
+    """Return whether routes for `vague` may be served by `other`, as an Ingress without a class may by any class."""
     if vague.kind == "class" and not vague.class_name:
         return not vague.addresses and (other.kind == "class" or other.product == "traefik")
     if vague.kind != "entrypoint" or other.kind not in ("class", "gateway") or other.product not in ("", "traefik"):
@@ -51,7 +51,7 @@ def _may_go_to(vague: Entrance, other: Entrance) -> bool:
 
 
 def name_entrance(entrance: Entrance) -> list[str]:
-    """Return all that the owner can call an entrance."""
+    """Return every name for a gateway in the `exposure` option, such as `gateway/public` or `class/nginx`."""
     names = list_names(entrance.kind, entrance.name)
     if entrance.class_name:
         names += list_names("class", entrance.class_name)
@@ -72,7 +72,7 @@ def _identify(entrance: Entrance) -> object:
 
 
 class SharedPorts:
-    """The names and the hosts of each port."""
+    """For each port of an ingress controller, the hosts that it serves and its names in the `exposure` option."""
 
     def __init__(self, attachments: Iterable[Attachment], entrances: Iterable[Entrance]) -> None:
         self._names = defaultdict[Port, set[str]](set)
@@ -94,11 +94,11 @@ class SharedPorts:
                     self._names[port].update(list_names("entrypoint", port.name))
 
     def list_names(self, attachment: Attachment) -> set[str]:
-        """Return what other routes call the ports of a rule."""
+        """Return the names in the `exposure` option for the ports that serve a rule, gathered from all routes there."""
         return set().union(*(self._names.get(port, ()) for port in list_ports(attachment)))
 
     def list_neighbours(self, entrance: Entrance) -> list[Entrance]:
-        """Return the entrances that may be the same controller, although nothing shows it."""
+        """Return the gateways and classes that may be served by the same controller as this one, without proof."""
         key = _identify(entrance)
         if key not in self._neighbours:
             self._neighbours[key] = [other for other in self._entrances.values() if self._may_be_same(entrance, other)]
@@ -115,12 +115,12 @@ class SharedPorts:
         return not are_both_seen and _identify_controller(first) != _identify_controller(second)
 
     def list_possible_ports(self, attachment: Attachment) -> set[Port]:
-        """Return the ports of other entrances that may serve a rule too."""
+        """Return the ports of other gateways and classes that may serve a route's rule too."""
         controllers = map(_identify_controller, self.list_neighbours(attachment.entrance))
         return set(map(Port._make, product(controllers, attachment.ports)))
 
     def list_possible_names(self, attachment: Attachment) -> set[str]:
-        """Return what those ports are called."""
+        """Return the names in the `exposure` option of other gateways and classes that may serve a route's rule too."""
         names = set[str]().union(*(self._names.get(port, ()) for port in self.list_possible_ports(attachment)))
         is_pinned = bool(_list_entry_points(attachment.entrance))
         for other in self.list_neighbours(attachment.entrance):
@@ -131,7 +131,7 @@ class SharedPorts:
         return names
 
     def _find_serving(self, pattern: str) -> set[Port]:
-        """Return the ports with a rule that names a host, or one that matches a pattern."""
+        """Return the controllers' ports that have a route for this host, or for a host that matches this pattern."""
         if "*" not in pattern:
             return self._by_host.get(pattern.lower(), set())
         return set().union(*(ports for host, ports in self._by_host.items() if matches_host(pattern, host)))

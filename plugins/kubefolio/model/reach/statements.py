@@ -1,4 +1,4 @@
-"""The owner's word on who can reach what: the option `exposure`."""
+"""The `exposure` option of `mkdocs.yml`, in which the site's owner states who can reach what."""
 
 import json
 from collections.abc import Collection, Iterable
@@ -17,18 +17,21 @@ _MAIN_ENTRY_POINTS = ("entrypoint/web", "entrypoint/websecure", "entrypoint/defa
 
 
 class Statement(NamedTuple):
-    """An entry of the option."""
+    """An entry of the `exposure` option, such as `gateway/public`, and the zone that it's listed under."""
 
     entry: str
     zone: Zone
 
     @property
     def opens(self) -> bool:
-        """Return whether it's below `internet`."""
+        """Return whether the entry is listed under `exposure.internet`."""
         return self.zone == "internet"
 
     def apply(self, way: Way) -> Way:
-        """Return a way as it's stated."""
+        """Return a network path with the exposure that this entry states.
+
+        Evidence for the internet isn't replaced by a claim of it.
+        """
         if self.entry == EVERYTHING and way.zone != "unknown" and not (self.opens and way.through):
             return way
         if self.opens and way.zone == "internet":
@@ -37,7 +40,7 @@ class Statement(NamedTuple):
 
 
 class Statements:
-    """Applies what the owner states, and remembers which entries matched."""
+    """Applies the `exposure` option to network paths, and remembers which of its entries matched."""
 
     def __init__(self, stated: StatedExposure | None) -> None:
         stated = stated or StatedExposure()
@@ -51,20 +54,20 @@ class Statements:
 
     @property
     def unmatched(self) -> list[str]:
-        """Return the entries that have matched nothing."""
+        """Return the entries of the `exposure` option that have matched nothing."""
         return [entry for entry, _ in self._by_name.values() if entry not in self._matched]
 
     @property
     def settles_tunnels(self) -> bool:
-        """Return whether the owner has said what the internet reaches. A list of nothing but typos doesn't count."""
+        """Return whether `exposure.internet` is set and usable: empty, or with at least one entry that matched."""
         if self._internet is None:
             return False
         return not self._internet or not self._matched.isdisjoint(self._internet)
 
     def find(self, names: Collection[str], host: str = "", shared: Collection[str] = ()) -> Statement | None:
-        """Return the most specific entry: a host, a host pattern, an entrance, or `*`.
+        """Return the most specific `exposure` entry that matches: a host, a host pattern, a gateway, or `*`.
 
-        `shared` are names for only some of a way's ports. They can open it, but not close it.
+        `shared` are names for only some of a path's ports. They match under `internet`, but not under `network`.
         """
         found = [statement for statement in self._patterns if matches_host(statement.entry, host)]
         found += filter(None, map(self._by_name.get, (host.lower(), *names, EVERYTHING)))
@@ -73,16 +76,16 @@ class Statements:
         return max(found, key=lambda statement: _rank(statement, found), default=None)
 
     def opens(self, name: str) -> bool:
-        """Return whether an entrance is below `internet`."""
+        """Return whether a name, such as `gateway/public`, is listed under `exposure.internet`."""
         statement = self._by_name.get(name)
         return statement is not None and statement.opens
 
     def list_public_hosts(self, wildcard: str) -> list[str]:
-        """Return the hosts and patterns that the internet reaches within a wildcard; all for an empty one."""
+        """Return the hosts and patterns in `exposure.internet` that a wildcard covers; all for an empty wildcard."""
         return [entry for entry in self._internet or () if _is_host(entry) and covers(wildcard, entry)]
 
     def apply(self, way: Way, names: Collection[str], host: str = "") -> Way:
-        """Return a way as the most specific entry states it."""
+        """Return a network path with the zone of the most specific `exposure` entry for these names or this host."""
         statement = self.find(names, host)
         return statement.apply(way) if statement else way
 
@@ -92,12 +95,12 @@ def _is_host(entry: str) -> bool:
 
 
 def matches_host(pattern: str, host: str) -> bool:
-    """Return whether an entry of the option names a host."""
+    """Return whether a host matches an `exposure` entry such as `*.example.com`, ignoring case."""
     return fnmatchcase(host.lower(), pattern.lower())
 
 
 def _rank(statement: Statement, rivals: Iterable[Statement]) -> tuple[int, ...]:
-    """Return how specific an entry is. Of two names for the same port, the one that opens it counts."""
+    """Return a key that's higher for a more specific `exposure` entry. On a tie, one under `internet` wins."""
     entry = statement.entry.lower()
     if _is_host(entry):
         return 2, "*" not in entry, len(entry)
@@ -110,13 +113,13 @@ def _rank(statement: Statement, rivals: Iterable[Statement]) -> tuple[int, ...]:
 
 
 def list_names(kind: str, name: str) -> list[str]:
-    """Return what the owner can call an entrance: with its namespace, or without."""
+    """Return both spellings of an `exposure` entry: `gateway/infra/public` and `gateway/public`."""
     short = name.rpartition("/")[2]
     return [f"{kind}/{name}".lower(), f"{kind}/{short or 'default'}".lower()]
 
 
 def name_entry(way: Way) -> str:
-    """Return the entry that states a way; empty if it has no entrance."""
+    """Return the `exposure` entry for a network path's gateway, such as `class/nginx`; empty if it has none."""
     if way.through in ("", "nodes"):
         return way.through
     if way.through in ("tunnel", "tailnet"):
@@ -125,7 +128,7 @@ def name_entry(way: Way) -> str:
 
 
 def format_option(internet: Iterable[str] | None = None, network: Collection[str] = ()) -> str:
-    """Return the line for `mkdocs.yml`."""
+    """Return the `exposure` option with these entries, as one line for `mkdocs.yml`."""
     lists = []
     if internet is not None:
         lists.append(f"internet: {json.dumps(list(internet))}")

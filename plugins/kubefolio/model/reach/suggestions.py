@@ -1,4 +1,4 @@
-"""The line for `mkdocs.yml` that settles what isn't known. Taken as it is, it calls nothing public private."""
+"""Suggest an `exposure` option that settles unknown exposure, and is careful not to call anything public private."""
 
 import re
 from collections.abc import Sequence
@@ -21,7 +21,7 @@ _INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
 
 
 def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
-    """Return the owner's option with entries for some unknown ways, and for all that `internet` would close."""
+    """Return the `exposure` option extended to settle these paths, and to keep possibly public routes public."""
     stated = located.exposure or StatedExposure()
     internet = [*(stated.internet or ()), *_list_closed_by_omission(located)]
     network = list(stated.network)
@@ -42,7 +42,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
 
 
 def name_exactly(way: Way) -> list[str]:
-    """Return the entries that state a way and no other: its hosts, else its Services."""
+    """Return the narrowest `exposure` entries for a network path: its hosts, else its Services, else its gateway."""
     hosts = [str(host) for host in way.hosts if is_entry(host)]
     if hosts and way.through not in ("service", "tailnet"):  # a Service is stated by its name
         return hosts
@@ -73,7 +73,7 @@ def _list_public_hosts(located: FactSet) -> set[str]:
 
 @once
 def _list_closed_by_omission(located: FactSet) -> list[str]:
-    """Return entries for the routes that count as private once `internet` is there without them."""
+    """Return `exposure` entries for possibly public routes, which would count as private if `internet` omitted them."""
     ways = _list_route_ways(located)
     tunnelled = list(filter(_is_behind_tunnel, ways))
     entries = set(chain.from_iterable(map(name_exactly, tunnelled)))
@@ -85,7 +85,7 @@ def _list_closed_by_omission(located: FactSet) -> list[str]:
 
 @once
 def _list_inward_entrances(located: FactSet) -> set[str]:
-    """Return the entrances that are named as private, where nothing suggests otherwise."""
+    """Return `exposure` entries for gateways named `internal`, `private` or `lan`, unless evidence contradicts that."""
     if list_tunnels(located).hidden:
         return set()
     ways = [way for way in _list_route_ways(located) if _INWARD_NAME.search(way.entrance)]
@@ -95,7 +95,7 @@ def _list_inward_entrances(located: FactSet) -> set[str]:
 
 @once
 def _list_tunnelled_entrances(located: FactSet) -> set[str]:
-    """Return the entrances whose public hosts are known from the rules of tunnels."""
+    """Return `exposure` entries for the gateways whose public hosts are known from the rules of tunnels."""
     tunnels = list_tunnels(located)
     if tunnels.hidden:
         return set()

@@ -1,4 +1,4 @@
-"""Find the ways to every route and Service of a cluster."""
+"""Find the network paths from outside to every route and Service of a cluster."""
 
 import dataclasses
 from collections import defaultdict
@@ -31,7 +31,7 @@ _FOLLOWED_KINDS = frozenset(kind.name for kind in KINDS if kind.fact is Route)
 
 
 class Survey:
-    """All ways into a cluster, from the evidence of every integration."""
+    """All network paths into a cluster, from the evidence of every integration."""
 
     def __init__(self, facts: FactSet, statements: Statements | None = None) -> None:
         self.statements = statements or Statements(facts.exposure)
@@ -85,12 +85,12 @@ class Survey:
                 yield self.statements.apply(way, list_names("class", name), host)
 
     def locate_route(self, route: Route) -> Route:
-        """Return a route with its ways, and with the Services behind its relays."""
+        """Return a route with its exposure and network paths, and with the Services that its backends forward to."""
         ways = [self._settle(way) if way.through else way for way in dict.fromkeys(self._route_ways[route])]
         return replace(route, zone=widest(ways).zone, ways=tuple(ways), backends=self._wiring.follow(route.backends))
 
     def locate_service(self, service: Service) -> Service:
-        """Return a Service with the ways to it that need no route."""
+        """Return a Service with its exposure and the network paths to it that need no route, such as a LoadBalancer."""
         ways = self._service_ways[service]
         zone = widest(way for way in ways if not way.is_entrance).zone
         if not ways and self.tunnels.hidden and not self._has_stated_route(service):
@@ -102,12 +102,12 @@ class Survey:
         return replace(service, zone=zone, ways=tuple(map(self._settle, ways)))
 
     def locate_gateway(self, gateway: Gateway) -> Gateway:
-        """Return a Gateway with its zone."""
+        """Return a Gateway with its zone set: who can reach it."""
         ways = self._gateway_ways.get(hop("Gateway", gateway), ())
         return replace(gateway, zone=widest(map(self._settle, ways)).zone)
 
     def locate_node(self, node: Node) -> Node:
-        """Return a node with the way to its ports."""
+        """Return a node with its `way` set: who can reach the node's ports."""
         return replace(node, way=self._settle(self._node_way))
 
     def _settle(self, way: Way) -> Way:
@@ -123,7 +123,7 @@ class Survey:
         return any(widest(self._route_ways[attachment.route]).is_stated for attachment in attachments)
 
     def _list_service_ways(self, service: Service) -> list[Way]:
-        """Return the open ways to a Service."""
+        """Return the network paths that may reach a Service from outside the cluster without a route."""
         name = Untrusted(f"{service.namespace}/{service.name}")
         if place_of(service) in self._entrances_by_service or (service.owner and service.owner.kind == "Gateway"):
             return [*self._list_entrance_ways(service, name), *_list_tailnet_ways(service, name)]
@@ -177,14 +177,14 @@ class Survey:
 
 
 def _list_unfollowed_routes(facts: FactSet) -> Iterator[Route]:
-    """Yield the routes of kinds that only Git shows. With a cluster, nothing says that they exist."""
+    """Yield the routes of kinds that are read from Git but not from a cluster; none if a cluster is connected."""
     if not facts.deployments.was_asked:
         for application in seen(facts.declared_applications):
             yield from (route for route in application.routes if route.kind not in _FOLLOWED_KINDS)
 
 
 def _list_tailnet_ways(service: Service, name: Untrusted) -> Iterator[Way]:
-    """Yield the way to a gateway by its own name on a tailnet."""
+    """Yield the network path to a gateway's Service through its Tailscale name, if it has one."""
     if service.on_tailnet and service.tailnet_name:
         yield Way("network", "tailnet", name, (service.tailnet_name,), hops=(hop("Service", service),))
 

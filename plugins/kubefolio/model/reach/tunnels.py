@@ -48,11 +48,11 @@ class Tunnels:
 
     readable: tuple[Tunnel, ...]
     hidden: Missing | None
-    """Says that there's another."""
+    """Set if some tunnel runs with rules that can't be read; holds the message that says so."""
     has_stopped: bool = False
     """Whether a Cloudflare Tunnel has no replicas, so that its DNS records lead nowhere."""
     lacks_answer: bool = False
-    """Whether one that the owner relies on hasn't told its rules. What `internet` leaves out may then be public."""
+    """Whether a cloudflared that's configured to be asked for its rules gave none, so any host may be public."""
     sole_hop: tuple[Hop, ...] = ()
     """The Cloudflare Tunnel that DNS records point to, if only one runs."""
 
@@ -67,7 +67,7 @@ class _Process(NamedTuple):
 
 
 def list_tunnels(facts: FactSet) -> Tunnels:
-    """Pair what runs with the rules that it told, else with those that Git has for its namespace."""
+    """Return the running tunnels with their rules: as cloudflared reported them, else from Git for that namespace."""
     processes = list(_list_running(facts) if facts.deployments.was_asked else _list_declared(facts))
     answers = defaultdict[tuple[Forwarder, str], list[TunnelConfiguration | None]](list)
     for process in processes:
@@ -97,7 +97,7 @@ def _find_sole_hop(processes: list[_Process]) -> tuple[Hop, ...]:
 
 
 def _follow_node_port(facts: FactSet, rule: TunnelRule) -> TunnelRule:
-    """Return a rule with the Service in place of a node's address and port."""
+    """Return a tunnel's rule with the NodePort Service as its target, if the rule points to a node's IP and port."""
     if not rule.address or not any(
         rule.address == address for node in seen(facts.nodes) for _, address in node.addresses
     ):

@@ -1,4 +1,4 @@
-"""What leads to what: the evidence of every integration, and where the rules of tunnels end."""
+"""How tunnels, gateways, routes and Services are connected, from the evidence of every integration."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -14,12 +14,12 @@ from kubefolio.model.reach.tunnels import list_tunnels
 
 
 def place_of(service: Service) -> Backend:
-    """Return a Service as routes and tunnels refer to it."""
+    """Return a Service's namespace and name as a `Backend`, the form in which routes and tunnels refer to it."""
     return Backend(service.namespace, service.name)
 
 
 class Wiring:
-    """The entrances, routes and tunnels of a cluster, without a verdict."""
+    """How a cluster's tunnels, gateways, routes and Services are connected, before exposure is judged."""
 
     def __init__(self, facts: FactSet) -> None:
         self.entrances: list[Entrance] = []
@@ -54,18 +54,18 @@ class Wiring:
         self.entrances += {_identify(entrance): entrance for entrance in entrances}.values()
 
     def follow(self, backends: Iterable[Backend]) -> tuple[Backend, ...]:
-        """Return some Services, and those that they stand for."""
+        """Return these Services, plus the Services that they forward to, as an ExternalName Service does."""
         reached = list(backends)
         for backend in reached:  # grows by the relays
             reached.extend(target for target in self._relays.get(backend, ()) if target not in reached)
         return tuple(reached)
 
     def has_tunnel(self, entrance: Entrance) -> bool:
-        """Return whether any rule of a tunnel ends at an entrance."""
+        """Return whether any rule of a tunnel forwards to this Gateway or ingress controller."""
         return any(self.leads_to(rule, entrance) for rule in self.to_entrances)
 
     def leads_to(self, rule: TunnelRule, entrance: Entrance) -> bool:
-        """Return whether a tunnel's rule ends at an entrance."""
+        """Return whether a tunnel's rule forwards to this Gateway or ingress controller."""
         if rule.address in entrance.addresses or any(self.ends_at(rule, service) for service in entrance.services):
             return True
         if rule.service is None or entrance.is_exact:
@@ -87,12 +87,12 @@ class Wiring:
         return any(self.leads_to(rule, entrance) for entrance in self.entrances)
 
     def is_unclear(self, rule: TunnelRule) -> bool:
-        """Return whether a tunnel's rule ends neither at an entrance nor at the Service of a route."""
+        """Return whether a tunnel's rule forwards neither to a known gateway nor to the Service of a route."""
         return rule not in self.to_entrances and rule.service not in self.leading_to
 
 
 def _identify(entrance: Entrance) -> object:
-    """Return what's the same for the copies of an entrance that many routes have."""
+    """Return a key that's equal for all copies of one gateway, since each route carries a copy."""
     services = tuple(map(place_of, entrance.services))
     return (
         entrance.kind,

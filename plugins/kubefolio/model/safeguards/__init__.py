@@ -1,4 +1,4 @@
-"""The verdicts of the page Checks: how far each protection was seen to work.
+"""The verdicts on the Checks page: how far each cluster-wide protection, such as backups, was seen to work.
 
 A function returns None if its protection doesn't apply, and raises NotReadError if it needs something unread.
 """

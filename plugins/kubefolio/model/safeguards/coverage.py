@@ -1,4 +1,4 @@
-"""How much a protection covers, and the state that follows from it."""
+"""How many objects a protection such as backups covers, and the state that follows, such as `partly`."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -10,12 +10,12 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 
 Found = Literal["works", "partly", "written", "unknown", "absent"]
-"""written: set up, but not seen to work; absent: known not to be there, though recommended."""
+"""A protection's state. `written`: set up, but not seen to work. `absent`: recommended, and known to be missing."""
 
 
 @dataclass(frozen=True)
 class Coverage:
-    """The verdict on a protection."""
+    """The verdict on a protection such as backups: its state, and how many objects of the total it covers."""
 
     state: Found
     covered: int = 0
@@ -26,11 +26,11 @@ class Coverage:
     at: datetime | None = None
     """The time that matters, such as that of the last backup or the next renewal."""
     gap: Missing | None = None
-    """Why the total may be too small, if only that keeps it from working."""
+    """Why more objects may exist than were counted; only set if that alone lowers `works` to `partly`."""
 
     @property
     def lacking(self) -> int:
-        """Return how many are known not to be covered."""
+        """Return how many objects are known not to be covered by the protection."""
         return self.total - self.covered - self.unknown
 
 
@@ -44,7 +44,7 @@ def judge_coverage(
     has_effect: bool = True,
     at: datetime | None = None,
 ) -> Coverage:
-    """Return the verdict on a share. It only works if an effect was seen, and is only absent if nothing is unknown."""
+    """Return the verdict for `covered` of `total` objects. `works` needs a seen effect, `absent` nothing unknown."""
     state: Found
     if has_effect and covered == total:
         state = "works"
@@ -60,7 +60,7 @@ def judge_coverage(
 
 
 def require_complete_look(coverage: Coverage, facts: FactSet, fields: Iterable[str]) -> Coverage:
-    """Return the verdict on a total of these kinds. It only works partly if more of them may exist than were read."""
+    """Lower a verdict from `works` to `partly` if objects of these `FactSet` fields may not all have been read."""
     if coverage.state == "works" and (gap := find_gap(*pick(facts, fields), tolerate=NEWER_KINDS)):
         return replace(coverage, state="partly", gap=gap)
     return coverage

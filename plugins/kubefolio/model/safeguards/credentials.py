@@ -11,7 +11,7 @@ from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
 
 
 def judge_safeguards(facts: FactSet, kind: SafeguardKind) -> Coverage | None:
-    """Return how many safeguards of a kind work, and when the next one is renewed."""
+    """Return how many objects of a kind, such as certificates or ExternalSecrets, work, and the next renewal."""
     safeguards: list[Safeguard] = []
     for integration in INTEGRATIONS:
         if field := integration.safeguard_fields.get(kind):
@@ -44,7 +44,7 @@ def judge_encrypted_files(facts: FactSet) -> Coverage | None:
 
 
 def judge_sealed_secrets(facts: FactSet) -> Coverage | None:
-    """Return how many SealedSecrets were decrypted. Beside Secrets that may be unencrypted, that's only a part."""
+    """Return how many SealedSecrets were decrypted; at best `partly` if Git also has ordinary Secrets."""
     coverage = judge_safeguards(facts, "sealed-secret")
     if coverage and coverage.state == "works" and list_declared_secrets(facts):
         return replace(coverage, state="partly")
@@ -52,7 +52,7 @@ def judge_sealed_secrets(facts: FactSet) -> Coverage | None:
 
 
 def judge_decryption(facts: FactSet) -> Coverage | None:
-    """Return how much of what a controller decrypts was applied. Beside unencrypted Secrets, that proves nothing."""
+    """Return how many Kustomizations with decryption were applied; only `written` if Git has Secret manifests."""
     coverage = judge_safeguards(facts, "decryption")
     if coverage and list_declared_secrets(facts):
         return replace(coverage, state="written")

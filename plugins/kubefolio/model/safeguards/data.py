@@ -12,11 +12,11 @@ from kubefolio.model.storage import Storage, Stored
 from kubefolio.model.verdict import NotKnown, Stated
 
 _MIN_MEMBERS = 3
-"""A smaller etcd can't lose a member."""
+"""The fewest members with which etcd can lose one and keep its quorum."""
 
 
 def judge_replicas(storage: Storage, claims: Iterable[VolumeClaim]) -> Coverage | None:
-    """Return how many volumes have all their replicas. Other storage may or may not survive the loss of a disk."""
+    """Return how many volumes have all their replicas. Volumes of storage that doesn't report this count as unknown."""
     volumes = storage.redundancy
     if not volumes:
         return None
@@ -63,7 +63,7 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
 def judge_restores(storage: Storage) -> Coverage | None:
     """Return when a backup was last restored. `unknown` counts the tools whose restores aren't read.
 
-    It works partly if no restore is known to have brought back the data of a volume.
+    The state is `partly` if no restore is known to have brought back the data of a volume.
     """
     records = [record for record in storage.backups.restores if need(record.has_backups)]
     if not records:
@@ -82,7 +82,7 @@ def judge_restores(storage: Storage) -> Coverage | None:
 
 
 def judge_quorum(facts: FactSet, members: int, failures_tolerated: int) -> Coverage | None:
-    """Return whether the control plane can lose any node. It works partly if only etcd can."""
+    """Return whether the control plane survives the loss of any one node; `partly` if only etcd does."""
     if members < _MIN_MEMBERS:
         return None
     if not failures_tolerated:

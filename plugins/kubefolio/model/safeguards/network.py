@@ -23,7 +23,7 @@ _ROUTERS = {
     "ingress_routes": "Traefik",
     "openshift_routes": "OpenShift",
 }
-"""Field of the facts → what serves such routes."""
+"""The product or API that serves each kind of route, by the kind's field in `FactSet`."""
 
 
 @dataclass(frozen=True)
@@ -32,7 +32,7 @@ class TlsCoverage:
 
     coverage: Coverage
     doubts: Mapping[str, int]
-    """The unknown ones, by what stands in the way: `exposure`, `host-ports`, `tls` or `exempt`."""
+    """How many applications have no TLS verdict, by the reason: `exposure`, `host-ports`, `tls` or `exempt`."""
 
 
 @dataclass(frozen=True)
@@ -41,7 +41,7 @@ class MeshCoverage:
 
     coverage: Coverage
     has_proxies: bool
-    """False if only labels ask for the mesh."""
+    """Whether any pod has the mesh's proxy; False if only labels ask for the mesh."""
 
 
 def judge_ways_in(facts: FactSet, outcomes: Mapping[Application, str]) -> TlsCoverage | None:
@@ -58,7 +58,7 @@ def judge_ways_in(facts: FactSet, outcomes: Mapping[Application, str]) -> TlsCov
 
 
 def _judge_tls(application: Application, outcome: str) -> str:
-    """Return `pass`, `fail` or a doubt; empty if the application isn't exposed, or only as a gateway for others."""
+    """Return `pass`, `fail`, or why an application's TLS isn't known; empty if it's unexposed or only a gateway."""
     if outcome == "fail":
         return outcome
     if application.zone == "inside":
@@ -75,7 +75,7 @@ def _judge_tls(application: Application, outcome: str) -> str:
 
 
 def judge_blocking(counts: Sequence[int], *, is_installed: bool) -> Coverage | None:
-    """Return whether attackers were blocked, from those of CrowdSec's counters that were read."""
+    """Return whether CrowdSec has blocked attackers, given the values of its counters that could be read."""
     if not counts and not is_installed:
         return None
     return Coverage("works" if any(counts) else "written", tools=("CrowdSec",))
@@ -106,7 +106,7 @@ def judge_default_deny(facts: FactSet, refused_packets: int) -> Coverage | None:
 
 
 def _denies_by_default(facts: FactSet, protection: Protection, application: Application) -> bool | None:
-    """Return whether all its pods do; None if that's up to the mesh's policies, which aren't read."""
+    """Return whether policies deny ingress by default for all of an application's pods; None if that isn't known."""
     groups = list_pod_groups(facts, application.workloads, application.pods)
     if not groups:
         return None
