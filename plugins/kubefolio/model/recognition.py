@@ -1,4 +1,4 @@
-"""Which software each application is, judged beside the others."""
+"""Recognise the software of each application, also by comparing it with the cluster's other applications."""
 
 import re
 from collections import Counter
@@ -26,13 +26,13 @@ from kubefolio.model.unlisted import UnlistedSoftware, find_publisher, name_unli
 from kubefolio.model.version import list_charts, list_telling_images
 
 SHARED_BY = 4
-"""If so many names have the same first words, those are the owner's prefix."""
+"""If this many application names share a prefix, such as `home-`, it's a naming habit and no product's name."""
 _CRDS = re.compile(r"-crds?$")
 _IS_DEFINITIONS = re.compile("[Dd]efinitions")
 
 
 def recognise_software(drafts: Sequence[Draft], facts: FactSet) -> list[Software | None]:
-    """Return the software of each draft."""
+    """Return the software that each application runs, in the same order; None where it isn't recognised."""
     catalogue = software_catalogue(facts)
     shared = _find_shared_prefixes(drafts)
     found = [_find_listed(draft, facts, shared) for draft in drafts]
@@ -63,7 +63,10 @@ def _name_definitions(draft: Draft, software: Software | None, catalogue: Softwa
 def _list_accessories(
     drafts: Sequence[Draft], found: Sequence[Software | None], catalogue: SoftwareCatalogue
 ) -> list[int]:
-    """Return the positions of those that run nothing, and are named after a local chart or a neighbour's software."""
+    """Return the indexes of applications that only configure software, like `cilium-config` beside `cilium`.
+
+    Such an application runs nothing, and either has a local chart or shares its software with one that does run.
+    """
     idle = [position for position, draft in enumerate(drafts) if _runs_nothing(draft)]
     others = [(draft, software) for draft, software in zip(drafts, found, strict=True) if not _runs_nothing(draft)]
     operators = {name for draft in drafts for name in _list_operators(draft)} if idle else set()
@@ -82,14 +85,14 @@ def _list_accessories(
 
 
 def _list_operators(draft: Draft) -> list[str]:
-    """Return the plain names of those that are called after an operator: itself, its charts, images and files."""
+    """Return the names with `operator` among an application's name, charts, images and paths, without punctuation."""
     paths = draft.declared.application.paths if draft.declared else ()
     names = (draft.name, *_list_packages(draft), *list_telling_images(draft), *paths)
     return [plain(name) for name in names if "operator" in name]
 
 
 def _runs_nothing(draft: Draft) -> bool:
-    """Return whether all its manifests were read, and neither they nor the cluster show a program or its data."""
+    """Return whether an application's manifests were all rendered, and it has no image, chart, pod or PVC."""
     if draft.declared is None or draft.workloads or draft.pods or draft.pod_owners or draft.claims:
         return False
     application = draft.declared.application
@@ -99,7 +102,10 @@ def _runs_nothing(draft: Draft) -> bool:
 def _list_namesakes(
     drafts: Sequence[Draft], found: Sequence[Software | None], catalogue: SoftwareCatalogue
 ) -> list[int]:
-    """Return the positions of those that run something else than their name says, which a neighbour installs."""
+    """Return the indexes of applications that are named after software which a neighbour really installs.
+
+    For example, `grafana` only runs a backup image, and another application in its namespace has Grafana's chart.
+    """
     installed: set[tuple[str, str]] = set()
     only_named: dict[int, tuple[str, str]] = {}
     for position, (draft, software) in enumerate(zip(drafts, found, strict=True)):
@@ -122,13 +128,13 @@ def _list_packages(draft: Draft) -> list[str]:
 
 
 def _list_main_programs(draft: Draft) -> set[str]:
-    """Return the names of its main images in Git."""
+    """Return the short names of an application's main images in Git: `grafana` for `grafana/grafana:11`."""
     images = draft.declared.application.main_images if draft.declared else ()
     return set() if isinstance(images, Missing) else {parse_image(image).name for image in images}
 
 
 def _serves_own_program(chart: str, draft: Draft) -> bool:
-    """Return whether a chart is a helper, such as a sign-in proxy, of another program in the owner's manifests."""
+    """Return whether a chart, such as `oauth2-proxy`, only helps another program in the application's manifests."""
     if not is_companion(chart, draft.name):
         return False
     its_own = (is_companion(name) or is_similar_name(name, chart) for name in _list_main_programs(draft))
@@ -170,7 +176,7 @@ def _awaits_its_program(draft: Draft) -> bool:
 
 
 def _lacks_workload(draft: Draft) -> bool:
-    """Return whether its controller lists a Deployment or the like that isn't there, and is no helper."""
+    """Return whether a Deployment or the like in the GitOps inventory is absent, other than a helper such as Redis."""
     if draft.gitops is None or draft.is_part or draft.is_divided:
         return False
     listed = {child.name for child in draft.gitops.objects if child.group == "apps"}
@@ -179,7 +185,7 @@ def _lacks_workload(draft: Draft) -> bool:
 
 
 def _has_only_other_jobs(draft: Draft, software: Software, catalogue: SoftwareCatalogue) -> bool:
-    """Return whether all it runs are jobs of other programs, such as Terraform, which configure what it's called."""
+    """Return whether an application only runs Jobs of other software, like `keycloak` with just a Terraform Job."""
     if draft.declared is None or not draft.declared.application.has_only_jobs:
         return False
     if software.id.endswith("-backup"):  # any tool may do that
@@ -191,7 +197,7 @@ def _has_only_other_jobs(draft: Draft, software: Software, catalogue: SoftwareCa
 
 
 def _find_shared_prefixes(drafts: Sequence[Draft]) -> set[str]:
-    """Return what many names begin with: a word, a group such as `my-apps`, or a cluster such as `north-sea`."""
+    """Return the prefixes that many application names share: a word, a group like `my-apps`, or a cluster's name."""
     counts = Counter(prefix for draft in drafts for prefix in list_prefixes(draft.name)[1:])
     clusters = {draft.declared.application.destination for draft in drafts if draft.declared}
     clusters.update(draft.gitops.destination_cluster for draft in drafts if draft.gitops)
@@ -200,7 +206,7 @@ def _find_shared_prefixes(drafts: Sequence[Draft]) -> set[str]:
 
 
 def _is_in_owners_other_repository(draft: Draft, facts: FactSet) -> bool:
-    """Return whether all its sources are other repositories of the account that has this one."""
+    """Return whether all of an application's sources are other repositories of the GitOps repository's account."""
     sources = draft.declared.application.sources if draft.declared else ()
     paths = {repository_path(source.repository).lower() for source in sources}
     for repository in seen(facts.repository):

@@ -1,4 +1,4 @@
-"""Record what only names and images tell, before they get aliases."""
+"""Record the roles that only names and images reveal, such as "cluster DNS", before redaction replaces them."""
 
 from functools import partial
 from itertools import starmap
@@ -16,7 +16,7 @@ _MODULES = (ownership, makers, argocd, cni, istio, exposure, edges, losses, need
 
 
 def list_roles(facts: FactSet) -> tuple[RoleHolders, ...]:
-    """Return the objects of each role, as far as the facts tell."""
+    """Return which objects have each role, such as `dns` or `tunnel`. Roles that can't be determined are left out."""
     roles = []
     for module in _MODULES:
         for recogniser in module.RECOGNISERS:

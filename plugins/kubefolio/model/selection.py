@@ -42,7 +42,7 @@ def index_selected(services: Iterable[Service], workloads: Iterable[Workload]) -
 
 @once
 def index_pods(facts: FactSet) -> Mapping[Key, tuple[Pod, ...]]:
-    """Return the pods of each owner. Those of a ReplicaSet count for what made it; one without an owner for itself."""
+    """Return the pods by owner. A ReplicaSet's pods go under its Deployment or Rollout, a bare pod under itself."""
     rollouts = {(rollout.namespace, str(rollout.name)) for rollout in seen(facts.rollouts)}
     by_owner = defaultdict[Key, list[Pod]](list)
     for pod in seen(facts.pods):
@@ -58,7 +58,7 @@ def index_pods(facts: FactSet) -> Mapping[Key, tuple[Pod, ...]]:
 
 
 def index_selected_owners(facts: FactSet) -> dict[tuple[str, str], list[Key]]:
-    """Return the owners of the pods without a workload that each Service selects, by its namespace and name."""
+    """Return, for each Service, the owners of the selected pods that have no workload, such as a database Cluster."""
     by_namespace = defaultdict[str, list[tuple[Key, set[tuple[str, str]]]]](list)
     for key, pods in index_pods(facts).items():
         for pod in pods:

@@ -37,7 +37,7 @@ GENERAL = frozenset(map(plain, GENERAL_CHARTS))
 MIRRORED = "mirrored-"
 """Rancher mirrors `coredns/coredns` as `rancher/mirrored-coredns-coredns`."""
 MIN_LETTERS = 4
-"""A part of a name must have this many letters to tell its software."""
+"""An image's name needs this many letters to count as part of an application's name: `loki` does, `db` doesn't."""
 _STAGES = frozenset[str]().union(*STAGES)
 _STORES = frozenset(STORE_IMAGES.values()) - {"dragonfly"}
 _OF_A_STORE = re.compile(
@@ -45,13 +45,13 @@ _OF_A_STORE = re.compile(
 )
 """Names of databases, and of the helpers that run beside them."""
 _DATABASE_CHART = "cluster"
-"""That of CloudNativePG."""
+"""The name of CloudNativePG's chart for one database cluster."""
 _PACKAGING = re.compile(
     r"^(?:docker|helm)-|(?:-(?:app|backend|ce|chart|cluster|controller|core|crds?|docker|frontend|helm|server))+$"
 )
-"""What the name of a chart or an image adds to that of its product. An operator, a UI or an exporter is another."""
+"""Prefixes and suffixes that packaging adds to a product's name, as in `docker-gitea` or `immich-server`."""
 _SEARCH_ENGINE = re.compile(r"(?:es|elasticsearch|opensearch)(?=-)")
-"""Owners build one with an application's plugins, and name the image after both."""
+"""The start of an image name like `elasticsearch-shop`: a search engine built with an application's plugins."""
 _EVERYDAY = re.compile(
     "actual|argus|capsule|conduit|echo|element|firefly|fusion|ghost|glance|helloworld|homepage|karma|kite|maybe|outline"
     "|phoenix|photon|plane|radar|send|shelf|spark|stash|sure|synapse|twenty|velocity|webhook|blackbox|whisper"
@@ -61,9 +61,9 @@ _EVERYDAY = re.compile(
     "|gitopsdashboard|clusterlogging|clustermonitoring|k8smonitoring|headlesschrome"
     "|oauthproxy|(?:turn|ssh)server|signalapi|timemachine|containerregistry|registrymirror|dnsoverhttps|mdns"
 )
-"""Names that others give to their own programs, too: common words, or what it does. Only the maker's image tells."""
+"""Product names that unrelated programs have too, like `echo` or `homepage`. Only the maker's image proves them."""
 _ADDITIONS = frozenset({"backup", "bot", "bridge", "config", "exporter", "mcp", "operator", "runner", "setup", "sync"})
-"""Words in the names of programs that serve a product, and aren't that product."""
+"""Words that mark an image as a helper of a product, and not the product: `exporter` in `redis-exporter`."""
 
 
 def _is_everyday(image_name: str) -> bool:
@@ -85,7 +85,7 @@ def _name_account(image: str) -> str:
 
 
 def _is_built_on_runtime(image: str) -> bool:
-    """Return whether an image such as `me/nginx` may be the owner's build, with the owner's numbers as tags."""
+    """Return whether an image such as `me/nginx` may be a custom build, whose tag isn't the version of nginx."""
     name = parse_image(image).name
     account = _name_account(image)
     is_official = account in ("", "library") or account in list_publishers() or account.startswith(name.split("-")[0])
@@ -97,13 +97,13 @@ def _is_store(software: Software | None) -> bool:
 
 
 def _tells_software(name: str, software: Software) -> bool:
-    """Return whether an image's name is enough without its maker. Owners call their own software `notes`, too."""
+    """Return whether an image's name identifies software under any account: `traefik` does, `notes` doesn't."""
     is_infrastructure = software.group != "people"
     return is_infrastructure and plain(name).startswith(plain(software.id)) and not _EVERYDAY.fullmatch(plain(name))
 
 
 def describe(software: Software | None) -> str:
-    """Return what software is for, in the current language."""
+    """Return a short description of what software is for, in the site's language; empty for None."""
     if software is None:
         return ""
     return software.que if current_language().code.startswith("es") and software.que else software.what
@@ -129,7 +129,7 @@ class SoftwareCatalogue:
                     self._by_image.setdefault(flatten(name), row)
 
     def is_stated(self, name: str) -> bool:
-        """Return whether the owner has added software of this name."""
+        """Return whether the site's configuration adds software of this name to the catalogue."""
         return plain(name) in self._stated
 
     def of_image(self, image: str) -> Software | None:
@@ -144,10 +144,10 @@ class SoftwareCatalogue:
     def find(
         self, name: str, charts: Iterable[str], images: Sequence[str], prefix: str = "", *, is_ordered: bool = False
     ) -> Software | None:
-        """Return an application's software: what its charts and images install. Its name chooses among those.
+        """Return an application's software: what its charts and images install. Its name chooses among several.
 
-        A whole name is enough if nothing contradicts it. `prefix` is its first word, if many applications share it.
-        `is_ordered` says that the images are in the order of their containers, and not of the alphabet.
+        The name alone, like `grafana`, is enough if nothing contradicts it. `prefix` is a start, like `home-`, that
+        many names share. `is_ordered` says that the images are in the order of their containers, not of the alphabet.
         """
         if self.is_stated(name):
             return self.by_name[plain(name)]
@@ -175,13 +175,13 @@ class SoftwareCatalogue:
         )
 
     def is_installed(self, software: Software, name: str, charts: Iterable[str], images: Iterable[str]) -> bool:
-        """Return whether a chart or an image of an application tells this software, and not only its name."""
+        """Return whether an application's charts or images show this software, and not just the application's name."""
         told = [self._of_chart(chart, name) for chart in charts]
         told += self._identify_all(list(images), name).values()
         return any(other and _is_kind_of(software, other) for other in told)
 
     def _of_package(self, name: str) -> Software | None:
-        """Return the software that a chart or an image is called after."""
+        """Return the software that a chart or an image is named after: Immich for `immich-server`."""
         name = name.rpartition("/")[2]
         return self.by_name.get(plain(name)) or self.by_name.get(plain(_PACKAGING.sub("", name)))
 
@@ -191,7 +191,7 @@ class SoftwareCatalogue:
         return self._of_package(chart) or next(filter(None, with_maker), None)
 
     def _identify(self, image: str, name: str) -> Software | None:
-        """Return the software of an image. If its maker isn't known, the application must be called after it, too."""
+        """Return an image's software. An unlisted image like `me/gitea` only counts in an application named alike."""
         folder, _, image_name = parse_image(image).repository.rpartition("/")
         if software := self.of_image(image):
             is_in_own_folder = name in list_runs(folder.rpartition("/")[2])  # `shop/metrics-server` for `shop`
@@ -205,7 +205,10 @@ class SoftwareCatalogue:
         return software if any(self.by_name.get(plain(run)) is software for run in list_runs(name)) else None
 
     def _identify_all(self, images: Sequence[str], name: str) -> dict[str, Software | None]:
-        """Return the software of each image. One that's often a sidecar, such as Envoy, counts if it's alone."""
+        """Return the software of each image.
+
+        If there's only one program, like `envoy`, its name alone may identify it.
+        """
         of_images = {image: self._identify(image, name) for image in images}
         programs = {parse_image(image).name for image in images}
         if len(programs) > 1 or programs <= RUNTIMES:
@@ -213,7 +216,7 @@ class SoftwareCatalogue:
         return {image: software or self.of_namesake(image) for image, software in of_images.items()}
 
     def of_namesake(self, image: str) -> Software | None:
-        """Return the software that an image is called after, unless the owner may have chosen that name as well."""
+        """Return the software that an image is named after; None if the name may be a coincidence, as in `me/echo`."""
         account = _name_account(image)
         name = list_origins(image)[-1]
         software = self.by_name.get(plain(name))
@@ -244,7 +247,7 @@ class SoftwareCatalogue:
         return not _OF_A_STORE.search(name) and any(not _OF_A_STORE.search(parse_image(image).name) for image in others)
 
     def _find_store(self, images: Iterable[str]) -> Software | None:
-        """Return the database that these images run, if the others only help it."""
+        """Return the database that these images run, if all other images are helpers such as an exporter."""
         names = [parse_image(image).name for image in images]
         stores = {STORE_IMAGES.get(name) for name in names if name in STORE_IMAGES or not _OF_A_STORE.search(name)}
         return self.by_name.get(stores.pop() or "") if len(stores) == 1 else None
@@ -256,20 +259,20 @@ class SoftwareCatalogue:
 
 
 def _is_telling_chart(chart: str, images: Sequence[str]) -> bool:
-    """Return whether a chart tells what's installed. The one called `nginx` may be given any image."""
+    """Return whether a chart's name identifies the software. `app-template` never does, `nginx` not with images."""
     is_ambiguous = chart in RUNTIMES or chart == _DATABASE_CHART or _EVERYDAY.fullmatch(plain(chart))
     return plain(chart) not in GENERAL and not (is_ambiguous and images)
 
 
 def _is_kind_of(software: Software, other: Software) -> bool:
-    """Return whether it's that software, or a use of it, like "ExternalDNS for UniFi"."""
+    """Return whether `software` is `other` or a variant of it, as "ExternalDNS for UniFi" is of ExternalDNS."""
     return software.id == other.id or software.name.startswith(f"{other.name} for ")
 
 
 def _may_be(
     name: str, named: Software, of_charts: Sequence[Software | None], of_images: Mapping[str, Software | None]
 ) -> bool:
-    """Return whether an application may be what it's called, although no chart or image is known to be that."""
+    """Return whether an application may be the software that it's named after: no chart or image contradicts that."""
     if named.id.endswith("stack"):  # it's made of other products
         return not any(software and software.id.endswith("stack") for software in of_charts)
     if any(software and not _is_store(software) for software in of_charts):
@@ -287,14 +290,17 @@ def _may_be(
 
 
 def _choose_chart(of_charts: Sequence[Software | None]) -> Software | None:
-    """Return the software of the only chart, apart from databases. A stack is made of the others."""
+    """Return the one product that these charts install, or None. A stack outranks products, which outrank databases."""
     stacks: set[Software | None] = {software for software in of_charts if software and software.id.endswith("stack")}
     candidates = stacks or {software for software in of_charts if not _is_store(software)} or set(of_charts)
     return candidates.pop() if len(candidates) == 1 else None
 
 
 def _choose_image(name: str, of_images: Mapping[str, Software | None], *, is_ordered: bool) -> Software | None:
-    """Return the only product among images. Beside an unknown program, it must be for people and come first."""
+    """Return the one product among an application's images, or None.
+
+    Beside an unknown image that is no helper, the product must be an end-user application in the first container.
+    """
     known = {image: software for image, software in of_images.items() if software}
     first = next(iter(of_images.values()), None)
     is_main_program = is_ordered and first is not None and first.group == "people"
@@ -311,11 +317,11 @@ def _choose_image(name: str, of_images: Mapping[str, Software | None], *, is_ord
 
 @cache
 def our_software() -> SoftwareCatalogue:
-    """Return the catalogue without the owner's additions."""
+    """Return the built-in software catalogue, without the entries that the site's configuration adds."""
     return SoftwareCatalogue(read_rows())
 
 
 @once
 def software_catalogue(facts: FactSet) -> SoftwareCatalogue:
-    """Return our catalogue with the owner's additions."""
+    """Return the software catalogue with the entries that the site's configuration adds."""
     return SoftwareCatalogue((*facts.software, *read_rows())) if facts.software else our_software()

@@ -26,21 +26,21 @@ GROUPS: Mapping[Group, str] = {
 KUBERNETES = "Kubernetes"
 SYSTEM = mark("Operating system")
 LAYERS = (*GROUPS.values(), KUBERNETES, SYSTEM)
-"""From top to bottom on the page."""
+"""The layers of the technology stack, in the order from top to bottom in which the page shows them."""
 INPUTS = {"nodes": mark("nodes"), **dict.fromkeys(WORKLOAD_FIELDS, mark("workloads"))}
 """Fields of the FactSet used for detection → their names on the page."""
 
 
 @dataclass(frozen=True)
 class Recognised:
-    """Detected software."""
+    """Software that was detected in the cluster, with its version and its layer in the technology stack."""
 
     name: str
     layer: str
     version: str
-    """From the image tag or the node's status; empty if unknown."""
+    """The version, from the image tag or the node's status; empty if unknown."""
     software: Software | None = None
-    """Its row in the software catalogue."""
+    """The software's row in the software catalogue; None for what nodes report, such as the operating system."""
 
 
 def recognise_stack(facts: FactSet) -> tuple[Recognised, ...]:

@@ -1,4 +1,4 @@
-"""Put the owner's word about backups on the claims that it names."""
+"""Apply the `backups` option, in which the site's owner states which PVCs are backed up."""
 
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
@@ -12,7 +12,7 @@ from kubefolio.facts.storage import VolumeClaim
 
 
 def state_backups(facts: FactSet, stated: StatedBackups) -> FactSet:
-    """Return the facts with marked claims. Call it before redaction, which replaces their names.
+    """Return the facts with the PVCs marked that the `backups` option names. Call it before names are redacted.
 
     A public snapshot keeps its marks while the option has entries, since its aliases can't be matched again.
     """
@@ -33,7 +33,7 @@ def state_backups(facts: FactSet, stated: StatedBackups) -> FactSet:
 
 
 def list_unmatched(facts: FactSet, stated: StatedBackups) -> list[str]:
-    """Return the entries that name no claim; none unless all claims were read."""
+    """Return the entries of the `backups` option that match no PVC; none unless all PVCs were read."""
     claims = facts.volume_claims.value
     if isinstance(claims, Missing) or facts.volume_claims.gap():
         return []

@@ -24,7 +24,7 @@ class Stored:
     longhorn: LonghornVolume | None
     backups: tuple[BackupCopy, ...]
     used: float | None
-    """Bytes used on its file system, from the kubelet."""
+    """The bytes used on the volume's file system, from the kubelet's metrics; None without them."""
     backed_up: Verdict[bool] = _NOT_JUDGED
     off_cluster: Verdict[bool] = _NOT_JUDGED
     is_node_bound: bool | Missing = NOT_RECORDED
@@ -32,27 +32,27 @@ class Stored:
 
     @property
     def lacks_backup(self) -> bool:
-        """Return whether it's known to have no backup."""
+        """Return whether the volume is known to have no backup."""
         return not isinstance(self.backed_up, NotKnown) and not self.backed_up.value
 
     @property
     def last_backup(self) -> datetime | None:
-        """Return the time of its latest backup."""
+        """Return the time of the volume's latest backup."""
         return max((copy.last for copy in self.backups), default=None)
 
     @property
     def stays_in_cluster(self) -> bool:
-        """Return whether it's known to have no backup outside the cluster."""
+        """Return whether the volume is known to have no backup outside the cluster."""
         return isinstance(self.off_cluster, Shown) and not self.off_cluster.value
 
     @property
     def last_off_cluster_backup(self) -> datetime | None:
-        """Return the time of its latest backup that's shown to be outside the cluster."""
+        """Return the time of the volume's latest backup that's proven to be outside the cluster."""
         return max((copy.last for copy in self.backups if copy.destination == "outside"), default=None)
 
     @property
     def recovery_point(self) -> datetime | None:
-        """Return the latest state that survives the cluster, with a database's archived log and the owner's word."""
+        """Return the latest time to which the volume can be restored if the cluster is lost, counting archived logs."""
         destination = "unknown" if isinstance(self.off_cluster, Stated) else "outside"
         copies = [copy for copy in self.backups if copy.destination == destination]
         return max((copy.replays_until or copy.last for copy in copies), default=None)
@@ -68,7 +68,7 @@ class Stored:
 
     @property
     def fullness(self) -> float:
-        """Return the used share of its file system; 0 without the kubelet's metrics."""
+        """Return the used share of the volume's file system, from 0 to 1; 0 without the kubelet's metrics."""
         size = self.claim.capacity_bytes
         if isinstance(size, Missing) or not size or not self.used:
             return 0
@@ -76,12 +76,12 @@ class Stored:
 
 
 class Storage:
-    """Indexes what belongs to volume claims, so that each kind is read once."""
+    """Looks up the volume, usage, replicas and backups of each PVC, from indexes that are built once."""
 
     def __init__(self, facts: FactSet, used_bytes: Mapping[tuple[str, ...], float] | None = None) -> None:
         self.backups = find_backups(facts)
         self.unread = tuple(self.backups.unread)
-        """Names of what could hold backups and wasn't read."""
+        """The display names of the kinds of backup objects that couldn't be read."""
         self._longhorn = {volume.name: volume for volume in seen(facts.longhorn_volumes)}
         self._used_bytes = used_bytes or {}
         self._node_bound = {volume.name: volume.is_node_bound for volume in seen(facts.volumes)}
@@ -94,7 +94,7 @@ class Storage:
             self.redundancy.extend(integration.list_redundancy(facts))
 
     def of(self, claim: VolumeClaim) -> Stored:
-        """Return all that's known about a claim."""
+        """Return a PVC with its usage, its backups and the verdicts on them."""
         return Stored(
             claim=claim,
             longhorn=self._longhorn.get(claim.volume),

@@ -1,4 +1,4 @@
-"""The namespaces that Kubernetes and its distributions create, under the names that they have in an edition."""
+"""The namespaces that Kubernetes and its distributions create, by their real names or their public aliases."""
 
 import re
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.integrations._shared.recogniser import Recogniser
 
 PLATFORM = re.compile(r"kube-(system|public|node-lease)|openshift(-.*)?|gke-.*|gmp-.*|aks-.*")
-"""Namespaces of the platform: without a name of its own, nothing there is an application."""
+"""System namespaces. A workload there is only an application if GitOps or Helm deployed it."""
 
 
 def _list_of_platform(facts: FactSet) -> Iterator[tuple[str, str, str]]:
@@ -24,7 +24,7 @@ RECOGNISERS = (_OF_PLATFORM, _SYSTEM, _DEFAULT)
 
 
 def is_of_platform(facts: FactSet, namespace: str) -> bool:
-    """Return whether a namespace is the platform's."""
+    """Return whether Kubernetes or its distribution created a namespace, such as `kube-system`."""
     return bool(PLATFORM.fullmatch(namespace)) or ("Namespace", "", namespace) in _OF_PLATFORM.find(facts)
 
 

@@ -1,4 +1,4 @@
-"""Divide what each Application or Kustomization applies among applications."""
+"""Divide the objects of each "unit", an Argo CD Application or a Flux object, among applications."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -19,7 +19,7 @@ from kubefolio.model.ownership import Key, identify
 
 
 class Units:
-    """The applications that GitOps controllers deploy."""
+    """The applications that Argo CD and Flux deploy: one per Application or Flux object, or several if it's divided."""
 
     def __init__(
         self,
@@ -55,7 +55,7 @@ class Units:
         return [*self._parts, *filter(self._may_run, self._wholes.values())]
 
     def find(self, unit: GitopsApplication, key: Key) -> Draft | None:
-        """Return the application of an object that a unit applies."""
+        """Return the application of an object that this Argo CD Application or Flux object applies."""
         division = self._divisions.get(identify(unit))
         if division and (draft := division.find(key)):
             return draft
@@ -67,7 +67,7 @@ class Units:
         return identify(unit) in self._divisions
 
     def split(self, whole: Draft, group: Group) -> Draft:
-        """Return the application for what the owner takes out of another."""
+        """Return a new application for a group of workloads that `mkdocs.yml` splits off from `whole`."""
         whole.is_divided = True
         part = whole.make_part(group.name, group.namespace)
         part.bonds.update(group.bonds)
@@ -119,7 +119,7 @@ class Units:
             self._parts += division.narrow(parts)
 
     def _apply_rules(self, division: "_Division", keys: Sequence[Key], name: str, *, is_step: bool) -> list[Draft]:
-        """Assign these objects, and return the new applications."""
+        """Assign these objects to applications by the grouping rules, and return the applications that this creates."""
         if not keys:
             return []
         known = {describe_application(draft, draft.namespace): draft for draft in division.drafts}
@@ -140,14 +140,14 @@ class Units:
 
 
 class _Division:
-    """The applications among the objects of one unit."""
+    """Which application each object of one Argo CD Application or Flux Kustomization belongs to."""
 
     def __init__(self, unit: GitopsApplication) -> None:
         self.unit = unit
         self.drafts: list[Draft] = []
         self.by_member: dict[Key, Draft] = {}
         self.kept: set[Key] = set()
-        """What runs, and stays with the unit."""
+        """The workloads that weren't split off, and stay with the Application or Kustomization itself."""
         self._in_git: dict[tuple[str, str], Draft] = {}
         self._by_name: dict[tuple[str, str], Draft] = {}
         self._by_namespace = defaultdict[str, list[Draft]](list)
@@ -165,7 +165,7 @@ class _Division:
         self._by_name.setdefault(key[1:], draft)
 
     def settle(self, key: Key, instance: str) -> bool:
-        """Assign an object as Git does, by its name or its release, and return whether Git has it."""
+        """Assign an object to the application that has its name or Helm release in Git; return whether one has."""
         _, namespace, name = key
         draft = self._in_git.get((namespace, name)) or self._in_git.get((namespace, instance))
         if draft:
@@ -187,7 +187,7 @@ class _Division:
         return neighbours[0] if len(neighbours) == 1 and is_dedicated and not self.kept else None
 
     def narrow(self, parts: Sequence[Draft]) -> list[Draft]:
-        """Return the parts of which something is applied, each with only its own share of the unit."""
+        """Give each split-off application only its share of the GitOps inventory, and drop any that has no objects."""
         objects = defaultdict[Draft | None, list[ManagedObject]](list)
         for child in self.unit.objects:
             objects[self.find((child.kind, child.namespace, child.name))].append(child)
@@ -197,7 +197,7 @@ class _Division:
 
 
 def _narrow_unit(unit: GitopsApplication, name: str, objects: Sequence[ManagedObject]) -> GitopsApplication:
-    """Return a unit without the objects, charts and differences of its other parts."""
+    """Return a copy of an Application or Kustomization with only one part's objects, charts and sync status."""
     sources = tuple(source for source in unit.sources if not source.chart or is_similar_name(source.chart, name))
     sync: str = unit.sync
     states = {child.status for child in objects}

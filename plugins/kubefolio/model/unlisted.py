@@ -1,4 +1,4 @@
-"""Software that the catalogue lacks: somebody else's public chart or image names it."""
+"""Name software that the catalogue lacks after the third-party public chart or image that installs it."""
 
 import posixpath
 import re
@@ -33,26 +33,26 @@ _OPEN_REGISTRIES = frozenset(
     {"", "docker.io", "registry-1.docker.io", "ghcr.io", "quay.io", "lscr.io", "public.ecr.aws", "registry.k8s.io"}
     | {"mirror.gcr.io"}
 )
-"""Where makers publish under their account."""
+"""Public registries in which the first part of an image's path is the publisher's account."""
 _NAME = re.compile(r"[a-z0-9]+(?:[-_.][a-z0-9]+)*")
 _ARCHITECTURE = re.compile(r"(?:-linux)?-(?:amd64|arm64|aarch64)$")
 _RELEASE = re.compile(r"v?\d+\.\d+")
 _CACHED = re.compile(r"(?:^|/)(?P<registry>ghcr|quay|docker(?!/))(?:\.io|hub)?/(?P<repository>[^/]+/.+)")
-"""The path of an image in a pull-through cache. Owners keep their own images in a folder called `docker`."""
+"""An image's path in a pull-through cache, like `proxy/ghcr.io/acme/app`. A folder just called `docker` is none."""
 _CHART_HOST = re.compile(r"(?:(?P<purpose>charts?|helm)\.|(?:[^.]+\.)*)(?P<maker>[^.]+)\.[a-z]{2,4}")
 _PAGES_HOST = re.compile(r"(?P<account>[^.]+)\.git(?:hub|lab)\.io")
 _STORE_HOST = re.compile(
     r"(?:^|\.)(?:git(?:ea|hub|lab)?|forgejo|registry|harbor|nexus|artifactory)\.|\.(?:lan|home|corp)$"
 )
-"""Where people keep their own charts, so the domain doesn't tell a maker."""
+"""Hosts for private charts, such as `harbor.example.com`, whose domain doesn't name the software's maker."""
 _FILE_TOOLS = re.compile("curl|git|git-sync|rclone")
-"""They fetch what a web server serves."""
+"""Names of images that only fetch the files which a web server beside them serves."""
 _SHARED_LETTERS = 5
-"""People shorten and turn their names round. Two accounts that share so many letters in a row may be one person's."""
+"""Two accounts that share this many letters in a row may be one person's, like `jsmith` and `smithlab`."""
 
 
 class UnlistedSoftware(Software, frozen=True):
-    """Software whose name doesn't tell what an application is for."""
+    """Software that's only known by a chart's or an image's name, which doesn't tell what the application is for."""
 
 
 class _Package(NamedTuple):
@@ -62,10 +62,10 @@ class _Package(NamedTuple):
 
 
 def name_unlisted(drafts: Mapping[int, Draft], facts: FactSet) -> dict[int, Software]:
-    """Return the software of those drafts that install somebody else's, under the same keys.
+    """Return the software of each application that installs a third party's chart or image, under the same keys.
 
-    An account with several unknown programs is likely the owner's second one, unless it's a known publisher.
-    So is one that has a namespace of its own.
+    An account doesn't count as a third party if it resembles the GitOps repository's. Unless it's a known publisher,
+    neither does one with several unknown programs, or one named like the application's namespace.
     """
     owners = _list_own_accounts(facts)
     if not owners:
@@ -90,7 +90,7 @@ def name_unlisted(drafts: Mapping[int, Draft], facts: FactSet) -> dict[int, Soft
 
 
 def name_web_server(draft: Draft) -> Software | None:
-    """Return the web server that is all an application runs. It serves the owner's site, so it isn't platform."""
+    """Return the web server, such as nginx, if it's all that an application runs, as for a static site."""
     programs = [image for image in list_telling_images(draft) if not _serves_web_server(image)]
     names = {parse_image(image).name for image in programs}
     others = {parse_image(image).name for image in list_images(draft) if not _serves_web_server(image)} - RUNTIMES
@@ -106,7 +106,7 @@ def _serves_web_server(image: str) -> bool:
 
 
 def _list_own_accounts(facts: FactSet) -> set[str]:
-    """Return the account of the GitOps repository; without Git, those of all that the cluster reads."""
+    """Return the Git account of the GitOps repository; without one, of all repositories that Argo CD or Flux read."""
     urls: list[str] = [repository.remote for repository in seen(facts.repository) if repository.remote]
     if not urls:
         urls += [source.url for source in seen(facts.flux_git_repositories)]
@@ -122,7 +122,7 @@ def _may_be_one(account: str, owner: str) -> bool:
 
 
 def _list_public_images(draft: Draft) -> list[Image]:
-    """Return its telling images, those from a pull-through cache under their public names."""
+    """Return the images that identify an application, with pull-through cache paths turned into public names."""
     images = []
     for image in dict.fromkeys(map(parse_image, list_telling_images(draft))):
         cached = image.registry not in _OPEN_REGISTRIES and _CACHED.search(image.repository)
@@ -160,16 +160,16 @@ def _find_package(draft: Draft, *, has_own_account: bool) -> _Package | None:
 
 
 def _is_program_chart(chart: Chart, draft: Draft) -> bool:
-    """Return whether an application is called after a chart, or only has this one, from a project's own repository."""
+    """Return whether a chart names an application's software: its name is like the application's or its publisher's."""
     is_only_one = len(list_charts(draft)) == 1 and not is_accessory(chart.name)
     is_of_project = is_only_one and is_similar_name(find_publisher(chart), chart.name)
     return _is_new_name(chart.name) and (is_similar_name(chart.name, draft.name) or is_of_project)
 
 
 def _name_program(images: Sequence[Image], draft: Draft) -> str:
-    """Return what the names of one maker's images begin with, or their folder: `tidewatch` for `tidewatch/server`.
+    """Return a program's name from its images' common prefix or folder: `tidewatch` for `tidewatch/server`.
 
-    The application must be called after it, unless a project of that name publishes them.
+    Empty unless that name resembles the application's, or a prefix resembles the account that publishes the images.
     """
     names = {_ARCHITECTURE.sub("", image.name) for image in images}
     shared = min(names) if len(names) == 1 else re.sub(r"[-_]?[^-_]*$", "", posixpath.commonprefix(list(names)))
@@ -189,9 +189,10 @@ def _is_new_name(package: str) -> bool:
 
 
 def _is_public(image: Image, name: str, *, has_own_account: bool) -> bool:
-    """Return whether an image can't be a private build. Those are rarely numbered.
+    """Return whether an image looks like a third party's release, such as `ghcr.io/acme/tool:1.2`.
 
-    On Docker Hub, the owner may have any name. So the account must be the product's, unless we know the owner's.
+    It needs a known publisher or a version tag. Outside ghcr.io, the site's owner may have any account, so with just a
+    version tag, the account must resemble the product unless the owner's account is known.
     """
     account = _name_account(image)
     if not account or image.registry not in _OPEN_REGISTRIES or ALIASED.search(account):
@@ -201,7 +202,7 @@ def _is_public(image: Image, name: str, *, has_own_account: bool) -> bool:
 
 
 def find_publisher(chart: Chart) -> str:
-    """Return the account or the maker behind a public chart repository; empty if it may be a private one."""
+    """Return who publishes a chart: `acme` for `https://acme.github.io/charts`; empty if it may be private."""
     host, _, path = chart.repository.rpartition("://")[2].partition("/")
     account = ""
     if host in _OPEN_REGISTRIES or host == "raw.githubusercontent.com":

@@ -1,6 +1,6 @@
-"""A verdict is shown by evidence, stated by the owner, or not known.
+"""The three kinds of verdict: `Shown` by evidence, `Stated` in `mkdocs.yml`, or `NotKnown`.
 
-A negative one, such as "no backup", needs a complete look: `facts.gaps.find_gap` says what stands in its way.
+A negative verdict, such as "no backup", needs every relevant object to be read: see `facts.gaps.find_gap`.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ T_co = TypeVar("T_co", covariant=True)
 
 @dataclass(frozen=True)
 class Shown(Generic[T_co]):
-    """A value with the objects that show it; with none if a complete look found nothing."""
+    """A verdict with the objects that prove it; with no objects if everything was read and nothing was found."""
 
     value: T_co
     evidence: tuple[Reference, ...]
@@ -22,11 +22,11 @@ class Shown(Generic[T_co]):
 
 @dataclass(frozen=True)
 class Stated(Generic[T_co]):
-    """A value on the owner's word."""
+    """A verdict that rests on what the site's owner states in `mkdocs.yml`, not on evidence."""
 
     value: T_co
     setting: str
-    """The line of configuration that states it."""
+    """The line of `mkdocs.yml` that states the verdict."""
 
 
 @dataclass(frozen=True)
@@ -35,7 +35,7 @@ class NotKnown:
 
     reason: Missing
     setting: str = ""
-    """The line of configuration that would settle it; empty if none does."""
+    """The line of `mkdocs.yml` that would settle the verdict; empty if none does."""
 
 
 Verdict: TypeAlias = Shown[T_co] | Stated[T_co] | NotKnown

@@ -30,9 +30,9 @@ CHART = re.compile(r"(.+?)-(v?\d+\.\d.*)")
 COMMIT = re.compile(r"(?:[a-z]+-)?(?=[0-9]*[a-f])[0-9a-f]{7,64}")
 _SHORT_COMMIT = 7
 _PLACEHOLDER = re.compile(r"(?i).*(?:placeholder|(?:change|replace)[-_]?me|replaced?[-_]by).*|(?:image[-_]?)?tag")
-"""A tag that a pipeline overwrites."""
+"""An image tag that a CI pipeline is meant to overwrite, such as `changeme` or `IMAGE_TAG`."""
 MOVING = frozenset({"", "latest", "main", "master", "edge", "nightly", "dev", "develop", "stable", "release"})
-"""Tags that change."""
+"""Image tags that move from one build to the next, and so name no version."""
 EXACT = re.compile(r"v?\d+\.\d+\.\d+([-+_].*)?")
 """An exact chart version; any other text is a range."""
 _GENERAL_WORDS = frozenset({"generic", "universal", "template", "library", "monochart", "microservice"})
@@ -40,7 +40,7 @@ _GENERAL_WORDS = frozenset({"generic", "universal", "template", "library", "mono
 _FRONTEND = re.compile(r"\b(?:frontend|ui)$")
 _UNSET_CHART = "0.1.0"
 _UNSET_LABEL = "1.16.0"
-"""What `helm create` writes as `version` and `appVersion`. Most owners never change them."""
+"""The `appVersion` that `helm create` writes. Few people change it, so it says nothing about the software."""
 NO_VERSION = NotKnown(Missing(mark("no image, label or chart names its version"), "not-reported"))
 
 
@@ -50,17 +50,17 @@ class Version:
 
     number: str
     image: str = ""
-    """The image that has it as its tag; empty if it's from a label or a chart."""
+    """The image whose tag is the version; empty if the version comes from a label or a chart."""
     coming: str = ""
     """The version of an update that hasn't replaced all pods."""
     is_pending: bool = False
-    """Whether none of its pods has started."""
+    """Whether no pod with this version has started yet."""
     unread: Missing | None = None
-    """Why some of its pods or workloads may not have been looked at."""
+    """Why some of the application's pods or workloads may be missing from the verdict."""
 
 
 def list_images(draft: Draft) -> tuple[str, ...]:
-    """Return the images that run, else those that its controller or Git name."""
+    """Return the images that an application runs, else the images that its GitOps controller or Git names."""
     images = [running.image for running in draft.images]
     if not images:
         if draft.gitops and not draft.is_part:
@@ -71,7 +71,7 @@ def list_images(draft: Draft) -> tuple[str, ...]:
 
 
 def list_telling_images(draft: Draft) -> tuple[str, ...]:
-    """Return the images that tell its software. Git may name only that of its database, so there only the main ones."""
+    """Return the images that identify an application's software; from Git alone, only its main images."""
     if stated := _find_stated_image(draft):
         return (stated,)
     declared = _find_sole_declaration(draft)
@@ -79,7 +79,7 @@ def list_telling_images(draft: Draft) -> tuple[str, ...]:
 
 
 def list_all_images(draft: Draft) -> tuple[str, ...]:
-    """Return its images with those of its sidecars, and of what the owner has merged into it."""
+    """Return all images of an application, including sidecars and the applications that were merged into it."""
     images: list[str] = []
     for part in (draft, *draft.merged):
         images += list_images(part)
@@ -87,7 +87,7 @@ def list_all_images(draft: Draft) -> tuple[str, ...]:
 
 
 def _find_stated_image(draft: Draft) -> str:
-    """Return the image that gives its version by the owner's word; empty if there's none."""
+    """Return the image that `mkdocs.yml` names as the source of an application's version; empty if there's none."""
     if not draft.version_image:
         return ""
     repository = parse_image(draft.version_image).repository
@@ -95,7 +95,7 @@ def _find_stated_image(draft: Draft) -> str:
 
 
 def _find_sole_declaration(draft: Draft) -> DeclaredApplication | None:
-    """Return its declaration if only Git knows it; None for a snapshot from before Git told its main images."""
+    """Return an application's declaration if only Git knows the application, and its main images were recorded."""
     if draft.images or draft.gitops or not draft.declared:
         return None
     declared = draft.declared.application
@@ -103,7 +103,7 @@ def _find_sole_declaration(draft: Draft) -> DeclaredApplication | None:
 
 
 def list_charts(draft: Draft) -> tuple[Chart, ...]:
-    """Return its charts, by its controller, Git, or the labels of its workloads."""
+    """Return an application's charts, from its GitOps controller, else Git, else the labels of its workloads."""
     if draft.gitops and (deployed := _list_deployed_charts(draft.gitops)):
         return deployed
     if draft.declared and draft.declared.application.charts:
@@ -118,7 +118,7 @@ def list_charts(draft: Draft) -> tuple[Chart, ...]:
 
 
 def _list_tagged_charts(draft: Draft) -> tuple[Chart, ...]:
-    """Return the charts that it takes from other Git repositories, at tags such as chart-releaser's `name-1.2.3`."""
+    """Return the charts that an application takes from Git repositories at tags like chart-releaser's `name-1.2.3`."""
     if draft.declared is None or draft.declared.application.local_charts:
         return ()
     charts = []
@@ -144,7 +144,7 @@ def _list_deployed_charts(gitops: GitopsApplication) -> tuple[Chart, ...]:
 
 
 def judge_version(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> Shown[Version] | NotKnown:
-    """Return its version, with the objects that run or name it."""
+    """Return an application's version, with the objects that run or name that version."""
     number = find_version(draft, software, catalogue)
     if not number:
         return NO_VERSION
@@ -182,7 +182,7 @@ def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCat
 
 
 def find_commit_tag(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
-    """Return the one tag of its main images if that looks like a commit, shortened as Git does."""
+    """Return the tag that an application's main images share if it's a commit, shortened as in `sha-4f2a1bc`."""
     if declared := _find_sole_declaration(draft):
         tags = {declared.main_tag or _find_declared_tag(draft, software, catalogue)}
     else:
@@ -197,7 +197,7 @@ def find_commit_tag(draft: Draft, software: Software | None, catalogue: Software
 
 
 def _list_reported_versions(draft: Draft) -> list[str]:
-    """Return what its labels agree on, and what its controller says. During a rollout, both are ahead."""
+    """Return the versions that an application's labels and Flux report; none during a rollout, when both are ahead."""
     if any(running.image != running.asked for running in draft.images):
         return []
     labelled = {workload.tracking.version for workload in draft.workloads if workload.tracking.version}
@@ -231,7 +231,7 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
 
 
 def _without_frontend(images: list[str]) -> list[str]:
-    """Leave out web pages beside a server of the same maker: a project may number them apart."""
+    """Drop a frontend image beside its maker's server, like `acme/ui` beside `acme/api`: their versions may differ."""
     frontends = {image for image in images if _FRONTEND.search(parse_image(image).name)}
     servers = [image for image in images if image not in frontends and not is_companion(parse_image(image).name)]
     makers = set(map(_name_maker, servers))
@@ -248,7 +248,7 @@ def _is_in_name(image: str, name: str) -> bool:
 
 
 def _find_declared_tag(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
-    """Return the tag of the main images in Git, if they agree."""
+    """Return the tag of an application's main images in Git; empty unless they all have the same."""
     name = draft.name
     images = list_telling_images(draft)
     own = [image for image in images if catalogue.is_image_of(image, software)]

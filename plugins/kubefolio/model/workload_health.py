@@ -1,4 +1,4 @@
-"""The health of one part of an application: a workload, an operator's object, or a pod on its own."""
+"""The health of one part of an application: a workload, an operator's custom resource, or a bare pod."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -16,7 +16,7 @@ from kubefolio.model.selection import index_pods
 STARTING = frozenset({"", "ContainerCreating", "PodInitializing", "SchedulingGated"})
 """Normal reasons for a pod that isn't ready."""
 TIME_TO_START = timedelta(minutes=10)
-"""The default of a Deployment's `progressDeadlineSeconds`."""
+"""How long a pod may take to start and not count as failed: the default of `progressDeadlineSeconds`."""
 POD_FAILURES: Mapping[str, HealthState] = {
     "CrashLoopBackOff": "crashing",
     "Error": "crashing",
@@ -37,13 +37,13 @@ POD_FAILURES: Mapping[str, HealthState] = {
     "RunContainerError": "cannot-start",
     "StartError": "cannot-start",
 }
-"""Reason in a pod's status → state."""
+"""The health state for each failure reason in a pod's status."""
 _RANKS = {state: rank for rank, state in enumerate(get_args(HealthState))}
 
 
 @dataclass(frozen=True)
 class PartHealth:
-    """The state of an object."""
+    """The health of one workload, pod or other object of an application."""
 
     state: HealthState
     subject: Reference
@@ -54,12 +54,12 @@ class PartHealth:
 
     @property
     def rank(self) -> tuple[int, int]:
-        """Return a key that sorts the part first which decides about its application."""
+        """Return a sort key that puts an application's worst part first: by state, then by the most restarts."""
         return (_RANKS[self.state], -self.pod.restarts if self.pod else 0)
 
 
 def judge_replicas(owner: Workload | PodOwner, facts: FactSet) -> PartHealth:
-    """Judge something that keeps a number of pods running."""
+    """Return the health of something that keeps a number of pods running, such as a Deployment."""
     pods = index_pods(facts).get((owner.kind, owner.namespace, owner.name), ())
     pods = tuple(pod for pod in pods if not pod.is_finished)
     ready = owner.ready
@@ -98,7 +98,7 @@ def _created_at(owner: Workload | PodOwner) -> datetime | None:
 
 
 def judge_job(job: Workload, facts: FactSet) -> PartHealth:
-    """Judge a Job. A pod that failed doesn't count while the Job tries again."""
+    """Return a Job's health. A pod that failed doesn't count while the Job tries again."""
     subject = Reference.to(job.kind, job)
     pods = index_pods(facts).get(key_of(job), ())
     last = find_latest(pods)
@@ -120,7 +120,7 @@ def judge_job(job: Workload, facts: FactSet) -> PartHealth:
 def judge_cron_job(
     cron_job: Workload, jobs: Sequence[Workload], loose_pods: Sequence[Pod], facts: FactSet
 ) -> PartHealth:
-    """Judge a CronJob by its last run that has ended or is stuck; by its pods if its Jobs weren't read."""
+    """Return a CronJob's health, by its last run that ended or is stuck; by its pods if its Jobs weren't read."""
     subject = Reference.to(cron_job.kind, cron_job)
     if cron_job.suspended is True:
         return PartHealth("suspended", subject)
@@ -142,7 +142,7 @@ def _is_run_of(pod: Pod, cron_job: Workload) -> bool:
 
 
 def judge_pod(pod: Pod, facts: FactSet) -> PartHealth:
-    """Judge a pod."""
+    """Return a pod's health, such as `healthy`, `starting` or `crashing`."""
     if pod.is_finished:
         state: HealthState = "run-failed" if pod.phase == "Failed" else "completed"
     else:
@@ -196,5 +196,5 @@ def find_latest(pods: Sequence[Pod]) -> Pod | None:
 
 
 def sort_latest_first(jobs: Sequence[Workload]) -> list[Workload]:
-    """Return Jobs by their age."""
+    """Return Jobs sorted by creation time, the newest first."""
     return sorted(jobs, key=lambda job: (job.created_at is not None, job.created_at, job.name), reverse=True)
