@@ -175,7 +175,7 @@ class _Grouping:
             self._by_name.setdefault((draft.namespace, f"{draft.namespace}-{draft.name}"), draft)
 
     def _assign_workloads(self) -> None:
-        """Find the application of everything that has pods: by its marks, else by the rules."""
+        """Find the application of everything that has pods: by its labels and annotations, else by grouping rules."""
         neighbours = defaultdict[str, dict[str, Draft]](dict)
         unmarked = defaultdict[str, list[Key]](list)
         other_pod_owners = [key for key in self._pods if key not in self._objects and key[0] != "Node"]
@@ -325,7 +325,7 @@ class _Grouping:
         return mounted_by
 
     def _add_claims(self, mounted_by: Mapping[tuple[str, str], Sequence[Draft]]) -> None:
-        """Add claims to the applications that mount them, else to that of their StatefulSet or their marks."""
+        """Add each PVC to the applications that mount it, else to the one that its StatefulSet or labels point to."""
         by_stateful_set = {}
         for (kind, namespace, name), draft in self._by_object.items():
             if draft and kind == "StatefulSet":

@@ -111,7 +111,7 @@ class _Operators:
                 self._by_name[name].setdefault(workload.namespace, workload)
 
     def find(self, item: Tracked) -> Workload | None:
-        """Return the neighbour that runs the operator's image, else the one that has its name."""
+        """Return the operator in an object's namespace: the workload whose image or name the object's labels give."""
         if image := _name_marking_operator(item):
             if item.namespace not in self._by_name[image]:
                 running = (workload for workload in self.by_namespace[item.namespace] if workload.runs(image))

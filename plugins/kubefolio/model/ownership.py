@@ -113,7 +113,7 @@ class Register:
         return any((item.owner.kind, namespace, item.owner.name) in self.listed for namespace in (item.namespace, ""))
 
     def _find_by_tracking_id(self, kind: str, item: Tracked) -> GitopsApplication | None:
-        """Look up `<application>:<group>/<kind>:<namespace>/<name>`."""
+        """Return the Application that an Argo CD tracking ID names: `<app>:<group>/<kind>:<namespace>/<name>`."""
         application, _, target = item.tracking.argocd_id.partition(":")
         if target.partition("/")[2] != f"{kind}:{item.namespace}/{item.name}":
             return None  # copied from another object

@@ -159,7 +159,7 @@ def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Sof
 
 
 def _awaits_its_program(draft: Draft) -> bool:
-    """Return whether only databases are seen, although Git or its controller has another program."""
+    """Return whether an application only shows database images, like `postgres`, but should run a program too."""
     running = {parse_image(image).name for image in list_telling_images(draft)}
     declared = _list_main_programs(draft)
     is_meant = not declared.isdisjoint(STORE_IMAGES) or is_companion(draft.name) or bool(draft.version_image)

@@ -186,7 +186,7 @@ class SoftwareCatalogue:
         return self.by_name.get(plain(name)) or self.by_name.get(plain(_PACKAGING.sub("", name)))
 
     def _of_chart(self, chart: str, name: str) -> Software | None:
-        """Return the software of a chart, which may leave out its maker: Istio's is called `gateway`."""
+        """Return a chart's software, also with a word of the application's name: `gateway` in `istio-ingress`."""
         with_maker = (self.by_name.get(plain(word + chart)) for word in name.split("-") if word in self.by_name)
         return self._of_package(chart) or next(filter(None, with_maker), None)
 
@@ -226,7 +226,7 @@ class SoftwareCatalogue:
         return software if is_published or (software.group != "people" and not software.images) else None
 
     def may_run(self, image: str, software: Software | None, name: str) -> bool:
-        """Return whether an image may be the application of this name, and not another product or a general tool."""
+        """Return whether an image may be an application's main program, unlike another product or an exporter."""
         if other := self._identify(image, name):
             return software is not None and _is_kind_of(software, other)
         image_name = parse_image(image).name
@@ -242,7 +242,7 @@ class SoftwareCatalogue:
         return software is not None and other is not None and _is_kind_of(software, other)
 
     def _has_more_than_a_store(self, name: str, images: Sequence[str]) -> bool:
-        """Return whether a database in an application only serves its other images."""
+        """Return whether an application has a program besides databases and helpers, like `shop` with `postgres`."""
         others = (image for image in images if not _is_store(self.of_image(image)))
         return not _OF_A_STORE.search(name) and any(not _OF_A_STORE.search(parse_image(image).name) for image in others)
 

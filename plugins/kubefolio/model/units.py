@@ -51,7 +51,7 @@ class Units:
                 self._divide(unit)
 
     def list_drafts(self) -> list[Draft]:
-        """Return the units that may be applications, and the parts of the others."""
+        """Return each Argo CD or Flux object that may run something, and each part split off, as an application."""
         return [*self._parts, *filter(self._may_run, self._wholes.values())]
 
     def find(self, unit: GitopsApplication, key: Key) -> Draft | None:
@@ -63,7 +63,7 @@ class Units:
         return whole if self._may_run(whole) else None
 
     def is_divided(self, unit: GitopsApplication) -> bool:
-        """Return whether a unit's objects may belong to different applications."""
+        """Return whether the objects of an Argo CD Application or Kustomization may be in different applications."""
         return identify(unit) in self._divisions
 
     def split(self, whole: Draft, group: Group) -> Draft:
@@ -173,7 +173,7 @@ class _Division:
         return draft is not None
 
     def find(self, key: Key) -> Draft | None:
-        """Return an object's application: as assigned, else the one that it's named after, or the only one."""
+        """Return an object's application: as assigned, else the one in its name, else its namespace's only one."""
         _, namespace, name = key
         if key in self.kept:
             return None

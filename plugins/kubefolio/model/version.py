@@ -162,7 +162,7 @@ def judge_version(draft: Draft, software: Software | None, catalogue: SoftwareCa
 
 
 def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
-    """Return the tag of its main image, else what labels or Flux say; a moving tag only if there's nothing better."""
+    """Return an application's version: its main image's tag, else what labels or Flux say, else a tag like `main`."""
     if stated := _find_stated_image(draft):
         return parse_image(stated).tag
     if declared := _find_sole_declaration(draft):
@@ -210,7 +210,7 @@ def _is_version(tag: str) -> bool:
 
 
 def _find_main_images(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> list[str]:
-    """Return the images that the catalogue lists for its software, else those of a similar name, else the only one."""
+    """Return the images that give an application's version: by the catalogue, a similar name, or as the only one."""
     images = [image for image in list_images(draft) if "-plugin" not in image or "plugin" in draft.name]
     listed = [image for image in images if catalogue.is_image_of(image, software)]
     # The software is known here, so a name such as `pilot` needs no maker.
@@ -268,7 +268,7 @@ def _find_declared_tag(draft: Draft, software: Software | None, catalogue: Softw
 def find_own_chart(
     name: str, charts: Sequence[Chart], software: Software | None, images: Sequence[str] = ()
 ) -> Chart | None:
-    """Return the chart whose version is an application's: not its database's, its routes' or a general one."""
+    """Return the chart that installs an application itself, not its database or a general one like `app-template`."""
     own = [chart for chart in charts if our_software().is_chart_of(chart.name, software)]
     own = own or [chart for chart in charts if is_same_name(chart.name, name)]
     if not own and len(charts) == 1 and not _is_other_program(charts[0], name, software, images):

@@ -207,7 +207,7 @@ class Cluster:
         return list(by_shape.values())
 
     def _fail(self, lost: Sequence[Node]) -> tuple[list[tuple[Sequence[Pod], Fate]], Iterable[PodKey]]:
-        """Return the fate of each group of lost pods that are alike, and the pods that they may evict."""
+        """Simulate losing these nodes: return the outcome for each group of equal pods, and the preempted pods."""
         alive = self._nodes.ready & ~self._nodes.named(node.name for node in lost)
         obstacle = self._control_plane.find_obstacle(lost)
         groups = self._group_alike(lost)

@@ -279,7 +279,7 @@ class _Losses:
         self._fates = outcomes.fates
         self._evictions = outcomes.evictions
         self._failovers: list[tuple[Loss, Key, Pod]] = []
-        """Failures that take some of an operator's pods, but not all."""
+        """Each failure that takes some but not all pods of a custom resource, with that resource and one pod."""
         self._share_managers = locate_share_managers(facts)
         self._replicas = locate_replicas(facts)
         control_plane = ControlPlane(facts)
@@ -315,7 +315,7 @@ class _Losses:
             _note(loss, application, fate)
 
     def _is_spread(self, replicas: Replicas) -> bool:
-        """Return whether any one replica is enough and needs nothing but its node, and no failure takes all."""
+        """Return whether a workload plainly survives any failure: no PVC, no quorum, replicas in several places."""
         first = replicas.pods[0]
         if self._evictions or replicas.quorum_rule or first.claims or is_of_operator(first):
             return False

@@ -151,7 +151,7 @@ class Rescheduling:
                 self._changing.update(parties)
 
     def _hold_contest(self) -> Contest:
-        """Return the contest of all pods, each for every node that it may get. A pod that moves lets others follow."""
+        """Return the pods that compete for nodes, each with all it may get, also by affinity to a pod that moves."""
         while True:
             self._rivals = [self._widen(replacement) for replacement in self._arriving]
             contest = Contest(self._scheduler.nodes, self._scheduler.room, self._rivals)

@@ -117,7 +117,7 @@ def _add_open_ways(ways: tuple[Way, ...], others: tuple[Way, ...]) -> tuple[Way,
 
 
 def _locate_in_cluster(facts: FactSet, survey: Survey) -> Iterator[DeclaredApplication]:
-    """Yield the applications with their ways, also those through a route that another one declares."""
+    """Yield one cluster's applications with their network paths, also through other applications' routes."""
     applications = [
         replace(application, routes=tuple(map(survey.locate_route, application.routes)))
         for application in seen(facts.declared_applications)

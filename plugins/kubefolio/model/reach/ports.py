@@ -83,7 +83,7 @@ class Ports:
         self.of_nodes = _judge_nodes(facts)
 
     def hides_clients(self, entrance: Entrance) -> bool:
-        """Return whether k3s' load balancer is in front of an entrance: it forwards from a private address."""
+        """Return whether k3s' ServiceLB is in front of a gateway, so that all clients seem to have private IPs."""
         return any((service.namespace, service.name) in self._behind_service_lb for service in entrance.services)
 
     def of_service(self, service: Service) -> Way:

@@ -169,7 +169,7 @@ class RouteJudge:
         return self._guard_port(way, entrance, guards)
 
     def _by_stated_hosts(self, attachment: Attachment, host: str, *, is_closed: bool) -> Iterator[Way]:
-        """Yield the ways to a rule without an exact host, by the public hosts that it matches too."""
+        """Yield the paths to a rule with a wildcard or no host, from matching hosts in `exposure.internet`."""
         if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or not (host or attachment.rule.backends):
             return
         own = list_ports(attachment)

@@ -28,9 +28,9 @@ class Statement(NamedTuple):
         return self.zone == "internet"
 
     def apply(self, way: Way) -> Way:
-        """Return a network path with the exposure that this entry states.
+        """Return a network path with the zone that this entry of the `exposure` option states.
 
-        Evidence for the internet isn't replaced by a claim of it.
+        The entry `*` only settles unknown paths or, under `internet`, opens paths that have an entrance.
         """
         if self.entry == EVERYTHING and way.zone != "unknown" and not (self.opens and way.through):
             return way

@@ -76,7 +76,7 @@ class Survey:
             self._route_ways[route] += self._list_unfollowed_ways(route)
 
     def _list_unfollowed_ways(self, route: Route) -> Iterator[Way]:
-        """Yield a way for each host. Only the owner can say who reaches it."""
+        """Yield a path for each host of a route whose kind isn't traced: unknown, unless `exposure` states it."""
         name = Untrusted("".join(route.parents))
         unknown = Way("unknown", "class", name, hops=(hop(route.kind, route),), reason=_UNFOLLOWED_KIND)
         for rule in route.rules:
@@ -111,7 +111,7 @@ class Survey:
         return replace(node, way=self._settle(self._node_way))
 
     def _settle(self, way: Way) -> Way:
-        """While a tunnel's rules are hidden, only the owner can say that it doesn't lead somewhere."""
+        """Make a non-public path unknown while a tunnel's rules are unreadable, unless `exposure` settles it."""
         if not self.tunnels.hidden or way.is_stated or way.zone == "internet":
             return way
         if self.tunnels.lacks_answer or not self.statements.settles_tunnels:
@@ -146,7 +146,7 @@ class Survey:
         return ways
 
     def _list_entrance_ways(self, service: Service, name: Untrusted) -> list[Way]:
-        """Return the way to a gateway's own Service. Whoever reaches a route behind it reaches it too."""
+        """Return the network path to a gateway's Service, which is public if any route behind the gateway is."""
         direct = self._ports.of_service(service)
         entrances = self._entrances_by_service.get(place_of(service)) or [Entrance("service", name)]
         ways = [
