@@ -8,10 +8,11 @@ from typing import Literal
 from kubefolio.claims.expectation import build_test, parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, Ledger, refuse
 from kubefolio.core.language import Message
-from kubefolio.core.owner_file import read_duration, suggest
+from kubefolio.core.owner_file import read_duration
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, Origin
 from kubefolio.measures import Measurement
+from kubefolio.measures._applications import explain_unknown
 from kubefolio.measures.base import Bounds, format_bounds
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
@@ -55,7 +56,12 @@ def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[V
 
 def find_measure(claim: Claim, measured: Mapping[str, Measurement]) -> Measurement | None:
     """Return the measure of a claim, or its form for the claim's window (`name.30d`)."""
-    return (measured.get(f"{claim.measure}.{claim.window}") if claim.window else None) or measured.get(claim.measure)
+    return (measured.get(_add_window(claim)) if claim.window else None) or measured.get(claim.measure)
+
+
+def _add_window(claim: Claim) -> str:
+    name, at, application = claim.measure.partition("@")
+    return f"{name}.{claim.window}{at}{application}"
 
 
 def _find_problems(claim: Claim, measured: Mapping[str, Measurement]) -> Iterator[str]:
@@ -63,9 +69,9 @@ def _find_problems(claim: Claim, measured: Mapping[str, Measurement]) -> Iterato
         return
     taken = find_measure(claim, measured)
     if taken is None:
-        yield f"{claim.place}: {suggest('measure', claim.measure, measured)}"
+        yield f"{claim.place}: {explain_unknown(claim.measure, measured)}"
         return
-    if claim.window and taken.measure.id == claim.measure and not taken.measure.window:
+    if claim.window and _add_window(claim) not in measured and not taken.measure.window:
         yield f"{claim.place}: {claim.id}: '{claim.measure}' has no time window. Remove 'window'"
     try:
         build_test(parse_terms(claim.expect), taken.measure.unit, claim.tolerance)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
 
@@ -23,8 +23,11 @@ from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.core.front_matter import find_front_mistakes
 from kubefolio.core.owner_file import suggest
+from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
 from kubefolio.facts.problems import failed_sources, list_problems
+from kubefolio.measures._applications import explain_unknown
+from kubefolio.pipeline._application_measures import find_unknown_applications
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.written import read_pages
 from kubefolio.privacy.decisions import FILE
@@ -37,7 +40,7 @@ from kubefolio.rendering.components.verdict import MY_WORD
 from kubefolio.rendering.portfolio.profile import claim_targets
 
 REFERENCE = re.compile(
-    r"```.*?```|`[^`\n]*`|(?:\]\(|href=[\"']?|\{\{\s*)(claim|measure)(?::|\([\"'])([\w./-]+)", re.DOTALL
+    r"```.*?```|`[^`\n]*`|(?:\]\(|href=[\"']?|\{\{\s*)(claim|measure)(?::|\([\"'])([\w./@-]+)", re.DOTALL
 )
 """Code, or the name of a claim or measure in a link or macro."""
 WORDS = {
@@ -115,15 +118,7 @@ def _find_broken_pages() -> Iterator[Finding]:
 def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Finding]:
     """Yield unknown names in pages, the number of true claims, and a finding for each other one."""
     targets = claim_targets(site.profile, site.prose.measured, site.catalogue)
-    known = {
-        "claim": {claim.id for claim in (*site.claims.claims, *targets.claims)},
-        "measure": site.prose.measured.keys(),
-    }
-    for name, text in read_pages(CONFIG):
-        for reference in REFERENCE.finditer(blank_code(text)):
-            if (kind := reference[1]) and reference[2] not in (MY_WORD, *known[kind]):
-                line = text.count("\n", 0, reference.start()) + 1
-                yield Finding("error", suggest(kind, reference[2], known[kind]), "Claims", name, line)
+    yield from _find_unknown_references({claim.id for claim in (*site.claims.claims, *targets.claims)}, site)
     verdicts = check_claims(site.claims, site.prose.measured)
     if not verdicts:
         number = count_proposals()
@@ -141,6 +136,19 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
             yield _describe(verdict, "error" if verdict.stops else "warning", "\n".join(lines))
         elif verdict.outcome == "cannot-tell" and _has_failed(verdict):
             yield _describe(verdict, "unverified", f"Not verified: {verdict.reason}.")
+
+
+def _find_unknown_references(claims: Collection[str], site: OwnSite) -> Iterator[Finding]:
+    measured = site.prose.measured
+    for page, text in read_pages(CONFIG):
+        for reference in REFERENCE.finditer(blank_code(text)):
+            kind, name = reference.groups()
+            if not kind or name == MY_WORD or name in (claims if kind == "claim" else measured):
+                continue
+            problem = suggest(kind, name, claims) if kind == "claim" else explain_unknown(name, measured)
+            yield Finding("error", problem, "Claims", page, line_at(text, reference.start()))
+    for place, problem in find_unknown_applications(CONFIG, site.settings.claims, measured):
+        yield Finding("error", problem, "Claims", place.file, place.line)
 
 
 def _has_failed(verdict: Verdict) -> bool:

@@ -85,6 +85,8 @@ class Obstacles:
     def explain(self, measure: Measure) -> list[str]:
         """Return a few lines on what keeps a measure from being better."""
         cluster, _, name = measure.id.rpartition("/")
+        if "@" in name:  # these lists are about all applications
+            return []
         edition = self._site.edition
         for objective in self._site.catalogue.objectives:
             if name.startswith((f"{objective.id}.availability.", f"{objective.id}.error_budget.")):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import pairwise
 from typing import Annotated, Any, Literal, NamedTuple
 
@@ -70,7 +70,18 @@ def rename(line: State, show: Callable[[str], str]) -> State:
     for group in NAMED_GROUPS:
         if values := getattr(line, group):
             groups[group] = _rename_group(values, show, has_versions=group in VERSION_GROUPS)
+    if line.measures:
+        groups["measures"] = _rename_group(line.measures, partial(_rename_measure, show), has_versions=False)
     return msgspec.structs.replace(line, **groups)
+
+
+def _rename_measure(show: Callable[[str], str], name: str) -> str:
+    """Return a name like `pods.restarts@immich` with the application's public name; empty if it has none."""
+    measure, at, application = name.partition("@")
+    if not at:
+        return name
+    public_name = show(application)
+    return f"{measure}@{public_name}" if public_name else ""
 
 
 def _rename_group(values: Values, show: Callable[[str], str], *, has_versions: bool) -> Values:

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import NO_HISTORY, History
 from kubefolio.measures import delivery, upgrades
+from kubefolio.measures._applications import Measurements
 from kubefolio.measures.base import Measure, Measurement
 from kubefolio.measures.catalogue import Catalogue
 from kubefolio.measures.on_demand import OnDemand
@@ -48,10 +49,11 @@ def load_catalogue(path: str | None, standard: str | None = None) -> Catalogue:
 
 def measure_all(facts: FactSet, catalogue: Catalogue = CATALOGUE, past: History = NO_HISTORY) -> dict[str, Measurement]:
     """Return every measurement by name; those of upgrades are taken from the history."""
-    return dict(measure_on_demand(facts, catalogue, past))
+    measured = measure_on_demand(facts, catalogue, past)
+    return Measurements(measured, measured.get)
 
 
 def measure_on_demand(facts: FactSet, catalogue: Catalogue, past: History) -> Mapping[str, Measurement]:
     """Return the same as `measure_all`, but take each measurement when it's first asked for."""
     more = (*upgrades.build_measures(past), *delivery.build_measures(catalogue.objectives))
-    return OnDemand((*catalogue.measures, *more), facts)
+    return OnDemand((*catalogue.measures, *more), facts, catalogue.refer)

@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.language import mark
-from kubefolio.core.owner_file import suggest
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
 from kubefolio.measures import backups, cluster, crowdsec, delivery, dependencies, failure, gitops, promql, upgrades
+from kubefolio.measures._applications import explain_unknown
 from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.availability.objective import PUBLIC_SERVICES
 from kubefolio.measures.base import Measure, Unit
+from kubefolio.measures.on_demand import OnDemand
 from kubefolio.measures.standard.score import SCORER, Scorer
 
 
@@ -40,6 +41,10 @@ class Catalogue:
     own_queries: tuple[Query, ...] = ()
     """The owner's; one with the name of ours replaces it."""
     charts: tuple[PlannedChart, ...] = ()
+    mentioned: tuple[str, ...] = ()
+    """Names like `pods.restarts@immich` in the owner's files."""
+    refer: Callable[[str], str] = field(default=str, compare=False)
+    """Returns the public name of an application that the owner mentions."""
 
     @cached_property
     def by_id(self) -> dict[str, Query]:
@@ -75,10 +80,10 @@ class Catalogue:
         return replace(measure, query=query, compute=partial(promql.latest, query=query))
 
     def check_badges(self, names: tuple[str, ...] | None) -> None:
-        known = {measure.id for measure in self.measures}
+        known = OnDemand(self.measures, FactSet())
         for name in names or ():
             if name not in known:
-                raise SettingsError(f"kubefolio: badges: {suggest('measure', name, known)}")
+                raise SettingsError(f"kubefolio: badges: {explain_unknown(name, known)}")
 
     def labelled_for(self, clusters: Iterable[FactSet]) -> Catalogue:
         """Rename "Public services" if probes count that aren't known to watch public ones."""

@@ -5,13 +5,14 @@ from collections.abc import Callable, Iterable
 from operator import attrgetter
 
 from kubefolio.facts.base import Missing, NotReadError, need
-from kubefolio.facts.cluster import Node
+from kubefolio.facts.cluster import Node, PodUsage
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import permitted
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import known_routes
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.measures.base import Measure, Unit, Value, share
+from kubefolio.model.applications import Application
 from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
@@ -152,6 +153,13 @@ NODES = (
 )
 
 
+def _list_pods(facts: FactSet, application: Application) -> tuple[Pod, ...]:
+    """Return all pods of an application, or raise NotReadError."""
+    if not (facts.pods.known and application.is_local):
+        raise NotReadError(Missing("it doesn't run in the cluster that was read", "undecidable"))
+    return (*application.pods, *application.finished_pods)
+
+
 def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
     suffix = f"{resource}_{unit}"
     request: Callable[[Pod], float] = attrgetter(f"{resource}_request_{unit}")
@@ -170,6 +178,14 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         if any(node.name not in by_node for node in facts.nodes.known):
             raise NotReadError(Missing("metrics-server has not measured every node", "not-reported"))
         return sum(map(need, by_node.values()))
+
+    def used_by(facts: FactSet, application: Application) -> float:
+        read: Callable[[PodUsage], float] = attrgetter(suffix)
+        by_pod = {(usage.namespace, usage.name): read(usage) for usage in facts.pod_usage.known}
+        running = [(pod.namespace, pod.name) for pod in _list_pods(facts, application) if pod.phase == "Running"]
+        if any(pod not in by_pod for pod in running):
+            raise NotReadError(Missing("metrics-server has not measured every pod", "not-reported"))
+        return sum(by_pod[pod] for pod in running)
 
     capacity = of_nodes("capacity")
     allocatable = of_nodes("allocatable")
@@ -210,10 +226,11 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         Measure(
             f"{resource}.used",
             f"{title} used now",
-            f"{title} that all nodes use now, from metrics-server.",
+            f"{title} that all nodes, or one application's pods, use now, from metrics-server.",
             used,
             unit,
             adds_up=True,
+            per_application=used_by,
         ),
     )
 
@@ -235,6 +252,7 @@ def _pods(phase: str) -> Measure:
         f"Pods whose phase is {phase}.",
         lambda facts: sum(pod.phase == phase for pod in facts.pods.known),
         adds_up=True,
+        per_application=lambda facts, application: sum(pod.phase == phase for pod in _list_pods(facts, application)),
     )
 
 
@@ -268,6 +286,7 @@ WORKLOADS = (
         "Sum of restartCount over all containers of the pods that exist now; deleted pods don't count.",
         lambda facts: sum(pod.restarts for pod in facts.pods.known),
         adds_up=True,
+        per_application=lambda facts, application: sum(pod.restarts for pod in _list_pods(facts, application)),
     ),
     Measure(
         "crds.total",

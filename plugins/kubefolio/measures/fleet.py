@@ -2,10 +2,12 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from functools import partial
 
 from kubefolio.core.language import Message, tr
 from kubefolio.facts.base import Missing
 from kubefolio.measures import MEASURES
+from kubefolio.measures._applications import Measurements
 from kubefolio.measures.base import Bounds, Measurement, format_value
 
 SUMS = tuple(measure.id for measure in MEASURES if measure.adds_up)
@@ -16,13 +18,20 @@ Taken = Mapping[str, Measurement]
 def measure_fleet(clusters: Mapping[str, Taken]) -> dict[str, Measurement]:
     """Return all measures of a site, given those of each cluster; a single one has no name."""
     if "" in clusters:
-        return dict(clusters[""])
+        return Measurements(clusters[""], clusters[""].get)
     own = {
         f"{name}/{id_}": _named(name, measurement)
         for name, taken in clusters.items()
         for id_, measurement in taken.items()
     }
-    return {id_: _sum({name: taken[id_] for name, taken in clusters.items()}) for id_ in SUMS} | own
+    sums = {id_: _sum({name: taken[id_] for name, taken in clusters.items()}) for id_ in SUMS}
+    return Measurements(sums | own, partial(_find_in_cluster, clusters))
+
+
+def _find_in_cluster(clusters: Mapping[str, Taken], name: str) -> Measurement | None:
+    cluster, _, id_ = name.partition("/")
+    measurement = clusters.get(cluster, {}).get(id_)
+    return _named(cluster, measurement) if measurement else None
 
 
 def _named(cluster: str, measurement: Measurement) -> Measurement:

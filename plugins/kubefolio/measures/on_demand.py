@@ -1,29 +1,44 @@
 """Measurements that are taken when they're first asked for: checking a few claims needs few of them."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from kubefolio.core.language import current_language, use_language
 from kubefolio.facts.factset import FactSet
+from kubefolio.measures._applications import VERSION, narrow
 from kubefolio.measures.base import Measure, Measurement, take
 
 
 class OnDemand(Mapping[str, Measurement]):
-    """Measurements by name, in the language that was current when this was made."""
+    """Measurements by name, in the language that was current when this was made.
 
-    def __init__(self, measures: Iterable[Measure], facts: FactSet) -> None:
+    Those of single applications, like `version@immich`, aren't listed. `refer` returns an application's public name.
+    """
+
+    def __init__(self, measures: Iterable[Measure], facts: FactSet, refer: Callable[[str], str] = str) -> None:
         self._measures = {measure.id: measure for measure in measures}
         self._facts = facts
+        self._refer = refer
         self._language = current_language().code
         self._taken: dict[str, Measurement] = {}
 
     def __getitem__(self, name: str) -> Measurement:
         if name not in self._taken:
             with use_language(self._language):
-                self._taken[name] = take(self._measures[name], self._facts)
+                self._taken[name] = take(self._define(name), self._facts)
         return self._taken[name]
 
+    def _define(self, name: str) -> Measure:
+        if measure := self._find_per_application(name):
+            return narrow(measure, self._facts, self._refer(name.partition("@")[2]))
+        return self._measures[name]
+
+    def _find_per_application(self, name: str) -> Measure | None:
+        id_, _, application = name.partition("@")
+        measure = VERSION if id_ == VERSION.id else self._measures.get(id_)
+        return measure if application and measure and measure.per_application else None
+
     def __contains__(self, name: object) -> bool:
-        return name in self._measures
+        return name in self._measures or self._find_per_application(str(name)) is not None
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._measures)

@@ -78,8 +78,10 @@ class Edition:
         return sign(cluster, content, Publisher(self.decisions))
 
     def adapt(self, catalogue: Catalogue) -> Catalogue:
-        """Return the catalogue with this edition's names in its exemptions, and a label that fits its probes."""
+        """Return the catalogue with this edition's names of applications, and a label that fits its probes."""
         catalogue = catalogue.labelled_for([cluster.facts for cluster in self.clusters])
+        if self.names:
+            catalogue = replace(catalogue, refer=self.names.refer)
         standard = catalogue.scorer.standard
         if not self.names or not standard.exemptions:
             return catalogue

@@ -70,6 +70,9 @@ def _list_regrouped(world: World) -> Values | None:
 
 def _list_measures(world: World) -> Values:
     rounded = {name: _round(measurement) for name, measurement in world.measured.items()}
+    for measurement in filter(None, map(world.measured.get, world.site.catalogue.mentioned)):
+        if measurement.measure.unit != "text":  # `versions` has them
+            rounded[measurement.measure.id] = _round(measurement)
     return {name: value for name, value in rounded.items() if value is not None}
 
 

@@ -20,7 +20,7 @@ T = TypeVar("T")
 
 POSTS = "blog/posts/"
 """The folder of posts, below docs/."""
-_MEASURE = re.compile(r"""\bmeasure(?::\s*|\(["'])([a-z][\w./-]*\w)""")
+_MEASURE = re.compile(r"""\bmeasure(?::\s*|\(["'])([a-z][\w./@-]*\w)""")
 
 
 class SiteFile(Protocol):

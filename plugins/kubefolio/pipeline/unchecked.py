@@ -12,7 +12,7 @@ from kubefolio.pipeline.own_texts import read_own_files
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.rendering.mentions import CODE_TAGS, UNSEEN
 
-_SCHEME = r"(?i:claim|measure)s?:(?: |%20)*[\w./-]+"
+_SCHEME = r"(?i:claim|measure)s?:(?: |%20)*[\w./@-]+"
 _MACRO = r"\{\{-?\s*(?:(?:claim|measure|portfolio)\s*\(|facts\.)[^{}<\n]*(?:\}\})?"
 _LEFT = re.compile(
     rf"""(?:\[[^\[\]<>\n]*)?(?P<link>\] ?[(\[] ?{_SCHEME}[)\]]?)|href=["']?(?P<address>{_SCHEME})|(?P<macro>{_MACRO})"""

@@ -1,5 +1,6 @@
 """What should be available, and its measures."""
 
+from collections import Counter
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
@@ -7,13 +8,15 @@ from functools import cached_property, partial
 from itertools import chain
 
 from kubefolio.core.language import Message
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import API_SERVERS, PROBE_LABELS
 from kubefolio.measures.availability.periods import Window
 from kubefolio.measures.availability.timeline import read_host_window, read_window
 from kubefolio.measures.availability.wording import describe_coverage, qualify, qualify_budget
 from kubefolio.measures.base import Measure, Measurement, Windowed, take
+from kubefolio.model.applications import Application, applications
 
 WINDOWS = (30, 90, 365)
 """In days."""
@@ -77,6 +80,27 @@ def _measure_availability(objective: Objective, days: int, facts: FactSet) -> Wi
     return _describe_share(read_window(facts, objective, days))
 
 
+def _measure_application(
+    objective: Objective, days: int, facts: FactSet, application: Application
+) -> Windowed | Missing:
+    """Return the availability of the hosts that are only this application's."""
+    users = _count_users(facts)
+    hosts = {host for host in _list_hosts(application) if users[host] == 1}
+    if not hosts:
+        return Missing("it has no host name of its own that a probe could watch", "undecidable")
+    return _describe_share(read_host_window(facts, objective, hosts, days))
+
+
+def _list_hosts(application: Application) -> set[str]:
+    return {host for route in application.routes for host in route.hosts}
+
+
+@once
+def _count_users(facts: FactSet) -> Counter[str]:
+    """Return how many applications have a route for each host."""
+    return Counter(host for application in applications(facts) for host in _list_hosts(application))
+
+
 def measure_hosts(facts: FactSet, objective: Objective, hosts: Collection[str], days: int) -> Measurement:
     """Return the availability of something that's down while one of these hosts is."""
 
@@ -112,6 +136,7 @@ def _build_measures(objective: Objective, days: int) -> tuple[Measure, Measure]:
         "ratio",
         query=objective.uptime,
         window=f"{days}d",
+        per_application=partial(_measure_application, objective, days) if objective.id == "probes" else None,
     )
     budget = Measure(
         f"{objective.id}.error_budget.{days}d",

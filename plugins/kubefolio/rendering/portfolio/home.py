@@ -78,7 +78,7 @@ class Goal:
 
 def list_goals(world: World, profile: Profile, page: str, find: FindPage) -> tuple[Goal, ...]:
     """Return the first targets that this cluster can measure."""
-    verdicts = {verdict.claim.id: verdict for verdict in world.verdicts if verdict.claim.is_target}
+    verdicts = {verdict.claim.measure: verdict for verdict in world.verdicts if verdict.claim.is_target}
     goals = []
     for target in profile.targets:
         measure, _ = target.names
@@ -115,6 +115,8 @@ def _goal(world: World, target: Target, verdict: Verdict, page: str, find: FindP
 def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str]:
     """Return a short explanation of a number, or an empty text, and the URL of the page with details."""
     id_ = taken.measure.id.rpartition("/")[2]
+    if "@" in id_:
+        return "", ""
     for objective in world.site.catalogue.objectives:
         if id_.startswith(f"{objective.id}.availability."):
             window = attempt(partial(read_window, world.facts, objective, int(taken.measure.window.rstrip("d"))))

@@ -253,9 +253,7 @@ def _judge(world: World, promise: Promise, page: str) -> FollowUp:
     """
     if not promise.measure:
         return FollowUp(State(tr("Done"), "good"), encode(tr("My word, no check")), promise.what)
-    targets = (
-        verdict.claim for verdict in world.verdicts if verdict.claim.is_target and verdict.claim.id == promise.measure
-    )
+    targets = (claim for claim in world.ledger.claims if claim.is_target and claim.measure == promise.measure)
     site_wide = next(targets, None)
     expect = f">= {promise.target}" if promise.target[:1].isdigit() else promise.target
     expect = expect or (site_wide.expect if site_wide else "")

@@ -160,7 +160,7 @@ def read_objectives(profile: Profile) -> dict[str, float]:
     objectives = {}
     for target in profile.targets:
         name, is_availability, _ = target.measure.rpartition("/")[2].partition(".availability.")
-        if is_availability and target.target:
+        if is_availability and target.target and "@" not in target.measure:
             objectives[name] = float(parse_amount(target.target.removeprefix(">=").strip(), "ratio"))
     return objectives
 
@@ -174,7 +174,7 @@ def _qualify(measure: str, cluster: str, measured: Mapping[str, Measurement]) ->
 def claim_targets(profile: Profile, measured: Mapping[str, Measurement], catalogue: Catalogue) -> Ledger:
     """Return the targets as claims, so that every page shows the same verdict."""
     promised = {f"{objective.id}.availability": objective.target for objective in catalogue.objectives}
-    claims = []
+    claims: list[Claim] = []
     for target in profile.targets:
         name = _qualify(target.names[0], profile.cluster, measured)
         whole = _qualify(target.names[1], profile.cluster, measured)
@@ -192,5 +192,8 @@ def claim_targets(profile: Profile, measured: Mapping[str, Measurement], catalog
                 )
             expect = f">= {least * 100:g} %"
         title = target.title or (tr_known(measured[name].measure.title) if name in measured else name)
-        claims.append(Claim(name, title, Place("mkdocs.yml", 1), name, expect, severity="warn", is_target=True))
+        id_ = measured[name].measure.id if name in measured else name  # with the application's public name
+        if any(claim.id == id_ and claim.measure != name for claim in claims):
+            id_ += f"-{len(claims)}"
+        claims.append(Claim(id_, title, Place("mkdocs.yml", 1), name, expect, severity="warn", is_target=True))
     return Ledger(tuple(claims))

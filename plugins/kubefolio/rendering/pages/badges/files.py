@@ -93,8 +93,9 @@ def list_files(world: World) -> list[str]:
 
 def _draw_badges(world: World) -> list[File]:
     badges: list[File] = []
-    for name in sorted(set(choose_badges(world.site, world.measured))):
-        badges.extend(_badge(world, world.measured[name]))
+    chosen = (world.measured[name] for name in choose_badges(world.site, world.measured))
+    for _, taken in sorted({taken.measure.id: taken for taken in chosen}.items()):
+        badges.extend(_badge(world, taken))
     return badges
 
 
@@ -113,6 +114,9 @@ def list_for_readme(world: World) -> list[tuple[str, Measurement]]:
 
 
 def _label(taken: Measurement) -> str:
+    id_, _, application = taken.measure.id.partition("@")
+    if id_ == "version":
+        return application
     return LABELS.get(taken.measure.id, str(taken.measure.title))
 
 

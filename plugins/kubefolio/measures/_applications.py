@@ -1,0 +1,97 @@
+"""Measures of one application, named like `pods.restarts@immich`."""
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import replace
+from typing import TypeVar
+
+from kubefolio.core.language import Message, mark
+from kubefolio.core.spelling import suggest
+from kubefolio.facts.base import Missing, NotReadError, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.kinship import has_hidden_alias
+from kubefolio.measures.base import Measure, Measurement, Value, Windowed
+from kubefolio.model.applications import Application, applications
+from kubefolio.model.verdict import NotKnown
+
+_Default = TypeVar("_Default")
+
+NOT_LISTED = Missing("this site lists no such application", "undecidable")
+NAMESAKES = Missing("several applications have this name", "undecidable")
+_NAMELESS = "unknown"
+"""Stands for a name that isn't an application's on this site, and so may be private."""
+
+
+def _read_version(_facts: FactSet, application: Application) -> Value:
+    if isinstance(application.version_verdict, NotKnown):
+        return application.version_verdict.reason
+    return str(application.version) or Missing("none of its pods has started", "not-reported")
+
+
+VERSION = Measure(
+    "version",
+    mark("Version"),
+    mark("The version that the application runs; without a cluster, the one in Git."),
+    lambda _facts: NOT_LISTED,
+    "text",
+    per_application=_read_version,
+)
+"""Only applications have it, so the catalogue doesn't list it."""
+
+
+def _is_hidden(application: Application) -> bool:
+    return has_hidden_alias(application.name) or has_hidden_alias(application.namespace)
+
+
+def _find_application(facts: FactSet, name: str) -> Application:
+    """Return the application that has this name, or had it before a regrouping; or raise NotReadError."""
+    listed = [known for known in applications(facts) if not _is_hidden(known)]
+    named = [application for application in listed if application.name == name]
+    named = named or [application for application in listed if name in application.former_names]
+    if len(named) != 1:
+        raise NotReadError(NAMESAKES if named else NOT_LISTED)
+    return named[0]
+
+
+def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
+    """Return a measure that has `per_application`, for the application of this public name."""
+
+    def compute(facts: FactSet) -> Value | Windowed:
+        assert measure.per_application  # noqa: S101  # the caller has looked
+        return measure.per_application(facts, _find_application(facts, name))
+
+    application = attempt(lambda: _find_application(facts, name))
+    if isinstance(application, Missing):
+        return replace(measure, id=f"{measure.id}@{_NAMELESS}", compute=compute)
+    title = measure.title if isinstance(measure.title, Message) else Message(measure.title)
+    title = Message("{title} ({application})", title=title, application=application.name)
+    return replace(measure, id=f"{measure.id}@{name}", title=title, compute=compute, adds_up=False)
+
+
+def explain_unknown(name: str, measured: Collection[str]) -> str:
+    """Return an error text for a name that isn't a measure's."""
+    id_, at, application = name.partition("@")
+    if at and id_ in measured:
+        return f"'{id_}' isn't measured for one application. Remove '@{application}'"
+    if f"{id_}@{_NAMELESS}" in measured:
+        return f"'{id_}' needs an application, as in {id_}@grafana"
+    known = [f"{other}{at}{application}" for other in (*measured, VERSION.id)]
+    return suggest("measure", name, filter(measured.__contains__, known))
+
+
+class Measurements(dict[str, Measurement]):
+    """Measurements by name. Those of single applications aren't listed: `find` takes them when they're asked for."""
+
+    def __init__(self, listed: Mapping[str, Measurement], find: Callable[[str], Measurement | None]) -> None:
+        super().__init__(listed)
+        self._find = find
+
+    def __missing__(self, name: str) -> Measurement:
+        if taken := self._find(name):
+            return taken
+        raise KeyError(name)
+
+    def __contains__(self, name: object) -> bool:
+        return super().__contains__(name) or self._find(str(name)) is not None
+
+    def get(self, name: str, default: _Default | None = None) -> Measurement | _Default | None:  # type: ignore[override]
+        return self[name] if name in self else default  # noqa: SIM401  # dict.get ignores __missing__
