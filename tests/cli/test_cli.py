@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import subprocess
 import sys
-from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
@@ -77,13 +76,6 @@ def test_errors_are_findings_in_json_too(folder: Path) -> None:
         {"level": "error", "area": None, "text": "unknown option 'editon'. Did you mean 'edition'?"}
         | {"file": "mkdocs.yml", "line": 2, "next": None}
     ]
-
-
-def test_suggested_commands_use_uvx_if_run_with_uvx(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert "To start one: kubefolio try" in run("build").output
-    monkeypatch.setenv("UV", "/usr/bin/uv")
-    monkeypatch.setattr(sys, "prefix", "/home/ann/.cache/uv/archive-v0/x7Rk")
-    assert "To start one: uvx kubefolio try" in run("build").output
 
 
 def test_colours_respect_terminal_and_no_color(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -269,14 +261,6 @@ def test_rbac_only_allows_list_and_no_secrets() -> None:
     rules = documents[2]["rules"]
     assert {verb for rule in rules for verb in rule["verbs"]} == {"list"}
     assert {"secrets", "configmaps", "*"} & {name for rule in rules for name in rule["resources"]} == set()
-
-
-def test_missing_engine_names_an_installer_that_this_environment_has(folder: Path, monkeypatch) -> None:
-    monkeypatch.setitem(sys.modules, "properdocs.replacement", None)
-    (folder / "mkdocs.yml").write_text("site_name: x\nplugins: [kubefolio]\n")
-    said = run("build", "--engine", "properdocs").stderr
-    installer = "pip" if find_spec("pip") else "uv pip"
-    assert f"ProperDocs isn't installed. Type: {installer} install properdocs" in said
 
 
 def test_a_build_imports_neither_a_server_nor_worker_processes() -> None:

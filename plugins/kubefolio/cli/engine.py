@@ -5,10 +5,12 @@ from __future__ import annotations
 from datetime import UTC, date, datetime
 from importlib import import_module
 from importlib.metadata import version
-from importlib.util import find_spec
 from typing import Any
 
-from kubefolio.cli.output import Finding, is_uvx
+import click
+
+from kubefolio.cli._packages import describe_missing, find_missing_here
+from kubefolio.cli.output import Finding
 from kubefolio.core.errors import SettingsError
 
 ENGINES = {"mkdocs": "MkDocs", "properdocs": "ProperDocs", "zensical": "Zensical"}
@@ -17,14 +19,11 @@ END = date(2027, 5, 5)
 
 
 def load_engine(name: str) -> Any:  # noqa: ANN401  # a module with `build_site` and `serve_site`
-    try:
-        # Plugins that import `mkdocs` get ProperDocs from here on.
-        import_module("properdocs.replacement" if name == "properdocs" else name)
-    except ImportError as error:
-        # A clone's environment has uv instead of pip, and uvx makes a new one each time.
-        pip = "pip" if find_spec("pip") else "uv pip"
-        how = f"uvx --with {name} kubefolio …" if is_uvx() else f"{pip} install {name}"
-        raise SettingsError(f"{ENGINES[name]} isn't installed. Type: {how}") from error
+    if missing := find_missing_here(name):
+        context = click.get_current_context(silent=True)
+        raise SettingsError(describe_missing(missing, (context and context.info_name) or "serve"))
+    # Plugins that import `mkdocs` get ProperDocs from here on.
+    import_module("properdocs.replacement" if name == "properdocs" else name)
     return import_module("kubefolio.engines.zensical.site" if name == "zensical" else "kubefolio.engines.mkdocs.run")
 
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import os
 import re
+import shlex
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -13,6 +13,7 @@ from pathlib import Path
 
 import click
 
+from kubefolio.cli._installation import is_temporary, name_program
 from kubefolio.cli.finding import Finding, Level
 from kubefolio.core.errors import KubefolioError, LedgerError, PublishError, SettingsError, SourceError
 from kubefolio.core.progress import listen
@@ -132,18 +133,20 @@ def shorten(names: Sequence[str], most: int) -> str:
 
 
 def add_uvx(text: str) -> str:
-    """Return text with `uvx` before our commands if this one was run that way, so that they can be copied."""
-    return re.sub(rf"\bkubefolio (?={COMMANDS})", "uvx kubefolio ", text) if is_uvx() else text
+    """Return text in which our commands begin as this one was started, so that they can be copied."""
+    if "uvx --from" in text:  # it names its own packages
+        return text
+    return re.sub(rf"kubefolio(?= (?:{COMMANDS})\b)", lambda _: shlex.join(name_program()), text)
 
 
 def is_uvx() -> bool:
     """Return whether uvx runs this, from a temporary environment."""
-    return "UV" in os.environ and f"{os.sep}archive-v" in sys.prefix
+    return is_temporary()
 
 
 def mark_commands(text: str) -> str:
     bold = click.style(r"\1", bold=True)
-    return re.sub(rf"(?<![\w'`])((?:uvx )?kubefolio (?:{COMMANDS})\b.*)", bold, add_uvx(text))
+    return add_uvx(re.sub(rf"(?<![\w'`])((?:uvx --from .*)?kubefolio (?:{COMMANDS})\b.*)", bold, text))
 
 
 def choose(question: str, rows: Sequence[tuple[str, str]]) -> int:

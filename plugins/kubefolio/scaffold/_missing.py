@@ -1,0 +1,94 @@
+"""Find what a site uses and this environment lacks: its engine, theme, plugins and Markdown extensions."""
+
+from __future__ import annotations
+
+import re
+import tomllib
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from importlib import metadata
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Any
+
+from packaging.requirements import InvalidRequirement, Requirement
+
+from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
+from kubefolio.scaffold.repository import to_slug
+from kubefolio.scaffold.requirements import split_lines
+
+_REQUIREMENTS = ("*requirements*.txt", "docs/requirements*.txt", "requirements/*.txt")
+_OWN_INDEX = re.compile(r"^(-i|--index-url|--extra-index-url)\b|\[tool\.uv\.(index|sources)", re.MULTILINE)
+_PACKAGES = {
+    "autolinks": "mkdocs-autolinks-plugin",
+    "awesome-nav": "mkdocs-awesome-nav",
+    "awesome-pages": "mkdocs-awesome-pages-plugin",
+    "git-revision-date-localized": "mkdocs-git-revision-date-localized-plugin",
+    "glightbox": "mkdocs-glightbox",
+    "i18n": "mkdocs-static-i18n",
+    "literate-nav": "mkdocs-literate-nav",
+    "minify": "mkdocs-minify-plugin",
+    "monorepo": "mkdocs-monorepo-plugin",
+    "redirects": "mkdocs-redirects",
+    "rss": "mkdocs-rss-plugin",
+    "section-index": "mkdocs-section-index",
+}
+"""The packages of common plugins, for a site without requirements. Any other name would be a guess."""
+
+
+def find_missing(folder: Path, config: Mapping[str, Any], engine: str) -> dict[str, list[str]]:
+    """Return the name of each missing part, with the requirements that provide it; none if they aren't known."""
+    missing = {} if find_spec(engine) else {engine: [engine]}
+    for name in _list_missing_parts(config, engine):
+        stem = to_slug(name.partition(".")[0])
+        own = [str(line) for line in _read_requirements(folder) if f"-{stem}-" in f"-{to_slug(line.name)}-"]
+        known = [_PACKAGES[name]] if name in _PACKAGES else []
+        missing[name] = own or known
+    return missing
+
+
+def _list_missing_parts(config: Mapping[str, Any], engine: str) -> Iterator[str]:
+    if engine == "zensical":  # it has its own theme, plugins and extensions
+        return
+    entry_points = metadata.entry_points()
+
+    def list_installed(kind: str) -> set[str]:
+        return entry_points.select(group=f"mkdocs.{kind}").names | entry_points.select(group=f"{engine}.{kind}").names
+
+    theme = config.get("theme")
+    theme = theme.get("name") if isinstance(theme, dict) else theme
+    if theme and theme not in list_installed("themes"):
+        yield str(theme)
+    plugins = list_installed("plugins")
+    for name in map(str, list_plugins(config)):
+        if not name.startswith(PLUGIN) and plugins.isdisjoint((name.removeprefix("/"), f"{theme}/{name}")):
+            yield name
+    extensions = entry_points.select(group="markdown.extensions").names
+    for name in map(str, list_plugins({"plugins": config.get("markdown_extensions")})):
+        if name not in extensions and not find_spec(re.split(r"\b[.:]", name)[0]):
+            yield name
+
+
+def _read_requirements(folder: Path) -> Iterator[Requirement]:
+    """Yield the owner's requirements, except from a file with an index of its own: the public one may differ."""
+    for pattern in (*_REQUIREMENTS, "pyproject.toml"):
+        for file in sorted(folder.glob(pattern)):
+            text = file.read_text("utf-8-sig", errors="replace")
+            if _OWN_INDEX.search(text):
+                continue
+            lines = (
+                _list_dependencies(text) if file.suffix == ".toml" else [line.requirement for line in split_lines(text)]
+            )
+            for line in lines:
+                with suppress(InvalidRequirement):
+                    yield Requirement(str(line))
+
+
+def _list_dependencies(pyproject: str) -> Iterator[object]:
+    with suppress(tomllib.TOMLDecodeError):
+        document = tomllib.loads(pyproject)
+        project = document.get("project", {})
+        yield from project.get("dependencies", ())
+        for groups in (project.get("optional-dependencies", {}), document.get("dependency-groups", {})):
+            for group in groups.values():
+                yield from group

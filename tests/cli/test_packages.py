@@ -1,0 +1,81 @@
+"""What a site lacks is named with the one command that adds it, however kubefolio was installed."""
+
+import shlex
+import sys
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from kubefolio.cli import main
+from kubefolio.scaffold._missing import find_missing
+
+CLONE = str(Path(__file__).parents[2])
+
+
+@pytest.fixture(autouse=True)
+def _empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
+
+
+def refuse(plugin):
+    """Return the last line that `build` says about a site with a plugin that isn't installed."""
+    Path("mkdocs.yml").write_text(f"site_name: x\ntheme: material\nplugins: [blog, {plugin}, kubefolio]\n")
+    result = CliRunner().invoke(main, ["build"])
+    assert result.exit_code == 2
+    assert f"doesn't have: {plugin}.\n" in result.stderr
+    return result.stderr.splitlines()[-1].strip()
+
+
+@pytest.mark.parametrize(
+    ("environment", "mark", "start", "end"),
+    [
+        ("tools/kubefolio", "uv-receipt.toml", ["uv", "tool", "install", CLONE], ["--with", "mkdocs-glightbox"]),
+        ("venvs/kubefolio", "pipx_metadata.json", ["pipx", "inject", "kubefolio"], ["mkdocs-glightbox"]),
+        ("archive-v0/x7Rk", "pyvenv.cfg", ["uvx", "--from", CLONE], ["mkdocs-glightbox", "kubefolio", "build"]),
+        (".venv", "pyvenv.cfg", [sys.executable, "-m"], ["mkdocs-glightbox"]),
+    ],
+)
+def test_the_command_fits_the_installation(environment, mark, start, end, tmp_path, monkeypatch):
+    (tmp_path / environment).mkdir(parents=True)
+    (tmp_path / environment / mark).touch()
+    monkeypatch.setattr(sys, "prefix", str(tmp_path / environment))
+    monkeypatch.setenv("UV", "/usr/bin/uv")
+    words = shlex.split(refuse("glightbox").removeprefix("Type: "))
+    assert (words[: len(start)], words[-len(end) :]) == (start, end)
+    if "--with" in words:  # uv would remove what was added earlier
+        assert "zensical" in words
+        assert "mkdocs-material" not in words
+
+
+def test_with_uvx_no_command_asks_an_index_for_kubefolio(monkeypatch):
+    assert "To start one: kubefolio try" in CliRunner().invoke(main, ["build"]).output
+    monkeypatch.setenv("UV", "/usr/bin/uv")
+    monkeypatch.setattr(sys, "prefix", "/home/ann/.cache/uv/archive-v0/x7Rk")
+    words = shlex.split(CliRunner().invoke(main, ["build"]).output.partition("To start one: ")[2])
+    assert (words[:3], words[-2:]) == (["uvx", "--from", CLONE], ["kubefolio", "try"])
+
+
+def test_the_package_of_an_unknown_plugin_is_not_guessed():
+    assert refuse("recipes").startswith("Type this, with the package of recipes for PACKAGE: ")
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "expected"),
+    [
+        ("requirements.txt", "torch\nmkdocs_recipes>=2  # cards\nrecipesaurus\n", ["mkdocs_recipes>=2"]),
+        ("pyproject.toml", '[dependency-groups]\ndocs = ["mkdocs-recipes", {include-group = "a"}]', ["mkdocs-recipes"]),
+        ("requirements.txt", "--index-url https://pypi.example.com/simple\nmkdocs-recipes\n", []),
+        ("pyproject.toml", "[", []),
+    ],
+)
+def test_the_owners_requirements_name_the_package(file, text, expected, tmp_path):
+    Path(file).write_text(text)
+    assert find_missing(tmp_path, {"plugins": ["search", "recipes"]}, "mkdocs") == {"recipes": expected}
+
+
+def test_themes_and_extensions_count_too(tmp_path):
+    extensions = ["toc", {"pymdownx.emoji": {}}, "markdown.extensions.toc:TocExtension", "shouting.loud"]
+    config = {"theme": {"name": "paper"}, "markdown_extensions": extensions}
+    assert list(find_missing(tmp_path, config, "mkdocs")) == ["paper", "shouting.loud"]
