@@ -8,10 +8,11 @@ import pytest
 import yaml
 from bs4 import BeautifulSoup
 
+from kubefolio.rendering.mentions import replace_mentions
 from tests.engines.sites import SmallSite
 
 CLAIMS = "- {id: loss, says: survives, measure: failure.critical_nodes, expect: '== 0', severity: warn}\n"
-MISSED = r"survives \(not true today: \d nodes? (is|are) critical\)"
+MISSED = r"survives(?: on 3 nodes)? \(not true today: \d nodes? (is|are) critical\)"
 PAGE = """# On [9](measure:nodes.total) nodes
 
 ## It {{ claim("loss") }}
@@ -68,6 +69,9 @@ def test_claims_are_checked_in_cards_tables_and_headings(tmp_path, engine, plugi
     site = write_site(tmp_path, engine, PAGE, plugins, configure=SmallSite.configure)
     assert "claim 'loss' failed" in site.succeed("build", "--strict")
     page = BeautifulSoup(site.read("site/a/index.html"), "html.parser")
+    assert len(page.select(".kf-claim--bad > .kf-tip")) == 6
+    for tip in page.select(".kf-tip"):
+        tip.extract()
     assert len(re.findall(MISSED, page.article.text)) == 7
     assert page.article.text.count("claim:example") == 3
     assert not page.select("a a")
@@ -93,4 +97,21 @@ def test_a_notice_stays_out_of_the_owners_layout(tmp_path):
     site.succeed("build")
     page = BeautifulSoup(site.read("site/a/index.html"), "html.parser")
     assert page.select(".kf-notice")
+    page.select_one(".kf-tip").extract()
     assert re.fullmatch(r"Me99.9% up \(not true today: it's 99.\d+%\)", page.select_one(".hero").text)
+
+
+@pytest.mark.parametrize(
+    ("written", "expected"),
+    [
+        ("<span>[30+](claim:a) MANAGED</span> more", "<span>30+ MANAGED (!)</span> more"),
+        ("<p>[30+](claim:a) run on v1.2 today. More.</p>", "<p>30+ run on v1.2 today (!). More.</p>"),
+        ("[30+](claim:a) UP • METAL", "30+ UP (!) • METAL"),
+        ("<b>[30+](claim:a)</b> by <a>Argo</a> &amp; me, too", "<b>30+</b> by <a>Argo</a> &amp; me (!), too"),
+        ('<h2>[30+](claim:a) run<a class="headerlink">¶</a></h2>', '<h2>30+ run (!)<a class="headerlink">¶</a></h2>'),
+        ("[30+](claim:a) on [3](claim:b) nodes.", "30+ (!) on 3 nodes (!)."),
+        ('[30+](claim:a) on <a href="claim:b">3</a> nodes.', "30+ (!) on 3 nodes (!)."),
+    ],
+)
+def test_a_remark_follows_the_phrase_unless_another_claim_is_in_it(written, expected):
+    assert replace_mentions(written, lambda mention: mention.words, lambda _mention: " (!)") == expected

@@ -70,13 +70,21 @@ class Prose:
 
     def replace_links(self, html: str, page: str) -> str:
         """Return HTML with its claims and measures as links to their evidence."""
-        return replace_mentions(html, lambda mention: self._render_mention(mention, page))
+        return replace_mentions(html, lambda mention: self._render_mention(mention, page), self._render_caveat)
 
     def spell_out(self, html: str) -> str:
         """Return HTML with its claims and measures as text, for a menu or an excerpt."""
         quiet = replace(self, errors=[], warnings=[])  # the page itself reports them
+
+        def render_as_text(mention: Mention) -> str:
+            return quiet._render_mention(replace(mention, may_link=False), "")  # noqa: SLF001
+
         with use_language(self.language):
-            return replace_mentions(html, lambda mention: quiet._render_mention(replace(mention, may_link=False), ""))  # noqa: SLF001
+            return replace_mentions(html, render_as_text, self._render_caveat)
+
+    def _render_caveat(self, mention: Mention) -> str:
+        verdict = self.verdicts.get(mention.name) if mention.kind == "claim" else None
+        return render_caveat(verdict) if verdict else ""
 
     def _render_mention(self, mention: Mention, page: str) -> str:
         name = mention.name
@@ -96,8 +104,8 @@ class Prose:
             numbers = ", ".join(other)
             self.warnings.append(f"claim {name!r}: the page says {numbers}, {verdict.claim.place} does not")
         if not mention.may_link:
-            return words + render_caveat(verdict)
-        return self.adapt(render_claim(verdict, words, page), page)
+            return words
+        return self.adapt(render_claim(verdict, words, page, with_caveat=False), page)
 
     def render(self, html: str, page: str, path: str, *, in_parts: bool) -> str:
         """Return a page's HTML with its claims, measures, notices and footer.

@@ -18,6 +18,17 @@ _ANCHOR = re.compile(rf"""<a\s[^>]*?href=["']?{_KIND}:(?P<name>[^"'>\s]+)[^>]*>(
 _TYPED_LINK = re.compile(rf"\[(?P<words>[^\[\]]*)\]\({_KIND}:{_NAME}\)")
 _TYPED_MACRO = re.compile(rf"\{{\{{\s*{_KIND}\({_QUOTE}{_NAME}{_QUOTE}\)(?P<as_text>\.text)?\s*\}}\}}")
 _TOKEN = re.compile(rf"{UNSEEN}|<(?P<closes>/?)(?P<tag>[a-z][\w-]*)[^>]*>|[\[{{]", re.DOTALL)
+_REST_OF_PHRASE = re.compile(
+    r"""(?:
+        </?(?:b|strong|em|i|mark)>
+        | <(?P<tag>a|abbr|code)\b(?![^>]*headerlink)[^>]*>.*?</(?P=tag)>
+        | &\#?\w+;
+        | [.,:](?=\w)  # as in 99.9
+        | [^<.,;:!?()|•·—。]
+    )*""",
+    re.DOTALL | re.VERBOSE,
+)
+"""Words, with their emphasis and links, up to the next punctuation or the end of their element."""
 
 
 @dataclass(frozen=True)
@@ -32,8 +43,13 @@ class Mention:
     """False inside another link, such as a card."""
 
 
-def replace_mentions(html: str, render: Callable[[Mention], str]) -> str:
-    """Return HTML with each claim and measure replaced, except for examples in code."""
+def replace_mentions(
+    html: str, render: Callable[[Mention], str], remark: Callable[[Mention], str] = lambda _mention: ""
+) -> str:
+    """Return HTML with each claim and measure replaced, except for examples in code.
+
+    What `remark` returns for a mention is put at the end of the phrase that the mention is in.
+    """
     if "claim" not in html and "measure" not in html:
         return html
     parts = []
@@ -47,13 +63,27 @@ def replace_mentions(html: str, render: Callable[[Mention], str]) -> str:
             groups = match.groupdict()
             may_link = not ("a" in open_tags or groups.get("as_text"))
             parts.append(html[done : match.start()])
-            parts.append(render(Mention(match["kind"], match["name"], groups.get("words", ""), may_link)))
+            mention = Mention(match["kind"], match["name"], groups.get("words", ""), may_link)
+            parts.append(render(mention))
             done = match.end()
+            if remarked := remark(mention):
+                rest = _read_rest_of_phrase(html, done)
+                parts += [rest, remarked]
+                done += len(rest)
         elif token["closes"]:
             open_tags.discard(token["tag"])
         elif token["tag"]:
             open_tags.add(token["tag"])
     return "".join((*parts, html[done:]))
+
+
+def _read_rest_of_phrase(html: str, start: int) -> str:
+    """Return the phrase from a position on; empty if it has another mention, to which a remark would seem to belong."""
+    match = _REST_OF_PHRASE.match(html, start)
+    rest = match[0].rstrip() if match else ""
+    tokens = _TOKEN.finditer(html, start, start + len(rest))
+    has_mention = any(_match_mention(html, token.start(), is_code=False) for token in tokens)
+    return "" if has_mention else rest
 
 
 def _match_mention(html: str, at: int, *, is_code: bool) -> re.Match[str] | None:

@@ -50,6 +50,7 @@ def test_macro_and_link_show_the_claim_with_verdict_and_evidence(tmp_path: Path)
         assert f'<a class="kf-fact" href="../evidence/#claim-nodes">{words}</a>' in text
     assert 'id="claim-nodes"' in (site / "evidence/index.html").read_text("utf-8")
     assert 'href="claim:' not in text
+    assert "<b>Met</b> Nodes: 3 <small>Checked on <time" in text
 
 
 def test_claim_in_a_code_block_is_unchanged(tmp_path: Path) -> None:
@@ -137,5 +138,5 @@ def test_missing_ledger_stops_the_build(tmp_path: Path, caplog: pytest.LogCaptur
 
 def test_evidence_page_without_claims_says_so(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {}, PLUGINS))
-    assert "show any measured numbers yet" in (site / "evidence/index.html").read_text("utf-8")
+    assert "No page shows a measured number yet" in (site / "evidence/index.html").read_text("utf-8")
     assert json.loads((site / "evidence.json").read_text("utf-8"))["claims"] == []

@@ -12,7 +12,7 @@ from kubefolio.core.language import format_percent, mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, SourceName
 from kubefolio.measures import Measurement
 from kubefolio.measures.base import format_value
-from kubefolio.rendering.components.encode import encode, fill, printable
+from kubefolio.rendering.components.encode import encode, fill, printable, sentence
 from kubefolio.rendering.components.links import EVIDENCE, relative
 from kubefolio.rendering.components.tone import State, Tone
 
@@ -74,20 +74,37 @@ def list_sources(taken: Measurement) -> str:
     return tr("{sources} (from the last snapshot)", sources=listed) if stands_in else listed
 
 
-def render_claim(verdict: Verdict, words: Markup, page: str) -> Markup:
-    """Return the words of a claim as a link to its evidence, and what the reader must know about them."""
-    link = fill('<a class="kf-fact" href="{}">{}</a>', evidence_of(verdict.claim.id, page), words)
-    return link + render_caveat(verdict)
+def render_claim(verdict: Verdict, words: Markup, page: str, *, with_caveat: bool = True) -> Markup:
+    """Return the words of a claim as a link to its evidence, with a mark and a tip that has the measured value."""
+    address = evidence_of(verdict.claim.id, page)
+    link = fill('<a class="kf-fact" href="{}">{}</a>', address, words)
+    state = state_of_verdict(verdict.outcome)
+    claim = fill(
+        '<span class="kf-claim kf-claim--{}" tabindex="-1">{}{}</span>', state.tone, link, _render_tip(verdict, address)
+    )
+    return claim + render_caveat(verdict) if with_caveat else claim
+
+
+def _render_tip(verdict: Verdict, address: str) -> Markup:
+    """Return what a claim shows on hover, focus and tap. As a popover, it's hidden where our CSS is missing."""
+    taken = verdict.taken
+    finding = verdict.claim.excuse if taken is None else f"{tr_known(taken.measure.title)}: {taken.text}"
+    lines = [fill("<b>{}</b> {}", encode(state_of_verdict(verdict.outcome).text), encode(finding))]
+    if taken and verdict.reason:
+        lines.append(fill("<small>{}</small>", encode(tr("Reason: {reason}.", reason=tr_known(verdict.reason)))))
+    elif taken and taken.observed_at:
+        lines.append(fill("<small>{}</small>", sentence("Checked on {time}", time=taken.observed_at)))
+    lines.append(fill('<a href="{}" tabindex="-1">{}</a>', address, sentence("How it’s measured")))  # noqa: RUF001
+    return fill('<span class="kf-tip" popover data-search-exclude>{}</span>', Markup(" ").join(lines))
 
 
 def render_caveat(verdict: Verdict) -> Markup:
     """Return what follows the words of a claim that's missed or can't be checked; empty for any other."""
     if verdict.outcome == "fails" and verdict.taken:
-        return fill(
-            ' <strong class="kf-isbad">({})</strong>', encode(_describe_miss(verdict.claim.says, verdict.taken))
-        )
+        miss = _describe_miss(verdict.claim.says, verdict.taken)
+        return fill(' <strong class="kf-caveat kf-isbad">({})</strong>', encode(miss))
     if verdict.outcome == "cannot-tell":
-        return fill(' <span class="kf-old">({})</span>', encode(tr("not measured")))
+        return fill(' <span class="kf-caveat kf-old">({})</span>', encode(tr("not measured")))
     return Markup()
 
 

@@ -15,6 +15,7 @@ from kubefolio.rendering.portfolio.picture import find_font, wrap
 from kubefolio.rendering.portfolio.written import Section, Text, from_page, read_text
 
 _FACT = re.compile(r'<a class="kf-fact" href="([^"#]*#(claim-[^"]+))">(.*?)</a>', re.DOTALL)
+_CLAIM = re.compile(r'<span class="kf-claim [^>]*>(.*?)<span class="kf-tip".*?</span></span>', re.DOTALL)
 _WORD = re.compile(r'<span class="kf-word">(.*?)</span>', re.DOTALL)
 _JOB = re.compile(r"<h3\b[^>]*>(.*?)</h3>", re.DOTALL)
 _LINK_TO_SELF = re.compile(r'<a class="headerlink".*?</a>')
@@ -65,7 +66,8 @@ def build_sheet(world: World, name: str, html: str) -> Sheet:
         label = encode(tr("Evidence {number}", number=number))
         return f"{words}{fill(mark, link, label, number)}"
 
-    marked = _WORD.sub(mark_word, _FACT.sub(mark_fact, _LINK_TO_SELF.sub("", html)))
+    without_tips = _CLAIM.sub(r"\1", _LINK_TO_SELF.sub("", html))  # the footnotes have the values
+    marked = _WORD.sub(mark_word, _FACT.sub(mark_fact, without_tips))
     written = read_text(marked)
     text = Text(
         written.intro, tuple(Section(section.heading, _lay_out_jobs(section.body)) for section in written.sections)

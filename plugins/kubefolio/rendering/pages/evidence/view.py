@@ -40,6 +40,8 @@ class Proof:
     source: str
     trend: tuple[str, Markup] | None = None
     """How its value changed, in words and as a drawing."""
+    measure: str = ""
+    """What the value counts, unless the title says so."""
 
 
 @dataclass(frozen=True)
@@ -100,6 +102,7 @@ def _prove_claim(world: World, verdict: Verdict) -> Proof:
         measured,
         id=anchor(claim.id),
         title=claim.sentence,
+        measure="" if claim.sentence == measured.title else measured.title,
         state=state,
         target=format_target(verdict),
         how=tr_known(verdict.reason) or measured.how,
@@ -114,7 +117,7 @@ def _prove_measure(world: World, taken: Measurement) -> Proof:
         state=None,
         target="",
         how=_explain(taken),
-        source=list_sources(taken),
+        source="" if is_unavailable(taken.value) else list_sources(taken),
         trend=world.trends.find(taken),
     )
 
