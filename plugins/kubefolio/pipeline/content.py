@@ -23,6 +23,7 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.fleet import Cluster
 from kubefolio.measures import Catalogue
 from kubefolio.pipeline import rules, steps
+from kubefolio.pipeline._application_measures import find_unknown_applications
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
 from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
@@ -304,7 +305,8 @@ class Content:
 
     def check_pages(self) -> None:
         """Report failed claims, and mistakes in the hand-written pages."""
-        mistakes = (*self.portfolio.problems(), *self.prose.warnings)
+        unknown = find_unknown_applications(self.config_file, self.settings.claims, self.prose.measured)
+        mistakes = (*self.portfolio.problems(), *self.prose.warnings, *(f"{place}: {text}" for place, text in unknown))
         verdicts = list(self.prose.verdicts.values())
         self.report([*rules.judge_pages(mistakes), *rules.judge_claims(verdicts)])
 

@@ -18,6 +18,7 @@ from kubefolio.facts.snapshot import PRIVATE_FILE
 from kubefolio.measures import Catalogue, load_catalogue, measure_on_demand
 from kubefolio.measures.base import Measurement
 from kubefolio.measures.fleet import measure_fleet
+from kubefolio.pipeline._application_measures import record_mentioned
 from kubefolio.pipeline.edition import Edition, choose_cluster
 from kubefolio.pipeline.fallback import refuse_tracked
 from kubefolio.pipeline.own_texts import find_published_folders
@@ -92,6 +93,7 @@ def set_up(
     defaults = {name: f"{settings.prefix}{name}/" for name in ("projects", "incidents")}
     profile = parse_profile({**defaults, **choose_texts(settings.portfolio, language)})
     catalogue = load_catalogue(settings.measures, settings.standard).with_targets(read_objectives(profile))
+    catalogue = record_mentioned(catalogue, config_file, settings.claims)
     catalogue.check_badges(settings.badges)
     site = Site(
         edition=settings.edition,

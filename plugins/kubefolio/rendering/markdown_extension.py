@@ -27,6 +27,7 @@ from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
 from kubefolio.measures import Measurement
+from kubefolio.measures._applications import explain_unknown
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.verdict import MY_WORD, render_caveat, render_claim, render_measure
 from kubefolio.rendering.mentions import Mention, replace_mentions
@@ -139,7 +140,7 @@ def find(known: Mapping[str, T], name: str, kind: str, hint: str) -> T:
     """Return a claim or a measurement by name."""
     if name in known:
         return known[name]
-    text = suggest(kind, name, known)
+    text = explain_unknown(name, known) if kind == "measure" else suggest(kind, name, known)
     raise PageError(text if text.endswith("?") else f"{text}. {hint}")
 
 

@@ -12,7 +12,7 @@ UNSEEN = r"<!--.*?-->|<(?P<raw>script|style|textarea)\b.*?</(?P=raw)>"
 """Parts of HTML that aren't prose."""
 
 _KIND = "(?P<kind>claim|measure)"
-_NAME = r"(?P<name>[\w./-]+)"
+_NAME = r"(?P<name>[\w./@-]+)"
 _QUOTE = r"""(?:["']|&quot;|&[lr][sd]quo;)"""
 _ANCHOR = re.compile(rf"""<a\s[^>]*?href=["']?{_KIND}:(?P<name>[^"'>\s]+)[^>]*>(?P<words>.*?)</a>""", re.DOTALL)
 _TYPED_LINK = re.compile(rf"\[(?P<words>[^\[\]]*)\]\({_KIND}:{_NAME}\)")

@@ -17,6 +17,7 @@ from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures import Measurement, measure_all
+from kubefolio.measures._applications import Measurements
 from kubefolio.measures.availability import Day, Objective, Outage, list_days, list_outages
 from kubefolio.measures.promql import read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
@@ -226,7 +227,8 @@ def world_of(cluster: Cluster, site: Site, claims: Ledger, measured: Mapping[str
     """Return the data about a cluster for hand-written pages. Measures without a total are those of the cluster."""
     root = f"{CLUSTERS}{cluster.name}/" if cluster.name else ""
     own = {name.removeprefix(f"{cluster.name}/"): taken for name, taken in measured.items()}
-    return World(cluster.facts, site_of(cluster, site), claims, taken={**own, **measured}, root=root)
+    taken = Measurements({**own, **measured}, lambda name: measured.get(name) or measured.get(f"{cluster.name}/{name}"))
+    return World(cluster.facts, site_of(cluster, site), claims, taken=taken, root=root)
 
 
 @dataclass(frozen=True)

@@ -45,6 +45,8 @@ def build_sheet(world: World, name: str, html: str) -> Sheet:
     initial = name[:1].upper()
     notes = list[str]()
     known = {str(anchor(name)): (taken, tr_known(taken.measure.title)) for name, taken in world.measured.items()}
+    for taken in filter(None, map(world.measured.get, world.site.shown)):
+        known[str(anchor(taken.measure.id))] = (taken, tr_known(taken.measure.title))
     for verdict in world.verdicts:
         if verdict.taken:
             known[str(anchor(verdict.claim.id))] = (verdict.taken, verdict.claim.sentence)
