@@ -110,7 +110,8 @@ class _Plan:
                 named = self._list_named(backup, claims)
                 is_mounted = namespace == home and not set(backup.claims).isdisjoint(declared.mounts)
                 is_only_copier = backup.is_remote and backup in _backups_of(declared) and not declared.claims
-                if (named or is_mounted) and not is_only_copier and self._can_copy(backup, []):
+                is_for_application = named or is_mounted
+                if is_for_application and not is_only_copier and self._can_copy(backup, []):
                     yield backup, named
 
     def _list_named(self, backup: DeclaredBackup, claims: Sequence[VolumeClaim]) -> list[VolumeClaim]:

@@ -98,4 +98,5 @@ class Draft:
     @property
     def is_leftover(self) -> bool:
         """Return whether the application was applied by hand and has no Service and no PVC, like a debugging pod."""
-        return not (self.gitops or self.deployed_by or self.services or self.claims or self.is_part)
+        is_managed = self.gitops or self.deployed_by or self.is_part
+        return not (is_managed or self.services or self.claims)

@@ -42,7 +42,8 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
     for route in draft.routes:
         names_own_service = not own.isdisjoint(route.backends)
         for way in route.ways:
-            is_for_another = names_own_service and (way.through or way.backends) and own.isdisjoint(way.backends)
+            leads_somewhere = way.through or way.backends
+            is_for_another = names_own_service and leads_somewhere and own.isdisjoint(way.backends)
             if not is_for_another:
                 ways.append(way)
     for service in draft.services:

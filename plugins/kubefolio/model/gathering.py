@@ -228,7 +228,8 @@ class _Grouping:
 
     def _find_by_release(self, item: Tracked) -> Draft | None:
         marks = item.tracking
-        has_helm_labels = marks.managed_by == "Helm" and marks.chart and marks.instance and marks.instance not in ADDONS
+        names_release = marks.instance and marks.instance not in ADDONS
+        has_helm_labels = marks.managed_by == "Helm" and marks.chart and names_release
         if not (marks.helm_release or has_helm_labels):
             return None
         namespace, _, release = marks.helm_release.partition("/")

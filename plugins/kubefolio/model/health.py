@@ -125,7 +125,8 @@ def _judge_parts(draft: Draft, facts: FactSet) -> Iterator[PartHealth]:
     running = [pod for pod in draft.loose_pods if not pod.is_finished]
     for pod in running:
         yield judge_pod(pod, facts)
-    if not (draft.workloads or draft.pod_owners or running) and (last := find_latest(draft.loose_pods)):
+    has_other_parts = draft.workloads or draft.pod_owners or running
+    if not has_other_parts and (last := find_latest(draft.loose_pods)):
         yield judge_pod(last, facts)
 
 

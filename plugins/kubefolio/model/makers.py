@@ -61,9 +61,11 @@ def judge_maker(facts: FactSet, item: Tracked) -> Maker:
     if _comes_with_distribution(facts, item, is_applied=is_applied):
         return "distribution"
     is_hook = isinstance(item, Workload) and item.kind == "Job" and manager == "helm-controller"  # Flux marks none
-    if item.owner or is_hook or (_name_marking_operator(item) and not is_applied):
+    is_marked_by_operator = _name_marking_operator(item) and not is_applied
+    if item.owner or is_hook or is_marked_by_operator:
         return "operator"
-    if is_applied or marks.helm_release or manager.startswith(_SERVERS_FOLDER) or _INSTALLERS.search(marks.managed_by):
+    is_from_installer = marks.helm_release or manager.startswith(_SERVERS_FOLDER)
+    if is_applied or is_from_installer or _INSTALLERS.search(marks.managed_by):
         return "person"
     if _index_operators(facts).has_maker_of(item):
         return "operator"

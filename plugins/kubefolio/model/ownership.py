@@ -82,9 +82,10 @@ class Register:
 
     def owner_of(self, kind: str, item: Tracked) -> GitopsApplication | None:
         """Return the application that lists an object, else the one that its annotations or labels name."""
+        if listing := self.listed.get((kind, item.namespace, item.name)):
+            return listing
         return (
-            self.listed.get((kind, item.namespace, item.name))
-            or self._find_by_tracking_id(kind, item)
+            self._find_by_tracking_id(kind, item)
             or self._by_mark.get(("HelmRelease", item.tracking.flux_helm_release))
             or self._by_mark.get(("Kustomization", item.tracking.flux_kustomization))
         )
@@ -95,7 +96,9 @@ class Register:
         Flux's labels don't count if its inventory disagrees.
         """
         owner = self.owner_of(kind, item)
-        has_inventory = owner and owner.kind == "Kustomization" and owner.objects and owner.last_sync == "succeeded"
+        if owner is None:
+            return None
+        has_inventory = owner.kind == "Kustomization" and owner.objects and owner.last_sync == "succeeded"
         is_left_out = has_inventory and not item.owner and (kind, item.namespace, item.name) not in self.listed
         return None if is_left_out else owner
 

@@ -93,7 +93,8 @@ def _list_operators(draft: Draft) -> list[str]:
 
 def _runs_nothing(draft: Draft) -> bool:
     """Return whether an application's manifests were all rendered, and it has no image, chart, pod or PVC."""
-    if draft.declared is None or draft.workloads or draft.pods or draft.pod_owners or draft.claims:
+    has_pods = draft.workloads or draft.pods or draft.pod_owners
+    if draft.declared is None or has_pods or draft.claims:
         return False
     application = draft.declared.application
     return application.is_rendered is True and not (application.images or application.charts)
@@ -149,11 +150,8 @@ def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Sof
         return None  # it may as well hold the settings for software that runs elsewhere
     prefix = next((f"{words}-" for words in list_prefixes(draft.name)[1:] if words in shared_prefixes), "")
     software = catalogue.find(draft.name, _list_packages(draft), images, prefix, is_ordered=bool(draft.workloads))
-    if (
-        software
-        and not (images or catalogue.is_stated(draft.name))
-        and _has_only_other_jobs(draft, software, catalogue)
-    ):
+    is_confirmed = images or catalogue.is_stated(draft.name)
+    if software and not is_confirmed and _has_only_other_jobs(draft, software, catalogue):
         return None
     return software
 

@@ -280,7 +280,8 @@ def _may_be(
     if _is_store(named) and any(map(_is_store, (*of_charts, *of_images.values()))):
         return False  # Valkey often keeps the name `redis`
     images = [image for image, software in of_images.items() if not _is_store(software)]
-    if of_images and not images and all(of_charts) and not _OF_A_STORE.search(name):
+    has_only_stores = of_images and not images
+    if has_only_stores and all(of_charts) and not _OF_A_STORE.search(name):
         return False  # a database is called after what it serves
     if _EVERYDAY.fullmatch(plain(name)):
         return not images and all(of_charts)
@@ -307,9 +308,11 @@ def _choose_image(name: str, of_images: Mapping[str, Software | None], *, is_ord
     makers = {parse_image(image).repository.rpartition("/")[0] for image in known}
     for image in of_images.keys() - known.keys():
         maker, _, image_name = parse_image(image).repository.rpartition("/")
-        is_helper = image_name in RUNTIMES or is_companion(image_name, name) or (maker and maker in makers)
+        has_same_maker = maker and maker in makers
+        is_helper = image_name in RUNTIMES or is_companion(image_name, name) or has_same_maker
         is_part = any(image_name.startswith(f"{software.id}-") for software in known.values())
-        if not (is_helper or is_part or is_main_program) or plain(name) in plain(image_name):
+        is_secondary = is_helper or is_part or is_main_program
+        if not is_secondary or plain(name) in plain(image_name):
             return None
     products = set(known.values())
     return products.pop() if len(products) == 1 else None

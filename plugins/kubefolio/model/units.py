@@ -97,7 +97,8 @@ class Units:
         division = _Division(unit)
         for child in unit.objects:
             release = self._wholes.get((child.kind, child.namespace, child.name))
-            if release and release is not whole and child.kind in RELEASE_KINDS and self._may_run(release):
+            is_other_release = release is not whole and child.kind in RELEASE_KINDS
+            if release and is_other_release and self._may_run(release):
                 division.add(release)
         is_step = unit.kind == "Kustomization" or bool(division.drafts)
         applied = list(self._members.list_applied(unit))

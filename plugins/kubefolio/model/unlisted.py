@@ -177,15 +177,18 @@ def _name_program(images: Sequence[Image], draft: Draft) -> str:
     has_same_words = sorted(shared.split("-")) == sorted(draft.name.split("-"))
     is_its_database = is_store(shared) and is_store(draft.name) and folder in draft.name.split("-")
     is_similar = is_similar_name(shared, draft.name) or is_similar_name(shared, folder)
-    if _is_new_name(shared) and (is_similar or has_same_words or is_its_database):
+    fits_application = is_similar or has_same_words or is_its_database
+    if _is_new_name(shared) and fits_application:
         return shared
     are_releases = all(_RELEASE.match(image.tag) for image in images)
     return folder if are_releases and _is_new_name(folder) and is_same_name(folder, draft.name) else ""
 
 
 def _is_new_name(package: str) -> bool:
+    if not _NAME.fullmatch(package):
+        return False
     is_general = package in GENERAL_CHARTS or is_collection(package) or is_component(package)
-    return bool(_NAME.fullmatch(package)) and not (is_general or find_known(package) or ALIASED.search(package))
+    return not (is_general or find_known(package) or ALIASED.search(package))
 
 
 def _is_public(image: Image, name: str, *, has_own_account: bool) -> bool:

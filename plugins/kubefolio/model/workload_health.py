@@ -76,7 +76,8 @@ def _choose_state(owner: Workload | PodOwner, ready: int, of_pods: HealthState |
     has_failing_pod = of_pods not in (None, "starting")
     if not owner.desired and not has_failing_pod:
         return "stopped"
-    if owner.progress == "failed" and of_pods != "node-down" and (ready or not has_failing_pod):
+    pods_explain_failure = of_pods == "node-down" or (has_failing_pod and not ready)
+    if owner.progress == "failed" and not pods_explain_failure:
         return "update-failed"
     if of_pods and has_failing_pod:
         return of_pods
@@ -112,8 +113,10 @@ def judge_job(job: Workload, facts: FactSet) -> PartHealth:
     if failed_pod and job.progress != "updating":
         return PartHealth("run-failed", subject, failed_pod)
     worst = _find_worst([pod for pod in pods if not pod.is_finished], facts)
-    if worst and worst.pod and (worst.state != "unavailable" or worst.pod.phase == "Pending"):
-        return replace(worst, subject=subject)  # a Job's pod needn't get ready, but it has to start
+    if worst and worst.pod:
+        is_only_unready = worst.state == "unavailable" and worst.pod.phase != "Pending"
+        if not is_only_unready:  # a Job's pod needn't get ready, but it has to start
+            return replace(worst, subject=subject)
     return PartHealth("running", subject)
 
 

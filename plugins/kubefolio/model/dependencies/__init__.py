@@ -61,7 +61,8 @@ def find_dependencies(facts: FactSet) -> Dependencies:
         ends = (edge.user, edge.used)
         is_tunnel_rule = edge.reason == "address" and ends in tunnelled
         is_lesser = edge.kind in ("database", "cache") and ends in signed_in  # it reads the provider's database, too
-        if _is_own(edge) or is_tunnel_rule or is_lesser or (*_place(edge.user), *_place(edge.used)) in removed:
+        is_redundant = _is_own(edge) or is_tunnel_rule or is_lesser
+        if is_redundant or (*_place(edge.user), *_place(edge.used)) in removed:
             continue
         first = merged.setdefault(ends, edge)
         if first.sources != edge.sources:

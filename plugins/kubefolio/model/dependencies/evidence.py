@@ -94,10 +94,11 @@ class Evidence:
         for connection in chain.from_iterable(in_git):
             namespace = connection.namespace
             used: Target | None = self._find_beside(user, _IN_GIT, namespace, connection.name)
+            names_class = connection.rule == "gateway" and not namespace
             if used is None and connection.store:
                 service = f"{connection.name}-rw" if connection.store == "database" else connection.name
                 used = self._find("Service", namespace, service) or Resource(namespace, connection.name)
-            elif used is None and connection.rule == "gateway" and not namespace and self._source == "git":
+            elif used is None and names_class and self._source == "git":
                 used = Resource("", connection.name)  # a class whose controller isn't in Git
             if used:
                 yield _describe(user, used, connection, "git")

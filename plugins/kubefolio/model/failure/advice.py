@@ -206,7 +206,9 @@ def _list_holdouts(prospect: Prospect) -> Iterator[Holdout]:
     for loss in prospect.losses.values():
         for key, fate in loss.workloads.items():
             owner = prospect.needs.owners.get(key)
-            if owner and owner not in listed and fate.reason in DOWN and loss.fates[owner] == fate:
+            if not owner or owner in listed:
+                continue
+            if fate.reason in DOWN and loss.fates[owner] == fate:
                 listed.add(owner)
                 pod = replicas[key].pods[0]
                 yield Holdout(pod.namespace, pod.name, fate.reason)

@@ -317,7 +317,8 @@ class _Losses:
     def _is_spread(self, replicas: Replicas) -> bool:
         """Return whether a workload plainly survives any failure: no PVC, no quorum, replicas in several places."""
         first = replicas.pods[0]
-        if self._evictions or replicas.quorum_rule or first.claims or is_of_operator(first):
+        needs_more_than_node = replicas.quorum_rule or first.claims or is_of_operator(first)
+        if self._evictions or needs_more_than_node:
             return False
         own = self._by_node.get(first.node)
         return any(self._by_node.get(pod.node) is not own and not pod.claims for pod in replicas.pods)

@@ -123,7 +123,8 @@ class _Providers:
 
     def _find_tunnel(self, way: Way) -> Provider | None:
         """Return the tunnel workloads that a network path may depend on; all of them if the path doesn't name one."""
-        if way.zone == "network" or not (way.through or way.is_stated) or not self._tunnels:
+        may_be_tunnelled = way.zone != "network" and (way.through or way.is_stated)
+        if not may_be_tunnelled or not self._tunnels:
             return None
         if way.hops and is_tunnel_hop(way.hops[0]):
             return Provider("tunnel", self._find_connectors(way.hops[0]))

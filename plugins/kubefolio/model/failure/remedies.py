@@ -52,7 +52,8 @@ def can_add_replica(facts: FactSet, replicas: Replicas) -> bool:
     pod = replicas.pods[0]
     if len(replicas.pods) > 1 or pod.owner is None:
         return False
-    return is_of_database(facts, pod) or (pod.owner.kind == "ReplicaSet" and not pod.claims and allows_replicas(pod))
+    is_stateless = pod.owner.kind == "ReplicaSet" and not pod.claims
+    return is_of_database(facts, pod) or (is_stateless and allows_replicas(pod))
 
 
 def add_replica(facts: FactSet, pod: Pod) -> Applied | None:

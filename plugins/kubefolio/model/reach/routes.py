@@ -170,7 +170,8 @@ class RouteJudge:
 
     def _by_stated_hosts(self, attachment: Attachment, host: str, *, is_closed: bool) -> Iterator[Way]:
         """Yield the paths to a rule with a wildcard or no host, from matching hosts in `exposure.internet`."""
-        if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or not (host or attachment.rule.backends):
+        is_empty_rule = not (host or attachment.rule.backends)
+        if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or is_empty_rule:
             return
         own = list_ports(attachment)
         possible = own | self._shared.list_possible_ports(attachment)
@@ -178,9 +179,10 @@ class RouteJudge:
             serving = self._shared.find_serving(entry)
             controllers = {port.controller for port in serving}
             may_lead_anywhere = not serving or ("*" in entry and not is_closed)
+            shares_port = len(controllers) == 1 and own & serving
             if host and not serving:  # the owner can mean no other rule
                 yield self._statements.apply(_STATED_OPEN, (), entry)
-            elif len(controllers) == 1 and own & serving and "*" in entry and not attachment.rule.has_host_pattern:
+            elif shares_port and "*" in entry and not attachment.rule.has_host_pattern:
                 yield _STATED_OPEN
             elif may_lead_anywhere or any(port.controller in controllers for port in possible):
                 yield Way("unknown", reason=_MAY_MATCH)
@@ -200,7 +202,8 @@ class RouteJudge:
     def _through_tunnels(self, attachment: Attachment, host: str, *, has_record: bool) -> Iterator[Way]:
         """Yield the paths from tunnels to a route's host: by the tunnels' rules, else by a DNS record for a tunnel."""
         tunnels = self._wiring.tunnels
-        if has_record and (tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)):
+        lacks_rules = tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)
+        if has_record and lacks_rules:
             yield Way("internet", hops=() if tunnels.readable else tunnels.sole_hop)
         services = attachment.entrance.services if attachment.entrance.is_exact else ()
         for tunnel, rules in self._wiring.forwarded:

@@ -105,7 +105,8 @@ class SharedPorts:
         return self._neighbours[key]
 
     def _may_be_same(self, first: Entrance, second: Entrance) -> bool:
-        if first.is_exact or second.is_exact or first.zone or second.zone:
+        is_either_known = any(entrance.is_exact or entrance.zone for entrance in (first, second))
+        if is_either_known:
             return False
         if first.product == second.product and first.product in self._unread_products:
             return True

@@ -32,7 +32,8 @@ class Statement(NamedTuple):
 
         The entry `*` only settles unknown paths or, under `internet`, opens paths that have an entrance.
         """
-        if self.entry == EVERYTHING and way.zone != "unknown" and not (self.opens and way.through):
+        opens_entrance = self.opens and way.through
+        if self.entry == EVERYTHING and way.zone != "unknown" and not opens_entrance:
             return way
         if self.opens and way.zone == "internet":
             return way
