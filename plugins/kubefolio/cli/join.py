@@ -16,8 +16,10 @@ from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
+from kubefolio.core.files import package_path
 from kubefolio.facts.exposure import StatedExposure
-from kubefolio.scaffold.join import choose_prefix, plan_edits
+from kubefolio.privacy.decisions import FILE
+from kubefolio.scaffold.join import Edit, choose_prefix, plan_edits
 from kubefolio.scaffold.join.engine import find_engines
 from kubefolio.scaffold.starter import name_cluster
 
@@ -56,6 +58,8 @@ def join_site(
         options["exposure"] = {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
     parse_settings(options, folder)  # nothing is saved that the next command would refuse
     edits = plan_edits(folder, options)
+    if not (folder / FILE).exists():
+        edits.append(Edit.keeping_form(folder / FILE, package_path(f"assets/starter/{FILE}").read_text("utf-8")))
     for edit in edits:
         edit.save()
     steps = f"{enter}kubefolio review  # choose what may be public\nkubefolio serve  # preview the site"

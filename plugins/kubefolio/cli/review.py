@@ -15,6 +15,7 @@ from dataclasses import dataclass
 import click
 import msgspec
 
+from kubefolio.cli._review_audit import review_audit
 from kubefolio.cli.check import find_private_names
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.output import CHOSEN, Finding, count, show
@@ -69,7 +70,8 @@ class Row:
 def review_command(ctx: click.Context, *, everything: bool, yes: bool, accept_text: bool = False) -> None:
     """Choose which names may be public, and save that in public.yml. All other names are shown as aliases.
 
-    Then go through what looks private in your own text, such as host names and email addresses.
+    Then go through what looks private in your own text, such as host names and email addresses,
+    and pick the protections that visitors see.
     """
     need_site(FROM)
     with override(edition="private"):
@@ -88,10 +90,11 @@ def review_command(ctx: click.Context, *, everything: bool, yes: bool, accept_te
     was_just_joined = bool(settings.prefix) and not settings.look and settings.public is None
     manner = Manner(asks, accepts_in_bulk=accept_text or (yes and was_just_joined), repeats=everything)
     findings += review_text(known, manner)
-    if not findings:
+    about_audit = review_audit(site, asks=asks, repeats=everything)
+    if not findings and not (asks and about_audit):
         where = "Run this where the cluster can be read:\nkubefolio review --from home"
         raise SettingsError(f"The snapshot only has aliases. {where}")
-    ctx.exit(show([*findings, *find_private_names(known)]))
+    ctx.exit(show([*findings, *about_audit, *find_private_names(known)]))
 
 
 def _review_names(
@@ -163,10 +166,13 @@ def _list_rows(group: Group, names: Iterable[str]) -> Iterator[Row]:
 
 
 def _ask(rows: Sequence[Row], number: int, names: Names) -> None:
-    """Ask about each row in plain lines; Enter accepts the suggestion."""
+    """Ask in plain lines about each row without a suggestion, and once about the others."""
     places = names.found["workloads"] | names.found["names"]
+    suggested = [row for row in rows if row.answer != "decide"]
     if number <= FEW:
         rows = [Row(row.group, name, [name]) for row in rows for name in row.names]
+    elif len(suggested) > 1 and _accepts_suggestions(suggested):
+        rows = [row for row in rows if row.answer == "decide"]
     for row in rows:
         kind = places.get(row.title, "").partition(".")[0].removesuffix("s").replace("_", " ")
         what = f", a {kind}" if kind else "" if number <= FEW else f": {', '.join(row.names)}"
@@ -177,6 +183,14 @@ def _ask(rows: Sequence[Row], number: int, names: Names) -> None:
         answer = ANSWERS.get(given, default)
         if answer != "mixed":
             row.group.decide(answer, row.names)
+
+
+def _accepts_suggestions(rows: Sequence[Row]) -> bool:
+    click.echo(err=True)
+    for row in rows:
+        for line in _draw(row, shutil.get_terminal_size().columns - 1, is_chosen=False, is_open=False):
+            click.echo(line, err=True)
+    return input("\n  Accept these suggestions? [yes]  ").strip().lower() in ("", "y", "yes")
 
 
 @contextmanager

@@ -21,7 +21,7 @@ from kubefolio.core.errors import KubefolioError
 from kubefolio.core.terminal import plain
 from kubefolio.pipeline.own_texts import open_own_files
 from kubefolio.pipeline.trial import Trial
-from kubefolio.privacy.decisions import FILE, Decisions, write_decisions
+from kubefolio.privacy.decisions import FILE, write_decisions
 from kubefolio.privacy.findings import Leak, is_acceptable, write_entry
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.tracing import OwnFiles, is_accepted
@@ -55,7 +55,7 @@ def review_text(known: Sequence[KnownValue], manner: Manner) -> list[Finding]:
     settings = load_settings(CONFIG)
     if settings.edition == "private":
         return []
-    decisions = settings.public or settings.presumed or Decisions()
+    decisions = settings.decisions
     own = open_own_files(CONFIG, known, decisions)
     if settings.look and not (manner.repeats or decisions.text or _has_findings(own)):
         return []  # saves the build; another look may have plugins that write anything
@@ -96,26 +96,27 @@ def _keep_written(entries: Collection[str], leaks: Sequence[Leak], own: OwnFiles
 
 def _choose(leaks: Sequence[Leak], earlier: Collection[str], manner: Manner) -> list[Leak]:
     """Return the findings that the owner accepts."""
-    groups = defaultdict(list)
-    for leak in leaks:
-        if not leak.is_credential:
-            groups[_TITLES.get(leak.finding.kind, _HOSTS)].append(leak)
+    values = [leak for leak in leaks if not leak.is_credential]
     chosen = []
-    for title, group in groups.items():
-        if manner.accepts_in_bulk:
-            chosen += group
-        elif manner.asks:
-            chosen += _ask_about_group(title, group, earlier)
+    if manner.accepts_in_bulk:
+        chosen = values
+    elif manner.asks and values:
+        chosen = _ask_about_values(values, earlier)
     if manner.asks:
         chosen += [leak for leak in leaks if leak.is_credential and _ask_about_credential(leak, earlier)]
     return chosen
 
 
-def _ask_about_group(title: str, leaks: Sequence[Leak], earlier: Collection[str]) -> list[Leak]:
-    click.echo(f"\n  {title} in your own text:\n", err=True)
-    width = max(len(_show_value(leak)) for leak in leaks)
+def _ask_about_values(leaks: Sequence[Leak], earlier: Collection[str]) -> list[Leak]:
+    """List the findings by kind, and ask once about all of them."""
+    groups = defaultdict(list)
     for leak in leaks:
-        click.echo(plain(f"    {_show_value(leak):{width}}  {leak.finding.place}"), err=True)
+        groups[_TITLES.get(leak.finding.kind, _HOSTS)].append(leak)
+    width = max(len(_show_value(leak)) for leak in leaks)
+    for title, group in groups.items():
+        click.echo(f"\n  {title} in your own text:\n", err=True)
+        for leak in group:
+            click.echo(plain(f"    {_show_value(leak):{width}}  {leak.finding.place}"), err=True)
     answer = "each"
     if len(leaks) > 1:
         answer = input("\n  Publish all, none, or choose each? [each]  ").strip().lower()

@@ -23,14 +23,15 @@ from kubefolio.config.overrides import override
 @site_options()
 @engine_option
 @port_option
+@click.option("--public", is_flag=True, help="Show what visitors get, with aliases and without what's private.")
 @click.pass_context
-def serve_command(ctx: click.Context, port: int | None = None) -> None:
+def serve_command(ctx: click.Context, port: int | None = None, *, public: bool = False) -> None:
     """Preview your site while you edit. It shows real names: only this computer can open it.
 
     Press Enter to read your cluster again.
     """
     need_site()
-    ctx.with_resource(override(edition="private"))
+    ctx.with_resource(override(edition="public" if public else "private"))
     load_settings(CONFIG)  # report mistakes before anything starts
     serve(listener=ctx.with_resource(hold_port(port)))
 

@@ -22,7 +22,7 @@ from kubefolio.core.conversion import convert
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.text import Mistake, TextError, naming
 from kubefolio.core.yaml_nodes import child, find_key, find_repeated, line_of
-from kubefolio.privacy.decisions import FILE, read_decisions
+from kubefolio.privacy.decisions import FILE, Decisions, read_decisions
 from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.sources.gitops._files.settings import is_scp_like
 
@@ -49,6 +49,8 @@ def load_settings(file: Path, options: Mapping[str, Any] | None = None, site_url
         notify_objectives(settings.measures)
     public = read_decisions(file.parent)
     presumed = read_publish(options, is_reviewed=public is not None)
+    if public and public.audit != "ask" and public == Decisions(audit=public.audit, protections=public.protections):
+        public, presumed = None, public  # as `init` writes it: no name is reviewed yet
     address = urlsplit(site_url or str(read_config(file).get("site_url") or "")).hostname or ""
     history = settings.history or str(file.parent / "history.jsonl")
     return msgspec.structs.replace(settings, public=public, presumed=presumed, address=address, history=history)

@@ -97,7 +97,7 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     edition: Literal["public", "private"] = "public"
     """Which edition to build."""
     public: Decisions | None = None
-    """What the public edition may show, from `public.yml`; None if that file doesn't exist yet."""
+    """What the public edition may show, from `public.yml`; None until that file decides on names."""
     address: str = ""
     """Host of the site, from `site_url`: always public."""
     private_values: tuple[str, ...] | str = ()
@@ -123,7 +123,7 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     redirects: bool = False
     """Whether the addresses of pages that an earlier release had lead to their successors."""
     presumed: Decisions | None = None
-    """What the public edition may show until there's a `public.yml`."""
+    """What the public edition may show until then, or without a `public.yml`."""
     exposure: StatedExposure | None = None
     """Who can reach your gateways and hosts, where no object shows it; `kubefolio doctor` prints the line."""
     backups: StatedBackups = StatedBackups()
@@ -149,8 +149,13 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     @property
     def publishes_gaps(self) -> bool:
-        """Return whether the public edition names missing protections and backups. The example always does."""
-        return self.is_example or bool(self.public and self.public.gaps == "publish")
+        """Return whether the public edition names missing protections and backups. The example does by default."""
+        return self.decisions.gaps == "publish" or (self.is_example and self.decisions.audit != "hide")
+
+    @property
+    def decisions(self) -> Decisions:
+        """Return what the public edition may show."""
+        return self.public or self.presumed or Decisions()
 
     def of_cluster(self, name: str) -> Settings:
         """Return the settings of a site that has only this one of the clusters."""

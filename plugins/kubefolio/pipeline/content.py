@@ -40,7 +40,7 @@ from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import Exempt, Report
 from kubefolio.privacy.photos import strip_positions
 from kubefolio.privacy.tracing import report_leaks
-from kubefolio.rendering.components.encode import encode, fill
+from kubefolio.rendering.components.encode import encode, fill, sentence
 from kubefolio.rendering.components.links import DATA, EVIDENCE, NOTES, Places
 from kubefolio.rendering.components.notice import Site, frame_page
 from kubefolio.rendering.components.prose import MeasureInProse, Printed
@@ -55,7 +55,7 @@ from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.rendering.portfolio.seo import FEED, LLMS, Entry, build_feed, build_llms
 
 NO_INDEX = '<head>\n<meta name="robots" content="noindex, nofollow">'
-BANNER = '<aside class="kf-demo"><div class="kf-in"><p><strong>{}</strong></p></div></aside>'
+BANNER = '<aside class="kf-demo"><div class="kf-in"><p><strong>{}</strong> {}</p></div></aside>'
 
 
 _T = TypeVar("_T")
@@ -353,7 +353,8 @@ class Content:
         if not self.site.is_private:
             return output
         with use_language(self.site.language):
-            notice = str(fill(BANNER, tr("This site has private data: it's for you only.")))
+            preview = sentence("To see what visitors get: <code>kubefolio serve --public</code>")
+            notice = str(fill(BANNER, tr("This site has private data: it's for you only."), preview))
         output = output.replace("<head>", NO_INDEX, 1)
         return re.sub(r"<body[^>]*>", lambda body: body[0] + notice, output)
 

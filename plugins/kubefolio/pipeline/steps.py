@@ -104,6 +104,8 @@ def set_up(
         look=settings.look and look,
         exceptions=exceptions,
         publishes_gaps=settings.publishes_gaps,
+        has_private_audit=settings.decisions.audit == "hide",
+        protections=settings.decisions.protections,
         waves=tuple(choose_texts(settings.waves, language).items()),
         network=choose_texts(settings.network, language),
         places=places,

@@ -13,6 +13,20 @@ FILE = "public.yml"
 """In the folder of `mkdocs.yml`."""
 Answer = Literal["ask", "publish", "alias"]
 """`ask` means that nobody decided yet."""
+_Protection = Literal[
+    "certificates",
+    "sealed-secrets",
+    "external-secrets",
+    "ways-in",
+    "attackers",
+    "policies",
+    "mesh",
+    "replicas",
+    "backups",
+    "restores",
+    "control-plane",
+]
+"""The rows of the checks page."""
 
 
 class Choice(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -40,13 +54,22 @@ class Decisions(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     commits: Literal["ask", "publish", "hide"] = "ask"
     """Commit messages."""
     gaps: Literal["publish", "hide"] = "hide"
-    """Names of what's open, unprotected or without a backup; the totals are always public."""
+    """Names of what's open, unprotected or without a backup; their totals belong to the `audit`."""
     key: str = ""
     """Identifies the key of these aliases."""
     text: tuple[str, ...] = ()
     """What the gate finds in the owner's own text, and may be public."""
     readmes: Literal["publish", "hide"] = "hide"
     """The README beside each application's manifests, if the application's name is public."""
+    audit: Literal["ask", "publish", "hide"] = "ask"
+    """Failed checks, missing backups and policies, what a node takes down, and advice, with their totals."""
+    protections: tuple[_Protection, ...] = ()
+    """Protections that stay public when the audit is hidden, whether they work or not."""
+
+    def __post_init__(self) -> None:
+        """Refuse answers that contradict each other."""
+        if self.audit == "hide" and self.gaps == "publish":
+            raise ValueError("'gaps: publish' shows a part of what 'audit: hide' keeps private. Change one of them")
 
 
 EVERYTHING = Decisions(
@@ -78,11 +101,12 @@ def write_decisions(decisions: Decisions, folder: Path) -> None:
                 listed = yaml.safe_dump(names, default_flow_style=True, width=110).strip().replace("\n", "\n   ")
                 lines.append(f"  {name}: {listed}")
         lines.append(f"  others: {choice.others}")
-    lines += [
-        f"{name}: {text}"
-        for name in ("nodes", "objects", "commits", "readmes", "gaps", "key")
-        if (text := getattr(decisions, name))
-    ]
+    answers = {name: getattr(decisions, name) for name in ("nodes", "objects", "commits", "readmes", "gaps", "audit")}
+    lines += [f"{name}: {answer}" for name, answer in answers.items() if answer != "ask"]
+    if decisions.audit == "hide" or decisions.protections:
+        lines.append(f"protections: [{', '.join(decisions.protections)}]")
+    if decisions.key:
+        lines.append(f"key: {decisions.key}")
     if decisions.text:
         lines.append("text:")
         lines += [f"  {line}" for line in yaml.safe_dump(list(decisions.text), allow_unicode=True).splitlines()]
@@ -96,6 +120,8 @@ COMMENTS = {
     "names": "your applications, namespaces and images",
     "  hide": "still counted, never named",
     "gaps": "which applications are open or have no backup",
+    "audit": "failed checks, missing backups and policies, advice",
+    "protections": "public even if they stop working",
     "readmes": "the README beside each application's manifests",
     "objects": "volumes, certificates, policies",
     "text": "looks private, but is in your own pages on purpose",

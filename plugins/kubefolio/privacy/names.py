@@ -55,8 +55,8 @@ _RANDOM = re.compile(r"[b-df-hj-np-tv-xz0-9]{5,15}")
 """What Kubernetes appends to a name. In a pod's long name, hash and suffix run together."""
 _UID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 _HASH = r"(?=[a-f]*\d)[0-9a-f]{7,}"
-_COUNTER = re.compile(rf"[a-z]|v?\d+[a-z]?|(?:{_HASH}|{_UID}(?:-[a-z])?)(?:-{_RANDOM.pattern})?")
-"""What tells the copies of something apart: `mon-a`, `postgres-17`, or a hash or UID from a controller."""
+_COUNTER = re.compile(rf"[a-z]|v?\d+[a-z]?|ei-[0-9a-f]+|(?:{_HASH}|{_UID}(?:-[a-z])?)(?:-{_RANDOM.pattern})?")
+"""What tells the copies of something apart: `mon-a`, `postgres-17`, Longhorn's `ei-1a2b`, or a hash or UID."""
 _VALUE = re.compile(rf"{_COUNTER.pattern}|\d+-[a-z]\d+|\d+(?:[kmgtpe]i|t\d+)|v\d+(?:alpha|beta)\d+")
 """Also releases such as `3-r0`, quantities, times and versions of APIs."""
 _VERSION = re.compile(r"v?\d+(?:\.\d+)+")

@@ -68,11 +68,20 @@ class Site:
     publishes_gaps: bool = False
     """Whether the public edition names missing protections and backups."""
     hardware: Hardware = field(default_factory=dict, hash=False)
+    has_private_audit: bool = False
+    """Whether the public edition leaves out the audit, with its totals."""
+    protections: tuple[str, ...] = ()
+    """The protections that it shows anyway."""
+
+    @property
+    def shows_audit(self) -> bool:
+        """Return whether pages have failed checks, missing backups and policies, and advice, at least as totals."""
+        return self.is_private or not self.has_private_audit
 
     @property
     def shows_gaps(self) -> bool:
         """Return whether pages name missing protections and backups, which attackers could use."""
-        return self.is_private or self.publishes_gaps
+        return self.is_private or (self.publishes_gaps and self.shows_audit)
 
     @property
     def gaps_label(self) -> str:

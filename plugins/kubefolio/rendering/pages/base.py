@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cache, cached_property, partial
 from typing import Any
@@ -18,6 +18,7 @@ from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures import Measurement, measure_all
 from kubefolio.measures._applications import Measurements
+from kubefolio.measures._audit import PublicMeasurements
 from kubefolio.measures.availability import Day, Objective, Outage, list_days, list_outages
 from kubefolio.measures.promql import read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
@@ -29,7 +30,9 @@ from kubefolio.model.ownership import Key
 from kubefolio.model.protection import Protection
 from kubefolio.model.stack import Recognised, recognise_stack
 from kubefolio.model.storage import Storage
+from kubefolio.privacy._audit import withhold_audit
 from kubefolio.privacy.aliases import is_hidden
+from kubefolio.privacy.transform import WITHHELD
 from kubefolio.rendering.components.condition import Condition, describe_condition
 from kubefolio.rendering.components.links import CLUSTERS, DATA, application_pages, relative
 from kubefolio.rendering.components.notice import Site, render_frame, site_of
@@ -42,7 +45,10 @@ NOT_SCORED = Missing("it doesn't run in the cluster that was read", "undecidable
 
 @dataclass(frozen=True)
 class World:
-    """The facts of a site, and values derived from them, each computed once."""
+    """The facts of a site, and values derived from them, each computed once.
+
+    If the audit is private, `facts` and `measured` don't have it, so a page needs no condition to keep it out.
+    """
 
     facts: FactSet
     site: Site = field(default_factory=Site)
@@ -51,11 +57,36 @@ class World:
     """Measurements that exist already; None to compute them from the facts."""
     root: str = ""
     """Folder of the pages about these facts, like `clusters/home/`."""
+    is_handwritten: bool = False
+    """Whether it's for the owner's pages, which may name any measure."""
+    _audited: FactSet = field(init=False, repr=False)
+
+    def __post_init__(self) -> None:
+        """Withhold a private audit."""
+        object.__setattr__(self, "_audited", self.facts)
+        if not self.site.shows_audit:
+            object.__setattr__(self, "facts", withhold_audit(self.facts))
+
+    def with_audit(self) -> World:
+        """Return the data with the audit, to look up what the owner picked from it."""
+        return replace(self, facts=self._audited, site=replace(self.site, has_private_audit=False))
 
     @cached_property
     def measured(self) -> Mapping[str, Measurement]:
-        """All measurements by name."""
-        return measure_all(self.facts, self.site.catalogue) if self.taken is None else self.taken
+        """All measurements that pages may show, by name."""
+        taken = measure_all(self._audited, self.site.catalogue) if self.taken is None else self.taken
+        if self.site.shows_audit or self.is_handwritten:
+            return taken
+        return PublicMeasurements(taken, self.site.catalogue, self._list_chosen_measures())
+
+    def _list_chosen_measures(self) -> set[str]:
+        """Return the measures that the owner names in a claim, a target, a page or a badge."""
+        prefix = f"{self.site.cluster}/" if self.site.cluster else ""
+        chosen = {name.removeprefix(prefix) for name in self.site.shown if name.startswith(prefix)}
+        chosen.update(self.site.badges or ())
+        for claim in self.ledger.claims:
+            chosen |= {claim.measure, f"{claim.measure}.{claim.window}"}
+        return chosen
 
     @cached_property
     def observed_at(self) -> datetime | None:
@@ -195,6 +226,8 @@ class World:
     @cached_property
     def scorecard(self) -> Scorecard | Missing:
         """The results of all checks, or why they couldn't run."""
+        if not self.site.shows_audit:
+            return WITHHELD
         return attempt(lambda: self.site.catalogue.scorer(self.facts))
 
     def render_frame_of(self, page: Page) -> tuple[Markup, Markup]:
@@ -228,7 +261,7 @@ def world_of(cluster: Cluster, site: Site, claims: Ledger, measured: Mapping[str
     root = f"{CLUSTERS}{cluster.name}/" if cluster.name else ""
     own = {name.removeprefix(f"{cluster.name}/"): taken for name, taken in measured.items()}
     taken = Measurements({**own, **measured}, lambda name: measured.get(name) or measured.get(f"{cluster.name}/{name}"))
-    return World(cluster.facts, site_of(cluster, site), claims, taken=taken, root=root)
+    return World(cluster.facts, site_of(cluster, site), claims, taken=taken, root=root, is_handwritten=True)
 
 
 @dataclass(frozen=True)

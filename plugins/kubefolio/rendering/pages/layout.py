@@ -95,14 +95,14 @@ def render_overview(
     fleet: Fleet, worlds: Mapping[str, World], site: Site, ledger: Ledger, measured: Mapping[str, Measurement]
 ) -> Iterator[File]:
     """Yield the files about several clusters: the overview, the evidence, and JSON files."""
-    sums = {name: measured[name] for name in SUMS}
     world = World(FactSet(), site, ledger, taken=measured)
-    pages = (build_overview(fleet, worlds, measured), *evidence(world, CLUSTERS))
+    sums = {name: world.measured[name] for name in SUMS if name in world.measured}
+    pages = (build_overview(fleet, worlds, world.measured), *evidence(world, CLUSTERS))
     for page in pages:
         if site.places.has(page.address):
             notices, as_of = frame_page(fleet, site, page.address)
             yield _place(lay_out(page, world, notices, as_of), site)
-    summed = World(FactSet(), replace(site, badges=choose_badges(site, sums)), taken=sums)
+    summed = World(FactSet(), replace(site, badges=choose_badges(site, sums)), ledger, taken=sums)
     status = build_status(site, [cluster.facts for cluster in fleet])
     for file in (*evidence_files(world), *badges(summed), status):
         yield _place(file, site)

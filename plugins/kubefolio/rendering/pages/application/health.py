@@ -66,7 +66,7 @@ def chart_restarts(world: World, application: Application) -> RestartChart | Non
 
 
 def list_clues(world: World, application: Application) -> tuple[Clue, ...]:
-    """Return hints about a failure. Commands with an alias are left out, since they wouldn't work."""
+    """Return hints about a failure."""
     condition = world.conditions[application]
     if condition.tone != "bad":
         return ()
@@ -74,7 +74,12 @@ def list_clues(world: World, application: Application) -> tuple[Clue, ...]:
         clues = _list_pod_clues(world, application, condition.pod)
     else:
         clues = _list_workload_clues(application, condition)
-    return tuple(clue for clue in clues if clue.text and not (clue.is_command and ALIAS.search(clue.text)))
+    return tuple(clue for clue in clues if clue.text and _may_show(world, clue))
+
+
+def _may_show(world: World, clue: Clue) -> bool:
+    """Return whether a clue is shown. A command is advice, and wouldn't work with an alias."""
+    return not clue.is_command or (world.site.shows_audit and not ALIAS.search(clue.text))
 
 
 def _list_workload_clues(application: Application, condition: Condition) -> Iterator[Clue]:

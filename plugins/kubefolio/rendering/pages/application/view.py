@@ -135,7 +135,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         slice=draw_slice(world, application),
         gaps_label=world.site.gaps_label,
         short=(*key_facts, *list_source_facts(world.facts, application)),
-        notes=tuple(islice(_list_warnings(world, application), MAX_NOTES)),
+        notes=tuple(islice(_list_warnings(world, application), MAX_NOTES)) if world.site.shows_audit else (),
         changes=list_changes(world, application),
         checks=_summarise_checks(world, application, address),
         objects=len(application.gitops.objects) if application.gitops and world.site.shows_gaps else 0,

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from kubefolio.core.language import format_percent, tr
+from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
@@ -56,9 +56,11 @@ def describe_control_plane(world: World) -> str | Missing:
     if cluster.is_managed and cluster.distribution:
         return tr("{name} runs the control plane.", name=cluster.distribution.name)
     members = world.measured["etcd.members"].value
-    tolerated = world.measured["etcd.failures_tolerated"].value
     if isinstance(members, Missing):
         return members
+    if not world.site.shows_audit:
+        return trn("{count} etcd member.", "{count} etcd members.", int(members))
+    tolerated = world.measured["etcd.failures_tolerated"].value
     if members == 1:
         return tr("One etcd member: if its node fails, the control plane is down until it is back.")
     if tolerated:

@@ -89,7 +89,7 @@ def build_storage_section(world: World) -> StorageSection:
         classes=tuple(_list_classes(world, claims)),
         disks=tuple(_list_disks(world)),
         backups=(*_list_backups(world), *_list_restores(world))[:MAX_LISTED],
-        unread_backups=", ".join(map(tr, world.storage.unread)) if world.has_cluster else "",
+        unread_backups=", ".join(map(tr, world.storage.unread)) if world.has_cluster and world.site.shows_audit else "",
         unprotected=unprotected[:MAX_LISTED] if world.site.shows_gaps else None,
         more_unprotected=len(unprotected[MAX_LISTED:]),
         gaps_label=world.site.gaps_label,

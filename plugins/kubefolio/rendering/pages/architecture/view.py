@@ -62,9 +62,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         storage=build_storage_section(world),
         hardware=list_devices(world.site.hardware, world.site.cluster),
     )
-    description = tr(
-        "Who can reach which application, on which nodes it runs, where its data is, and when it was backed up."
-    )
+    description = tr("Who can reach which application, on which nodes it runs, and where its data is.")
     return (Page(ARCHITECTURE, "architecture/page.md.j2", tr("Map"), description, view, NEEDS),)
 
 

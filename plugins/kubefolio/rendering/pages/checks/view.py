@@ -24,7 +24,7 @@ from kubefolio.rendering.components.tone import State, Tone
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.checks.gaps import Gaps, describe_gaps
 from kubefolio.rendering.pages.checks.proof import Proof, Statement
-from kubefolio.rendering.pages.checks.statements import FIRST_STEPS, try_statements
+from kubefolio.rendering.pages.checks.statements import FIRST_STEPS, STATEMENTS, try_statements
 from kubefolio.rendering.pages.parts import Note
 
 NEEDS = fields_of("kubernetes", "gitops", "prometheus")
@@ -85,15 +85,42 @@ class ChecksView:
     off: str
     """The checks that are switched off."""
     gaps: Gaps | None
+    is_picked: bool = False
+    """Whether the owner chose the rows."""
+    is_demo: bool = False
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
     """Return the checks page."""
+    if not world.site.shows_audit:
+        return (_build_picked_page(world),)
     description = tr(
         "What protects this cluster, what was seen to work, and what to do next: security, backups, best practices."
     )
     hide = () if world.has_cluster else ("menu",)
     return (Page(CHECKS, "checks/page.md.j2", tr("Checks"), description, _build_view(world), NEEDS, hide),)
+
+
+def _build_picked_page(world: World) -> Page:
+    """Return the page with only the protections that the owner picked, whatever their state."""
+    picked = [statement for statement in STATEMENTS if statement.id in world.site.protections]
+    found = _rank_proofs(world.with_audit()) if picked else {}
+    proofs = {statement: found.get(statement, Proof("absent", Markup())) for statement in picked if world.has_cluster}
+    view = ChecksView(
+        heading=tr("What protects this cluster"),
+        has_cluster=world.has_cluster,
+        as_of=world.observed_at,
+        rows=[_describe_protection(world, statement, proof) for statement, proof in proofs.items()],
+        steps=(),
+        checks=(),
+        trend=None,
+        missing="",
+        off="",
+        gaps=None,
+        is_picked=True,
+    )
+    description = tr("The protections that the owner chose to show, and whether they work.")
+    return Page(CHECKS, "checks/page.md.j2", tr("Checks"), description, view, NEEDS, () if proofs else ("menu",))
 
 
 def _build_view(world: World) -> ChecksView:
@@ -113,6 +140,7 @@ def _build_view(world: World) -> ChecksView:
         missing=tr_known(scorecard.missing) if isinstance(scorecard, Missing) and world.has_cluster else "",
         off=", ".join(tr_known(rule.title) for rule in scorer.rules if rule.id in scorer.standard.off),
         gaps=describe_gaps(world),
+        is_demo=world.facts.example,
     )
 
 

@@ -108,7 +108,7 @@ def build_overview(fleet: Fleet, worlds: Mapping[str, World], measured: Mapping[
         attention=attention[:MAX_LISTED],
         more=len(attention[MAX_LISTED:]),
         has_teams=any(row.team for row in attention),
-        sums=[measured[name] for name in SUMS],
+        sums=[measured[name] for name in SUMS if name in measured],
     )
     description = tr("Every cluster of this site: its state, how old its facts are, and what they add up to.")
     return Page(CLUSTERS, "clusters/page.md.j2", tr("Clusters"), description, view, ())

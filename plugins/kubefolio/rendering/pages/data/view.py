@@ -80,10 +80,12 @@ class DataView:
 
 def build_pages(world: World) -> tuple[Page, ...]:
     """Return the page about the data."""
-    problems = seen(world.facts.document_problems)
+    shows_audit = world.site.shows_audit
+    problems = seen(world.facts.document_problems) if shows_audit else ()
+    queries = seen(world.facts.queries) if shows_audit else ()
     view = DataView(
-        sources=[_describe_source(world.facts, name) for name in SOURCES],
-        unanswered=[query for query in seen(world.facts.queries) if isinstance(query.series, Missing)],
+        sources=[_describe_source(world.facts, name, has_counts=shows_audit) for name in SOURCES],
+        unanswered=[query for query in queries if isinstance(query.series, Missing)],
         problems=[_describe_problem(problem) for problem in problems[:MAX_PROBLEMS]],
         more_problems=len(problems[MAX_PROBLEMS:]),
         exceptions=_list_exceptions(world.site),
@@ -104,8 +106,10 @@ def _list_exceptions(site: Site) -> list[FileRow] | None:
     return [FileRow(exempt.file, exempt.kind, exempt.reason) for exempt in site.exceptions]
 
 
-def _describe_source(facts: FactSet, source: str) -> Source:
-    by_field = {field: reading for field, reading in readings(facts) if reading.origin.source == source}
+def _describe_source(facts: FactSet, source: str, *, has_counts: bool) -> Source:
+    """Return the readings of a source. Counts of manifests or of Secrets would tell of policies and backups."""
+    shown = [(field, reading) for field, reading in readings(facts) if not _is_missing(reading, "withheld")]
+    by_field = {field: reading for field, reading in shown if reading.origin.source == source}
     if all(_is_missing(reading, "not-configured") for reading in by_field.values()):
         return Source(SOURCES[source], [], [])
     rows = []
@@ -115,7 +119,7 @@ def _describe_source(facts: FactSet, source: str) -> Source:
         if _is_missing(reading, "absent"):
             not_installed.append(name)
         else:
-            rows.append(_describe_reading(name, reading))
+            rows.append(_describe_reading(name, reading, has_count=has_counts))
     return Source(SOURCES[source], rows, not_installed)
 
 
@@ -123,20 +127,20 @@ def _is_missing(reading: Reading[object], cause: Cause) -> bool:
     return isinstance(reading.value, Missing) and reading.value.cause == cause
 
 
-def _describe_reading(name: str, reading: Reading[object]) -> ReadingRow:
+def _describe_reading(name: str, reading: Reading[object], *, has_count: bool) -> ReadingRow:
     origin = reading.origin
     if isinstance(reading.value, Missing):
         result = tr(CAUSES[reading.value.cause])
         detail = tr_known(reading.value.missing)
     elif origin.from_snapshot:
         reason = tr_known(origin.failure.missing) if origin.failure else ""
-        result = tr("{count}, from the snapshot", count=len(reading.value))
+        result = tr("{count}, from the snapshot", count=len(reading.value)) if has_count else tr("Snapshot")
         detail = tr("could not be read: {reason}", reason=reason)
     elif origin.partial:
-        result = tr("at least {count}", count=len(reading.value))
+        result = tr("at least {count}", count=len(reading.value)) if has_count else tr("Partly read")
         detail = _describe_partial(origin.partial)
     else:
-        result = str(len(reading.value))
+        result = str(len(reading.value)) if has_count else tr("Checked")
         detail = ""
     at = origin.observed_at or Missing("it wasn't read", "not-configured")
     return ReadingRow(name, result, detail, origin.locator, at)

@@ -76,11 +76,11 @@ def _build_view(world: World) -> DeliveryView:
         applications=relative(DELIVERY, f"{world.root}{APPLICATIONS}"),
         drift=describe_drift(world),
         latest=describe_latest(world),
-        unmanaged=describe_unmanaged(world.facts) if has_git else None,
+        unmanaged=describe_unmanaged(world.facts) if has_git and world.site.shows_audit else None,
         upgrades=draw_upgrades(world),
         metrics=metrics,
         order=describe_start_order(world),
-        others=tuple(list_other_differences(world.facts, has_git=has_git)),
+        others=tuple(list_other_differences(world.facts, has_git=has_git)) if world.site.shows_audit else (),
         faults=tuple(list_faults(world.facts)),
         recovery=tuple(_list_node_addresses(world)),
     )

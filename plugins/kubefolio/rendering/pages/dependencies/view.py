@@ -32,6 +32,8 @@ class DependenciesView:
     shared: list[SharedRow]
     rebuild: Rebuild | None
     advice: AdviceList | None = None
+    is_demo: bool = False
+    is_private: bool = False
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -41,10 +43,14 @@ def build_pages(world: World) -> tuple[Page, ...]:
         is_declared=not world.has_cluster,
         unread=world.applications if isinstance(world.applications, Missing) else None,
         gaps_label=world.site.gaps_label,
-        failures=describe_failures(world),
+        failures=describe_failures(world) if world.site.shows_audit else None,
         shared=list_shared(world),
         rebuild=plan_rebuild(world),
         advice=describe_advice(world.facts) if world.site.shows_gaps and world.has_cluster else None,
+        is_demo=world.facts.example,
+        is_private=world.site.is_private,
     )
-    description = tr("What happens if a node fails, what applications share, and how to get them back.")
+    description = tr("What applications share, and in which order they start.")
+    if view.failures:
+        description = tr("What happens if a node fails, what applications share, and how to get them back.")
     return (Page(DEPENDENCIES, "dependencies/page.md.j2", tr("Dependencies"), description, view, NEEDS),)

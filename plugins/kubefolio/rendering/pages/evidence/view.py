@@ -52,6 +52,8 @@ class EvidenceView:
     read_at: datetime | None
     further: list[Link]
     signed: bool
+    is_chosen: bool = False
+    """Whether the site has only the results that the owner chose."""
 
 
 def build_pages(world: World, overview: str = "") -> tuple[Page, ...]:
@@ -61,6 +63,7 @@ def build_pages(world: World, overview: str = "") -> tuple[Page, ...]:
         read_at=world.observed_at,
         further=_list_further_pages(overview),
         signed=SIGNATURE in (world.site.exceptions or ()),
+        is_chosen=not world.site.shows_audit,
     )
     title = tr("How the numbers are checked")
     description = tr("Where the numbers on this site come from.")

@@ -87,7 +87,7 @@ def _has_partly_failed(world: World) -> bool:
 
 def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]:
     blocks: dict[Coverage, list[Block]] = defaultdict(list)
-    backup_times: dict[Coverage, list[datetime]] = defaultdict(list)
+    backup_times: dict[Coverage, list[datetime | None]] = defaultdict(list)
     counted = set()
     for entry in entries:
         sizes: dict[Coverage, float] = defaultdict(float)
@@ -98,7 +98,7 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
             stored = world.storage.of(claim)
             coverage = _find_coverage(world, stored)
             last_backup = stored.last_off_cluster_backup if coverage == "out" else stored.last_backup
-            if last_backup:
+            if last_backup or claim.holds_own_data:
                 backup_times[coverage].append(last_backup)
             if not isinstance(claim.requested_bytes, Missing) and claim.requested_bytes:
                 sizes[coverage] += claim.requested_bytes
@@ -112,9 +112,14 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
                 coverage=coverage,
                 percent=_percent(size, whole),
                 size=format_size(size),
-                last_backup=max(backup_times[coverage], default=None),
+                last_backup=_find_common_backup(backup_times[coverage]),
                 strips=tuple(_arrange(blocks[coverage], DATA_WIDTH * size / whole)),
             )
+
+
+def _find_common_backup(times: Sequence[datetime | None]) -> datetime | None:
+    """Return since when every volume has been backed up; None if one has no backup."""
+    return min(filter(None, times), default=None) if all(times) else None
 
 
 def _find_coverage(world: World, stored: Stored) -> Coverage:

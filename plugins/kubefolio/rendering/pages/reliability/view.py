@@ -88,7 +88,7 @@ def _build_view(world: World) -> ReliabilityView:
         months=[draw_months(objective, days[objective], outages[objective]) for objective in days if days[objective]],
         incidents=incidents[:MAX_INCIDENTS],
         more=len(incidents[MAX_INCIDENTS:]),
-        findings=list_findings(world),
+        findings=list_findings(world) if world.site.shows_audit else (),
         machines=build_machine_table(world),
         charts=tuple(list_charts(world)),
         methods=[_describe_method(world, objective) for objective in windows],
