@@ -76,7 +76,7 @@ def _find_problems(claim: Claim, measured: Mapping[str, Measurement]) -> Iterato
     try:
         build_test(parse_terms(claim.expect), taken.measure.unit, claim.tolerance)
     except ValueError as error:
-        yield f"{claim.place}: {claim.id}: {error}"
+        yield f"{claim.place}: {claim.says if claim.is_result else claim.id}: {error}"
 
 
 def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
@@ -147,7 +147,7 @@ def find_other_numbers(words: str, claim: Claim) -> tuple[str, ...]:
 def describe(verdict: Verdict) -> str:
     claim = verdict.claim
     taken = verdict.taken
-    head = f"{claim.place}: claim '{claim.id}'"
+    head = f"{claim.place}: result '{claim.says}'" if claim.is_result else f"{claim.place}: claim '{claim.id}'"
     if taken is None:
         return f"{head} is stated: {verdict.reason}"
     if verdict.outcome == "cannot-tell":

@@ -13,7 +13,7 @@ from kubefolio.claims.expectation import parse_terms, spell_expectation
 from kubefolio.core.bounded_yaml import YamlLimitError
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.front_matter import find_misspelt, parse_front_matter
-from kubefolio.core.language import current_language
+from kubefolio.core.language import current_language, tr_known
 from kubefolio.core.spelling import spell_duration, suggest
 from kubefolio.core.text import Mistake, TextError, blank_code_blocks, naming
 from kubefolio.core.yaml_nodes import child, explain_comma, find_repeated, line_of, list_pairs, parse_yaml
@@ -53,6 +53,8 @@ class Claim:
     """Whether it's the target of the measure, which is shown with it."""
     translations: tuple[tuple[str, str, str], ...] = ()
     """Key, language and text."""
+    is_result: bool = False
+    """Whether it's a row in a table of results."""
 
     @property
     def sentence(self) -> str:
@@ -62,14 +64,15 @@ class Claim:
     @property
     def excuse(self) -> str:
         """Return why it can't be checked, in the current language."""
-        return self._in_words("stated", self.stated)
+        return tr_known(self.stated) if self.is_result else self._in_words("stated", self.stated)
 
     def _in_words(self, key: str, otherwise: str) -> str:
         code = current_language().code
         return next((text for name, language, text in self.translations if (name, language) == (key, code)), otherwise)
 
 
-KEYS = tuple(field.name for field in fields(Claim) if field.name not in ("place", "translations", "is_target"))
+_NOT_KEYS = ("place", "translations", "is_target", "is_result")
+KEYS = tuple(field.name for field in fields(Claim) if field.name not in _NOT_KEYS)
 _ID = re.compile(r"[a-z0-9]+([._-][a-z0-9]+)*")
 TRANSLATED = ("says", "stated")
 """Keys that can have a text for each language."""
