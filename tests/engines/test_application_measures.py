@@ -49,7 +49,7 @@ def test_links_macros_claims_targets_and_badges_show_an_application_by_its_publi
     site.succeed("build")
 
     page = BeautifulSoup(site.read("site/index.html"), "html.parser")
-    assert "A 1.24, B 0.4, C early." in page.get_text()
+    assert "A 1.24, B 0.4, C early" in page.get_text()
     evidence = BeautifulSoup(site.read("site/cluster/evidence/index.html"), "html.parser")
     assert all(evidence.find(id=link["href"].partition("#")[2]) for link in page.select("a.kf-fact"))
     target, git, blog = json.loads(site.read("site/cluster/evidence.json"))["claims"]

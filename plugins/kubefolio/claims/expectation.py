@@ -129,7 +129,16 @@ def _text_test(term: Term) -> Callable[[str], Answer]:
     raise ValueError(f"'{operand}' isn't a version or a number, so it has no order. Use == or contains")
 
 
-_AMOUNT = re.compile(r"([-+]?[\d.,' _]*\d) ?([A-Za-z%]*)")
+_AMOUNT = re.compile(r"([-+]?[\d.,' _]*\d) ?([A-Za-zí%]*)")
+_TIMES = {
+    "ms milliseconds milisegundos": Decimal("0.001"),
+    "s sec second seconds seg segundo segundos": Decimal(1),
+    "min minute minutes minuto minutos": Decimal(60),
+    "h hour hours hora horas": Decimal(3600),
+    "d day days día días": Decimal(86400),
+}
+"""The names of each unit of time, with its symbol first → its length in seconds."""
+_SECONDS = {name: seconds for names, seconds in _TIMES.items() for name in names.split()}
 _FACTORS: dict[str, dict[str, Decimal]] = {
     "ratio": {"": Decimal(1), "%": Decimal("0.01")},
     "cores": {"": Decimal(1), "CPU": Decimal(1), "cores": Decimal(1)},
@@ -150,6 +159,8 @@ def parse_amount(text: str, unit: str) -> Decimal:
     match = _AMOUNT.fullmatch(tidy(text))
     if not match:
         raise ValueError(f"'{text}' isn't a number. Write it as in 30 or 99.9 %")
+    if unit in _SECONDS and match[2]:
+        return _convert_time(match, unit)
     factors = _FACTORS.get(unit, _PLAIN)
     spellings = {name.lower(): factor for name, factor in factors.items()}
     suffix = re.sub(r"i$", "ib", match[2].lower())  # Kubernetes writes Gi
@@ -160,6 +171,14 @@ def parse_amount(text: str, unit: str) -> Decimal:
     if unit == "ratio" and not match[2] and abs(amount) > 1:
         raise ValueError(f"'{text}' can't be a share. Write {text} %")
     return amount
+
+
+def _convert_time(amount: re.Match[str], unit: str) -> Decimal:
+    seconds = _SECONDS.get(amount[2].lower())
+    if seconds is None:
+        known = ", ".join(f"`{names.split()[0]}`" for names in _TIMES)
+        raise ValueError(f"'{amount[0]}' has the wrong unit. Use one of {known}")
+    return read_number(amount[1]) * seconds / _SECONDS[unit]
 
 
 _FOUND = re.compile(

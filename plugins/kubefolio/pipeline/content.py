@@ -150,6 +150,7 @@ class Content:
             {}, measured.measurements, language, self._frame, self._lay_out, self._adapt, frames_all=self.site.look
         )
         self.prose.keeps_tables = self.is_guest
+        self.prose.pasts = {cluster.name: cluster.past for cluster in self.edition.clusters}
         return measured
 
     @property

@@ -22,7 +22,7 @@ SUFFIXES = (".md", ".html", ".yml", ".yaml")
 _PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
 _SETTINGS = (".yml", ".yaml", ".toml")
 _INSTRUCTIONS = re.compile(
-    r"\{\{-?\s*(?:portfolio|measure|claim)\(.*?\}\}|\]\((?:measure|claim):[^)]*\)|^applications:.*(?:\n *- .*)*",
+    r"\{\{-?\s*(?:portfolio|measure|claim)\(.*?\}\}|\]\((?:measure|claim|result):[^)]*\)|^applications:.*(?:\n *- .*)*",
     re.MULTILINE,
 )
 """Parts of a page that address us, and not its readers."""

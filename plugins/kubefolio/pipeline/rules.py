@@ -136,7 +136,7 @@ def judge_claims(verdicts: Sequence[Verdict]) -> Iterator[Problem]:
     for verdict in verdicts:
         if verdict.stops:
             yield Problem(Severity.FAULT, describe(verdict), summary)
-        elif verdict.outcome == "fails" and not verdict.claim.is_target:
+        elif verdict.outcome == "fails" and not (verdict.claim.is_target or verdict.claim.is_result):
             yield Problem(Severity.ADVICE, describe(verdict))
         elif verdict.outcome in ("fails", "cannot-tell"):
             yield Problem(Severity.NOTE, describe(verdict))

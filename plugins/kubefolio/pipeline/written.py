@@ -6,7 +6,8 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
-from kubefolio.claims import Ledger, parse_ledger, parse_page
+from kubefolio.claims import Claim, Ledger, parse_ledger, parse_page
+from kubefolio.claims._results import parse_results
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.front_matter import FRONT_MATTER, find_title, parse_front_matter
@@ -63,10 +64,15 @@ def read_claims(config: Path, ledger: str | None) -> Ledger:
     original = read_ledger(base, ledger, pages - translations)
     if not translations:
         return original
-    known = {(claim.id, claim.measure, claim.expect) for claim in original.claims}
+    known = set(map(_identify, original.claims))
     translated = read_ledger(base, ledger, translations)
-    others = [claim for claim in translated.claims if (claim.id, claim.measure, claim.expect) not in known]
+    others = [claim for claim in translated.claims if _identify(claim) not in known]
     return Ledger((*original.claims, *others))
+
+
+def _identify(claim: Claim) -> tuple[str, ...]:
+    """Return what a claim has in common with its translations. The ID of a result has its file's name."""
+    return "" if claim.is_result else claim.id, claim.measure, claim.expect
 
 
 def _is_translation(page: Path, base: Path) -> bool:
@@ -76,7 +82,7 @@ def _is_translation(page: Path, base: Path) -> bool:
 
 
 def read_ledger(base: Path, ledger: str | None, pages: Iterable[Path]) -> Ledger:
-    """Return the claims of the ledger, by default `claims.yml`, and of the front matter of pages."""
+    """Return the claims of the ledger, by default `claims.yml`, and of the pages' front matter and results."""
     file = base / (ledger or LEDGER)
     if ledger and not file.is_file():
         raise LedgerError(f"there's no file {ledger}. Create it, or correct the option 'claims'")
@@ -86,7 +92,7 @@ def read_ledger(base: Path, ledger: str | None, pages: Iterable[Path]) -> Ledger
     claims = Ledger()
     problems = []
     for path in paths:
-        parse = parse_ledger if path is file else parse_page
+        parse = parse_ledger if path is file else _parse_page_and_results
         try:
             claims += parse(read_written(path), _name(path, base))
         except LedgerError as error:
@@ -94,6 +100,10 @@ def read_ledger(base: Path, ledger: str | None, pages: Iterable[Path]) -> Ledger
     if problems:
         raise LedgerError("\n".join(problems))
     return claims
+
+
+def _parse_page_and_results(text: str, file: str) -> Ledger:
+    return parse_page(text, file) + parse_results(text, file)
 
 
 def read_written(path: Path) -> str:

@@ -3,6 +3,7 @@
 - `[30+ applications](claim:applications)` becomes the claim with its verdict and evidence.
 - `[35](measure:applications.total)` becomes the current value. Other Markdown viewers show the text as written.
 - `[60 services](claim:mine)` is the owner's word, which nothing checks.
+- A table with a link like `[6 h](result:backups.recovery_point)` becomes a table of results.
 - They also work in HTML blocks, and so do `{{ claim("id") }}` and `{{ measure("id") }}` without the macros plugin.
 - Notices go below the heading, and the time of the data at the end.
 """
@@ -26,8 +27,10 @@ from kubefolio.claims.check import find_other_numbers
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
+from kubefolio.facts.history import History
 from kubefolio.measures import Measurement
 from kubefolio.measures._applications import explain_unknown
+from kubefolio.rendering._results import Results
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.verdict import MY_WORD, render_caveat, render_claim, render_measure
 from kubefolio.rendering.mentions import Mention, replace_mentions
@@ -68,6 +71,8 @@ class Prose:
     warnings: list[str] = field(default_factory=list)
     keeps_tables: bool = False
     """Whether tables stay as Markdown makes them, with inline styles."""
+    pasts: Mapping[str, History] = field(default_factory=dict)
+    """The history of each cluster, by its name."""
 
     def replace_links(self, html: str, page: str) -> str:
         """Return HTML with its claims and measures as links to their evidence."""
@@ -93,7 +98,7 @@ class Prose:
         if name == MY_WORD:
             return f'<span class="kf-word">{words}</span>'
         try:
-            if mention.kind == "measure":
+            if mention.kind != "claim":
                 taken = find(self.measured, name, "measure", "The page Measures lists them")
                 return self.adapt(render_measure(taken, page), page) if mention.may_link else encode(taken.text)
             verdict = find(self.verdicts, name, "claim", "Add it to claims.yml")
@@ -115,6 +120,10 @@ class Prose:
         """
         code = "" if path in self.translated else self.original
         with use_language(self.language):
+            try:
+                html = Results(self.verdicts.values(), self.pasts, self.adapt, page, path).replace_tables(html)
+            except PageError as error:
+                self.errors.append(str(error))
             html = self.replace_links(html, page)
             above, below = self.frame(page) if self.frames_all or _OURS.search(html) else NO_FRAME
             if in_parts:

@@ -11,7 +11,7 @@ CODE_TAGS = ("pre", "code", "kbd", "samp")
 UNSEEN = r"<!--.*?-->|<(?P<raw>script|style|textarea)\b.*?</(?P=raw)>"
 """Parts of HTML that aren't prose."""
 
-_KIND = "(?P<kind>claim|measure)"
+_KIND = "(?P<kind>claim|measure|result)"
 _NAME = r"(?P<name>[\w./@-]+)"
 _QUOTE = r"""(?:["']|&quot;|&[lr][sd]quo;)"""
 _ANCHOR = re.compile(rf"""<a\s[^>]*?href=["']?{_KIND}:(?P<name>[^"'>\s]+)[^>]*>(?P<words>.*?)</a>""", re.DOTALL)
@@ -50,7 +50,7 @@ def replace_mentions(
 
     What `remark` returns for a mention is put at the end of the phrase that the mention is in.
     """
-    if "claim" not in html and "measure" not in html:
+    if not any(kind in html for kind in ("claim", "measure", "result:")):
         return html
     parts = []
     open_tags: set[str] = set()
