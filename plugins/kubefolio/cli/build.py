@@ -7,6 +7,7 @@ from datetime import timedelta
 from pathlib import Path
 
 import click
+from msgspec.structs import replace
 
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
@@ -133,7 +134,8 @@ def _build(into: Path | None, *, is_strict: bool, accepts_loss: bool) -> Finding
             finish_site(site, into / "current/site")
         elif has_our_look(site):  # other themes may load anything
             add_policies(site)
-        write_record(sum_up(content), site.parent if into else site)
+        hidden = tuple(sorted(path.name for path in site.glob(".*")))
+        write_record(replace(sum_up(content), hidden=hidden), site.parent if into else site)
         pages = len(list_pages(site))
     show([Finding("warning", warning) for warning in warnings], err=True)
     built = f"Built {count(pages, 'page')} in {into or name}"

@@ -148,3 +148,13 @@ def test_gh_deploy_refuses_the_private_edition(tmp_path: Path, caplog: pytest.Lo
         build(config)
     assert "gh-deploy would publish private data" in caplog.text
     assert not Path(config.site_dir).exists()
+
+
+def test_a_dirty_build_keeps_no_page_of_the_last_one(tmp_path: Path) -> None:
+    config = load_config(str(write_site(tmp_path, {}, with_gate())))
+    old_page = tmp_path / "site/applications/zorg/index.html"
+    old_page.parent.mkdir(parents=True)
+    old_page.write_text("zorg")
+    config.plugins.on_startup(command="build", dirty=True)
+    build(config, dirty=True)
+    assert not old_page.exists()

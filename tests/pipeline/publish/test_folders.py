@@ -11,6 +11,7 @@ import pytest
 
 from kubefolio.core.errors import PublishError
 from kubefolio.pipeline.publish.folders import LONGEST_BUILD_S, add_generation, replace_site
+from kubefolio.pipeline.publish.record import BuildRecord, write_record
 
 
 class StoppedError(Exception):
@@ -120,3 +121,13 @@ def test_git_would_add_nothing_of_an_unfinished_build(tmp_path, publish):
         (site / "index.html").write_text("not scanned yet")
         assert subprocess.check_output(add, cwd=tmp_path) == b""
     assert b"index.html" in subprocess.check_output(add, cwd=tmp_path)
+
+
+def test_a_hidden_folder_of_the_last_build_goes_and_the_owners_stays(tmp_path):
+    site = tmp_path / "site"
+    for name in (".git", ".well-known"):
+        (site / name).mkdir(parents=True)
+    write_record(BuildRecord(hidden=(".well-known",)), site)
+    with replace_site(site):
+        pass
+    assert [path.name for path in site.iterdir() if path.is_dir()] == [".git"]

@@ -13,6 +13,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.plugins import BasePlugin, event_priority
 from mkdocs.structure.files import Files
+from mkdocs.utils import clean_directory
 
 from kubefolio.compat.notice import notify_renamed
 from kubefolio.compat.policy import write_policy
@@ -38,14 +39,21 @@ class GatePlugin(BasePlugin[GateConfig]):
 
     def __init__(self) -> None:
         self._serving = False
+        self._keeps_old_files = False
         self._unchecked = False
         self.expected: tuple[str, ...] = ()
         self._site = Path()
         self.whole: tuple[GatePlugin, str] | None = None  # of the main site: its plugin and its folder
 
-    def on_startup(self, *, command: Literal["build", "gh-deploy", "serve"], dirty: bool) -> None:  # noqa: ARG002
-        """Store whether the site is served."""
+    def on_startup(self, *, command: Literal["build", "gh-deploy", "serve"], dirty: bool) -> None:
+        """Store whether the site is served, and whether MkDocs keeps the files of the last build."""
         self._serving = command == "serve"
+        self._keeps_old_files = dirty and not self._serving
+
+    def on_pre_build(self, *, config: MkDocsConfig) -> None:
+        """Empty the site's folder even with `--dirty`: an old page can have a name that's private now."""
+        if self._keeps_old_files:
+            clean_directory(config.site_dir)
 
     def on_config(self, config: MkDocsConfig) -> MkDocsConfig:
         """Make sure that there's a plugin that knows what's private."""

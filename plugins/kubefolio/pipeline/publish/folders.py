@@ -9,6 +9,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from kubefolio.core.errors import PublishError
+from kubefolio.pipeline.publish.record import read_record
 
 LONGEST_BUILD_S = 1800
 """Folders of an interrupted build are removed after this time."""
@@ -31,8 +32,9 @@ def replace_site(site: Path, *sources: Path) -> Iterator[Path]:
         old = folder / "old"
         new.mkdir()
         yield new
+        built_before = read_record(site).hidden
         for hidden in site.glob(".*"):  # `.git` of a work tree, for example: MkDocs keeps these as well
-            if not (new / hidden.name).exists():
+            if hidden.name not in built_before and not (new / hidden.name).exists():
                 copy = shutil.copytree if hidden.is_dir() else shutil.copy2
                 copy(hidden, new / hidden.name)
     try:

@@ -24,6 +24,8 @@ class BuildRecord(msgspec.Struct, frozen=True):
     warnings: int = 0
     """All that the build warned of, problems included."""
     is_public: bool = False
+    hidden: tuple[str, ...] = ()
+    """The site's own files and folders that begin with a dot. The next build keeps all others."""
 
 
 def read_record(folder: Path) -> BuildRecord:

@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from kubefolio.claims import Ledger
 from kubefolio.core.errors import PageError
-from kubefolio.core.files import package_path, write_whole
+from kubefolio.core.files import package_path
 from kubefolio.core.progress import report_progress, track
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster, Fleet
@@ -28,6 +28,8 @@ from kubefolio.rendering.components.links import (
 from kubefolio.rendering.components.notice import Site, frame_page, site_of
 from kubefolio.rendering.look import read_assets
 from kubefolio.rendering.pages import FILES, MENU, PAGES, SPECS
+from kubefolio.rendering.pages._folder import OUR_MARK as OUR_MARK  # noqa: PLC0414  # released here
+from kubefolio.rendering.pages._folder import is_our_page, replace_listed_files
 from kubefolio.rendering.pages.badges.files import build_files as badges
 from kubefolio.rendering.pages.badges.files import choose_badges
 from kubefolio.rendering.pages.base import Document, File, Page, World
@@ -41,8 +43,6 @@ _HEADING = re.compile(r"^(#{1,6}) (.*)$", re.MULTILINE)
 _HARMLESS = {f"&#{ord(char)};": char for char in ".,:/-"}
 """Encoded for Markdown only. Sections don't pass through it, and get 6% smaller."""
 _NAV = '<nav class="kf-cluster" data-search-exclude aria-label="{}">{}</nav>'
-OUR_MARK = b"---\ngenerated: kubefolio\n"
-"""First bytes of every generated page, which hand-written pages don't have."""
 
 
 Menu = tuple[tuple[str, str], ...]
@@ -199,12 +199,12 @@ def _render_way_up(site: Site, page: Page) -> Markup:
 
 
 def write_tree(files: tuple[File, ...], folder: Path) -> None:
-    """Write generated files to a folder; hand-written pages are never overwritten."""
+    """Write generated files to a folder, in place of those of earlier runs; hand-written pages are never touched."""
     try:
         for file in files:
             target = folder / file.path
-            if target.suffix == ".md" and target.exists() and not target.read_bytes().startswith(OUR_MARK):
+            if target.suffix == ".md" and target.exists() and not is_our_page(target):
                 raise PageError(f"{target}: kubefolio didn't write this file. Move it, or choose another folder")
-            write_whole(target, file.content.encode(), mode=0o644)
+        replace_listed_files(folder, {file.path: file.content.encode() for file in files})
     except OSError as error:
         raise PageError(f"{folder}: can't be written ({error.strerror}). Choose another folder") from error
