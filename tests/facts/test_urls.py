@@ -2,7 +2,7 @@
 
 import pytest
 
-from kubefolio.facts.urls import strip_credentials
+from kubefolio.facts.urls import strip_credentials, strip_credentials_in
 from kubefolio.sources.gitops._files.git import find_error_line
 
 
@@ -17,6 +17,7 @@ from kubefolio.sources.gitops._files.git import find_error_line
 )
 def test_an_at_sign_that_ends_no_password_stays(url):
     assert strip_credentials(url) == url
+    assert strip_credentials_in(f"see {url}") == f"see {url}"
 
 
 @pytest.mark.parametrize("user", ["token", "me:secret", "me:se/cr?e#t", ":se/cret", "me:12%2F3"])

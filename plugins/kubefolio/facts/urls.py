@@ -2,9 +2,10 @@
 
 import re
 
+from kubefolio.facts._userinfo import NO_DIGEST, NO_PORT, USER
 from kubefolio.facts.base import Untrusted
 
-USERINFO = re.compile(r"^([a-zA-Z][a-zA-Z0-9+.-]*://)(?:[^/?#]*|[^/?#:@\[]*:(?!(?:\d+|\$\{\w+\})[/?#])[^@]*)@")
+USERINFO = re.compile(rf"^([a-zA-Z][a-zA-Z0-9+.-]*://)(?:{USER}:{NO_PORT}[^@]*@{NO_DIGEST}(?:[^/?#]*@)?|[^/?#]*@)")
 """What follows a colon and is no port is a password, even if nobody has escaped a slash in it."""
 
 
@@ -14,7 +15,10 @@ def strip_credentials(url: str) -> Untrusted:
     return Untrusted(re.split(r"[?#]", anonymous, maxsplit=1)[0])
 
 
-IN_TEXT = re.compile(r"([a-zA-Z][a-zA-Z0-9+.-]*://)[^\s/?#@]*@")
+IN_TEXT = re.compile(
+    rf"((?<=[a-zA-Z0-9])://)(?:{USER}:{NO_PORT}(?:(?!://)[^\s\"`]){{0,512}}@{NO_DIGEST}|[^\s/?#]*@)",
+)
+"""In a text, the last `@` ends a password: it can have both `@` and `/`."""
 
 
 def strip_credentials_in(text: str) -> Untrusted:

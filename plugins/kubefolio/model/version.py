@@ -29,6 +29,8 @@ from kubefolio.model.verdict import NotKnown, Shown
 CHART = re.compile(r"(.+?)-(v?\d+\.\d.*)")
 COMMIT = re.compile(r"(?:[a-z]+-)?(?=[0-9]*[a-f])[0-9a-f]{7,64}")
 _SHORT_COMMIT = 7
+_CONCEALED_COMMIT = re.compile(r"(?:[a-z]+-)?value-[b-z2-9]{7,}")
+"""What the public edition has in place of a private application's commit."""
 _PLACEHOLDER = re.compile(r"(?i).*(?:placeholder|(?:change|replace)[-_]?me|replaced?[-_]by).*|(?:image[-_]?)?tag")
 """An image tag that a CI pipeline is meant to overwrite, such as `changeme` or `IMAGE_TAG`."""
 MOVING = frozenset({"", "latest", "main", "master", "edge", "nightly", "dev", "develop", "stable", "release"})
@@ -206,7 +208,7 @@ def _list_reported_versions(draft: Draft) -> list[str]:
 
 
 def _is_version(tag: str) -> bool:
-    return bool(tag) and not (COMMIT.fullmatch(tag) or _PLACEHOLDER.fullmatch(tag))
+    return bool(tag) and not any(form.fullmatch(tag) for form in (COMMIT, _CONCEALED_COMMIT, _PLACEHOLDER))
 
 
 def _find_main_images(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> list[str]:

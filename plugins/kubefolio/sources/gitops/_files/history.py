@@ -78,7 +78,9 @@ def read_log(store: Path, commit: str) -> Iterator[Change]:
         with suppress(ValueError, OverflowError, OSError):  # a time that can't be
             at = datetime.fromtimestamp(int(seconds), UTC)
             paths = tuple(path for path in rest.strip("\0\n").split("\0") if path)
-            yield Change(Commit(Untrusted(commit_id), at, strip_credentials_in(subject[:MAX_SUBJECT])), paths)
+            yield Change(
+                Commit(Untrusted(commit_id), at, Untrusted(strip_credentials_in(subject)[:MAX_SUBJECT])), paths
+            )
 
 
 def owners_of(path: str, owners: dict[str, set[int]], known: dict[str, frozenset[int]]) -> frozenset[int]:
