@@ -89,7 +89,7 @@ def _describe_undeclared(name: Untrusted, namespace: Untrusted) -> VolumeClaim:
 
 
 class _Users:
-    """The applications behind each Service, and those that mount each claim."""
+    """Looks up, in Git, the applications behind each Service and the applications that mount each PVC."""
 
     def __init__(self) -> None:
         self._by_backend = defaultdict[tuple[object, Backend], list[Draft]](list)

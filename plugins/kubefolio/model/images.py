@@ -39,7 +39,7 @@ def _list_of_workload(workload: Workload, pods: Sequence[Pod]) -> Iterator[Runni
 
 
 def _find_other_image(workload: Workload, position: int, pod: Pod) -> str:
-    """Return the image that a pod runs in place of one of the template; empty if it runs that one.
+    """Return the image that a pod runs instead of its template's, as during a rollout; empty if they're the same.
 
     Admission webhooks add containers, change registries and pin digests, so only names and tags are compared.
     """

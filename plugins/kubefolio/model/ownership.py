@@ -81,7 +81,7 @@ class Register:
             self._by_mark[application.kind, f"{application.namespace}/{application.name}"] = application
 
     def owner_of(self, kind: str, item: Tracked) -> GitopsApplication | None:
-        """Return the application that lists an object, else the one that its annotations or labels name."""
+        """Return the Argo CD or Flux object that lists an object, else the one that the object's metadata names."""
         if listing := self.listed.get((kind, item.namespace, item.name)):
             return listing
         return (

@@ -29,12 +29,12 @@ def is_of_platform(facts: FactSet, namespace: str) -> bool:
 
 
 def name_of_system_namespace(facts: FactSet) -> str:
-    """Return `kube-system`, or its alias."""
+    """Return `kube-system`, or the alias that replaces that name on the public site."""
     _, _, name = min(_SYSTEM.find(facts))
     return name
 
 
 def name_of_default_namespace(facts: FactSet) -> str:
-    """Return `default`, or its alias. Service accounts of that name get the same one."""
+    """Return `default`, or the alias that replaces that name on the public site, for service accounts too."""
     _, _, name = min(_DEFAULT.find(facts))
     return name

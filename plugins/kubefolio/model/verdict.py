@@ -31,7 +31,7 @@ class Stated(Generic[T_co]):
 
 @dataclass(frozen=True)
 class NotKnown:
-    """Why there's no verdict. It has no `value`, so that no caller can overlook it."""
+    """The verdict "not known", with the reason. It has no `value`, so that no caller can mistake it for an answer."""
 
     reason: Missing
     setting: str = ""

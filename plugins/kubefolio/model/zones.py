@@ -1,4 +1,4 @@
-"""Store with each route, Service, Gateway and node who can reach it. `reach` finds that out."""
+"""Work out who can reach each route, Service, Gateway and node, using `reach`, and store that with the facts."""
 
 from collections.abc import Callable
 from typing import Any
@@ -36,7 +36,7 @@ def has_only_git(facts: FactSet) -> bool:
 
 
 def state_exposure(facts: FactSet, stated: StatedExposure | None) -> FactSet:
-    """Return facts with the owner's word. Public ones keep the zones that they were saved with."""
+    """Return the facts with the `exposure` option attached. A public snapshot keeps the exposure it was saved with."""
     if stated is None or facts.edition == "public":
         return facts
     return structs.replace(facts, exposure=stated)
@@ -44,14 +44,14 @@ def state_exposure(facts: FactSet, stated: StatedExposure | None) -> FactSet:
 
 @once
 def survey_of(facts: FactSet) -> Survey:
-    """Return the ways into a cluster; without one, those in Git."""
+    """Return the network paths into the cluster; without a connected cluster, the paths that Git declares."""
     with collect_origins():  # each way has its own reason; a gap here makes no total partial
         return Survey(as_cluster(facts) if has_only_git(facts) else facts)
 
 
 @once
 def locate(facts: FactSet) -> FactSet:
-    """Set the ways and zones of everything that has them; the public edition has them already."""
+    """Return the facts with who can reach each route, Service, Gateway and node. Public snapshots have that already."""
     if has_only_git(facts):
         return _locate_in_git(facts)
     if facts.edition == "public":

@@ -64,7 +64,7 @@ class Loss:
     stops_control_plane: bool | None
     """Whether the failure stops the control plane; None if that isn't known."""
     doubt: Doubt | None = None
-    """Why even applications on other nodes may stop."""
+    """Why this failure may stop even applications on other nodes, such as `preemption`; None if it can't."""
     fates: dict[Application, Fate] = field(default_factory=dict)
     """The applications that may lose a workload in this failure, each with the worst outcome among its workloads."""
     storage_users: frozenset[Application] = frozenset()
@@ -154,7 +154,7 @@ class Forecast:
 
 @once
 def find_needs(facts: FactSet) -> Needs:
-    """Return the applications that run, and what they need."""
+    """Return the running applications with their dependencies: DNS, tunnels, gateways and other applications."""
     return Needs(facts, group_replicas(facts))
 
 
@@ -295,7 +295,7 @@ class _Losses:
                 self._by_node[pod.node].doubt = "preemption"
 
     def add(self, key: Key, replicas: Replicas) -> None:
-        """Note the failures that take more replicas of a workload than it can spare."""
+        """Record a workload's outcome in each node or zone failure that takes more replicas than it can spare."""
         if self._is_spread(replicas):
             return
         lost = defaultdict[Loss, list[Fate]](list)
@@ -360,7 +360,7 @@ class _Losses:
                 self._note(loss, key, MOVES)
 
     def _find_threats(self, pod: Pod) -> dict[Loss, Fate]:
-        """Return the failures that take a pod's node, evict it, or take the server or every replica of a volume."""
+        """Return the failures that take a pod's node, preempt it, or take its volume's server or all replicas."""
         key = (pod.namespace, pod.name)
         threats = {self.by_name[name]: _EVICTED for name in self._evictions.get(key, ()) if name in self.by_name}
         if own := self._by_node.get(pod.node):

@@ -1,4 +1,4 @@
-"""Where the scheduler can put new pods, and which pods it may evict for them."""
+"""Simulate where the scheduler can put new pods after a node failure, and which pods it may preempt for them."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
@@ -122,7 +122,7 @@ class Rescheduling:
         return Fate("pinned" if replacement.permitted & spread_allows else "spread")
 
     def find_open(self, replacement: Replacement) -> NodeSet:
-        """Return the nodes that a pod's constraints are sure to allow, unless a pod that it avoids comes first."""
+        """Return the nodes that a new pod's affinity and spread rules surely allow, ignoring pods that also move."""
         nodes, _ = self._skews.find_open(replacement)
         for party in replacement.ties.joins:
             nodes &= 0 if party in self._unsettled else party.domains

@@ -12,7 +12,7 @@ from kubefolio.model.failure.nodes import NodeIndex, NodeSet, PodKey, unite
 
 @dataclass(frozen=True)
 class Skews:
-    """How pods are spread after a failure. A lost node remains a domain, but its evicted pods don't count."""
+    """Evaluates topology spread constraints after a failure. A lost node stays a domain, but its pods don't count."""
 
     nodes: NodeIndex
     alive: NodeSet

@@ -32,7 +32,7 @@ class Tunnel:
     rules: tuple[TunnelRule, ...]
 
     def forward(self, host: str) -> Iterator[TunnelRule]:
-        """Yield the rules that bring requests for a host into the cluster; for any host if it's empty."""
+        """Yield the tunnel's rules that bring requests for a host into the cluster; for any host if it's empty."""
         for position, rule in enumerate(self.rules):
             if not (rule.service or rule.address) or not overlap(rule.host_header or rule.host, host):
                 continue
