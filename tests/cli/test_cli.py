@@ -109,7 +109,7 @@ def test_markdown_option_writes_the_generated_pages(folder: Path) -> None:
     assert result.exit_code == 0, result.output
     written = {str(file.relative_to(folder / "out")): file.read_text("utf-8") for file in (folder / "out").rglob("*.*")}
     expected = render(read_site(Settings(), NOW).facts, Site(exceptions=(), look=False))
-    assert written.keys() == {file.path for file in expected}
+    assert written.keys() == {".kubefolio-files.json", *(file.path for file in expected)}
     assert run("build", "--markdown", "out").exit_code == 0
 
 

@@ -10,6 +10,7 @@ from kubefolio.privacy.patterns import Patterns, is_private_address, text_of
 
 RANDOM = "qX7vR2mK9"
 TOKEN = "aB3dE5gH7jK9mN1pQ3rS5tU7vW9xY1zA"
+KEY = "-----BEGIN RSA PRIVATE KEY-----\n{}\n-----END RSA PRIVATE KEY-----"
 
 
 def find(text, *, facts=False):
@@ -80,6 +81,18 @@ def test_an_address_is_private_unless_everybody_has_it(private, harmless):
         (f"--password {RANDOM}", f"a password {RANDOM}"),
         (f"Bearer {RANDOM}", f"token {RANDOM}"),
         ("ftp://me:hunter@box", "ftp://me:$SECRET@box"),
+        ("ftp://me:$ecr3t@box.acme.dev", "ftp://me:$SECRET@box.acme.dev"),
+        ("ftp://me:a&lt;b&gt;c@box", "ftp://me:&lt;password&gt;@box"),
+        ("ftp://me:hunter@box.acme.dev", "ftp://me:DB_PASSWORD@box.acme.dev"),
+        ("password: SUPER_SECRET1", "password: N8N_AUTH_PASSWORD"),
+        (f"A_SECRET=\nB2_SECRET={RANDOM}", "A_SECRET=\nB2_SECRET="),
+        (r"ACME\nick@acme.dev", r'"\n\n@app.get"'),
+        ("ada@yourlab.dev", "ada@yourdomain.com"),
+        ("counterexample.local", "chart-example.local"),
+        ("a.93-184-0-1.nip.io", "a.127-0-0-1.nip.io"),
+        ("aa:bb:cc:dd:ee:01", "AA:BB:CC:DD:EE:FF"),
+        (KEY.format(f"{TOKEN}..."), KEY.format("...")),
+        (KEY.format("MIIEow"), KEY.format("&lt;your key&gt;")),
         (f"curl -u me:{RANDOM} x", "curl -u me:changeme x"),
         (secret(RANDOM), secret("placeholder1")),
         (secret(base64.b64encode(RANDOM.encode()).decode()), secret(base64.b64encode(b"changeme-1").decode())),

@@ -9,6 +9,7 @@ from functools import cached_property
 
 import msgspec
 
+from kubefolio.privacy._as_read import compile_with_markup, is_search_index
 from kubefolio.privacy.findings import CREDENTIALS, Finding, Hit, Leak, Place, is_acceptable
 from kubefolio.privacy.gate import MAX_FINDINGS, Report, Search
 from kubefolio.privacy.known import ORDER
@@ -62,8 +63,15 @@ class OwnFiles:
     def _find_text(self, value: str) -> Iterator[Place]:
         """Yield where a value is written that only looks private once it's rendered, such as a macro's variable."""
         whole = re.compile(rf"(?<![a-z0-9]){re.escape(value)}(?![a-z0-9])", re.IGNORECASE)
+        return self._find(whole)
+
+    def locate_with_markup(self, value: str) -> tuple[Place, ...]:
+        """Return the lines that have a value once their markup is gone: in two cells of a table, or over two lines."""
+        return tuple(sorted(set(self._find(compile_with_markup(value)))))
+
+    def _find(self, pattern: re.Pattern[str]) -> Iterator[Place]:
         for path, text in self._texts.items():
-            for match in whole.finditer(text):
+            for match in pattern.finditer(text):
                 yield Place(path, text.count("\n", 0, match.start()) + 1)
 
     def find_markdown(self, page: str) -> Place | None:
@@ -116,13 +124,18 @@ def _group(hits: Iterable[Hit]) -> dict[str, list[Finding]]:
 def _is_glued(value: str, by_value: Mapping[str, Sequence[Finding]]) -> bool:
     """Return whether a value is another one in the same files, joined with a word: `<b>Host</b>nas.lan`."""
     findings = by_value[value]
-    if not all(finding.kind in _GLUED and finding.form.startswith("split") for finding in findings):
+    if not all(finding.kind in _GLUED and _has_no_tags(finding) for finding in findings):
         return False
-    files = {finding.file for finding in findings}
+    files = {finding.file for finding in findings if not is_search_index(finding.file)}
     for start in range(1, len(value)):
-        if value[start - 1].isalnum() and files <= {finding.file for finding in by_value.get(value[start:], ())}:
+        shorter = by_value.get(value[start:], ())
+        if shorter and value[start - 1].isalnum() and files <= {finding.file for finding in shorter}:
             return True
     return False
+
+
+def _has_no_tags(finding: Finding) -> bool:
+    return finding.form.startswith("split") or is_search_index(finding.file)
 
 
 def _gives_away(value: str, kind: str, secret: str) -> bool:
@@ -143,6 +156,8 @@ def _merge(
     sources = own.locate(value)
     is_from_cluster = is_generated or not kinds.isdisjoint(ORDER)
     is_own = bool(sources) or not is_from_cluster
+    if not sources and not is_from_cluster:
+        sources = own.locate_with_markup(value)
     if not sources:  # a plugin, a macro or a snippet wrote it
         sources = tuple(filter(None, map(own.find_markdown, own_pages)))
     finding = msgspec.structs.replace(
