@@ -91,6 +91,6 @@ def test_only_days_with_a_value_are_drawn_and_counted():
 
     days = read_days(verdict, past)
 
-    assert days.summary == "on target on 3 of 4 days"
+    assert days.summary == "reached on 3 of 4 days"
     assert days.path == "M0 2h0L1 11M27 2h0M29 2h0"
     assert read_days(verdict, past[:1]) is None

@@ -35,6 +35,10 @@ class Cell:
     start: int
     """Its position in the page."""
 
+    @property
+    def span(self) -> tuple[int, int]:
+        return self.start, self.start + len(self.text)
+
 
 @dataclass(frozen=True)
 class Table:
@@ -133,7 +137,7 @@ def parse_results(text: str, file: str) -> Ledger:
     claims: list[Claim] = []
     mistakes = []
     for table in list_tables(text, prose):
-        without_code = [[prose[cell.start : cell.start + len(cell.text)] for cell in row] for row in table.rows]
+        without_code = [[prose[slice(*cell.span)] for cell in row] for row in table.rows]
         columns = Columns.find(table.headings, without_code)
         if columns is None or columns.value in (0, columns.target):
             continue

@@ -7,11 +7,15 @@ from dataclasses import dataclass
 from itertools import takewhile
 
 from kubefolio.claims import vocabulary
+from kubefolio.claims._words import find_titles, has_words
 
 NO_MEASURE = ""
 _END = re.compile(r"[.!?;](?<!e\.g\.)(?=\s)|[•·]|\n[ \t]*\n|\n(?=[ \t]*[|\-*#\d])")
-_HEADING = re.compile(r"(?m)^ {0,3}(#{1,6}) (.*)|<h([1-6])\b[^>]*>(.*)|^title:(.*)")
 _ITEM = re.compile(r"\s*(?:[-*+|]|\d+[.)])")
+_A_YEAR = r"yearly|ann?ual|(?:the last|the past|per) year|365 d[aí][ya]s|(?:al|último) año"
+_LABEL = re.compile(r"(?m)^[^\S\n]*((?:[^\W\d]+ ){0,2}[^\W\d]+)[^\S\n]*\n[^\S\n]*\Z")
+"""Up to three words on the line above a number, as on a card."""
+_LABEL_LENGTH = 200
 _OPEN_TASK = re.compile(r"\s*[-*+] \[ \]")
 
 
@@ -30,11 +34,14 @@ class Sentence:
         start = max((end.end() for end in _END.finditer(prose, 0, match.start() + 1)), default=0)
         end = _END.search(prose, match.end())
         stop = end.start() if end else len(prose)
-        return cls(prose[start : match.start()], match[0], prose[match.end() : stop])
+        before = prose[start : match.start()]
+        if not before.strip() and (label := _LABEL.search(prose[: match.start()][-_LABEL_LENGTH:])):
+            before = f"{label[1]} "
+        return cls(before, match[0], prose[match.end() : stop].replace("_", " "))
 
     def says(self, words: str) -> bool:
         """Return whether one of these words is anywhere in the sentence."""
-        return _has(words, self.before + self.phrase + self.after)
+        return has_words(words, self.before + self.phrase + self.after)
 
     def goes_on(self, words: str) -> bool:
         """Return whether one of these words follows the phrase, perhaps after `are` or `that are`."""
@@ -43,7 +50,7 @@ class Sentence:
     @property
     def is_about_each(self) -> bool:
         """Return whether the number is that of each node or application, not the total."""
-        return _has(vocabulary.EACH, self.before) or self.goes_on(rf"(?:[\w,]+\s+){{0,5}}(?:{vocabulary.EACH})")
+        return has_words(vocabulary.EACH, self.before) or self.goes_on(rf"(?:[\w,]+\s+){{0,5}}(?:{vocabulary.EACH})")
 
 
 @dataclass(frozen=True)
@@ -60,22 +67,22 @@ class Surroundings:
     def around(cls, match: re.Match[str], page: str) -> Surroundings:
         """Return the surroundings of a match; `page` has the same positions, and still has its tags."""
         before = page[: match.end()]
-        return cls(Sentence.around(match), _find_titles(before), _find_introduction(before.split("\n")))
+        return cls(Sentence.around(match), find_titles(before), _find_introduction(before.split("\n")))
 
     @property
     def states_a_fact(self) -> bool:
         """Return whether the number says how things are, and isn't a threshold, an example or a plan."""
         lead = f"{self.introduction}\n{self.sentence.before}"
         if (
-            _has(vocabulary.UNREAL, lead)
+            has_words(vocabulary.UNREAL, lead)
             or self.sentence.says(vocabulary.LATER)
             or _OPEN_TASK.match(self.sentence.before)
         ):
             return False
-        if _has(vocabulary.EXAMPLE, f"{self.titles}\n{lead}") or _has(vocabulary.REQUIREMENT, self.titles):
+        if has_words(vocabulary.EXAMPLE, f"{self.titles}\n{lead}") or has_words(vocabulary.REQUIREMENT, self.titles):
             return False
         is_share = self.sentence.phrase.endswith("%")
-        return not (is_share and _has(vocabulary.THRESHOLD, f"{self.titles}\n{lead} {self.sentence.after}"))
+        return not (is_share and has_words(vocabulary.THRESHOLD, f"{self.titles}\n{lead} {self.sentence.after}"))
 
     @property
     def is_about_other_system(self) -> bool:
@@ -83,20 +90,11 @@ class Surroundings:
         next_words = re.split(r"[,:(]", self.sentence.after)[0].split()[:2]
         noun = " ".join((self.sentence.phrase, *next_words))
         for text in (noun, self.sentence.before, self.introduction, *reversed(self.titles.splitlines())):
-            if _has(vocabulary.OTHER_SYSTEM, text):
+            if has_words(vocabulary.OTHER_SYSTEM, text):
                 return True
-            if _has(vocabulary.CLUSTER, text):
+            if has_words(vocabulary.CLUSTER, text):
                 return False
         return False
-
-
-def _find_titles(before: str) -> str:
-    titles: dict[int, str] = {}
-    for marks, markdown_title, number, html_title, page_title in _HEADING.findall(before):
-        level = int(number or len(marks))
-        titles = {above: title for above, title in titles.items() if above < level}
-        titles[level] = markdown_title or html_title or page_title
-    return "\n".join(titles.values())
 
 
 def _find_introduction(lines: list[str]) -> str:
@@ -108,10 +106,6 @@ def _find_introduction(lines: list[str]) -> str:
             if line.strip() and not _ITEM.match(line):
                 return line if line.rstrip("* ").endswith(":") else ""
     return ""
-
-
-def _has(words: str, text: str) -> bool:
-    return bool(re.search(rf"\b(?:{words})\b", text, re.IGNORECASE))
 
 
 def narrow_count(measure: str, adjectives: str, sentence: Sentence) -> str:
@@ -144,6 +138,8 @@ def choose_share(sentence: Sentence) -> str:
 
 def narrow_share(measure: str, sentence: Sentence) -> str:
     """Return a percentage's measure, unless the sentence is about a change, or about more time than is measured."""
+    if ".availability." in measure and sentence.says(_A_YEAR) and not sentence.says(vocabulary.CHANGE):
+        return measure.replace("30d", "365d")
     is_too_long = ".availability." in measure and sentence.says(vocabulary.LONG_TIME)
     return NO_MEASURE if is_too_long or sentence.says(vocabulary.CHANGE) else measure
 

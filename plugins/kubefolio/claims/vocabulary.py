@@ -23,6 +23,7 @@ NOUNS: tuple[tuple[str, str], ...] = (
     (r"crds?|custom resource definitions?", "crds.total"),
     (r"manifests?|manifiestos?", "git.documents"),
     (r"(?:hardware |cpu )?(?:threads?|cores?)|v?cpus?|hilos?|núcleos?", "cpu.capacity"),
+    (r"(?:configuration )?drift|deriva", "applications.out_of_sync"),
     (r"containers?|contenedores|certificates?|certificados?|dashboards?|clusters?|clústeres", ""),
     (r"(?:successful )?intrusions?|breaches|intrusiones(?: exitosas)?|manual changes?|cambios manuales", ""),
 )

@@ -10,8 +10,10 @@ from pathlib import Path
 import click
 
 from kubefolio.claims import check_claims
+from kubefolio.claims._find_results import TypedRow, find_rows
 from kubefolio.claims.find import Found, find_numbers
 from kubefolio.claims.ledger import Claim, Ledger
+from kubefolio.cli._suggest_results import ask_about_rows, confirm, describe_today, propose_rows
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, count
 from kubefolio.cli.site import OwnSite
@@ -25,22 +27,32 @@ _AROUND = 50
 """Characters shown on each side of a number."""
 
 
-def _find_unclaimed() -> list[Found]:
-    """Return the numbers on the site's pages that look like claims and have no link to one."""
+def _search_page(text: str, name: str, claims: Ledger) -> tuple[list[Found], list[TypedRow]]:
+    """Return a page's unchecked numbers in prose, and its unchecked rows of results."""
+    rows = list(find_rows(text, name))
+    in_tables = {row.place for row in rows} | {claim.place for claim in claims.claims if claim.is_result}
+    return [number for number in find_numbers(text, name, claims) if number.place not in in_tables], rows
+
+
+def _find_unclaimed() -> tuple[list[Found], list[TypedRow]]:
+    """Return the numbers and rows on the site's pages that look like claims and have no link to one."""
     claims = read_claims(CONFIG, load_settings(CONFIG).claims)
-    return [number for name, text in read_pages(CONFIG) for number in find_numbers(text, name, claims)]
+    pages = [_search_page(text, name, claims) for name, text in read_pages(CONFIG)]
+    return [number for numbers, _ in pages for number in numbers], [row for _, rows in pages for row in rows]
 
 
 def count_proposals() -> int:
     """Return how many numbers on the site's pages could have a claim."""
-    return sum(bool(number.measure) for number in _find_unclaimed())
+    numbers, rows = _find_unclaimed()
+    return sum(bool(number.measure) for number in numbers) + sum(bool(row.measure) for row in rows)
 
 
 def list_proposals() -> list[Finding]:
     """Return what to write for each number that a measure can check."""
-    numbers = _find_unclaimed()
+    numbers, rows = _find_unclaimed()
     findings = [_propose(number) for number in numbers if number.measure]
     unmeasured = len(numbers) - len(findings)
+    findings += propose_rows(rows)
     if not findings:
         findings.append(Finding("ok", "Found no number that needs a claim"))
     if unmeasured:
@@ -63,25 +75,32 @@ def ask_about_proposals() -> list[Finding]:
     pages = dict(zip(list_pages(CONFIG), read_pages(CONFIG), strict=True))
     claims = {claim.id: claim for claim in site.claims.claims}
     accepted: dict[Path, list[Found]] = {}
+    results: dict[Path, list[TypedRow]] = {}
     for page, (name, text) in pages.items():
-        for number in find_numbers(text, name, site.claims):
+        numbers, rows = _search_page(text, name, site.claims)
+        for number in numbers:
             if number.measure and (claim := _ask(number, text, claims, site)):
                 claims[claim.id] = claim
                 accepted.setdefault(page, []).append(replace(number, claim=claim.id))
-    if not accepted:
+        if accepted_rows := ask_about_rows(rows, site):
+            results[page] = accepted_rows
+    if not (accepted or results):
         return [Finding("skipped", "Nothing was changed")]
 
     from kubefolio.scaffold.claims import plan_claims, plan_links  # noqa: PLC0415  # `check` starts faster without
 
     new = [claim for claim in claims.values() if claim not in site.claims.claims]
     edits = [plan_claims(CONFIG.parent / (site.settings.claims or LEDGER), new)] if new else []
-    for page, numbers in accepted.items():
+    for page in sorted({*accepted, *results}):
         _, text = pages[page]
-        edits.append(plan_links(page, text, numbers))
+        edits.append(plan_links(page, text, accepted.get(page, ()), results.get(page, ())))
     for edit in edits:
         edit.save()
     files = ", ".join(str(edit.file) for edit in edits if edit.after != edit.before)
-    return [Finding("ok", f"Added {count(len(new), 'claim')}. Saved {files}", next="kubefolio build")]
+    added = count(len(new), "claim")
+    if results:
+        added += f" and {count(sum(map(len, results.values())), 'result')}"
+    return [Finding("ok", f"Added {added}. Saved {files}", next="kubefolio build")]
 
 
 def _ask(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -> Claim | None:
@@ -90,17 +109,11 @@ def _ask(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -
     if claim is None:
         return None
     (verdict,) = check_claims(Ledger((claim,)), site.prose.measured)
-    today = f"It can't be checked today: {verdict.reason}."
-    if verdict.taken and verdict.outcome == "holds":
-        today = f"True today: {verdict.taken.text}."
-    elif verdict.taken and verdict.outcome == "fails":
-        today = f"Not true today: {verdict.taken.text}. The page will say so."
-        if claim.id not in claims:
-            claim = replace(claim, severity="warn")  # else the next build would stop
+    if verdict.outcome == "fails" and claim.id not in claims:
+        claim = replace(claim, severity="warn")  # else the next build would stop
     click.echo(f"\n  {plain(str(number.place))}: {_quote(number, text)}", err=True)
-    click.echo(plain(f"    {claim.measure} {claim.expect}. {today}"), err=True)
-    answer = input(f'  Check "{plain(number.text)}" on every build? [no]  ')
-    return claim if answer.strip().lower() in ("y", "yes") else None
+    click.echo(plain(f"    {claim.measure} {claim.expect}. {describe_today(verdict)}"), err=True)
+    return claim if confirm(f'Check "{number.text}" on every build?') else None
 
 
 def _draft_claim(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -> Claim | None:

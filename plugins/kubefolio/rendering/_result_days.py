@@ -23,7 +23,7 @@ class Days:
     target_heights: list[int]
     description: str
     summary: str
-    """On how many days the value was on target; empty if we can't tell that today."""
+    """On how many days the value reached the target; empty if we can't tell that today."""
 
 
 def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
@@ -53,7 +53,7 @@ def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
         path=_draw({day: heights[value] for day, value in sorted(values.items())}),
         target_heights=[heights[target] for target in targets],
         description=tr("From {least} to {most}", least=least, most=most),
-        summary=tr("on target on {met} of {days} days", met=met, days=len(values)) if is_judged else "",
+        summary=tr("reached on {met} of {days} days", met=met, days=len(values)) if is_judged else "",
     )
 
 

@@ -36,7 +36,7 @@ class Row:
     notes: list[Markup]
     value: Markup
     target: str
-    """As the owner typed it."""
+    """In the owner's words."""
     state: State | None
     """None if the value is a claim or a measure without a verdict here."""
     qualifier: str = ""
@@ -65,7 +65,7 @@ class Results:
     def _render_table(self, table: re.Match[str]) -> str:
         headings, *rows = [list(map(Markup, _CELL.findall(row))) for row in _ROW.findall(table[0])] or [[]]
         columns = Columns.find(headings, rows) if _LINK.search(table[0]) else None
-        if columns is None:
+        if columns is None or any(len(cells) != len(headings) for cells in rows):
             return table[0]
         read = [self._read_row(headings, cells, columns) for cells in rows]
         template = environment(package_path("rendering")).get_template("results.html.j2")
@@ -75,6 +75,7 @@ class Results:
     def _read_row(self, headings: Sequence[Markup], cells: Sequence[Markup], columns: Columns) -> Row:
         value = cells[columns.value]
         target = "" if columns.target is None else strip_markup(cells[columns.target]).strip("-–—")  # noqa: RUF001
+        target = target.replace(">=", "≥").replace("<=", "≤")
         notes = [_label(headings[index], cells[index]) for index in columns.notes if cells[index].strip(" -")]
         name = find_measure_name(value)
         if not name:
@@ -85,12 +86,15 @@ class Results:
         assert taken  # noqa: S101  # it has a measure
         if strip_markup(beside := _LINK.sub("", value)):
             notes.append(Markup(beside))  # noqa: S704  # the page's own
+        title = tr_known(taken.measure.title)
+        if title.casefold() != strip_markup(cells[0]).casefold():  # the owner's may say more than is measured
+            notes.insert(0, encode(title))
         number = printable(replace(taken, qualifier=""))
         link = fill('<a class="kf-fact" href="{}">{}</a>', evidence_of(verdict.claim.id, self.page), number)
         cluster = taken.measure.id.rpartition("/")[0]
         return Row(
             title=cells[0],
-            notes=[encode(tr_known(taken.measure.title)), *notes],  # the owner's title may say more than is measured
+            notes=notes,
             value=Markup(self.adapt(link, self.page)),  # noqa: S704  # it was HTML before
             target=target,
             state=state_of_verdict(verdict.outcome),

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import yaml
 
+from kubefolio.claims._find_results import TypedRow
 from kubefolio.claims.find import Found
 from kubefolio.claims.ledger import Claim, parse_ledger
 from kubefolio.core import bounded_yaml
@@ -38,12 +39,15 @@ def _to_entry(claim: Claim) -> dict[str, str]:
     return entry
 
 
-def plan_links(page: Path, text: str, numbers: Iterable[Found]) -> Edit:
-    """Return the edit that links numbers to their claims. `text` is the page in which they were found."""
+def plan_links(page: Path, text: str, numbers: Iterable[Found], rows: Iterable[TypedRow] = ()) -> Edit:
+    """Return the edit that links numbers to claims and rows to results. `text` is the page where they were found."""
     if read_written(page) != text:
         raise LedgerError(f"{page}: has changed meanwhile, so nothing was saved. Type: kubefolio check --suggest")
-    for number in sorted(numbers, reverse=True):  # from the end, so that the other positions stay
-        if number.link:
-            start, end = number.link
-            text = f"{text[:start]}[{text[start:end]}](claim:{number.claim}){text[end:]}"
+    changes = {number.link: f"[{text[slice(*number.link)]}](claim:{number.claim})" for number in numbers if number.link}
+    for row in rows:
+        changes[row.value.span] = row.link
+        if row.new_target:
+            changes[row.target.span] = row.new_target
+    for (start, end), words in sorted(changes.items(), reverse=True):  # from the end, so that the other positions stay
+        text = f"{text[:start]}{words}{text[end:]}"
     return Edit.keeping_form(page, text)
