@@ -13,6 +13,7 @@ from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, Origin
 from kubefolio.measures import Measurement
 from kubefolio.measures._applications import explain_unknown
+from kubefolio.measures._coverage import COVERED
 from kubefolio.measures.base import Bounds, format_bounds
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
@@ -40,8 +41,6 @@ class Verdict:
 
 
 _NUMBER = re.compile(r"(?<![\w.,])v?(\d+(?:[.,]\d+)*)")
-_COVERED = 0.99
-"""Part of a window that needs data; restarts of a metrics server leave gaps."""
 
 
 def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[Verdict, ...]:
@@ -128,7 +127,7 @@ def _covers_less(claim: Claim, taken: Measurement) -> str:
     covered = taken.covered
     if isinstance(covered, Missing):
         return covered.missing
-    if covered is None or taken.bounds or not wanted or covered >= _COVERED * read_duration(wanted):
+    if covered is None or taken.bounds or not wanted or covered >= COVERED * read_duration(wanted):
         return ""
     days = round(covered.total_seconds() / 86400, 1)
     return Message("there are only {days} days of data, but the claim says {wanted}", days=days, wanted=wanted)

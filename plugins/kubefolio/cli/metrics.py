@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from http import HTTPStatus
 from typing import NamedTuple
 
+from kubefolio.cli._scraping import advise_scraping
 from kubefolio.cli.output import Finding, count, shorten, working
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
@@ -70,8 +71,7 @@ def examine_prometheus(facts: FactSet, area: str) -> Iterator[Finding]:
         return
     problems = [*_list_failures(results, area), *_list_partial_answers(results, area)]
     yield from problems or [Finding("ok", "answers every query", area)]
-    if empty := [result.id for result in results if result.series == ()]:
-        yield Finding("warning", f"has nothing on {shorten(empty, MAX_NAMED)}. Are these exporters installed?", area)
+    yield from advise_scraping(facts, results, area)
     for result in results:
         if result.uptime and (ignored := result.uptime.ignored):
             names = plain(shorten(ignored, MAX_NAMED))

@@ -53,10 +53,12 @@ class State(msgspec.Struct, frozen=True, omit_defaults=True):
     """Keys of a line that this version doesn't know. They're written back as they are."""
     regrouped: Values | None = None
     """Each application with a former name, as `gitea (workloads)`: `stated` by the owner, or `found`."""
+    backups: Values | None = None
+    """Each day's backups, and the last restore: see `facts._backup_history`."""
 
 
 GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))
-GROWING_GROUPS = ("down", "uptime")
+GROWING_GROUPS = ("down", "uptime", "backups")
 """Groups that never lose a key: the metrics server forgets days, we don't."""
 VERSION_GROUPS = ("versions", "revisions")
 """Groups whose values can contain a private name."""

@@ -174,6 +174,7 @@ class Restore(Namespaced, frozen=True):
     excluded: Name[tuple[Untrusted, ...] | Missing] = NOT_RECORDED
     is_filtered: Public[bool | Missing] = NOT_RECORDED
     """Whether it may have left out volumes of those namespaces."""
+    started_at: Public[datetime | Missing | None] = NOT_RECORDED
 
 
 class Database(Namespaced, frozen=True):

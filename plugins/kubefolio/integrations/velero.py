@@ -348,6 +348,7 @@ INTEGRATION = Integration(
             "restores",
             f"{VELERO} Restore",
             backup="spec.backupName",
+            started_at="status.startTimestamp",
             included="spec.includedNamespaces",
             excluded="spec.excludedNamespaces",
             is_filtered=convert(

@@ -48,7 +48,7 @@ def load_catalogue(path: str | None, standard: str | None = None) -> Catalogue:
 
 
 def measure_all(facts: FactSet, catalogue: Catalogue = CATALOGUE, past: History = NO_HISTORY) -> dict[str, Measurement]:
-    """Return every measurement by name; those of upgrades are taken from the history."""
+    """Return every measurement by name; some are also taken from the history."""
     measured = measure_on_demand(facts, catalogue, past)
     return Measurements(measured, measured.get)
 
@@ -56,4 +56,5 @@ def measure_all(facts: FactSet, catalogue: Catalogue = CATALOGUE, past: History 
 def measure_on_demand(facts: FactSet, catalogue: Catalogue, past: History) -> Mapping[str, Measurement]:
     """Return the same as `measure_all`, but take each measurement when it's first asked for."""
     more = (*upgrades.build_measures(past), *delivery.build_measures(catalogue.objectives))
+    more += tuple(catalogue._list_replaceable(past))  # noqa: SLF001  # of this package
     return OnDemand((*catalogue.measures, *more), facts, catalogue.refer)

@@ -9,10 +9,25 @@ from functools import cached_property, partial
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.language import mark
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.history import NO_HISTORY, History
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
-from kubefolio.measures import backups, cluster, crowdsec, delivery, dependencies, failure, gitops, promql, upgrades
+from kubefolio.measures import (
+    _databases,
+    _recovery,
+    _shipped,
+    backups,
+    cluster,
+    crowdsec,
+    delivery,
+    dependencies,
+    failure,
+    gitops,
+    promql,
+    upgrades,
+)
 from kubefolio.measures._applications import explain_unknown
+from kubefolio.measures._exporters import EXPORTERS
 from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.availability.objective import PUBLIC_SERVICES
 from kubefolio.measures.base import Measure, Unit
@@ -49,7 +64,9 @@ class Catalogue:
     @cached_property
     def by_id(self) -> dict[str, Query]:
         of_objectives = (query for objective in self.objectives for query in objective.queries)
-        return {query.id: query for query in (*promql.QUERIES, *of_objectives, *self.own_queries)}
+        of_exporters = (exporter.query for exporter in EXPORTERS)
+        ours = (*promql.QUERIES, *_shipped.QUERIES, *_databases.QUERIES, *of_objectives, *of_exporters)
+        return {query.id: query for query in (*ours, *self.own_queries)}
 
     @property
     def queries(self) -> tuple[Query, ...]:
@@ -69,15 +86,23 @@ class Catalogue:
             *(measure for objective in self.objectives for measure in objective.measures),
             *upgrades.MEASURES,
             *delivery.MEASURES,
+            *self._list_replaceable(),
             *self.own_measures,
         )
+
+    def _list_replaceable(self, past: History = NO_HISTORY) -> list[Measure]:
+        """Return our measures that give way to an owner's with the same id. All new ones do: sites may have the id."""
+        recovery = _recovery.build_measures(past) if past else _recovery.MEASURES
+        ours = (*map(self._ask, _shipped.MEASURES), *_databases.MEASURES, *recovery)
+        taken = {measure.id for measure in self.own_measures}
+        return [measure for measure in ours if measure.id not in taken]
 
     def _ask(self, measure: Measure) -> Measure:
         """Return one of our measures with the owner's query, if there is one."""
         query = self.by_id[measure.query.id] if measure.query else None
         if query is None or query is measure.query:
             return measure
-        return replace(measure, query=query, compute=partial(promql.latest, query=query))
+        return replace(measure, query=query, compute=partial(measure.compute, query=query))  # type: ignore[call-arg]
 
     def check_badges(self, names: tuple[str, ...] | None) -> None:
         known = OnDemand(self.measures, FactSet())

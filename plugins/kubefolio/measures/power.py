@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
 from kubefolio.core.language import Message, mark, tr
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query, digest_of
+from kubefolio.measures._coverage import qualify_value
 from kubefolio.measures.availability import SLACK_MIN
 from kubefolio.measures.base import DAY_MIN, Currency, Measure, Windowed, describe_minutes
 from kubefolio.measures.promql import latest, measure_query
@@ -31,7 +33,8 @@ def build_measures(promql: str, price: float, currency: str) -> tuple[tuple[Meas
         measured = latest(facts, minutes)
         gap = DAYS * DAY_MIN - measured
         note = tr("Without {time} in which it wasn't measured.", time=describe_minutes(gap)) if gap > SLACK_MIN else ""
-        return Windowed(latest(facts, used) * each, timedelta(minutes=measured), note)
+        energy = qualify_value(latest(facts, used) * each, timedelta(minutes=measured), timedelta(days=DAYS))
+        return replace(energy, note=note)
 
     energy = partial(add_up, each=1)
     cost = partial(add_up, each=price)

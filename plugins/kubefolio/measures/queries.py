@@ -4,12 +4,15 @@ A target may be scraped twice: by two jobs, or by two replicas of Prometheus. So
 thing before it adds or joins.
 """
 
+from msgspec.structs import replace
+
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.migrations.queries import EARLIER_DIGESTS
 from kubefolio.facts.series import BOOT_TIMES, by_node, of_nodes
 
 HOUR_S = 3600
-WEEK_S = 7 * 24 * HOUR_S
+_DAY_S = 24 * HOUR_S
+WEEK_S = 7 * _DAY_S
 STEP_OF_USE_S = 4 * HOUR_S
 
 NODE = ("nodename",)
@@ -26,6 +29,8 @@ _FREE = f"node_filesystem_avail_bytes{_LOCAL}"
 _SIZE = f"node_filesystem_size_bytes{_LOCAL}"
 _RESTARTS = "kube_pod_container_status_restarts_total"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
+_DENIED = 'cilium_drop_count_total{reason=~"Policy denied|Policy denied by denylist"}'
+_DENIED_IN_HUBBLE = 'hubble_drop_total{reason=~"POLICY_DENIED|POLICY_DENY"}'
 _CLOUDFLARE_BOUNCER = "crowdsec_cloudflare_worker_bouncer"
 _FIRING = 'ALERTS{alertstate="firing", alertname!~"Watchdog|InfoInhibitor"}'
 """Those two fire as long as alerting works, so there's no 0 without them."""
@@ -35,6 +40,10 @@ def _query(name: str, promql: str, labels: tuple[str, ...] = (), step_s: int = 0
     """Return an instant query, or with a step, one for a week."""
     window_s = WEEK_S if step_s else 0
     return Query(name, promql, labels, window_s, step_s, replaces=EARLIER_DIGESTS.get(name, ()))
+
+
+def _over_a_day(query: Query, observed: str = "") -> Query:
+    return replace(query, looks_back_s=_DAY_S, observed=observed)
 
 
 def _add_up(promql: str) -> str:
@@ -78,24 +87,27 @@ def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = 
     """
     increases = " or ".join(f"increase({counter}[24h])" for counter in blocks)
     zeros = [f"0 * count({counter})" for counter in others]
-    return _query(name, " or ".join([_add_up(increases), *zeros]), (), HOUR_S)
+    return _over_a_day(_query(name, " or ".join([_add_up(increases), *zeros]), (), HOUR_S))
 
 
 INSTANT = (
     _query("volume.used", f"max by ({', '.join(CLAIM)}) (kubelet_volume_stats_used_bytes)", CLAIM),
-    _query(
-        "network.refused",
-        _count_in_a_day('cilium_drop_count_total{reason="Policy denied"}', 'hubble_drop_total{reason="POLICY_DENIED"}'),
+    _over_a_day(
+        _query("network.refused", _count_in_a_day(_DENIED, _DENIED_IN_HUBBLE)),
+        observed="cilium_forward_count_total or cilium_drop_count_total or hubble_drop_total",
     ),
-    _query(
-        "mesh.encrypted",
-        _count_in_a_day(f"istio_tcp_connections_opened_total{_MUTUAL_TLS}", f"istio_requests_total{_MUTUAL_TLS}"),
+    _over_a_day(
+        _query(
+            "mesh.encrypted",
+            _count_in_a_day(f"istio_tcp_connections_opened_total{_MUTUAL_TLS}", f"istio_requests_total{_MUTUAL_TLS}"),
+        )
     ),
     # The subquery joins the series from before and after kube-state-metrics moved.
-    _query("cluster.restarts", f"sum(increase((max by ({_CONTAINER}) ({_RESTARTS}))[24h:5m]))"),
+    _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({_CONTAINER}) ({_RESTARTS}))[24h:5m]))")),
     _query("cluster.uptime", f"(time() - min{BOOT_TIMES}) / 86400"),
     _query("alerts.firing", f"count(max without ({_REPLICA}) ({_FIRING})) or 0 * count(ALERTS)"),
-    _query("crowdsec.decisions", _add_up("cs_active_decisions")),
+    # Each replica of the local API counts the whole database.
+    _query("crowdsec.decisions", "sum(max by (namespace, origin, reason, action) (cs_active_decisions))"),
     _query("node.cpu_model", by_node("node_cpu_info", "model_name"), (*NODE, "model_name")),
 )
 

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections import Counter
 from math import floor
 
+from kubefolio.facts._backup_history import record_backups
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
-from kubefolio.facts.history import State, Values
+from kubefolio.facts.history import History, State, Values
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import seen
 from kubefolio.facts.uptime_history import record_all_uptime
-from kubefolio.measures import CATALOGUE, Catalogue, Measurement
+from kubefolio.measures import CATALOGUE, Catalogue, Measurement, measure_all
 from kubefolio.model.applications import Application, list_copies
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.verdict import Shown
@@ -27,7 +28,8 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
     """Return the state to record for these facts after the `last` one, or None if nothing was read."""
     if facts.observed_at is None:
         return None
-    world = World(facts, Site(catalogue=catalogue))
+    past = History((last,) if last else ())
+    world = World(facts, Site(catalogue=catalogue), taken=measure_all(facts, catalogue, past))
     # What an incomplete look lacks isn't gone.
     is_partial = world.measured["applications.total"].gap is not None
     return State(
@@ -40,6 +42,7 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
         checks=_list_checks(world),
         down=_list_downtime(world, catalogue),
         uptime=record_all_uptime(facts.queries, last),
+        backups=record_backups(facts, last.backups if last else None) or None,
     )
 
 

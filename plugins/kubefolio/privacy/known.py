@@ -177,7 +177,8 @@ def name_nodes(node: Step, name: Step = str) -> dict[type, Step]:
         return msgspec.structs.replace(fact, locator=name(fact.locator)) if fact.source == "gitops" else fact
 
     def match(matcher: re.Match[str]) -> str:
-        if f"up{{{matcher[0]}}}" == API_SERVERS:  # the charts' names, not the owner's
+        is_upstreams = f"up{{{matcher[0]}}}" == API_SERVERS or matcher[0] == 'reporter="destination"'
+        if is_upstreams:  # the charts' and Istio's names, not the owner's
             return matcher[0]
         step = node if matcher["label"] in NODE_LABELS else str if matcher["label"] in PLAIN_LABELS else name
         quote = matcher["value"][0]

@@ -1,12 +1,12 @@
 """The queries of earlier releases, whose answers older snapshots have."""
 
 EARLIER_DIGESTS = {
-    "network.refused": ("24403657b24f",),
+    "network.refused": ("24403657b24f", "3951d207f080"),
     "mesh.encrypted": ("5df90d407085",),
     "cluster.restarts": ("5cb40a8f79cc",),
     "cluster.uptime": ("e623650d1160",),
     "alerts.firing": ("e4f67437a268",),
-    "crowdsec.decisions": ("dbf77f4c34df",),
+    "crowdsec.decisions": ("dbf77f4c34df", "1d303e63dda8"),
     "node.cpu_model": ("abd495490348",),
     "cluster.cpu": ("5e0cece041f5",),
     "cluster.memory": ("c569de209b55",),

@@ -1,19 +1,15 @@
 """Say how much of a window was observed."""
 
-from math import floor
-
-from kubefolio.core.language import tr, trn
+from kubefolio.core.language import tr
 from kubefolio.facts.uptime import DAY_MIN
+from kubefolio.measures._coverage import describe_part
 from kubefolio.measures.availability.periods import SLACK_MIN, Window
 from kubefolio.measures.base import describe_minutes, format_bounds
 
 
 def describe_observed(window: Window) -> str:
     """Return words like `in the 12 days observed`."""
-    if window.measured_min < 2 * DAY_MIN:
-        return tr("in the {time} observed", time=describe_minutes(window.measured_min))
-    days = min(floor((window.measured_min + SLACK_MIN) / DAY_MIN), window.days - 1)
-    return trn("in the {count} day observed", "in the {count} days observed", days)
+    return describe_part(window.measured_min, window.days * DAY_MIN, SLACK_MIN)
 
 
 def qualify(window: Window) -> str:

@@ -1,0 +1,129 @@
+# Where metrics come from, and what `kubefolio doctor` advises if Prometheus lacks them.
+# The keys are explained in measures/_exporters.py.
+- id: node-exporter
+  name: the node exporter
+  series: node_memory_MemTotal_bytes
+  gives: the usage of CPU, memory and disks
+  queries: [cluster.cpu, cluster.memory, cluster.disk, cluster.uptime, node.*]
+  advice: "In kube-prometheus-stack, set nodeExporter.enabled: true"
+  if_empty: "For the CPU's model, start the node exporter with --collector.cpu.info"
+
+- id: kube-state-metrics
+  name: kube-state-metrics
+  series: kube_pod_container_status_restarts_total
+  gives: restarts
+  queries: [cluster.restarts, workload.restarts]
+  advice: "In kube-prometheus-stack, set kubeStateMetrics.enabled: true"
+
+- id: kubelet
+  name: the kubelets
+  series: kubelet_running_pods or container_memory_working_set_bytes
+  gives: the usage of applications and volumes, and the time to start a pod
+  queries: [workload.cpu, workload.memory, volume.used, pods.startup_time]
+  advice: "In kube-prometheus-stack, set kubelet.enabled: true"
+
+- id: prometheus
+  name: Prometheus
+  images: [prometheus/prometheus, prom/prometheus]
+  series: prometheus_http_request_duration_seconds_count
+  gives: the time of its queries
+  queries: [prometheus.query_time]
+  advice: "In kube-prometheus-stack, set prometheus.serviceMonitor.selfMonitor: true"
+
+- id: probes
+  name: any probes
+  series: probe_success or gatus_results_endpoint_success or monitor_status
+  gives: the uptime of public services, and failed deployments
+  queries: [probes.uptime]
+  advice: "Install the chart prometheus-blackbox-exporter, with serviceMonitor.enabled: true and your URLs in serviceMonitor.targets"
+  labels: serviceMonitor.defaults.labels
+
+- id: traefik
+  name: Traefik
+  images: [traefik, library/traefik]
+  series: traefik_config_reloads_total
+  gives: requests, response times and errors
+  advice: >-
+    In its chart, under metrics.prometheus, set service.enabled, serviceMonitor.enabled and addRoutersLabels to true.
+    Traffic counts from the next midnight UTC
+  labels: metrics.prometheus.serviceMonitor.additionalLabels
+
+# Both counters appear with the first request. Before it, there's nothing to advise.
+- id: traefik-routers
+  name: Traefik
+  images: [traefik, library/traefik]
+  series: traefik_router_requests_total or (vector(1) unless on () traefik_service_requests_total)
+  problem: Traefik has no router metrics
+  gives: server errors
+  advice: "In its chart, set metrics.prometheus.addRoutersLabels: true"
+
+- id: envoy-gateway
+  name: Envoy Gateway
+  images: [envoyproxy/gateway]
+  series: envoy_server_uptime or envoy_cluster_upstream_rq_total
+  gives: requests, response times and errors
+  advice: >-
+    Add a PodMonitor for the pods with app.kubernetes.io/name: envoy, with port: metrics and path: /stats/prometheus.
+    Traffic counts from the next midnight UTC
+  labels: metadata.labels
+
+- id: longhorn
+  name: Longhorn
+  images: [longhornio/longhorn-manager]
+  series: longhorn_node_count_total or longhorn_volume_read_latency
+  gives: the latency of volumes
+  queries: [storage.latency]
+  advice: "In its chart, set metrics.serviceMonitor.enabled: true"
+  labels: metrics.serviceMonitor.additionalLabels
+
+- id: cloudnative-pg
+  name: CloudNativePG
+  images: [cloudnative-pg/cloudnative-pg]
+  series: cnpg_pg_replication_in_recovery
+  gives: the uptime and replication lag of databases
+  queries: [databases.*]
+  advice: >-
+    Add a PodMonitor for the pods with cnpg.io/podRole: instance, with port: metrics and namespaceSelector.any: true.
+    The monitor in the operator's chart doesn't scrape databases
+  labels: metadata.labels
+  if_empty: Replication needs a database with two instances
+
+- id: crowdsec
+  name: CrowdSec
+  images: [crowdsecurity/crowdsec]
+  series: cs_info or cs_active_decisions or cs_bucket_overflowed_total
+  gives: detections and bans
+  queries: [crowdsec.*]
+  advice: "In its chart, set agent.metrics.serviceMonitor.enabled and lapi.metrics.serviceMonitor.enabled to true"
+  labels: each serviceMonitor.additionalLabels
+  if_empty: >-
+    Detections come from the agent, bans from the local API, and blocks from AppSec or the bouncers for Envoy,
+    Cloudflare and firewalls. Traefik's plugin has no metrics
+
+- id: ztunnel
+  name: ztunnel
+  images: [istio/ztunnel, release/ztunnel]
+  series: istio_tcp_connections_opened_total
+  gives: connections with mutual TLS
+  queries: [mesh.*]
+  advice: "Add a PodMonitor for the pods with app: ztunnel, with port: ztunnel-stats"
+  labels: metadata.labels
+
+- id: istio-proxy
+  name: Istio
+  images: [istio/proxyv2, release/proxyv2]
+  series: istio_tcp_connections_opened_total or istio_requests_total
+  gives: connections with mutual TLS
+  queries: [mesh.*]
+  advice: "Add a PodMonitor for the pods in the mesh, with port: http-envoy-prom and path: /stats/prometheus"
+  labels: metadata.labels
+
+- id: cilium
+  name: Cilium
+  images: [cilium/cilium]
+  series: cilium_forward_count_total or cilium_drop_count_total or hubble_drop_total
+  gives: the packets that network policies refuse
+  queries: [network.refused]
+  advice: "In its chart, set prometheus.enabled and prometheus.serviceMonitor.enabled to true"
+  labels: prometheus.serviceMonitor.labels
+  if_empty: No policy has refused a packet yet

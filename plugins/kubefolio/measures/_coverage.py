@@ -1,0 +1,41 @@
+"""Say how much of its window a value covers."""
+
+from datetime import timedelta
+from math import ceil, floor
+
+from kubefolio.core.language import tr, trn
+from kubefolio.facts.base import NOT_RECORDED, Missing
+from kubefolio.facts.metrics import Query, QueryResult
+from kubefolio.measures.base import DAY_MIN, Windowed, describe_minutes
+
+COVERED = 0.99
+"""Part of a window that needs data; restarts of a metrics server leave gaps."""
+
+
+def describe_part(observed_min: float, window_min: float, slack_min: float = 0) -> str:
+    """Return words like `in the 12 days observed`. A day that only lacks the slack counts as whole."""
+    if observed_min < 2 * DAY_MIN:
+        return tr("in the {time} observed", time=describe_minutes(observed_min))
+    days = min(floor((observed_min + slack_min) / DAY_MIN), ceil(window_min / DAY_MIN) - 1)
+    return trn("in the {count} day observed", "in the {count} days observed", days)
+
+
+def qualify_value(value: float, covered: timedelta, window: timedelta) -> Windowed:
+    """Return a value with the time that it covers, which is said unless that's nearly the whole window."""
+    if covered >= COVERED * window:
+        return Windowed(value, min(covered, window), "")
+    if not covered:
+        return Windowed(value, covered, "", qualifier=tr("with little or no data"))
+    minute = timedelta(minutes=1)
+    window_min = window / minute
+    slack_min = min(window_min * (1 - COVERED), DAY_MIN / 8)
+    return Windowed(value, covered, "", qualifier=describe_part(covered / minute, window_min, slack_min))
+
+
+def qualify_result(value: float, result: QueryResult, query: Query) -> Windowed | float:
+    """Return the value of a query with the time that it covers; bare if there's no window, or in an older snapshot."""
+    if not query.looks_back_s or result.covered_s == NOT_RECORDED:
+        return value
+    if isinstance(result.covered_s, Missing):
+        return Windowed(value, result.covered_s, "", qualifier=tr("over an unknown time"))
+    return qualify_value(value, timedelta(seconds=result.covered_s), timedelta(seconds=query.looks_back_s))

@@ -1,0 +1,75 @@
+"""The tools that export the metrics of our queries, from `assets/exporters.yml`."""
+
+from collections.abc import Iterable
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+import msgspec
+
+from kubefolio.core.files import package_path
+from kubefolio.core.language import Message
+from kubefolio.core.yaml_nodes import construct, parse_yaml
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.image import is_image_of
+from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import NO_SERIES, Query
+
+
+class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """A tool with metrics, and how to make Prometheus scrape it."""
+
+    id: str
+    name: str
+    series: str
+    """PromQL that has series if the tool is scraped."""
+    gives: str
+    """The numbers that need it, in words."""
+    advice: str
+    images: tuple[str, ...] = ()
+    """Those by which it's recognised; without any, every cluster should have it."""
+    queries: tuple[str, ...] = ()
+    """Patterns for the names of the queries that read its metrics."""
+    labels: str = ""
+    """The setting for the labels of its monitor."""
+    problem: str = ""
+    """What's wrong without its series, if it's not that the tool isn't scraped."""
+    if_empty: str = "They may have had nothing to count yet"
+    """Why a query may have no series although the tool is scraped."""
+
+    @property
+    def query(self) -> Query:
+        """Return the query whether it's scraped."""
+        return Query(f"scraped/{self.id}", f"group({self.series})")
+
+    def select_queries(self, names: Iterable[str]) -> list[str]:
+        """Return those of these queries that read its metrics."""
+        return [name for name in names if any(fnmatchcase(name, pattern) for pattern in self.queries)]
+
+    def is_running(self, facts: FactSet) -> bool:
+        """Return whether a workload has one of its images."""
+        return any(is_image_of(image, *self.images) for image in _list_images(facts))
+
+
+def read_asset(name: str) -> object:
+    """Return the content of a YAML file in the package."""
+    root = parse_yaml(Path(package_path(f"assets/{name}")).read_text(encoding="utf-8"))
+    return construct(root) if root else None
+
+
+EXPORTERS = msgspec.convert(read_asset("exporters.yml"), tuple[Exporter, ...])
+
+
+@once
+def _list_images(facts: FactSet) -> frozenset[str]:
+    workloads = seen(facts.deployments, facts.stateful_sets, facts.daemon_sets)
+    return frozenset(container.image for workload in workloads for container in workload.containers)
+
+
+def explain_no_series(facts: FactSet, query: Query) -> Missing:
+    """Return why a query has no series. Unless its tool runs, the measure is absent, and no page lists it."""
+    for exporter in EXPORTERS:
+        if exporter.select_queries([query.id]) and exporter.is_running(facts):
+            reason = Message("{tool} runs, but Prometheus doesn't have these metrics", tool=exporter.name)
+            return Missing(reason, "not-reported")
+    return NO_SERIES

@@ -1,0 +1,104 @@
+"""Backups, restores and WAL archiving as numbers, and what the history keeps of them."""
+
+from datetime import timedelta
+
+import pytest
+from msgspec.structs import replace
+
+from benchmarks.facts import NOW, read_objects
+from kubefolio.facts.base import Missing
+from kubefolio.facts.history import History, State
+from kubefolio.measures import CATALOGUE, measure_all
+from kubefolio.pipeline.history import read_history, write_history
+from tests.model.backup_objects import CNPG, volsync, volume
+from tests.model.manifests import thing
+
+
+def ago(**time):
+    return (NOW - timedelta(**time)).isoformat()
+
+
+def backup(days, phase="Completed", kept=30):
+    """Return a nightly backup of so many days ago."""
+    status = {"phase": phase, "startTimestamp": ago(days=days, hours=9), "completionTimestamp": ago(days=days, hours=8)}
+    status["expiration"] = ago(days=days - kept, hours=9)
+    labels = {"velero.io/schedule-name": "nightly"}
+    return thing("velero.io/v1", "Backup", f"velero/nightly-{days}", status=status, labels=labels)
+
+
+def restore(days, phase="Completed"):
+    status = {"phase": phase, "startTimestamp": ago(days=days, minutes=14), "completionTimestamp": ago(days=days)}
+    return thing("velero.io/v1", "Restore", f"velero/drill-{days}", {"backupName": "nightly"}, status=status)
+
+
+def database(name, archiving=None, since=None):
+    spec = {"backup": {"barmanObjectStore": {"destinationPath": "s3://b"}}} if archiving else {}
+    condition = {"type": "ContinuousArchiving", "status": archiving or "True", "lastTransitionTime": since}
+    return thing(CNPG, "Cluster", f"shop/{name}", spec, status={"readyInstances": 1, "conditions": [condition]})
+
+
+def measure(name, *objects, past=()):
+    return measure_all(read_objects(objects), CATALOGUE, History(past))[name]
+
+
+def test_recovery_point_is_the_age_of_the_last_backup():
+    taken = measure("backups.recovery_point", *volume(), *volsync())
+    assert (taken.text, taken.gap) == ("9\u00a0h", None)
+
+
+def test_volume_without_a_backup_does_not_drop_out():
+    taken = measure("backups.recovery_point", *volume(), *volsync(), *volume(name="forgotten"))
+    assert taken.text == "9\u00a0h for 1 of 2 volumes"
+    assert taken.decide(lambda minutes: minutes < 24 * 60) is None
+
+
+def test_every_kind_of_failure_lowers_the_success_rate():
+    phases = ["PartiallyFailed", "Failed", "FailedValidation", *["Completed"] * 27]
+    taken = measure("backups.success_rate", *(backup(days, phase) for days, phase in enumerate(phases)))
+    assert taken.text == "90%"
+
+
+def test_backups_that_expire_early_cover_only_their_days():
+    monthly = backup(25, kept=90)
+    taken = measure("backups.success_rate", monthly, *(backup(days, kept=3) for days in range(3)))
+    assert taken.text == "100% in the 3 days observed"
+
+
+def test_history_keeps_what_velero_has_deleted(tmp_path):
+    file = tmp_path / "history.jsonl"
+    write_history(file, read_objects([backup(0, "Failed"), backup(1), backup(2), restore(40), restore(2, "Failed")]))
+    later = read_objects([backup(0), restore(2, "Failed")])
+    origin = replace(later.backups.origin, observed_at=NOW + timedelta(hours=2))
+    write_history(file, replace(later, backups=replace(later.backups, origin=origin)))
+    past = read_history(file)
+    measured = measure_all(later, CATALOGUE, past)
+    assert measured["backups.success_rate"].text == "75% in the 3 days observed"
+    assert measured["restores.age"].text == "40 days"
+    assert measured["restores.duration"].text == "14\u00a0min"
+    assert past[-1].measures["restores.age"] == 40
+    assert isinstance(measure_all(later)["restores.age"].value, Missing)
+
+
+def test_newer_restore_replaces_the_recorded_one():
+    past = [State(NOW, backups={"restored_at": ago(days=40), "restore_s": 60})]
+    assert measure("restores.duration", restore(3), past=past).value == 14
+    assert measure("restores.duration", restore(50), past=past).value == 1
+
+
+def test_record_that_was_edited_by_hand_is_ignored():
+    past = [State(NOW, backups={"restored_at": 5, "2026-11-19": "many"})]
+    assert measure("restores.age", restore(3), past=past).value == 3
+    assert measure("backups.success_rate", backup(0), past=past).value == 1
+
+
+@pytest.mark.parametrize(
+    ("databases", "text"),
+    [
+        ([database("a", "True")], "5\u00a0min"),
+        ([database("a", "True"), database("b", "False", ago(hours=1))], "65\u00a0min"),
+        ([database("a", "True"), database("b")], "5\u00a0min for 1 of 2 databases"),
+        ([database("a")], "not measured"),  # the condition is true even without an archive
+    ],
+)
+def test_wait_for_archiving_is_the_setting_plus_the_time_of_failure(databases, text):
+    assert measure("databases.recovery_point", *databases).text == text
