@@ -50,13 +50,15 @@ GONE = {"miniflux": ("2026-08-20", "Healthy network")}
 """Removed application → its last day and state."""
 SWAYING = {"cpu.usage": 0.03, "memory.usage": 0.02, "disk.usage": 0.004}
 """Measures with daily noise, and its size."""
+EARLIER_BACKUPS: Values = {(NOW.date() - timedelta(days=back)).isoformat(): "1 0" for back in range(2, 30)}
+"""The nightly backups before those that the cluster has."""
 
 T = TypeVar("T")
 
 
 def list_lines() -> list[State]:
     """Return the lines of the history, oldest first; the last is the snapshot's."""
-    now = take_state(read_example())
+    now = take_state(read_example(), last=State(NOW, backups=EARLIER_BACKUPS))
     if now is None:
         raise ValueError("the snapshot of the example has nothing to take")
     lines, last = list[State](), State(NOW)

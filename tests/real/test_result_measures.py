@@ -225,9 +225,7 @@ def test_detections_from_before_the_first_scrape_are_not_todays(measured):
     assert measured["new"]["crowdsec.detections"].text.startswith("0 in the 6\u00a0h")
 
 
-@pytest.mark.parametrize(
-    ("case", "words"), [("new", r"[23]\smin"), ("whole", "10 days")]
-)
+@pytest.mark.parametrize(("case", "words"), [("new", r"[23]\smin"), ("whole", "10 days")])
 def test_owners_measure_says_how_much_of_its_window_it_covers(measured, case, words):
     assert re.fullmatch(f"in the {words} observed", measured[case]["chat.requests"].qualifier)
     assert judge(measured[case], "chat.requests", "> 1") == "cannot-tell"

@@ -260,6 +260,11 @@ applications:
         metadata: {name: nightly-20261121031502, labels: {velero.io/schedule-name: nightly}}
         spec: {includedNamespaces: [vaultwarden, immich, paperless-ngx, forgejo, authentik]}
         status: {phase: Completed, completionTimestamp: "2026-11-21T03:41:37Z", expiration: "2026-12-21T03:15:02Z"}
+      - apiVersion: velero.io/v1
+        kind: Restore
+        metadata: {name: drill-20261121}
+        spec: {backupName: nightly-20261121031502, includedNamespaces: [vaultwarden], namespaceMapping: {vaultwarden: drill}}
+        status: {phase: Completed, startTimestamp: "2026-11-21T10:02:10Z", completionTimestamp: "2026-11-21T10:08:34Z"}
       # The volume of paperless-ngx was locked by the pod that crashes, so the last backup is not whole.
       - apiVersion: velero.io/v1
         kind: Backup

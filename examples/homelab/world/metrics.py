@@ -8,6 +8,7 @@ from examples.homelab.world.curves import build_grid
 from examples.homelab.world.inventory import load_apps, load_cluster
 from examples.homelab.world.machine_series import machine_families
 from examples.homelab.world.objects import build_world
+from examples.homelab.world.result_series import result_families
 from examples.homelab.world.series import write_family
 from examples.homelab.world.service_series import reach_families, service_families
 
@@ -24,7 +25,11 @@ def write_metrics(file: Path, days: int = 90) -> int:
     """
     cluster, world = load_cluster(), build_world("")
     whole, week = build_grid(days), build_grid(min(days, _DAYS_OF_DETAIL))
-    detail = (*machine_families(week, cluster), *service_families(week, load_apps(), world))
+    detail = (
+        *machine_families(week, cluster),
+        *service_families(week, load_apps(), world),
+        *result_families(week, world),
+    )
     written = [*((one, whole) for one in reach_families(whole, cluster)), *((one, week) for one in detail)]
     with file.open("w", encoding="utf-8") as out:
         count = sum(write_family(out, family, grid) for family, grid in written)

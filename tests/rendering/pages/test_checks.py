@@ -42,6 +42,9 @@ from tests.scenarios.moments import NOW
 from tests.scenarios.objects import U, found, node, workload
 
 EXAMPLE = read_example()
+UNCOUNTED = found(
+    *(result for result in EXAMPLE.queries.known if result.id == "crowdsec.decisions"), source="prometheus"
+)
 Change = Callable[[FactSet], dict[str, Any]]
 
 
@@ -70,7 +73,7 @@ def checks(site: Site, facts: FactSet = EXAMPLE) -> str:
     ],
 )
 def test_protection_works_only_with_evidence_from_the_cluster(name: str, state: str, told: str) -> None:
-    proof = prove(name)
+    proof = prove(name, queries=UNCOUNTED, restores=found())
     assert proof
     assert proof.state == state
     assert told in proof.how.striptags()
@@ -115,6 +118,11 @@ def test_prometheus_metric_can_prove_a_protection(name: str, query: str) -> None
         assert proof.state == state
 
 
+def test_demo_has_the_counters_that_verify_its_protections() -> None:
+    states = {name: prove(name).state for name in ("attackers", "policies", "mesh", "restores")}
+    assert states == {"attackers": "works", "policies": "partly", "mesh": "partly", "restores": "works"}
+
+
 def test_mesh_label_without_a_proxy_is_not_encryption() -> None:
     bare = (msgspec.structs.replace(pod, proxy="") for pod in EXAMPLE.pods.known)
     proof = prove("mesh", pods=found(*bare))
@@ -124,7 +132,7 @@ def test_mesh_label_without_a_proxy_is_not_encryption() -> None:
 
 def test_network_policies_say_whether_anything_enforces_them() -> None:
     flannel = workload("DaemonSet", "kube-flannel", "kube-flannel-ds", "ghcr.io/flannel-io/flannel:v0.27.4")
-    proof = prove("policies", daemon_sets=found(flannel))
+    proof = prove("policies", daemon_sets=found(flannel), queries=UNCOUNTED)
     assert proof
     assert "Nothing was seen that enforces it" in proof.how
 
