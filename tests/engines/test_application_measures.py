@@ -29,6 +29,8 @@ CLAIMS = """
 PAGE = """# Home
 
 A [0](measure:version@gitea), B {{ measure("version@quokka") }}, C [early](claim:blog).
+
+An example names no application: `[1](measure:version@nothing)`.
 """
 
 

@@ -21,7 +21,13 @@ _LINK = re.compile(r"""(?:\]\(|<a\s[^>]*?href=["']?)result:\s*([^\s"')>]*)""")
 _RULE = re.compile(r"[\s>]*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)+\|?\s*")
 """The line below a table's headings."""
 _BAR = re.compile(r"(?<!\\)\|")
-_MARKUP = re.compile(r"</?[a-zA-Z][^>]*>|\]\([^)]*\)|[\[*`\\]|(?<!\w)_+|_+(?!\w)|(?<!\w):[a-z][\w+-]*:")
+_MARKUP = re.compile(
+    r"""</?[a-zA-Z][^>]*> | \]\([^)]*\) | [\[`\\]  # tags, links, code and escapes
+    | (?<!\d\.)\* | (?<!\w)_+ | _+(?!\w)  # emphasis, but not as in 1.34.*
+    | \{\{.*?\}\} | (?<!\w):[a-z][\w+-]*:  # macros and icons
+    """,
+    re.VERBOSE,
+)
 _TARGET = re.compile(r"(target|goal|objective|benchmark|sl[oa]|objetivo|meta)s?\b", re.IGNORECASE)
 _STATUS = re.compile(r"status|state|met\??|estado|cumplido|", re.IGNORECASE)
 _HIGH_SHARE = re.compile(r"(100|[5-9]\d)(\.\d+)? ?%")

@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
 
 from kubefolio.claims import Place
-from kubefolio.core.text import blank_code_blocks, line_at
+from kubefolio.core.errors import LedgerError
+from kubefolio.core.text import line_at
 from kubefolio.measures import Catalogue, Measurement
 from kubefolio.measures._applications import NAMESAKES, NOT_LISTED
-from kubefolio.pipeline.written import LEDGER, read_pages, read_written
+from kubefolio.pipeline.written import LEDGER, list_pages, read_written
 
-_NAME = re.compile(r"(?<![\w./`-])[a-z][\w./-]*@[\w.-]*\w")
+_NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
 """Matches an email address too, but no measure has its name."""
+_COMMENT = re.compile(r"(?m)(^| )#.*")
 _ADVICE = {
     NOT_LISTED: "Write its name as the page Applications shows it",
     NAMESAKES: "Rename one with the option 'applications'",
@@ -25,11 +28,22 @@ def _find_names(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, 
     """Yield each name like `version@immich` in the settings, the claims and the pages, with its place."""
     if not config_file.is_file():
         return
-    settings = (config_file, config_file.parent / (ledger or LEDGER))
-    texts = {path.name: read_written(path) for path in settings if path.is_file()}
-    for file, text in (*texts.items(), *read_pages(config_file)):
-        for name in _NAME.finditer(blank_code_blocks(text)) if "@" in text else ():
-            yield Place(file, line_at(text, name.start())), name[0]
+    base = config_file.parent
+    for path in (config_file, base / (ledger or LEDGER), *list_pages(config_file)):
+        try:
+            text = read_written(path)
+        except LedgerError:  # it's reported when it's read for the site, if it belongs to it
+            continue
+        if _NAME.search(text):
+            text = _blank_examples(text) if path.suffix == ".md" else _COMMENT.sub("", text)
+            for name in _NAME.finditer(text):
+                yield Place(os.path.relpath(path, base), line_at(text, name.start())), name[0]
+
+
+def _blank_examples(page: str) -> str:
+    from kubefolio.claims.find import blank_code  # noqa: PLC0415  # slow to import
+
+    return blank_code(page)
 
 
 def record_mentioned(catalogue: Catalogue, config_file: Path, ledger: str | None) -> Catalogue:
