@@ -29,6 +29,21 @@ _MARGINS_PX = 88
 """By how much a column may be narrower than the window that a layout was made for."""
 _FILES = package_path("assets")
 _OURS = '[class^="kf-"]:not(.kf-left, .kf-center, .kf-right)'
+_HUE_TURNS = (150, 285, 75, 220)
+"""By how many degrees each further series of a chart differs from the accent; from indigo, 150 gives orange."""
+_FROM_THEME = {
+    "series-0": "var(--md-typeset-a-color)",
+    **{
+        f"series-{number}": f"oklch(from var(--md-typeset-a-color) min(l, 0.8) 0.12 calc(h + {turn}))"
+        for number, turn in enumerate(_HUE_TURNS, 1)
+    },
+    "accent": "var(--md-typeset-a-color)",
+    "raised": "color-mix(in srgb, light-dark(var(--md-default-bg-color), white) 6%, var(--md-default-bg-color))",
+    "soft": "color-mix(in srgb, light-dark(black, white) 5%, var(--md-default-bg-color))",
+    "line": "color-mix(in srgb, light-dark(black, white) 14%, var(--md-default-bg-color))",
+    "tint": "color-mix(in srgb, var(--md-typeset-a-color) 10%, var(--md-default-bg-color))",
+}
+"""Tokens that follow Material's and Zensical's colours. Other themes lack these, and get our usual ones."""
 
 
 def read_assets(*, look: bool) -> Iterator[tuple[str, str]]:
@@ -59,7 +74,7 @@ def _join(kind: str, *names: str) -> str:
 def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
     """Return CSS that only applies to generated HTML, and that the site's own theme can't override."""
     inside = f":is({_OURS}, {_OURS} *):not(#_)"
-    css = f"""{tokens.replace("color-scheme: light dark;", "")}
+    css = f"""{_follow_theme(tokens.replace("color-scheme: light dark;", ""))}
 :is(th, td).kf-center.kf-center.kf-center {{ text-align: center; }}
 :is(th, td).kf-right.kf-right.kf-right {{ text-align: end; }}
 {inside}, {inside}::before, {inside}::after {{ all: revert-layer; }}
@@ -80,6 +95,20 @@ def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
 """
     css = _BREAKPOINT.sub(_query_column, css)
     return _join("css", "guest") + _REM.sub(r"calc(\1 * var(--kf-rem))", css)
+
+
+def _follow_theme(tokens: str) -> str:
+    """Return the tokens with some colours from the theme, unless the owner sets ours.
+
+    The theme sets its colours on the body, so a token of the root can't refer to them.
+    """
+    rules = []
+    for name, value in _FROM_THEME.items():
+        tokens = re.sub(rf"--kf-{name}: (.*?);", rf"--kf-usual-{name}: \1;", tokens)
+        rules.append(f"body {{ --kf-theme-{name}: {value}; --kf-own-{name}: var(--kf-{name}); }}")
+        choice = f"var(--kf-own-{name}, var(--kf-theme-{name}, var(--kf-usual-{name})))"
+        rules.append(f"@layer kubefolio {{ :where({_OURS}) {{ --kf-{name}: {choice}; }} }}")
+    return "\n".join((tokens, *rules))
 
 
 def _query_column(breakpoint_: re.Match[str]) -> str:

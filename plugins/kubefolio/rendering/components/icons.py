@@ -1,4 +1,4 @@
-"""Icons of products by name; two letters if there's no icon."""
+"""Icons of products by name; initials if there's no icon."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ SLUGS = dict.fromkeys(sorted(_USED - {""}))
 
 @lru_cache(maxsize=4096)
 def icon_for(name: str) -> Markup:
-    """Return the icon of a product or an application, however its name is spelt, or a box with two letters."""
+    """Return the icon of a product or an application, however its name is spelt, or a box with its initials."""
     slug = find_slug(name)
     if slug:
         return fill('<span class="kf-icon kf-icon--{}" aria-hidden="true"></span>', slug)
@@ -54,11 +54,9 @@ def find_slug(name: str) -> str:
 
 
 def _letters(name: str) -> str:
-    """Return the initials of a name's first two words, or the first two letters of a single word."""
+    """Return the initials of a name's first two words. Two letters of one word could spell another: "No notes"."""
     words: list[str] = re.findall(r"[^\W_]+", name)
-    if not words:
-        return "?"
-    return (words[0][0] + words[1][0]).upper() if len(words) > 1 else words[0][:2].capitalize()
+    return "".join(word[0] for word in words[:2]).upper() or "?"
 
 
 def icon_rules() -> str:
