@@ -93,7 +93,7 @@ def test_placeholder_text_is_listed_and_left_out_with_its_heading(new_site: Path
     assert "docs/projects/cluster.md: left out: TODO: What would you do differently" in (new_site / "log").read_text()
     assert "TODO" not in page
     assert "If I did it again" not in page
-    assert '<h1 class="kf-title">My cluster</h1>' in page
+    assert '<h1 class="kf-title">The cluster</h1>' in page
 
 
 def test_code_keeps_its_todo_and_a_heading_its_subheading(new_site: Path) -> None:

@@ -102,6 +102,12 @@ MEASURES = (
         lambda _: True,
     ),
     _applications(
+        "active",
+        "Applications switched on",
+        "All applications except those that are scaled to zero, paused or suspended.",
+        lambda application: application.health != "Suspended",
+    ),
+    _applications(
         "healthy",
         "Applications healthy",
         "Applications whose pods are ready and up to date, with no failure of a job or in Argo CD or Flux.",

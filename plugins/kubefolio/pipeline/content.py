@@ -342,7 +342,7 @@ class Content:
         return {
             "is_example": self.subject.facts.example,
             "profile": self.profile,
-            "cv": self.portfolio.link(self.profile.cv, ""),
+            "cv": self.portfolio.link_cv(""),
             "stale": read_duration(self.profile.stale_after).days,
             "scripts": PAGE_SCRIPTS,
             "evidence": self.places.find(EVIDENCE),

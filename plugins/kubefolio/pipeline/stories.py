@@ -12,6 +12,7 @@ from typing import Any, Protocol, TypeVar
 from kubefolio.core.errors import PageError
 from kubefolio.core.front_matter import find_front_mistakes, parse_front_matter
 from kubefolio.pipeline.written import read_title, split_front
+from kubefolio.rendering.portfolio._blank import is_blank
 from kubefolio.rendering.portfolio.home import Note
 from kubefolio.rendering.portfolio.incidents import Incident, parse_incident
 from kubefolio.rendering.portfolio.projects import PageLink, Project, parse_project
@@ -77,19 +78,21 @@ class OwnPages:
         file = self._find_file(path)
         if file is None:
             return None
-        title = read_title(file.content_string, path) if path.endswith(".md") else path
-        return PageLink(title, file.url)
+        if not path.endswith(".md"):
+            return PageLink(path, file.url)
+        text = file.content_string
+        return PageLink(read_title(text, path), file.url, is_blank=is_blank(split_front(text)[1]))
 
     def find_front(self, path: str) -> dict[str, Any]:
         """Return the front matter of the page at a path below docs/."""
         return self._fronts.get(path, {})
 
     def list_posts(self) -> tuple[Note, ...]:
-        """Return the posts with a date, newest first."""
+        """Return the published posts with a date, newest first."""
         posts = []
         for page in self._pages:
             front = self._fronts[page.src_uri]
-            if page.src_uri.startswith(POSTS) and (day := find_post_day(front)):
+            if page.src_uri.startswith(POSTS) and not front.get("draft") and (day := find_post_day(front)):
                 title = read_title(page.content_string, page.src_uri)
                 posts.append(Note(title, str(front.get("description") or ""), page.url, day))
         return tuple(sorted(posts, key=lambda post: post.day, reverse=True))

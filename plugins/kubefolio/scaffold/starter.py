@@ -16,8 +16,8 @@ from kubefolio.model.reach.statements import format_option
 from kubefolio.scaffold.repository import run
 
 _FOLDER = package_path("assets/starter")
-POST = "docs/blog/posts/dates.md"
-"""The first post, dated on the day the site is created."""
+POST = "docs/blog/posts/first.md"
+"""A draft of the first post, dated on the day the site is created."""
 _EXAMPLE = ("docs", "claims.yml", "measures.yml", "mkdocs.yml", "mkdocs.es.yml")
 """The example's site, with which a fork of kubefolio starts."""
 

@@ -2,7 +2,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" xmlns:xhtml="http://www.w3.org/1999/xhtml">
 {%- for file in pages -%}
-    {% if not file.page.is_link and (file.page.canonical_url or file.page.abs_url) %}
+    {% if not file.page.is_link and not file.page.meta.is_empty and (file.page.canonical_url or file.page.abs_url) %}
     <url>
          <loc>{{ (file.page.canonical_url or file.page.abs_url) | e }}</loc>
          {% if file.page.update_date %}<lastmod>{{ file.page.update_date }}</lastmod>{% endif %}

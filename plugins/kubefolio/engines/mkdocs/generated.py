@@ -51,6 +51,12 @@ class GeneratedPage(Page):
         self.kept = ""
         self._is_whole = made.meta.get("prose") is False
 
+    @property
+    def is_index(self) -> bool:
+        """Whether it stands for its section. Beside other pages of ours it doesn't, or the menu would leave it out."""
+        siblings = self.parent.children if self.parent and self.parent.is_section else ()
+        return super().is_index and not any(type(page) is GeneratedPage and page is not self for page in siblings)
+
     def read_source(self, config: MkDocsConfig) -> None:  # noqa: ARG002  # MkDocs' signature
         """Read the front matter only; there's no Markdown."""
         self.markdown = ""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from pathlib import PurePosixPath
 
 from mkdocs.structure import StructureItem
@@ -28,20 +29,24 @@ def find_listing(file: File, content: Content) -> str:
     return ""
 
 
-def arrange(nav: Navigation, files: Files, content: Content) -> None:
+def arrange(nav: Navigation, files: Files, content: Content, empty: Collection[str] = ()) -> None:
     """Make listed pages children of their list, and fit the menu to the pages that this cluster has."""
     for file in files.documentation_pages():
         listing = files.get_file_from_path(find_listing(file, content))
         if file.page and listing and listing is not file and not file.page.parent:
             place_below(file.page, listing.page)
     for page in tuple(nav.pages):
-        if isinstance(page, GeneratedPage) and "menu" in str(page.made.meta.get("hide")):
+        if page.file.src_uri in empty:
             _remove(nav, page)
     applications = _find_page(files, f"{content.places.folder}{APPLICATIONS}")
     environments = _find_page(files, f"{content.places.folder}{ENVIRONMENTS}")  # only exists if there are several
     if applications and applications.parent and environments and environments not in nav.pages:
         environments.parent = applications.parent
         applications.parent.children.append(environments)
+    if applications and not content.site.look:  # in another theme, a page without a section has no side menu
+        for file in files.documentation_pages():
+            if isinstance(file.page, GeneratedPage) and not file.page.parent and file.page not in nav.pages:
+                file.page.parent = applications.parent
 
 
 def tidy_section(nav: Navigation, content: Content) -> None:

@@ -13,7 +13,7 @@ from mkdocs.config.base import Config, ConfigErrors, ConfigWarnings
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort, ConfigurationError, PluginError
 from mkdocs.plugins import BasePlugin, event_priority
-from mkdocs.structure.files import Files, InclusionLevel
+from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
@@ -42,6 +42,7 @@ from kubefolio.engines.mkdocs.theme import (
     language_of,
     translate_templates,
 )
+from kubefolio.pipeline._empty_pages import EMPTY_META, find_empty_pages, prune_nav
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.pipeline.written import LEDGER
@@ -77,6 +78,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self.is_serving = False
         self._publishes = False
         self._has_written_menu = False
+        self._empty = frozenset[str]()
         self._key = EnterKey()
         self._kept = KeptPages()
         self.other_plugins: dict[str, dict[str, Any]] = {}  # options of plugins in other languages, by language code
@@ -179,6 +181,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             self.content.finish(written, files.get_file_from_path, config.site_name, config.site_url or "")
         with use_language(self.content.site.language):
             self._add_pages(files, config)
+            self._leave_out_empty(written, files, config)
             if not (self.is_serving or self.content.is_guest):
                 for path, card in draw_cards(self.content.portfolio):
                     files.append(generate_file(config, path, card))
@@ -213,12 +216,20 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
                 file.inclusion = InclusionLevel.NOT_IN_NAV
             files.append(file)
 
+    def _leave_out_empty(self, written: list[File], files: Files, config: MkDocsConfig) -> None:
+        """Take the pages with nothing to show out of the owner's `nav`."""
+        self._empty = find_empty_pages(self.content, written)
+        if config.nav:
+            config.nav = prune_nav(config.nav, self._empty)
+            for file in filter(None, map(files.get_file_from_path, self._empty)):
+                file.inclusion = InclusionLevel.NOT_IN_NAV
+
     def on_nav(self, nav: Navigation, *, config: MkDocsConfig, files: Files) -> Navigation:  # noqa: ARG002
         """Store the navigation, and make pages that another page lists children of that page."""
         self._nav = nav
         if self.content.places.folder and not self._has_written_menu:
             tidy_section(nav, self.content)
-        arrange(nav, files, self.content)
+        arrange(nav, files, self.content, self._empty)
         return nav
 
     @event_priority(100)  # before mkdocs-macros, which renders the macros in them
@@ -228,6 +239,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if self.content.portfolio.is_laid_out(path):
             page.meta["prose"] = False
             markdown = self.content.portfolio.join(path, markdown)
+        if path in self._empty:
+            page.meta.update(EMPTY_META)
         if page.meta.get("prose") is False:
             sidebars = ["toc"] if self.content.is_guest else ["navigation", "toc"]
             page.meta.setdefault("hide", sidebars)  # in Material's theme
@@ -254,7 +267,12 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         nav: Navigation,  # noqa: ARG002
     ) -> TemplateContext:
         """Give Material's search the entries of a generated page."""
-        if isinstance(page, GeneratedPage) and internals.add_search_entries(config, page.search_entries()):
+        is_searched = page.file.src_uri not in self._empty
+        if (
+            is_searched
+            and isinstance(page, GeneratedPage)
+            and internals.add_search_entries(config, page.search_entries())
+        ):
             page.meta["search"] = {"exclude": True}
         return context
 

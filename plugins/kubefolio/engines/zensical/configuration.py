@@ -97,7 +97,8 @@ def _write_theme(project: Project, folder: Path) -> None:
         shutil.copytree(THEME, folder, ignore=shutil.ignore_patterns("sitemap.xml"), dirs_exist_ok=True)
         base = HEAD + (THEME / "base.html").read_text("utf-8")
     else:
-        base = (_find_their_theme() / "base.html").read_text("utf-8")
+        menu = (THEME / "kubefolio/zensical-menu.html").read_text("utf-8")
+        base = menu + (_find_their_theme() / "base.html").read_text("utf-8")
     write_if_changed(folder / "base.html", project.content.mark(base))
     if own := project.theme.get("custom_dir"):
         shutil.copytree(project.folder / str(own), folder, dirs_exist_ok=True)

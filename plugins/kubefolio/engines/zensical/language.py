@@ -11,6 +11,7 @@ from kubefolio.engines.zensical.configuration import write_configuration
 from kubefolio.engines.zensical.pages import write_docs
 from kubefolio.engines.zensical.source import Source, find_address, read_pages
 from kubefolio.engines.zensical.workspace import name_docs
+from kubefolio.pipeline._empty_pages import find_empty_pages, prune_nav
 from kubefolio.pipeline.content import Content, translate_titles
 from kubefolio.privacy.gate import parse_exempt
 
@@ -49,6 +50,8 @@ class Language:
         self.content.prose.original = main.code if main else ""
         self.content.prose.translated = frozenset(path for path, page in self.written.items() if page.is_translated)
         self.content.finish(list(self.written.values()), self.find_file, str(self.config.get("site_name")), self.url)
+        self.empty = find_empty_pages(self.content, list(self.written.values()))
+        self.nav = prune_nav(self.nav, self.empty)
 
     if not TYPE_CHECKING:
 

@@ -16,6 +16,7 @@ from kubefolio.core.mermaid import has_generated_diagram, may_have_diagram, read
 from kubefolio.engines.zensical.menu import write_menu
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.source import Source, find_address
+from kubefolio.pipeline._empty_pages import EMPTY_META
 from kubefolio.pipeline.stories import POSTS
 from kubefolio.pipeline.written import split_front
 from kubefolio.rendering.components.encode import decode_punctuation
@@ -123,6 +124,7 @@ def _write_page(project: Project, docs: Path, page: Page) -> None:
     description = str(page.meta.get("description") or project.config.get("site_description") or "")
     front = {
         **page.meta,
+        **(EMPTY_META if page.file.src_uri in project.empty else {}),
         "head": str(build_head(project.content.portfolio, page.url, page.title, description)),
         "listing": _find_listing(project, page.file),
     }
@@ -132,7 +134,8 @@ def _write_page(project: Project, docs: Path, page: Page) -> None:
 def _find_listing(project: Project, file: Source) -> str:
     """Return the address of the page that lists this one; empty if none does."""
     profile = project.content.profile
-    for address in (APPLICATIONS, CLUSTERS, ENVIRONMENTS, profile.projects, profile.incidents, BLOG):
+    generated = (f"{project.content.places.folder}{address}" for address in (APPLICATIONS, CLUSTERS, ENVIRONMENTS))
+    for address in (*generated, profile.projects, profile.incidents, BLOG):
         if file.src_uri.startswith(address) and file.url != address:
             return address
     return ""

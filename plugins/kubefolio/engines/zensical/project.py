@@ -28,6 +28,8 @@ class Project(Protocol):
     codes: tuple[str, ...]
     """All languages of the site, the main one first."""
     written: dict[str, Source]
+    empty: frozenset[str]
+    """Paths of the pages with nothing to show."""
 
     def find_file(self, path: str) -> Source | None:
         """Return the file at a path below docs/."""

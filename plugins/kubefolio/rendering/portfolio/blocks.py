@@ -23,6 +23,7 @@ from kubefolio.rendering.components.links import ARCHITECTURE, EVIDENCE, RELIABI
 from kubefolio.rendering.components.verdict import anchor
 from kubefolio.rendering.diagram.text import list_lines, write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
+from kubefolio.rendering.pages._kubernetes import find_kubernetes_version
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.rendering.pages.templating import page_environment
@@ -106,6 +107,11 @@ class Portfolio:
             return relative(page, target.link)
         raise PageError(f"there's no file docs/{path}")
 
+    def link_cv(self, page: str) -> str:
+        """Return the relative link to the CV; empty until the owner has written one."""
+        target = self.find_page(self.profile.cv) if self.profile.cv else None
+        return "" if target and target.is_blank else self.link(self.profile.cv, page)
+
     # --- blocks
 
     def hero(self, page: str) -> Markup:
@@ -116,7 +122,7 @@ class Portfolio:
             name=self.name,
             available=profile.availability(self.today),
             photo=self.link(profile.photo.file if profile.photo else "", page),
-            cv=self.link(profile.cv, page),
+            cv=self.link_cv(page),
         )
 
     def targets(self, page: str) -> Markup:
@@ -262,7 +268,7 @@ class Portfolio:
             live=live,
             nodes=nodes[:MAX_NODES],
             more=len(nodes[MAX_NODES:]),
-            version=self.world.measured.get("cluster.version") if front.nodes else None,
+            version=find_kubernetes_version(self.world) if front.nodes else None,
             as_of=self.world.observed_at if has_states or nodes or self._has_checked_text(html) else None,
             next=after if after is not project else None,
             next_link=relative(page, after.address),

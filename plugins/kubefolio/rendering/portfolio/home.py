@@ -19,6 +19,7 @@ from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, RELIABILITY, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import evidence_of, format_target, is_unavailable, state_of_verdict
+from kubefolio.rendering.pages._kubernetes import find_kubernetes_version
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.profile import ALL, Profile, Target
 from kubefolio.rendering.portfolio.projects import FindPage, Project, Status, read_status
@@ -132,6 +133,10 @@ def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str
     elif target.target == ALL and isinstance(taken.value, int):
         whole = world.measured.get(target.names[1], taken).value
         rest = whole - taken.value if isinstance(whole, int) else 0
+        total = world.measured["applications.total"].value if target.names[1] == "applications.active" else None
+        off = total - whole if isinstance(total, int) and isinstance(whole, int) else 0
+        if off and not rest:
+            return trn("{count} more is switched off", "{count} more are switched off", off), address
     return trn("The one that isn't", "The {count} that aren't", rest) if rest else "", address
 
 
@@ -216,7 +221,7 @@ def list_platform(world: World) -> tuple[Running, ...]:
     """Return the platform software with versions, from the operating system up."""
     systems = [part for part in world.stack if part.layer == SYSTEM]
     running = [Running(tr_known(SYSTEM), system.name, version=system.version) for system in systems]
-    version = world.measured["cluster.version"]
+    version = find_kubernetes_version(world)
     if not isinstance(version.value, Missing):
         running.append(Running("Kubernetes", "Kubernetes", version=version.text))
     by_id = {part.software.id: part for part in world.stack if part.software}

@@ -108,6 +108,8 @@ class PageLink:
 
     title: str
     link: str
+    is_blank: bool = False
+    """Whether the owner has yet to write it."""
 
 
 FindPage = Callable[[str], PageLink | None]

@@ -18,6 +18,7 @@ from kubefolio.measures import Measurement
 from kubefolio.model.platform import platform
 from kubefolio.rendering.components.encode import counted, fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, relative
+from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.delivery.changes import Latest, Upgrades, describe_latest, draw_upgrades
 from kubefolio.rendering.pages.delivery.differences import (
@@ -70,6 +71,8 @@ def _build_view(world: World) -> DeliveryView:
     metrics = []
     if has_git and world.has_cluster:
         metrics = [taken for taken in world.measured.values() if taken.measure.id.startswith("delivery.")]
+    if not world.site.is_private:  # only the owner can connect a source
+        metrics = [taken for taken in metrics if not is_unavailable(taken.value)]
     return DeliveryView(
         summary=_summarise(world, has_git=has_git),
         as_of=None if isinstance(world.applications, Missing) else world.observed_at,

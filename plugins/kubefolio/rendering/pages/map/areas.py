@@ -48,6 +48,8 @@ class Area:
     groups: list[Group]
     first_column: int
     columns: int
+    gateways: int = 0
+    """Those that face the internet. As in the headline, `count` is without them."""
 
 
 def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_cards: bool) -> Iterator[Area]:
@@ -61,14 +63,17 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
         groups[zone] = list(group(members, has_cards=has_cards))
     first_column = 1
     for zone, columns in _share_columns(groups).items():
+        placed = [member for entry in by_zone[zone] for member in entry.members]
+        gateways = sum(is_only_entrance(member.ways) for member in placed if member.zone == zone == "internet")
         yield Area(
             zone=zone,
             name=_name_area(world, zone, places.get(zone), doors),
-            count=format_number(sum(len(entry.members) for entry in by_zone[zone])),
+            count=format_number(len(placed) - gateways),
             doors=label_doors(doors[zone]),
             groups=groups[zone],
             first_column=first_column,
             columns=columns,
+            gateways=gateways,
         )
         first_column += columns
 

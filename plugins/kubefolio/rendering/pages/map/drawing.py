@@ -16,6 +16,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, relative
+from kubefolio.rendering.pages._kubernetes import find_kubernetes_version
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map.areas import Area, list_areas
 from kubefolio.rendering.pages.map.doors import find_doors
@@ -55,6 +56,7 @@ class MapView:
     open_gateways: int = 0
     """Those that the internet reaches; `on_internet` doesn't count them."""
     of_unknown_health: int = 0
+    switched_off: int = 0
 
 
 def draw_map(world: World, page: str) -> Markup:
@@ -90,6 +92,7 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
         count=len(applications),
         healthy=format_number(health["Healthy"]) if has_health and (health["Healthy"] or not health["Unknown"]) else "",
         of_unknown_health=health["Unknown"],
+        switched_off=health["Suspended"],
         on_internet=zones["internet"] - open_gateways,
         open_gateways=open_gateways,
         of_unknown_zone=zones["unknown"],
@@ -97,7 +100,7 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
         has_cards=has_cards,
         by_namespace=by_namespace,
         is_declared=not world.has_cluster,
-        version=world.measured["cluster.version"],
+        version=find_kubernetes_version(world),
         areas=tuple(list_areas(world, entries, doors, has_cards=has_cards)),
         storage=describe_storage(world, entries),
         machines=tuple(list_machines(world, applications)),
