@@ -82,7 +82,8 @@ def _then(now: State, day: str) -> State:
     for name, most in SWAYING.items():
         measures[name] = round(float(measures[name] or 0) + most * (number(f"{name}/{day}", 200) / 100 - 1), 4)
     total, ill = len(applications), sum(str(one).startswith("Degraded") for one in applications.values())
-    measures |= {"applications.total": total, "applications.healthy": total - ill, "applications.degraded": ill}
+    measures |= {"applications.total": total, "applications.active": total}
+    measures |= {"applications.healthy": total - ill, "applications.degraded": ill}
     measures |= {"cluster.version": versions["Kubernetes"], "nodes.kubelet": versions["Kubernetes"]}
     measures["nodes.os"] = f"Talos (v{versions['Talos Linux']})"
     checks = {name: _value(CHECKS.get(name, {}), day, value) for name, value in (now.checks or {}).items()}

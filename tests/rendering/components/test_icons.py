@@ -52,7 +52,7 @@ def test_a_name_that_only_starts_like_a_product_does_not_match(name: str) -> Non
 
 def test_letters_replace_missing_icons() -> None:
     assert ">MS<" in icon_for("my-shop")
-    assert ">Lo<" in icon_for("longhorn")
+    assert ">L<" in icon_for("longhorn")
     assert ">&#63;<" in icon_for("---")
 
 
