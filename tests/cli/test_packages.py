@@ -58,7 +58,7 @@ def test_with_uvx_no_command_asks_an_index_for_kubefolio(monkeypatch):
 
 
 def test_the_package_of_an_unknown_plugin_is_not_guessed():
-    assert refuse("recipes").startswith("Type this, with the package of recipes for PACKAGE: ")
+    assert refuse("recipes").endswith(" PACKAGE")
 
 
 @pytest.mark.parametrize(

@@ -6,6 +6,7 @@ import shlex
 import shutil
 import subprocess
 from collections.abc import Mapping
+from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 
@@ -29,34 +30,39 @@ def find_missing_here(engine: str) -> dict[str, list[str]]:
 
 def describe_missing(missing: Mapping[str, list[str]], command: str) -> str:
     """Return what's missing, and the one command that adds it. With uvx, that's kubefolio's `command` again."""
-    packages = _list_packages(missing)
-    words = [*name_program(packages), command] if is_temporary() else name_installer(packages)
-    unknown = " and ".join(name for name, requirements in missing.items() if not requirements)
-    step = f"Type this, with the package of {unknown} for {_UNKNOWN}" if unknown else "Type"
-    return (
-        f"Your site uses what kubefolio's environment doesn't have: {', '.join(missing)}.\n{step}: {shlex.join(words)}"
-    )
+    return f"{_summarise(missing)}\nType: {shlex.join(_name_remedy(missing, command))}"
 
 
-def offer_packages(engine: str, *, asks: bool) -> list[Finding]:
-    """Install what the site in this folder lacks, if the owner agrees; else return the command that does it."""
+def offer_packages(findings: list[Finding], engine: str, enter: str, *, asks: bool) -> list[Finding]:
+    """Install what the site in this folder lacks, if the owner agrees; else make that the findings' first step."""
     missing = find_missing_here(engine)
     if not missing:
-        return []
-    advice = Finding("warning", describe_missing(missing, "serve"))
-    installer = name_installer(_list_packages(missing))
-    can_install = all(missing.values()) and shutil.which(installer[0]) and not is_temporary()
-    if not (asks and can_install):
-        return [advice]
-    names = ", ".join(missing)
-    click.echo(f"\n  Your site uses {plain(names)}. This adds what's missing:\n  {plain(shlex.join(installer))}\n")
-    if not click.confirm("  Run it now?", default=True):
-        return [advice]
-    with working("Installing"):
-        process = subprocess.run(installer, capture_output=True, errors="replace", check=False)  # noqa: S603  # as shown
-    if process.returncode:
-        return [Finding("warning", f"That failed:\n{process.stderr.strip()}"), advice]
-    return [Finding("ok", f"Installed {names}")]
+        return findings
+    remedy = _name_remedy(missing, "serve")
+    can_install = all(missing.values()) and shutil.which(remedy[0]) and not is_temporary()
+    text = _summarise(missing)
+    if asks and can_install:
+        click.echo(f"\n  {plain(text)} This adds it:\n  {plain(shlex.join(remedy))}\n", err=True)
+        if click.confirm("  Run it now?", default=True):
+            with working("Installing"):
+                process = subprocess.run(remedy, capture_output=True, errors="replace", check=False)  # noqa: S603  # as shown
+            if process.returncode == 0:
+                return [*findings, Finding("ok", f"Installed {', '.join(missing)}")]
+            text += f" Installing it failed:\n{process.stderr.strip()}"
+    later = [finding.next for finding in findings if finding.next]
+    steps = [enter + shlex.join(remedy)] if is_temporary() else [shlex.join(remedy), *later]
+    return [*(replace(finding, next="") for finding in findings), Finding("warning", text, next="\n".join(steps))]
+
+
+def _summarise(missing: Mapping[str, list[str]]) -> str:
+    text = f"Your site uses what kubefolio's environment doesn't have: {', '.join(missing)}."
+    unknown = " and ".join(name for name, requirements in missing.items() if not requirements)
+    return f"{text}\nIn the command below, replace {_UNKNOWN} with the package of {unknown}." if unknown else text
+
+
+def _name_remedy(missing: Mapping[str, list[str]], command: str) -> list[str]:
+    packages = _list_packages(missing)
+    return [*name_program(packages), command] if is_temporary() else name_installer(packages)
 
 
 def _list_packages(missing: Mapping[str, list[str]]) -> list[str]:

@@ -4,6 +4,7 @@ import json
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
+from kubefolio.cli._own_options import place_line
 from kubefolio.cli.finding import Finding
 from kubefolio.cli.output import count, shorten
 from kubefolio.facts.backups import StatedBackups
@@ -41,8 +42,8 @@ def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterato
         off_cluster=[*stated.off_cluster, *_name_claims(without_place, claims)],
     )
     reason, _ = Counter(unsettled.values()).most_common(1)[0]
-    advice = "Keep what's true, and put this line below kubefolio in mkdocs.yml:"
-    yield Finding("warning", f"not known for {count(len(unsettled), 'volume')}: {reason}.\n{advice}\n{line}", area)
+    advice = f"Keep what's true, and put this line {place_line(line)}"
+    yield Finding("warning", f"not known for {count(len(unsettled), 'volume')}: {reason}.\n{advice}", area)
 
 
 def _name_claims(chosen: Collection[VolumeClaim], claims: Sequence[VolumeClaim]) -> list[str]:

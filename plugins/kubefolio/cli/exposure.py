@@ -10,6 +10,7 @@ from contextlib import suppress
 import click
 import msgspec
 
+from kubefolio.cli._own_options import place_line
 from kubefolio.cli.finding import Finding
 from kubefolio.cli.output import count, shorten
 from kubefolio.core.files import cache_folder, write_whole
@@ -41,12 +42,12 @@ def examine_exposure(facts: FactSet, area: str) -> Iterator[Finding]:
     if unmatched := survey_of(facts).statements.unmatched:
         yield Finding("warning", f"no route or entrance matches {shorten(unmatched, MAX_NAMED)}.\n{_STRAIGHT}", area)
     if _list_unsettled(facts):
-        advice = "Move what's private to 'network', and put this line below kubefolio in mkdocs.yml:"
-        line = suggest_option(locate(facts), _list_unknown_ways(facts))
-        yield Finding("warning", f"{_summarise(facts)}\n{advice}\n{line}", area)
+        place = place_line(suggest_option(locate(facts), _list_unknown_ways(facts)))
+        advice = f"Move what's private to 'network', and put this line {place}"
+        yield Finding("warning", f"{_summarise(facts)}\n{advice}", area)
     elif entrances := _list_entrances(_list_forwardable(facts)):
-        line = format_option(entrances)
-        yield Finding("ok", f"nothing leads in from the internet. If your router forwards a port:\n{line}", area)
+        advice = f"If your router forwards a port, put this line {place_line(format_option(entrances))}"
+        yield Finding("ok", f"nothing leads in from the internet. {advice}", area)
 
 
 def list_rejections(facts: FactSet, area: str = "") -> Iterator[Finding]:

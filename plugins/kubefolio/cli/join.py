@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import os
-import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from kubefolio.cli._own_options import describe_edit, list_origins, to_option
 from kubefolio.cli.engine import ENGINES
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, choose
-from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
@@ -49,23 +47,26 @@ def join_site(
     files = list_config_files(folder)
     config = read_config_file(files[-1] if engine == "zensical" else files[0])
     prefix = choose_prefix(folder, config)
-    options: dict[str, Any] = {"look": False, "prefix": prefix, **_list_origins(folder, about)}
+    options: dict[str, Any] = {"look": False, "prefix": prefix, **list_origins(folder, about)}
     if engine != "mkdocs":
         options["engine"] = engine
     if tunnels:
         options["sources"]["kubernetes"] = name_cluster(options["sources"]["kubernetes"], tunnels)
     if exposure:
-        options["exposure"] = {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
+        options["exposure"] = to_option(exposure)
     parse_settings(options, folder)  # nothing is saved that the next command would refuse
     edits = plan_edits(folder, options)
     if not (folder / FILE).exists():
         edits.append(Edit.keeping_form(folder / FILE, package_path(f"assets/starter/{FILE}").read_text("utf-8")))
     for edit in edits:
         edit.save()
-    steps = f"{enter}kubefolio review  # choose what may be public\nkubefolio serve  # preview the site"
+    steps = (
+        f"{enter}kubefolio serve  # preview the site\n"
+        "kubefolio review  # choose what may be public\n"
+        "kubefolio build  # write the public site"
+    )
     findings = [Finding("ok", f"Added the cluster's pages to your site, below {prefix}", next=steps), about_engine]
-    for edit in edits:
-        findings.append(Finding("change", "\n".join((str(edit.file), *edit.list_changed_lines()))))  # noqa: PERF401
+    findings += map(describe_edit, edits)
     if len(files) == 1 and engine != "zensical":
         findings.append(Finding("skipped", f"{GUARD} only stops `zensical build`, which would skip both plugins"))
     return [*findings, *(Finding("warning", text) for text in _list_warnings(folder, config, options))]
@@ -86,27 +87,7 @@ def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:
     return chosen.engine, Finding("warning" if others else "ok", text)
 
 
-def _list_origins(folder: Path, about: str) -> dict[str, Any]:
-    """Return the options `sources` and `snapshot`, with paths that also work in another clone."""
-    apply_overrides({}, {"sources": shlex.split(about)})  # refuses two sources of one kind
-    sources: dict[str, Any] = {}
-    for word in shlex.split(about):
-        kind, source = find_source(word, {})
-        if kind != "kubernetes" and Path(source).is_absolute():
-            source = Path(os.path.relpath(source, folder.resolve())).as_posix()
-        sources[kind] = source
-    if dump := sources.pop("dump", None):
-        sources["kubernetes"] = {"dump": dump}
-    if url := read_overrides().get("prometheus"):
-        sources["prometheus"] = url
-    snapshot = sources.pop("snapshot", None)
-    origins = {"sources": sources, "snapshot": snapshot}
-    return {name: value for name, value in origins.items() if value}
-
-
 def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str, Any]) -> Iterator[str]:
-    if "sources" not in options and "snapshot" not in options:
-        yield f"The pages show the demo until you add 'sources' below '{PLUGIN}'."
     for plugin, file in _MENU_FILES.items():
         if plugin in list_plugins(config):
             yield f"{plugin} makes your menu. If your {file} lists all sections, add {options['prefix']} to it."

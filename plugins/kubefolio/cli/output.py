@@ -114,7 +114,7 @@ def show_next(steps: Sequence[str], *, err: bool = False) -> None:
     if len(parts) == 1 and not parts[0][1]:
         click.echo(f"\n  Next: {click.style(parts[0][0], bold=True)}", err=err)
         return
-    width = max(len(command) for command, _ in parts)
+    width = max((len(command) for command, purpose in parts if purpose), default=0)
     click.echo("\n  Next", err=err)
     for command, purpose in parts:
         space = " " * (width - len(command) + 4) if purpose else ""

@@ -61,7 +61,7 @@ def test_toml_is_extended_in_any_form(tmp_path, form):
 
 def test_inherited_plugins_and_the_owners_folder_stay(tmp_path):
     site = SmallSite(tmp_path)
-    site.write("base.yml", "plugins: [tags]\n")
+    site.write("base.yml", "theme: material\nplugins: [tags]\n")
     site.write("docs/cluster/index.md", "# Mine\n")
     join(tmp_path, "mkdocs.yml", "INHERIT: base.yml\nnav:\n  - Cluster: cluster/index.md\n")
     with (tmp_path / "mkdocs.yml").open("rb") as file:

@@ -57,7 +57,8 @@ def read_target_cluster() -> TargetCluster:
     applications = facts.argocd_applications.value
     if isinstance(applications, Missing) and applications.cause == "absent":
         name = (connection and connection.context) or next(iter(list_contexts()), "")
-        raise SettingsError(f"The cluster {name} has no Argo CD. Without it: kubefolio init --deploy pages")
+        cluster = f"The cluster {name}".strip()
+        raise SettingsError(f"{cluster} has no Argo CD. Without it: kubefolio init --deploy pages")
     if is_failure(applications):
         text = f"The cluster can't be read: {applications.missing}.\nCheck {find_values()} yourself."
         show([Finding("warning", text)], err=True)
@@ -86,13 +87,14 @@ def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, im
     problems = [Finding("warning", doubt, file=values) for doubt in doubts]
     if way != "pages":
         problems += check_values(read_application(), cluster.facts, settings.sources, cluster.connection)
-    if way != "argocd":
+    own_build = list(_describe_own_build(settings))
+    if way != "argocd" or own_build:  # the owner's pipeline builds from a snapshot too
         problems += warn_of_disclosure(settings)
     problems += check_history(settings)
     problems += check_pipeline(way)
     problems += check_settings(settings)
     problems += _describe_kept(changes)
-    problems += _describe_own_build(settings)
+    problems += own_build
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
     return [_summarize(way, changes), *warnings]
 

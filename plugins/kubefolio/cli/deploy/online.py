@@ -23,6 +23,7 @@ from kubefolio.model.zones import TUNNEL
 from kubefolio.scaffold.entrances import find_open_routes
 from kubefolio.scaffold.layout import find_pipeline
 from kubefolio.scaffold.repository import find_repository
+from kubefolio.scaffold.values import is_loopback
 from kubefolio.sources.forward_proxy import create_pool
 from kubefolio.sources.http import Connection, FetchError, Limits
 
@@ -30,10 +31,13 @@ from kubefolio.sources.http import Connection, FetchError, Limits
 def find_pages_url(remote: str) -> str:
     """Return the URL from mkdocs.yml, else the one of GitHub Pages; empty without either."""
     url = str(read_config(CONFIG).get("site_url") or "")
-    if url and urlsplit(url).hostname != "127.0.0.1":
+    if url and not is_loopback(url):
         return f"{url.rstrip('/')}/"
-    owner, _, name = urlsplit(remote).path.strip("/").lower().partition("/")
-    return f"https://{owner}.github.io/{name}/" if "github" in remote else ""
+    if urlsplit(remote).hostname != "github.com":
+        return ""
+    owner, _, name = urlsplit(remote).path.strip("/").partition("/")
+    host = f"{owner.lower()}.github.io"
+    return f"https://{host}/" if name.lower() == host else f"https://{host}/{name}/"
 
 
 def check_online(url: str, remote: str, facts: FactSet) -> Iterator[Finding]:

@@ -9,6 +9,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from kubefolio.config.mkdocs_yml import (
     GATE_PLUGIN,
     GUARD,
@@ -18,13 +20,16 @@ from kubefolio.config.mkdocs_yml import (
     read_config_file,
     read_language,
 )
+from kubefolio.core import bounded_yaml
 from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import write_whole
+from kubefolio.core.files import package_path, write_whole
+from kubefolio.core.yaml_nodes import child
 from kubefolio.pipeline.content import walk_nav
 from kubefolio.pipeline.menu import name_section
 from kubefolio.rendering.components.links import ENVIRONMENTS
 from kubefolio.rendering.pages import MENU
 from kubefolio.scaffold.join import toml_file, yaml_file
+from kubefolio.scaffold.join._setting import set_in_yaml
 
 _MENU = tuple(address for address in MENU if address != ENVIRONMENTS)
 """The pages that every cluster has."""
@@ -80,6 +85,10 @@ def plan_edits(folder: Path, options: Mapping[str, Any]) -> list[Edit]:
         files = files[-1:]  # beside a file of its own, it doesn't read mkdocs.yml
     for file in files:
         config = read_config_file(file)
+        if file.suffix != ".toml" and (language := _find_unstated_language(config, files[-1])):
+            config["theme"] = {"language": language}
+            holder = yaml_file.find_holder(file, "theme")
+            texts[holder] = _state_language(_read_lines(holder), language)
         section = _build_section(config, options["prefix"])
         is_zensical = file.suffix == ".toml" or options.get("engine") == "zensical"
         guards_in_macros = is_zensical and _can_use_macros(config)
@@ -93,13 +102,31 @@ def plan_edits(folder: Path, options: Mapping[str, Any]) -> list[Edit]:
             additions["nav"] = section
         if guards_in_macros and "macros" in list_plugins(config):
             holder = yaml_file.find_holder(file, "plugins")
-            texts[holder] = yaml_file.add_macros_module(_read_lines(holder), GUARD)
+            texts[holder] = yaml_file.add_macros_module(texts.get(holder) or _read_lines(holder), GUARD)
         elif file == files[-1] and not guards_in_macros:
             additions["markdown_extensions"] = {GUARD: None}
         for key, entries in additions.items():
             holder = yaml_file.find_holder(file, key)
             texts[holder] = yaml_file.append(texts.get(holder) or _read_lines(holder), key, entries, holder)
     return [Edit.keeping_form(file, text) for file, text in texts.items()]
+
+
+def _find_unstated_language(config: Mapping[str, Any], other_file: Path) -> str:
+    """Return the language of a site's search or of its `zensical.toml`, if nobody told Material, which we ask."""
+    theme = config.get("theme")
+    options = theme if isinstance(theme, dict) else {"name": theme}
+    if options.get("name") != "material" or "language" in options:
+        return ""
+    searched = (list_plugins(config).get("search") or {}).get("lang")
+    language = searched if isinstance(searched, str) else read_language(read_config_file(other_file))
+    return language if language != "en" and package_path(f"locale/{language}").is_dir() else ""
+
+
+def _state_language(text: str, language: str) -> str:
+    root = bounded_yaml.compose(text)
+    if isinstance(child(root, "theme"), yaml.ScalarNode):
+        return set_in_yaml(text, root, ("theme",), {"name": "material", "language": language})
+    return set_in_yaml(text, root, ("theme", "language"), language)
 
 
 def _can_use_macros(config: Mapping[str, Any]) -> bool:

@@ -1,0 +1,62 @@
+"""Turn the owner's answers into options, and show options in the file and the format of their site."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+from pathlib import Path
+from typing import Any
+
+import tomlkit
+import yaml
+
+from kubefolio.cli.finding import Finding
+from kubefolio.cli.options import CONFIG
+from kubefolio.config.environment import apply_overrides, find_source
+from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_options
+from kubefolio.config.overrides import read_overrides
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.scaffold.join import Edit
+
+
+def list_origins(folder: Path, about: str) -> dict[str, Any]:
+    """Return the options `sources` and `snapshot`, with paths that also work in another clone."""
+    apply_overrides({}, {"sources": shlex.split(about)})  # refuses two sources of one kind
+    sources: dict[str, Any] = {}
+    for word in shlex.split(about):
+        kind, source = find_source(word, {})
+        if kind != "kubernetes" and Path(source).is_absolute():
+            source = Path(os.path.relpath(source, folder.resolve())).as_posix()
+        sources[kind] = source
+    if dump := sources.pop("dump", None):
+        sources["kubernetes"] = {"dump": dump}
+    if url := read_overrides().get("prometheus"):
+        sources["prometheus"] = url
+    snapshot = sources.pop("snapshot", None)
+    origins = {"sources": sources, "snapshot": snapshot}
+    return {name: value for name, value in origins.items() if value}
+
+
+def to_option(exposure: StatedExposure) -> dict[str, list[str]]:
+    """Return the owner's answer as the option `exposure`."""
+    return {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
+
+
+def describe_edit(edit: Edit) -> Finding:
+    """Return the lines that an edit changes."""
+    return Finding("change", "\n".join((str(edit.file), *edit.list_changed_lines())))
+
+
+def place_line(line: str) -> str:
+    """Return where a line of YAML belongs, and below that the line as it's written there."""
+    [(key, options)] = yaml.safe_load(line).items()
+    file = next((file for file, _ in find_options(CONFIG)), CONFIG)
+    instead = f", in place of your '{key}'" if key in read_options(CONFIG) else ""
+    if file.suffix != ".toml":
+        return f"below {PLUGIN} in {file}{instead}:\n{line}"
+    header = re.search(rf"\[[\w.]*plugins\.{PLUGIN}\]", file.read_text("utf-8"))
+    place = f"right below {header[0]}" if header else f"into the braces of {PLUGIN}"
+    table = tomlkit.inline_table()
+    table.update(options)
+    return f"{place} in {file}{instead}:\n{key} = {table.as_string()}"

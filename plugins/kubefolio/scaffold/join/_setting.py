@@ -1,0 +1,59 @@
+"""Set one option in a site's configuration, in YAML or TOML, and keep everything else as it's written."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import tomlkit
+import yaml
+
+from kubefolio.core import bounded_yaml
+from kubefolio.core.yaml_nodes import child
+from kubefolio.scaffold.join import yaml_file
+
+
+def set_option(file: Path, keys: Sequence[str], value: object) -> str:
+    """Return a file's text in which the option at these keys has a value."""
+    text = file.read_text("utf-8-sig").removesuffix("\n") + "\n"
+    if file.suffix != ".toml":
+        return set_in_yaml(text, bounded_yaml.compose(text), keys, value)
+    document = tomlkit.parse(text)
+    _set_in_toml(document.get("project", document), keys, value)
+    return tomlkit.dumps(document)
+
+
+def set_in_yaml(text: str, holder: yaml.Node | None, keys: Sequence[str], value: object) -> str:
+    """Return YAML in which the option at these keys, below one of its nodes, has a value."""
+    key, *deeper = keys
+    if isinstance(holder, yaml.SequenceNode):  # of plugins
+        holder = next(entry for entry in holder.value if child(entry, key))
+    old = child(holder, key)
+    if old is None:
+        return yaml_file.extend(text, holder, _nest(keys, value))
+    if deeper and isinstance(old, yaml.CollectionNode):
+        return set_in_yaml(text, old, deeper, value)
+    if isinstance(old, yaml.SequenceNode):  # `!ENV`, whose last item is the default
+        old = old.value[-1]
+    before, after = text[: old.start_mark.index], text[old.end_mark.index :]
+    space = " " if before.endswith(":") else ""
+    return f"{before}{space}{json.dumps(_nest(deeper, value), ensure_ascii=False)}{after}"
+
+
+def _set_in_toml(holder: Any, keys: Sequence[str], value: object) -> None:  # noqa: ANN401  # any of tomlkit's tables
+    key, *deeper = keys
+    if isinstance(holder, list):  # of plugins
+        holder = next(entry for entry in holder if isinstance(entry, dict) and key in entry)
+    if deeper and isinstance(holder.get(key), dict | list):
+        _set_in_toml(holder[key], deeper, value)
+    elif isinstance(nested := _nest(deeper, value), dict):
+        holder[key] = tomlkit.inline_table()
+        holder[key].update(nested)
+    else:
+        holder[key] = nested
+
+
+def _nest(keys: Sequence[str], value: object) -> object:
+    return {keys[0]: _nest(keys[1:], value)} if keys else value

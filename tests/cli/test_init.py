@@ -1,0 +1,159 @@
+"""`init` asks what only the owner knows, once and on every path, and what it tells them to type or paste works."""
+
+import re
+import subprocess
+from pathlib import Path
+
+import click.testing
+import pytest
+
+from kubefolio.cli import main
+from kubefolio.cli.deploy.online import find_pages_url
+from kubefolio.config.load import load_settings
+from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.facts.snapshot import write_snapshot
+from tests.cli.test_exposure import HIDDEN
+from tests.model.reach import HOST, cluster
+
+pytestmark = pytest.mark.usefixtures("own_cache")
+
+CONFIG = Path("mkdocs.yml")
+SITES = {
+    "new": {},
+    "block": {"mkdocs.yml": "site_name: Mío  # stays\ntheme: material\n"},
+    "flow": {"mkdocs.yml": "{site_name: Mío, plugins: [search]}  # stays\n"},
+    "inherited": {
+        "mkdocs.yml": "INHERIT: base.yml  # stays\nsite_name: Mío\n",
+        "base.yml": "site_url: !ENV [URL, 'http://localhost:8000']\nplugins:\n  search: {}\n",
+    },
+    "tables": {"zensical.toml": '[project]\nsite_name = "Mío"  # stays\n\n[project.theme]\nfont = false\n'},
+    "list": {"zensical.toml": '[project]\nsite_name = "Mío"  # stays\n\n[[project.plugins]]\nname = "search"\n'},
+    "braces": {"zensical.toml": '[project]\nsite_name = "Mío"  # stays\nplugins = ["search"]\n'},
+}
+RELEASE = """
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: shop, namespace: argocd}
+spec:
+  source: {repoURL: "https://charts.example.com", chart: shop, targetRevision: 1.0.0}
+  destination: {namespace: shop, server: "https://kubernetes.default.svc"}
+"""
+
+
+@pytest.fixture(autouse=True)
+def _empty_folder(tmp_path, monkeypatch):
+    (tmp_path / "site").mkdir()
+    monkeypatch.chdir(tmp_path / "site")
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
+    write_snapshot(cluster(*HIDDEN), tmp_path / "my home.json")
+
+
+def write(files):
+    for path, text in files.items():
+        Path(path).write_text(text, "utf-8")
+
+
+def run(*arguments, answers=None, code=0):
+    """Return what a command says; with answers, it's in a terminal."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("click.testing._NamedTextIOWrapper.isatty", lambda _: answers is not None, raising=False)
+        result = click.testing.CliRunner().invoke(main, arguments, input="".join(f"{line}\n" for line in answers or ()))
+    assert result.exit_code == code, result.output
+    return result.output
+
+
+def assert_answered():
+    settings = load_settings(CONFIG)
+    assert Path(settings.snapshot).name == "my home.json"
+    assert settings.exposure.internet == (HOST,)
+    assert read_config(CONFIG)["site_url"] == "https://ann.github.io/Home-Lab/"
+
+
+@pytest.mark.parametrize("site", ["new", "block", "tables"])
+def test_a_wrong_answer_is_asked_again(site):
+    write(SITES[site])
+    write({"notes.txt": "No cluster"})
+    sources = ["Ann's homelab", "notes.txt", "../my home.json"]
+    addresses = ["my site", "127.0.0.1", "https://Ann.github.io/Home-Lab/"]
+    said = run("init", ".", "--name", "Ann", answers=[*sources, "9", "2", *addresses])
+    assert [said.count(question) for question in ("Read from  ", "Internet  ", "Address  ")] == [3, 2, 3]
+    assert "Not answered" not in said
+    assert_answered()
+    assert "already has a site" in run("init", answers=[], code=2)
+
+
+@pytest.mark.parametrize("site", SITES)
+def test_what_was_skipped_is_named_and_can_be_answered_later(site):
+    write(SITES[site])
+    said = run("init", ".", "--name", "Ann")
+    assert "Not answered yet: where your cluster is, so the pages show the demo; the site's address." in said
+    run("init", answers=["../my home.json", "2", "ann.github.io/Home-Lab"])
+    assert_answered()
+    for path, before in SITES[site].items():
+        assert Path(path).read_text("utf-8").count("# stays") == before.count("# stays")
+
+
+def test_without_a_terminal_one_line_names_the_open_questions():
+    write(SITES["block"])
+    said = run("init", "--from", "../my home.json", "--address", "lab.example.org")
+    assert "! Not answered yet: what the internet reaches. To answer, type in the site's folder: kubefolio init" in said
+
+
+@pytest.mark.parametrize("site", ["block", "tables", "list"])
+def test_the_line_that_doctor_prints_can_be_pasted(site):
+    write(SITES[site])
+    Path("docs").mkdir()
+    run("init", "--from", "../my home.json")
+    below, name, line = re.search(r"put this line (?:right )?below (\S+) in (\S+):\n +(.*)", run("doctor")).groups()
+    heading, indent = (below, "") if name.endswith(".toml") else (f"- {below}:", " " * 6)
+    write({name: Path(name).read_text("utf-8").replace(heading, f"{heading}\n{indent}{line}")})
+    assert load_settings(CONFIG).exposure.internet
+    assert "put this line" not in run("doctor")
+
+
+@pytest.mark.parametrize("site", ["new", "block", "tables"])
+def test_from_git_alone_init_offers_to_pull_charts(site, tmp_path):
+    write(SITES[site])
+    (tmp_path / "ops").mkdir()
+    write({"../ops/shop.yaml": RELEASE})
+    assert "kubefolio init --pull-charts\n" in run("init", ".", "--name", "Ann", "--from", "../ops")
+    run("init", "--pull-charts")
+    repository = load_settings(CONFIG).sources.gitops
+    assert (Path(repository.url).name, repository.pull_charts) == ("ops", True)
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"mkdocs.yml": "theme:\n  name: material\nnav: [index.md]\nplugins: [search: {lang: es}]\n"},
+        {"mkdocs.yml": "theme: material\nnav: [index.md]\n", "zensical.toml": '[project.theme]\nlanguage = "es"\n'},
+    ],
+)
+def test_the_menu_is_in_the_language_that_the_site_names_elsewhere(files):
+    write(files)
+    run("init", "--engine", "mkdocs")
+    config = read_config(CONFIG)
+    assert config["theme"] == {"name": "material", "language": "es"}
+    assert list(config["nav"][1]) == ["Clúster"]
+
+
+def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_public_repositories():
+    write(SITES["block"] | {"Dockerfile": "FROM python\nRUN mkdocs build\n"})
+    subprocess.run(["git", "init", "--quiet"], check=True)
+    said = run("init", "--deploy", "argocd", "--address", "lab.example.org")
+    assert "kubefolio build --from snapshot.json" in said
+    assert "In a public repository, snapshot.json would reveal" in said
+
+
+@pytest.mark.parametrize(
+    ("remote", "url"),
+    [
+        ("https://github.com/Ann/Home-Lab", "https://ann.github.io/Home-Lab/"),
+        ("https://github.com/Ann/Ann.github.io", "https://ann.github.io/"),
+        ("https://github.com/ann/bo.github.io", "https://ann.github.io/bo.github.io/"),
+        ("https://gitlab.com/ann/from-github", ""),
+    ],
+)
+def test_the_address_on_github_pages(remote, url):
+    write({"mkdocs.yml": "site_url: http://localhost:8000/\n"})
+    assert find_pages_url(remote) == url
