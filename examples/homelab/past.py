@@ -6,12 +6,14 @@ What is so now is read from the snapshot; what was otherwise then is invented be
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 from typing import TypeVar
 
 from examples.homelab.world.names import NOW, number
 from kubefolio.facts.history import State, Values, add_state, encode_lines
+from kubefolio.measures import CATALOGUE
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.states import take_state
 
@@ -50,6 +52,14 @@ GONE = {"miniflux": ("2026-08-20", "Healthy network")}
 """Removed application → its last day and state."""
 SWAYING = {"cpu.usage": 0.03, "memory.usage": 0.02, "disk.usage": 0.004}
 """Measures with daily noise, and its size."""
+RESULTS = {
+    "backups.recovery_point@vaultwarden": (420, 540),
+    "databases.replication_lag": (0.12, 0.6),
+    "delivery.deployments": (54, 66),
+    "delivery.lead_time": (9, 13),
+    "crowdsec.detections": (12, 60),
+}
+"""Measures in the projects' tables of results, and the range of their earlier values."""
 EARLIER_BACKUPS: Values = {(NOW.date() - timedelta(days=back)).isoformat(): "1 0" for back in range(2, 30)}
 """The nightly backups before those that the cluster has."""
 
@@ -58,7 +68,9 @@ T = TypeVar("T")
 
 def list_lines() -> list[State]:
     """Return the lines of the history, oldest first; the last is the snapshot's."""
-    now = take_state(read_example(), last=State(NOW, backups=EARLIER_BACKUPS))
+    now = take_state(
+        read_example(), replace(CATALOGUE, mentioned=tuple(RESULTS)), last=State(NOW, backups=EARLIER_BACKUPS)
+    )
     if now is None:
         raise ValueError("the snapshot of the example has nothing to take")
     lines, last = list[State](), State(NOW)
@@ -81,6 +93,9 @@ def _then(now: State, day: str) -> State:
     }
     for name, most in SWAYING.items():
         measures[name] = round(float(measures[name] or 0) + most * (number(f"{name}/{day}", 200) / 100 - 1), 4)
+    for name, (low, high) in RESULTS.items():
+        value = low + (high - low) * number(f"{name}/{day}", 100) / 100
+        measures[name] = round(value) if isinstance(low, int) else round(value, 3)
     total, ill = len(applications), sum(str(one).startswith("Degraded") for one in applications.values())
     measures |= {"applications.total": total, "applications.active": total}
     measures |= {"applications.healthy": total - ill, "applications.degraded": ill}

@@ -16,7 +16,7 @@ PAGE_SCRIPTS = {"find": "kf-find", "map": "kf-map", "signed": "kf-signed"}
 """Scripts that only some pages load → the class that those pages contain."""
 
 _SCHEME = "assets/scheme.js"
-_BEFORE_PAGES = ("parts", "page", "tables")
+_BEFORE_PAGES = ("parts", "page", "tables", "results")
 _AFTER_PAGES = ("icons", "map", "person")
 """Files of `assets/css/` for generated HTML that belong to no single page. All their classes begin with `kf-`."""
 _COMMENT = re.compile(r"/\*.*?\*/\s*", re.DOTALL)
