@@ -10,6 +10,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.history import History, State
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.pipeline.history import read_history, write_history
+from kubefolio.pipeline.read import read_example
 from tests.model.backup_objects import CNPG, volsync, volume
 from tests.model.manifests import thing
 
@@ -102,3 +103,12 @@ def test_record_that_was_edited_by_hand_is_ignored():
 )
 def test_wait_for_archiving_is_the_setting_plus_the_time_of_failure(databases, text):
     assert measure("databases.recovery_point", *databases).text == text
+
+
+def test_application_has_the_values_of_its_own_volumes_and_databases():
+    measured = measure_all(read_example())
+    assert measured["databases.recovery_point"].gap
+    assert measured["databases.recovery_point@authentik"].text == "5\u00a0min"
+    assert measured["databases.replication_lag@forgejo"].value.missing == "no database has a replica"
+    assert measured["databases.replication_lag@immich"].value < measured["databases.replication_lag"].value
+    assert measured["backups.recovery_point@vaultwarden"].text == "1\u00a0d 8\u00a0h"

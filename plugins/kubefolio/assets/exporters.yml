@@ -1,7 +1,8 @@
 # Where metrics come from, and what `kubefolio doctor` advises if Prometheus lacks them.
 # The keys are explained in measures/_exporters.py.
 - id: node-exporter
-  name: the node exporter
+  name: Node exporter
+  problem: doesn't scrape the node exporter
   series: node_memory_MemTotal_bytes
   gives: the usage of CPU, memory and disks
   queries: [cluster.cpu, cluster.memory, cluster.disk, cluster.uptime, node.*]
@@ -10,17 +11,27 @@
 
 - id: kube-state-metrics
   name: kube-state-metrics
+  problem: doesn't scrape kube-state-metrics
   series: kube_pod_container_status_restarts_total
   gives: restarts
   queries: [cluster.restarts, workload.restarts]
   advice: "In kube-prometheus-stack, set kubeStateMetrics.enabled: true"
 
 - id: kubelet
-  name: the kubelets
+  name: kubelet
+  problem: doesn't scrape the kubelets
   series: kubelet_running_pods or container_memory_working_set_bytes
   gives: the usage of applications and volumes, and the time to start a pod
   queries: [workload.cpu, workload.memory, volume.used, pods.startup_time]
   advice: "In kube-prometheus-stack, set kubelet.enabled: true"
+
+- id: alerts
+  name: Alerts
+  problem: has no alerts, not even Watchdog
+  series: ALERTS
+  gives: the alerts that are firing
+  queries: [alerts.firing]
+  advice: "In kube-prometheus-stack, set defaultRules.create: true"
 
 - id: prometheus
   name: Prometheus
@@ -31,7 +42,8 @@
   advice: "In kube-prometheus-stack, set prometheus.serviceMonitor.selfMonitor: true"
 
 - id: probes
-  name: any probes
+  name: Probes
+  problem: has no probes
   series: probe_success or gatus_results_endpoint_success or monitor_status
   gives: the uptime of public services, and failed deployments
   queries: [probes.uptime]
@@ -111,7 +123,7 @@
 
 - id: istio-proxy
   name: Istio
-  images: [istio/proxyv2, release/proxyv2]
+  images: [istio/pilot, release/pilot]
   series: istio_tcp_connections_opened_total or istio_requests_total
   gives: connections with mutual TLS
   queries: [mesh.*]

@@ -19,6 +19,7 @@ def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -
     empty = [result.id for result in results if result.series == ()]
     unexplained = set(empty) - {"traffic"}  # it never has series
     advised: set[str] = set()
+    needs_monitor = False
     for exporter in EXPORTERS:
         lacking = [name for name in exporter.select_queries(empty) if name not in advised]
         unexplained -= {*lacking, exporter.query.id}
@@ -27,9 +28,13 @@ def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -
             continue
         advised.update(lacking)
         if exporter.query.id in empty:
+            needs_monitor = needs_monitor or bool(exporter.labels)
             yield Finding("warning", "\n".join(_explain_unscraped(facts, exporter)), area)
         elif lacking:
             yield Finding("skipped", f"has nothing on {shorten(lacking, _MAX_NAMED)}\n{exporter.if_empty}", area)
+    monitors = facts.service_monitors.value
+    if needs_monitor and isinstance(monitors, Missing) and monitors.cause == "absent":
+        yield Finding("warning", "has no operator here. Instead of each monitor, add a scrape job for those pods", area)
     if unexplained:
         names = shorten(sorted(unexplained), _MAX_NAMED)
         yield Finding("warning", f"has nothing on {names}. Are these exporters installed?", area)
@@ -37,18 +42,10 @@ def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -
 
 def _explain_unscraped(facts: FactSet, exporter: Exporter) -> Iterator[str]:
     """Yield the lines of the advice: what's missing, what to set, and what makes Prometheus use the monitor."""
-    if exporter.images:
-        problem = exporter.problem or f"{exporter.name} runs, but Prometheus doesn't scrape it"
-    else:
-        problem = f"doesn't scrape {exporter.name}"
+    problem = exporter.problem or f"{exporter.name} runs, but Prometheus doesn't scrape it"
     yield f"{problem}. Not measured: {exporter.gives}"
     yield exporter.advice
-    if not exporter.labels:
-        return
-    monitors = facts.service_monitors.value
-    if isinstance(monitors, Missing) and monitors.cause == "absent":
-        yield "This cluster has no Prometheus operator: instead of a monitor, add a scrape job for those pods"
-    elif release := _find_release(facts):
+    if exporter.labels and (release := _find_release(facts)):
         yield f"kube-prometheus-stack ignores monitors without its label: add release: {release} to {exporter.labels}"
 
 

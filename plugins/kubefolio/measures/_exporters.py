@@ -33,7 +33,7 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     labels: str = ""
     """The setting for the labels of its monitor."""
     problem: str = ""
-    """What's wrong without its series, if it's not that the tool isn't scraped."""
+    """What's wrong without its series. Default: the tool runs, but isn't scraped."""
     if_empty: str = "They may have had nothing to count yet"
     """Why a query may have no series although the tool is scraped."""
 
