@@ -153,7 +153,8 @@ def list_statements() -> Iterator[str]:
     for topic, others in ELSEWHERE.items():
         yield from ("", f"## {topic}", "", row("The site says", "Page", "Evidence", "Without it"))
         yield row(*["---"] * 4)
-        yield from (row(one.title, "Checks", one.evidence, one.otherwise) for one in STATEMENTS if one.topic == topic)
+        protections = [one for one in STATEMENTS if one.topic == topic]
+        yield from (row(f"{one.title} (`{one.id}`)", "Checks", one.evidence, one.otherwise) for one in protections)
         yield from (row(*one) for one in others)
 
 

@@ -14,12 +14,18 @@ import msgspec
 import pytest
 from click.testing import CliRunner, Result
 
+from benchmarks.facts import read_objects
 from kubefolio.cli import main
+from kubefolio.config.load import load_settings
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.decisions import read_decisions
+from kubefolio.scaffold.starter import Answers, build_starter
+from kubefolio.scaffold.team import without_person
 from tests.privacy import public
+from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, replication
+from tests.privacy.test_weak_points import by_hand
 from tests.scenarios.objects import U, found, node
 
 PROMPT = re.compile(r"q quit|← back|\]  $")
@@ -119,3 +125,42 @@ def test_another_alias_key_and_a_public_snapshot_are_errors(folder: Path, monkey
     assert "This computer has another alias key, so 1 private name in public.yml can't be found" in run("review").output
     write_snapshot(public(facts("blog")), folder / "public.json")
     assert "only has aliases" in run("review", "--from", "public.json").output
+
+
+@pytest.fixture
+def backed_up(folder: Path) -> Path:
+    """Return a site about a cluster whose volumes all have a backup."""
+    objects = build_cluster(by_hand, {name: [replication] for name in APPLICATIONS})
+    write_snapshot(read_objects(objects), folder / "private.json")
+    return folder
+
+
+def test_a_public_audit_is_offered_until_the_owner_decides(backed_up: Path) -> None:
+    for command in (["doctor"], ["review", "--yes"]):
+        assert re.search(r"Your audit is public.*\n.*headed \"1 protection works", run(*command).output)
+    assert read_decisions(backed_up).audit == "ask"
+    assert "the audit stays public" in type_in("no\n")
+    assert "audit" not in run("doctor").output + type_in()
+
+
+def test_verified_protections_are_picked_by_name(backed_up: Path) -> None:
+    run("review", "--yes")
+    shown = type_in("\n", "policies\n", "backups\n")
+    assert re.search(r"backups +Volumes are backed up\n\n.*'policies' isn't in the list", shown, re.DOTALL)
+    decisions = read_decisions(backed_up)
+    assert (decisions.audit, decisions.protections) == ("hide", ("backups",))
+    assert "Protections for" not in type_in()
+
+
+def test_the_setting_of_a_new_site_decides_no_name_and_outlasts_the_review(backed_up: Path) -> None:
+    starter = build_starter(Answers("Ada"))
+    assert "public.yml" not in without_person(starter)
+    (backed_up / "public.yml").write_text(starter["public.yml"])
+    settings = load_settings(backed_up / "mkdocs.yml")
+    assert (settings.public, settings.decisions.audit) == (None, "hide")
+    (backed_up / "docs/index.md").write_text("# Home\n\nIt's at 10.1.2.3, or nas.local.\n")
+    shown = type_in("\n", "all\n", "all\n", terminal="dumb")
+    assert shown.count("]  ") == 3
+    decisions = read_decisions(backed_up)
+    assert (decisions.audit, decisions.protections, len(decisions.text)) == ("hide", ("backups",), 2)
+    assert "commits" not in (backed_up / "public.yml").read_text()

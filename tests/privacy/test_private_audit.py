@@ -5,6 +5,7 @@ import random
 from dataclasses import replace
 from datetime import timedelta
 from functools import cache
+from types import SimpleNamespace
 from typing import get_args
 
 import msgspec
@@ -17,16 +18,20 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import NotReadError
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.history import History
+from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.stories import OwnPages
 from kubefolio.privacy.decisions import Decisions, _Protection, read_decisions, write_decisions
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import STATEMENTS
+from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from tests.engines.sites import SmallSite
 from tests.model.backup_objects import NIGHT
-from tests.privacy import public
+from tests.privacy import KEY, public
 from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, choose_protections, replication
 from tests.privacy.test_weak_points import argo_cd, by_hand, flux
 from tests.rendering.single_cluster import render
@@ -66,6 +71,24 @@ def test_clusters_that_differ_only_in_their_audit_give_the_same_bytes(seed):
     assert publish(first, audited) != publish(second, audited)
 
 
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_new_sites_about_such_clusters_are_the_same_with_search_feed_and_copies(engine, tmp_path, monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY.decode())
+    chance = random.Random(engine)  # noqa: S311
+    built = []
+    for name in ("first", "second"):
+        site = SmallSite(tmp_path / name, engine)
+        write_starter(build_starter(Answers("Ada", snapshot="private.json", engine=engine)), site.folder)
+        write_snapshot(read_objects(build_cluster(argo_cd, choose_protections(chance))), site.folder / "private.json")
+        site.write("docs/blog/posts/first.md", "---\ndate: 2026-11-01\n---\n# First\n\nIt runs.\n")
+        site.succeed("build")
+        files = {str(path.relative_to(site.folder)): content for path, content in site.read_all().items()}
+        built.append({path: content for path, content in files.items() if path.startswith("site/")})
+    first, second = built
+    assert {"site/facts.json", "site/feed.xml", "site/llms.txt", "site/applications/gitea/index.html"} <= first.keys()
+    assert [path for path in first | second if first.get(path) != second.get(path)] == []
+
+
 def test_a_picked_protection_stays_whatever_it_says():
     site = replace(SITE, protections=("backups",))
     for count, word in ((4, "Verified"), (2, "Works partly"), (0, "Not set up")):
@@ -103,11 +126,28 @@ def test_a_measure_that_the_owner_names_stays_public(site, ledger):
     assert files["evidence/index.md"].count("The owner chose") == 1
 
 
+def test_a_measure_in_a_comment_or_a_draft_is_not_named():
+    texts = (
+        "---\n# measure: scorecard.share\n---\n<!--\n[1](measure:mesh.encrypted)\n-->\n{# measure('storage.bound') #}",
+        "---\ndraft: true\n---\n[1](measure:failure.critical_nodes)",
+        "# [3](measure:nodes.total) nodes {#nodes}",
+    )
+    pages = [SimpleNamespace(src_uri=f"{number}.md", content_string=text) for number, text in enumerate(texts)]
+    assert OwnPages(pages, lambda _: None, str).list_measures() == ("nodes.total",)
+
+
+def test_a_new_site_keeps_the_decisions_that_its_folder_has(tmp_path):
+    write_decisions(Decisions(nodes="publish"), tmp_path)
+    write_starter(build_starter(Answers("Ada")), tmp_path)
+    assert read_decisions(tmp_path) == Decisions(nodes="publish")
+
+
 def test_a_claim_about_one_cluster_publishes_nothing_about_another():
     ledger = parse_ledger("- {id: a, says: Safe, measure: home/storage.backed_up, expect: '>= 4'}", "claims.yml")
     files = publish([replace(with_backups(1), name=name) for name in ("home", "lab")], SITE, ledger)
     with_it = [path for path, text in files.items() if path.endswith("facts.json") and "storage.backed_up" in text]
     assert with_it == ["clusters/home/facts.json"]
+    assert "checks/" not in files["clusters/lab/index.md"]
 
 
 def test_a_page_that_forgets_to_ask_gets_no_audit():

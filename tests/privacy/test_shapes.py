@@ -39,12 +39,21 @@ def test_other_objects_and_the_history_have_no_such_name(name):
     assert redactor().recall(name).startswith("name-")
 
 
+@pytest.mark.parametrize("checksum", ["1a2b", "db6c2b6f"])
+def test_longhorns_engine_image_is_no_name_of_the_owner(checksum):
+    image = "longhornio/longhorn-engine:v1.11.3"
+    engine = workload("DaemonSet", "longhorn-system", f"engine-image-ei-{checksum}", image)
+    assert not redactor(FactSet(daemon_sets=found(engine))).names.list_undecided()
+
+
 def test_what_kubernetes_appends_stays():
     facts = FactSet(pods=found(pod("cilium-x2x7z"), pod("backup-29391840-krnch")))
     assert public(facts, nodes="publish").pods == facts.pods
 
 
-@pytest.mark.parametrize("text", ["orders.acme.cert-manager.io", "1.42.0", "3.2.1-r0", "main@sha1:4f2a9c1", "10Gi"])
+@pytest.mark.parametrize(
+    "text", ["orders.acme.cert-manager.io", "1.42.0", "3.2.1-r0", "main@sha1:4f2a9c1", "10Gi", "ab" * 20]
+)
 def test_versions_commits_and_api_groups_stay(text):
     assert redactor(namespaces("42")).texts.name(text) == text
 

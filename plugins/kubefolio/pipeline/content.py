@@ -133,10 +133,8 @@ class Content:
         steps.refuse_exposed_secrets(file, settings, folders)
         self.places = dataclasses.replace(self.places, folder=settings.prefix, only=settings.only)
         setup = steps.set_up(file, settings, language=language, places=self.places, exceptions=exceptions, look=look)
-        if (
-            self.results and settings.exposure != self.settings.exposure
-        ):  # the facts have the owner's statements in them
-            self.expire()
+        if self.results and (settings.exposure, settings.public) != (self.settings.exposure, self.settings.public):
+            self.expire()  # the facts have the owner's statements and aliases in them
         self.results = (setup,)
         if self.given:
             self.policy = self.given.policy

@@ -9,14 +9,19 @@ from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.losses import list_readable_kinds, lists_nothing
 from kubefolio.pipeline.policy import STRICT
 from kubefolio.pipeline.publish.record import BuildRecord
+from kubefolio.privacy._audit import withhold_audit
 
 
 def sum_up(content: Content) -> BuildRecord:
     """Return the record of a site that an engine has built."""
     clusters = [cluster for cluster in content.edition.clusters if not cluster.facts.example]
+    shown = {
+        cluster.name: cluster.facts if content.site.shows_audit else withhold_audit(cluster.facts)
+        for cluster in clusters
+    }
     return BuildRecord(
         # Without queries: the owner names them, and the gate doesn't scan the record.
-        readable={cluster.name: list_readable_kinds(cluster.facts) for cluster in clusters},
+        readable={name: list_readable_kinds(facts) for name, facts in shown.items()},
         claims_failed=sum(verdict.stops for verdict in content.prose.verdicts.values()),
         sources_failed=sum(len(_find_failed_sources(cluster.facts)) for cluster in clusters),
         problems=len({problem.text for problem in content.reported if problem.stops(STRICT)}),

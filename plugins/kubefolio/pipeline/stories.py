@@ -22,6 +22,8 @@ T = TypeVar("T")
 POSTS = "blog/posts/"
 """The folder of posts, below docs/."""
 _MEASURE = re.compile(r"""\bmeasure(?::\s*|\(["'])([a-z][\w./@-]*\w)""")
+_COMMENT = re.compile(r"^[ \t]*#.*\bmeasure: .*|(?s:<!--.*?-->|\{#\s.*?#\})", re.MULTILINE)
+"""Of YAML, HTML and Jinja. A measure that's only named there isn't shown, and may be private."""
 
 
 class SiteFile(Protocol):
@@ -70,7 +72,8 @@ class OwnPages:
         """Return the names of the measures that the pages show."""
         names = []
         for page in self._pages:
-            names += _MEASURE.findall(page.content_string)
+            if not self._fronts[page.src_uri].get("draft"):
+                names += _MEASURE.findall(_COMMENT.sub("", page.content_string))
         return tuple(dict.fromkeys(names))
 
     def find_link(self, path: str) -> PageLink | None:

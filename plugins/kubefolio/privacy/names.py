@@ -54,7 +54,8 @@ _KEPT = re.compile(rf"((?:{ALIAS.pattern})|{KIND.pattern})")
 _RANDOM = re.compile(r"[b-df-hj-np-tv-xz0-9]{5,15}")
 """What Kubernetes appends to a name. In a pod's long name, hash and suffix run together."""
 _UID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
-_HASH = r"(?=[a-f]*\d)[0-9a-f]{7,}"
+_HASH = r"(?:(?=[a-f]*\d)[0-9a-f]{7,}|[a-f]{40})"
+"""A short one needs a digit, or it could be a word."""
 _COUNTER = re.compile(rf"[a-z]|v?\d+[a-z]?|ei-[0-9a-f]+|(?:{_HASH}|{_UID}(?:-[a-z])?)(?:-{_RANDOM.pattern})?")
 """What tells the copies of something apart: `mon-a`, `postgres-17`, Longhorn's `ei-1a2b`, or a hash or UID."""
 _VALUE = re.compile(rf"{_COUNTER.pattern}|\d+-[a-z]\d+|\d+(?:[kmgtpe]i|t\d+)|v\d+(?:alpha|beta)\d+")

@@ -13,6 +13,7 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import find_asset, package_path
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.reach.statements import format_option
+from kubefolio.privacy.decisions import FILE
 from kubefolio.scaffold.repository import run
 
 _FOLDER = package_path("assets/starter")
@@ -116,6 +117,8 @@ def write_starter(files: dict[str, str], folder: Path) -> None:
         for path in _list_example(folder):
             (folder / path).unlink()
         files = {path: text for path, text in files.items() if not (folder / path).exists()}
+    if (folder / FILE).exists():  # from a review for a README
+        files = {path: text for path, text in files.items() if path != FILE}
     if taken := [path for path in files if (folder / path).exists() and path != ignored.name]:
         raise SettingsError(f"{folder} already has {taken[0]}, so nothing was written. Choose another folder")
     try:

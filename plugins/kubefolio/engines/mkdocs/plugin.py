@@ -46,6 +46,7 @@ from kubefolio.pipeline._empty_pages import EMPTY_META, find_empty_pages, prune_
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.pipeline.written import LEDGER
+from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.gate import parse_exempt
 from kubefolio.rendering import markdown_extension
 from kubefolio.rendering.components.links import Places, is_listed_elsewhere
@@ -328,8 +329,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self._key.read(server)
         settings = self.content.settings
         snapshots = [cluster.snapshot for cluster in settings.clusters.values()]
-        ledger = Path(config.config_file_path or "mkdocs.yml").parent / (settings.claims or LEDGER)
-        for file in (settings.snapshot, *snapshots, settings.measures, settings.standard, ledger):
+        folder = Path(config.config_file_path or "mkdocs.yml").parent
+        ledger = folder / (settings.claims or LEDGER)
+        for file in (settings.snapshot, *snapshots, settings.measures, settings.standard, ledger, folder / FILE):
             if file and Path(file).exists():
                 server.watch(str(file))
 

@@ -66,9 +66,10 @@ def render_cluster(cluster: Cluster, world: World) -> Iterator[File]:
         pages.extend(page for page in build_pages(world) if site.places.has(page.address))
     if cluster.name:
         root = f"{CLUSTERS}{cluster.name}/"
-        titles = {page.address: page.title for page in pages}
+        listed = [page for page in pages if "menu" not in page.hide]
+        titles = {page.address: page.title for page in listed}
         menu = tuple((titles[address], address) for address in MENU if address in titles)
-        pages.insert(0, build_first_page(cluster, world, pages))
+        pages.insert(0, build_first_page(cluster, world, listed))
     pages.reverse()
     for _ in track("writing pages", range(len(pages))):
         yield _place(render_page(pages.pop(), world, menu), site, root)  # popped, to free its data
