@@ -75,7 +75,7 @@ class Results:
     def _read_row(self, headings: Sequence[Markup], cells: Sequence[Markup], columns: Columns) -> Row:
         value = cells[columns.value]
         target = "" if columns.target is None else strip_markup(cells[columns.target]).strip("-–—")  # noqa: RUF001
-        target = target.replace(">=", "≥").replace("<=", "≤")
+        target = target.replace(">=", "≥").replace("<=", "≤").replace("==", "=")
         notes = [_label(headings[index], cells[index]) for index in columns.notes if cells[index].strip(" -")]
         name = find_measure_name(value)
         if not name:

@@ -1,6 +1,5 @@
 """What should be available, and its measures."""
 
-from collections import Counter
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
@@ -9,14 +8,15 @@ from itertools import chain
 
 from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing
-from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import API_SERVERS, PROBE_LABELS
 from kubefolio.measures.availability.periods import Window
 from kubefolio.measures.availability.timeline import read_host_window, read_window
 from kubefolio.measures.availability.wording import describe_coverage, qualify, qualify_budget
 from kubefolio.measures.base import Measure, Measurement, Windowed, take
-from kubefolio.model.applications import Application, applications
+from kubefolio.model._hosts import list_own_hosts
+from kubefolio.model.applications import Application
 
 WINDOWS = (30, 90, 365)
 """In days."""
@@ -84,21 +84,10 @@ def _measure_application(
     objective: Objective, days: int, facts: FactSet, application: Application
 ) -> Windowed | Missing:
     """Return the availability of the hosts that are only this application's."""
-    users = _count_users(facts)
-    hosts = {host for host in _list_hosts(application) if users[host] == 1}
+    hosts = list_own_hosts(facts, application)
     if not hosts:
         return Missing("it has no host name of its own that a probe could watch", "undecidable")
     return _describe_share(read_host_window(facts, objective, hosts, days))
-
-
-def _list_hosts(application: Application) -> set[str]:
-    return {host for route in application.routes for host in route.hosts}
-
-
-@once
-def _count_users(facts: FactSet) -> Counter[str]:
-    """Return how many applications have a route for each host."""
-    return Counter(host for application in applications(facts) for host in _list_hosts(application))
 
 
 def measure_hosts(facts: FactSet, objective: Objective, hosts: Collection[str], days: int) -> Measurement:

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
-from kubefolio.measures.base import take
+from kubefolio.measures.availability.objective import measure_hosts
+from kubefolio.model._hosts import list_own_hosts
 from kubefolio.model.applications import Application
 from kubefolio.rendering.pages.base import World
 
@@ -15,11 +14,11 @@ DAYS = 30
 
 def describe_uptime(world: World, application: Application) -> str:
     """Return a sentence about its last days; empty unless a probe watches a host that's only this application's."""
-    of_all = world.measured.get(f"probes.availability.{DAYS}d")
-    per_application = of_all.measure.per_application if of_all else None
-    if not (of_all and per_application):
+    hosts = list_own_hosts(world.facts, application)
+    services = next((objective for objective in world.site.catalogue.objectives if objective.id == "probes"), None)
+    if not hosts or services is None:
         return ""
-    taken = take(replace(of_all.measure, compute=lambda facts: per_application(facts, application)), world.facts)
+    taken = measure_hosts(world.facts, services, hosts, DAYS)
     if isinstance(taken.value, Missing):
         return ""
     if taken.qualifier:
