@@ -182,7 +182,8 @@ def list_measures() -> Iterator[str]:
     """Yield the page of the measures."""
     text = (
         "Every number that kubefolio knows. Use its name in [claims](../how-to/claims.md), in `measure()` and for "
-        "[badges](../how-to/badges.md). You can [add your own](../how-to/measures.md)."
+        "[badges](../how-to/badges.md). You can [add your own](../how-to/measures.md). "
+        "Those with `@` can be about one application, as in `pods.restarts@immich`. Its version is `version@immich`."
     )
     yield from head("Measures", "Every number that kubefolio knows, and what it counts.", text)
     for group, measures in groupby(sorted(MEASURES, key=lambda measure: _group(measure).lower()), key=_group):
@@ -200,7 +201,8 @@ def _describe_measures(measures: list[Measure]) -> Iterator[str]:
             yield row(names, "Check passed", "Share of the checked applications that pass [that check](rules.md).")
         elif measure.id not in checks and window not in ("90d", "365d"):
             others = [f"`.{other}`" for other in ("90d", "365d") if f"{stem}.{other}" in {one.id for one in measures}]
-            yield row(", ".join([f"`{measure.id}`", *others]), measure.title, measure.definition)
+            names = ", ".join([f"`{measure.id}`", *others]) + (" `@`" if measure.per_application else "")
+            yield row(names, measure.title, measure.definition)
 
 
 def _group(measure: Measure) -> str:
