@@ -29,14 +29,15 @@ _MARGINS_PX = 88
 """By how much a column may be narrower than the window that a layout was made for."""
 _FILES = package_path("assets")
 _OURS = '[class^="kf-"]:not(.kf-left, .kf-center, .kf-right)'
-_HUE_TURNS = (150, 285, 75, 220)
-"""By how many degrees each further series of a chart differs from the accent; from indigo, 150 gives orange."""
+_HUE_TURNS = (0, 150, 285, 75, 220)
+"""By how many degrees each series of a chart differs from the accent; from indigo, 150 gives orange."""
+_SERIES = (
+    "light-dark(oklch(from var(--md-typeset-a-color) min(l, 0.52) {chroma} calc(h + {turn})),"
+    " oklch(from var(--md-typeset-a-color) max(l, 0.76) {chroma} calc(h + {turn})))"
+)
+"""Dark or light enough for the text on it."""
 _FROM_THEME = {
-    "series-0": "var(--md-typeset-a-color)",
-    **{
-        f"series-{number}": f"oklch(from var(--md-typeset-a-color) min(l, 0.8) 0.12 calc(h + {turn}))"
-        for number, turn in enumerate(_HUE_TURNS, 1)
-    },
+    **{f"series-{at}": _SERIES.format(turn=turn, chroma=0.12 if turn else "c") for at, turn in enumerate(_HUE_TURNS)},
     "accent": "var(--md-typeset-a-color)",
     "raised": "color-mix(in srgb, light-dark(var(--md-default-bg-color), white) 6%, var(--md-default-bg-color))",
     "soft": "color-mix(in srgb, light-dark(black, white) 5%, var(--md-default-bg-color))",
