@@ -1,0 +1,71 @@
+"""The targets that `init` proposes."""
+
+from __future__ import annotations
+
+import json
+
+import yaml
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.measures import CATALOGUE, measure_all
+from kubefolio.measures._audit import PublicMeasurements
+from kubefolio.pipeline.read import read_example
+from kubefolio.scaffold._targets import propose_targets
+from kubefolio.scaffold.starter import Answers, build_starter
+from tests.engines.sites import SmallSite
+from tests.scaffold.test_starter import init
+
+CONFIG = build_starter(Answers("Ann"))["mkdocs.yml"]
+
+
+def read_targets(config):
+    plugins = yaml.safe_load(config.replace("!ENV", ""))["plugins"]
+    [options] = (plugin["kubefolio"] for plugin in plugins if isinstance(plugin, dict) and "kubefolio" in plugin)
+    return {target["measure"]: target["target"] for target in options["portfolio"].get("targets", ())}
+
+
+def deployment(name, replicas, ready):
+    labels = {"app.kubernetes.io/name": name}
+    pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": name, "image": f"{name}:1.0"}]}}
+    counts = dict.fromkeys(("readyReplicas", "availableReplicas"), ready)
+    return {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "metadata": {"name": name, "namespace": name, "generation": 1, "labels": labels},
+        "spec": {"replicas": replicas, "selector": {"matchLabels": labels}, "template": pod},
+        "status": {"observedGeneration": 1, "replicas": replicas, "updatedReplicas": replicas, **counts},
+    }
+
+
+def make_site(folder, *deployments):
+    dump = folder / "dump.json"
+    dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": list(deployments)}))
+    init(folder / "mine", "--name", "Ann", "--from", str(dump))
+    return SmallSite(folder / "mine")
+
+
+def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
+    site = make_site(tmp_path, deployment("shop", 1, 1), deployment("idle", 0, 0))
+    site.succeed("build")
+    home = site.read("site/index.html")
+    assert "One target&#46; Met&#46;" in home
+    assert "1 more is switched off" in home
+
+
+def test_a_target_that_is_missed_today_is_only_a_comment(tmp_path):
+    config = make_site(tmp_path, deployment("shop", 1, 1), deployment("broken", 1, 0)).read("mkdocs.yml")
+    assert read_targets(config) == {}
+    assert "# - {measure: applications.healthy/applications.active, target: all}" in config
+
+
+def test_a_share_gets_the_highest_target_that_it_meets_and_none_publishes_the_audit():
+    measured = measure_all(read_example())
+    targets = read_targets(propose_targets(CONFIG, read_example()))
+    assert 0.995 <= measured["probes.availability.30d"].value < 0.999
+    assert targets["probes.availability.30d"] == "99.5 %"
+    public = PublicMeasurements(measured, CATALOGUE, ())
+    assert all(name in public for measure in targets for name in measure.split("/"))
+
+
+def test_without_a_cluster_the_usual_targets_stay():
+    assert propose_targets(CONFIG, FactSet()) == CONFIG
