@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-import json
-
 import yaml
 
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures._audit import PublicMeasurements
 from kubefolio.pipeline.read import read_example
 from kubefolio.scaffold._targets import propose_targets
 from kubefolio.scaffold.starter import Answers, build_starter
 from tests.engines.sites import SmallSite
+from tests.model.manifests import deployment
+from tests.model.reach import cluster
 from tests.scaffold.test_starter import init
 
 CONFIG = build_starter(Answers("Ann"))["mkdocs.yml"]
@@ -24,36 +25,25 @@ def read_targets(config):
     return {target["measure"]: target["target"] for target in options["portfolio"].get("targets", ())}
 
 
-def deployment(name, replicas, ready):
-    labels = {"app.kubernetes.io/name": name}
-    pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": name, "image": f"{name}:1.0"}]}}
-    counts = dict.fromkeys(("readyReplicas", "availableReplicas"), ready)
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "Deployment",
-        "metadata": {"name": name, "namespace": name, "generation": 1, "labels": labels},
-        "spec": {"replicas": replicas, "selector": {"matchLabels": labels}, "template": pod},
-        "status": {"observedGeneration": 1, "replicas": replicas, "updatedReplicas": replicas, **counts},
-    }
-
-
-def make_site(folder, *deployments):
-    dump = folder / "dump.json"
-    dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": list(deployments)}))
-    init(folder / "mine", "--name", "Ann", "--from", str(dump))
+def make_site(folder, other):
+    """Run `init` on a cluster with a healthy application and another one."""
+    write_snapshot(cluster(other), folder / "cluster.json")
+    init(folder / "mine", "--name", "Ann", "--from", str(folder / "cluster.json"))
     return SmallSite(folder / "mine")
 
 
 def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
-    site = make_site(tmp_path, deployment("shop", 1, 1), deployment("idle", 0, 0))
-    site.succeed("build")
+    idle = deployment("idle/idle", ready=0)
+    idle["spec"]["replicas"] = 0
+    site = make_site(tmp_path, idle)
+    site.succeed("build", "--private")
     home = site.read("site/index.html")
     assert "One target&#46; Met&#46;" in home
     assert "1 more is switched off" in home
 
 
 def test_a_target_that_is_missed_today_is_only_a_comment(tmp_path):
-    config = make_site(tmp_path, deployment("shop", 1, 1), deployment("broken", 1, 0)).read("mkdocs.yml")
+    config = make_site(tmp_path, deployment("broken/broken", ready=0)).read("mkdocs.yml")
     assert read_targets(config) == {}
     assert "# - {measure: applications.healthy/applications.active, target: all}" in config
 

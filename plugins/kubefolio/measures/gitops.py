@@ -9,6 +9,7 @@ from kubefolio.facts.base import Missing, NotReadError, Partial, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import known_gitops_applications
 from kubefolio.measures.base import Bounds, Measure, Value, Windowed, share
+from kubefolio.model._switched_off import is_switched_off
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.declared import check_unread
 from kubefolio.model.exposure import is_only_entrance
@@ -104,8 +105,8 @@ MEASURES = (
     _applications(
         "active",
         "Applications switched on",
-        "All applications except those that are scaled to zero, paused or suspended.",
-        lambda application: application.health != "Suspended",
+        "All applications except those that are scaled to zero or suspended.",
+        lambda application: not is_switched_off(application),
     ),
     _applications(
         "healthy",

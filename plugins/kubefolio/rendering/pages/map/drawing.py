@@ -12,6 +12,7 @@ from markupsafe import Markup
 from kubefolio.core.language import format_number, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
+from kubefolio.model._switched_off import is_switched_off
 from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.components.encode import fill, sentence
@@ -92,7 +93,7 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
         count=len(applications),
         healthy=format_number(health["Healthy"]) if has_health and (health["Healthy"] or not health["Unknown"]) else "",
         of_unknown_health=health["Unknown"],
-        switched_off=health["Suspended"],
+        switched_off=sum(map(is_switched_off, applications)),
         on_internet=zones["internet"] - open_gateways,
         open_gateways=open_gateways,
         of_unknown_zone=zones["unknown"],
