@@ -41,7 +41,7 @@ from kubefolio.privacy.gate import Exempt, Report
 from kubefolio.privacy.photos import strip_positions
 from kubefolio.privacy.tracing import report_leaks
 from kubefolio.rendering.components.encode import encode, fill, sentence
-from kubefolio.rendering.components.links import DATA, EVIDENCE, NOTES, Places
+from kubefolio.rendering.components.links import APPLICATIONS, DATA, EVIDENCE, NOTES, Places
 from kubefolio.rendering.components.notice import Site, frame_page
 from kubefolio.rendering.components.prose import MeasureInProse, Printed
 from kubefolio.rendering.components.verdict import render_measure
@@ -343,6 +343,7 @@ class Content:
             "cv": self.portfolio.link_cv(""),
             "stale": read_duration(self.profile.stale_after).days,
             "scripts": PAGE_SCRIPTS,
+            "applications": self.places.find(APPLICATIONS),
             "evidence": self.places.find(EVIDENCE),
             "data": self.places.find(DATA),
         }

@@ -27,6 +27,7 @@ from mkdocs.utils.templates import TemplateContext
 
 from kubefolio.config.mkdocs_yml import GATE_PLUGIN, LANGUAGES_PLUGIN, PLUGIN
 from kubefolio.core.language import name_of
+from kubefolio.engines._translations import link_translations
 from kubefolio.engines.mkdocs.gate import GatePlugin
 from kubefolio.engines.mkdocs.internals import use_plugin_cache
 from kubefolio.engines.mkdocs.log import open_log
@@ -55,6 +56,8 @@ class LanguagesPlugin(BasePlugin[LanguagesConfig]):
     code = ""
     base = ""
     _translated: frozenset[str] = frozenset()
+    _addresses: dict[str, dict[str, str]]
+    """Those of the pages in each language, which all builds of a site share."""
 
     @property
     def codes(self) -> tuple[str, ...]:
@@ -72,6 +75,7 @@ class LanguagesPlugin(BasePlugin[LanguagesConfig]):
             raise PluginError(f"{LANGUAGES_PLUGIN}: add {PLUGIN} to plugins")
         self.code = language_of(config)
         self._translated = frozenset()
+        self._addresses = self.main._addresses if self.main else {}  # noqa: SLF001  # of this class
         self.base = urlsplit(config.site_url or "/").path
         config.nav = translate_titles(config.nav, config.extra.get("nav_titles") or {})
         self._add_language_links(config, "")
@@ -124,8 +128,10 @@ class LanguagesPlugin(BasePlugin[LanguagesConfig]):
         self._add_language_links(config, page.url)
         return context
 
-    def on_env(self, env: Environment, *, config: MkDocsConfig, files: Files) -> Environment:  # noqa: ARG002
-        """Set the site's URL for the `hreflang` links."""
+    def on_env(self, env: Environment, *, config: MkDocsConfig, files: Files) -> Environment:
+        """Set the site's URL for the `hreflang` links, and note where the pages are."""
+        folder = f"{self.code}/" if self.main else ""
+        self._addresses[folder] = {file.src_uri: file.url for file in files.documentation_pages()}
         address = urlsplit(config.site_url or "")
         env.globals["kubefolio_origin"] = f"{address.scheme}://{address.netloc}" if address.netloc else ""
         if self.main or self.others:
@@ -138,6 +144,8 @@ class LanguagesPlugin(BasePlugin[LanguagesConfig]):
         self._add_language_links(config, "")
         for code in self.others:
             self._build(code, config)
+        if self.others:
+            link_translations(Path(config.site_dir), config.site_url or "", self._addresses)
 
     def _build(self, code: str, config: MkDocsConfig) -> None:
         other = load_sibling(code, config)

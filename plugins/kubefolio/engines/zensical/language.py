@@ -46,7 +46,8 @@ class Language:
         extra = self.config.get("extra") or {}
         nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved)
         self.nav = translate_titles(nav, extra.get("nav_titles") or {})
-        self.written = read_pages(self.docs, self.code, self.codes)
+        blog = read_options(file, "blog") or read_options(file, "material/blog")
+        self.written = read_pages(self.docs, self.code, self.codes, blog)
         self.content.prose.original = main.code if main else ""
         self.content.prose.translated = frozenset(path for path, page in self.written.items() if page.is_translated)
         self.content.finish(list(self.written.values()), self.find_file, str(self.config.get("site_name")), self.url)

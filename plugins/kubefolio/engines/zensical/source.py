@@ -2,15 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+import posixpath
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
-from markdown.extensions.toc import slugify
+from babel.dates import format_date
+from pymdownx.slugs import slugify  # type: ignore[import-untyped]
 
 from kubefolio.pipeline.stories import POSTS, find_post_day
 from kubefolio.pipeline.written import read_title, read_written, split_front
 from kubefolio.rendering.markdown_extension import folder_of
+
+_BLOG_DEFAULTS = {
+    "post_url_format": "{date}/{slug}",
+    "post_url_date_format": "yyyy/MM/dd",
+    "post_url_max_categories": 1,
+    "post_slugify_separator": "-",
+    "categories_slugify_separator": "-",
+}
 
 
 @dataclass
@@ -24,7 +35,9 @@ class Source:
     is_translated: bool = False
 
 
-def read_pages(docs: Path, language: str, languages: Collection[str]) -> dict[str, Source]:
+def read_pages(
+    docs: Path, language: str, languages: Collection[str], blog: Mapping[str, Any] | None = None
+) -> dict[str, Source]:
     """Return the pages of one of the site's languages by path: `about.es.md` replaces `about.md` in `es`."""
     pages = {}
     for file in sorted(docs.rglob("[!.]*.md"), key=_order):
@@ -36,16 +49,24 @@ def read_pages(docs: Path, language: str, languages: Collection[str]) -> dict[st
         if is_translated:
             path = f"{name}.md"
         text = read_written(file)
-        pages[path] = Source(path, find_address(path, text), text, str(file), is_translated)
+        pages[path] = Source(path, find_address(path, text, blog), text, str(file), is_translated)
     return pages
 
 
-def find_address(path: str, text: str = "") -> str:
-    """Return the URL of a page; a post's comes from the date and title in its text."""
+def find_address(path: str, text: str = "", blog: Mapping[str, Any] | None = None) -> str:
+    """Return the URL of a page; a post's comes from its text, and from the options of the plugin `blog`."""
     front = split_front(text)[0] if path.startswith(POSTS) else {}
     if day := find_post_day(front):
-        slug = front.get("slug") or slugify(read_title(text, path), "-")
-        return f"blog/{day:%Y/%m/%d}/{slug}/"
+        options = {**_BLOG_DEFAULTS, **(blog or {})}
+        to_slug = slugify(case="lower")
+        categories = list(front.get("categories") or ())[: options["post_url_max_categories"]]
+        address = options["post_url_format"].format(
+            categories="/".join(to_slug(str(name), options["categories_slugify_separator"]) for name in categories),
+            date=format_date(day, options["post_url_date_format"], locale="en"),
+            file=Path(path).stem,
+            slug=front.get("slug") or to_slug(read_title(text, path), options["post_slugify_separator"]),
+        )
+        return f"{posixpath.normpath(f'blog/{address}')}/"
     return folder_of(path) if path.endswith("index.md") else f"{path.removesuffix('.md')}/"
 
 
