@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
 import click
-from msgspec.structs import replace
+import msgspec
 
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
-from kubefolio.cli.output import Finding, count, show, working
+from kubefolio.cli.output import Finding, count, show, show_error, working
 from kubefolio.cli.site import OwnSite
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.owner_file import read_duration
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.last_data import find_last_data
@@ -25,7 +29,7 @@ from kubefolio.pipeline.publish.committed_history import copy_committed_history
 from kubefolio.pipeline.publish.folders import add_generation, replace_site
 from kubefolio.pipeline.publish.record import read_record, write_record
 from kubefolio.pipeline.publish.styles import allow_styles
-from kubefolio.pipeline.rules import judge_empty
+from kubefolio.pipeline.rules import judge_empty, list_blockers
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.rendering.look import has_our_look
@@ -105,6 +109,23 @@ def _write_pages(folder: Path, *, accepts_loss: bool) -> Finding:
     )
 
 
+@contextmanager
+def _saying_that_it_stopped(content: Content) -> Iterator[None]:
+    """Show an error, and end with what became of the build and what to do."""
+    try:
+        yield
+    except SettingsError:  # the build hasn't begun, and the message ends with what to type
+        raise
+    except KubefolioError as error:
+        code = show_error(error)
+        step = "Correct what's marked above, and build again"
+        is_only_strict = not list_blockers(content.reported, replace(content.policy, is_strict=False))
+        if is_only_strict and str(error).splitlines() == list_blockers(content.reported, content.policy):
+            step += ", or go on in spite of it with --no-strict"
+        click.echo(f"\n  The build stopped, and changed nothing. {step}.", err=True)
+        click.get_current_context().exit(code)
+
+
 def _build(into: Path | None, *, is_strict: bool, accepts_loss: bool) -> Finding:
     """Build with the site's engine, scan every file, and publish."""
     need_site()
@@ -124,7 +145,8 @@ def _build(into: Path | None, *, is_strict: bool, accepts_loss: bool) -> Finding
     if into:
         copy_committed_history(settings, CONFIG)
     content = Content(policy)
-    with add_generation(into) if into else replace_site(Path(name), Path(), docs) as site:
+    new_site = add_generation(into) if into else replace_site(Path(name), Path(), docs)
+    with _saying_that_it_stopped(content), new_site as site:
         with working("Building the site"):
             warnings = load_engine(settings.engine).build_site(CONFIG, site, content)
         if into:
@@ -135,7 +157,7 @@ def _build(into: Path | None, *, is_strict: bool, accepts_loss: bool) -> Finding
         elif has_our_look(site):  # other themes may load anything
             add_policies(site)
         hidden = tuple(sorted(path.name for path in site.glob(".*")))
-        write_record(replace(sum_up(content), hidden=hidden), site.parent if into else site)
+        write_record(msgspec.structs.replace(sum_up(content), hidden=hidden), site.parent if into else site)
         pages = len(list_pages(site))
     show([Finding("warning", warning) for warning in warnings], err=True)
     built = f"Built {count(pages, 'page')} in {into or name}"

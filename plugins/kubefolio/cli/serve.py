@@ -45,6 +45,7 @@ def serve(when_built: Callable[[str], None] = show_address, listener: socket.soc
 
     `listener` holds the port; without it, the first free one is taken.
     """
+    context = click.get_current_context()
 
     def on_log(level: int, text: str) -> None:
         if match := re.fullmatch(r"Serving on (\S+?)/?", text):
@@ -53,7 +54,8 @@ def serve(when_built: Callable[[str], None] = show_address, listener: socket.soc
         elif text == "Reloading browsers":
             show([Finding("ok", "Updated")])
         elif level >= logging.WARNING:
-            show([Finding("error" if level > logging.WARNING else "warning", text)], err=True)
+            with context.scope(cleanup=False):  # a request for a missing page is logged in its own thread
+                show([Finding("error" if level > logging.WARNING else "warning", text)], err=True)
 
     with stopping_once(), listener or hold_port(None) as held, ExitStack() as spinner:
         host, port = held.getsockname()

@@ -50,7 +50,7 @@ def test_a_failing_hook_is_named_in_one_line(tmp_path, code):
     site.configure_small(hooks=["mine.py"])
     site.write("mine.py", code)
     outcome = site.run("build")
-    (line,) = outcome.output.strip().splitlines()
+    line, _, _last_line = outcome.output.strip().splitlines()
     assert outcome.code == 1
     assert "The hook 'mine.py' failed" in line
     assert "no luck" in line

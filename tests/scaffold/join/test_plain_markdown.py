@@ -71,6 +71,6 @@ def test_a_mistake_in_a_macro_has_its_line(tmp_path, engine, macro, advice):
     command = [sys.executable, "-m", "kubefolio", "build"]
     done = subprocess.run(command, cwd=site.folder, capture_output=True, text=True, check=False)
     assert done.returncode != 0
-    (line,) = (done.stdout + done.stderr).strip().splitlines()
+    line, _, _last_line = (done.stdout + done.stderr).strip().splitlines()
     assert "docs/index.md:6: " in line
     assert advice in line

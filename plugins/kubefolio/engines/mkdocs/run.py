@@ -7,7 +7,7 @@ import os
 import re
 import socket
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
@@ -36,6 +36,8 @@ MKDOCS = build.__module__.partition(".")[0]
 _PREFIX = re.compile(r"^(?:\[[\d:]+\] )?(?:WARNING -  )?(?:kubefolio: )?")
 _MACRO = re.compile(r"\[macros\] - ERROR.*?_File_: `(.*?)`\s+(?:_\w+_: |_Line .*?\*\*)(.*?)\**\s+```.*", re.DOTALL)
 """An error in a macro, with a traceback."""
+_FROM_OUR_HOOK = re.compile(r"(?:(?s:.*\[macros\] - ERROR.*?))?docs/(.+?):\d+: (.*)")
+"""The same, as the starter's `macro_errors.py` words it."""
 _OPTION = re.compile("^Config value (?=')")
 _FAILED_PAGE = re.compile("Error (?:reading|building) page ")
 """MkDocs logs this when a Markdown extension or a template raises an exception."""
@@ -49,9 +51,10 @@ def build_site(config_file: Path, site: Path, content: Content | None = None) ->
         KubefolioError: it can't be published; one line for each reason.
     """
     content = content or Content(STRICT)
-    with _collect_warnings(config_file) as warnings:
+    errors: list[str] = []
+    with _collect_warnings(config_file, errors) as warnings:
         try:
-            with _name_failed_plugin():
+            with _name_failed_plugin(config_file):
                 config = _load(config_file, site, content)
                 config.plugins.on_startup(command="build", dirty=False)
                 build(config)
@@ -60,7 +63,9 @@ def build_site(config_file: Path, site: Path, content: Content | None = None) ->
             cause = find_cause(error)
             if isinstance(cause, KubefolioError):
                 raise cause from None
-            raise PublishError("\n".join(map(plain, warnings)) or str(error)) from error
+            if not errors:  # it's strict
+                _report_warnings(content, warnings)
+            raise PublishError("\n".join(map(plain, errors or warnings)) or str(error)) from error
         except SystemExit as error:  # mkdocs-macros exits at a mistake in a page, right after it logs it
             raise PublishError(plain(warnings[-1]) if warnings else str(error)) from error
         except Exception as error:
@@ -69,9 +74,14 @@ def build_site(config_file: Path, site: Path, content: Content | None = None) ->
             raise
         lines = tuple(warnings)
         if not content.policy.is_strict:  # else MkDocs has stopped at its own
-            ours = {plain(problem.text) for problem in content.reported}
-            content.report(judge_pages(line for line in lines if line not in ours))
+            _report_warnings(content, lines)
     return lines
+
+
+def _report_warnings(content: Content, warnings: Iterable[str]) -> None:
+    """Report the warnings of MkDocs and other plugins, such as a broken link. The content knows its own."""
+    ours = {plain(problem.text) for problem in content.reported}
+    content.report(judge_pages([plain(line) for line in warnings if line not in ours]))
 
 
 def _locate_yaml(config_file: Path) -> str:
@@ -97,7 +107,7 @@ def _load(config_file: Path, site: Path, content: Content) -> MkDocsConfig:
 
 def list_mistakes(config_file: Path) -> tuple[str, ...]:
     """Return what's wrong with the options in a `mkdocs.yml`."""
-    with _collect_warnings(config_file) as warnings, suppress(Abort), _name_failed_plugin():
+    with _collect_warnings(config_file) as warnings, suppress(Abort), _name_failed_plugin(config_file):
         load_config(_locate_yaml(config_file))
     return tuple(warnings)
 
@@ -107,14 +117,14 @@ def serve_site(config_file: Path, address: str, on_log: OnLog, listener: socket.
     from mkdocs.commands.serve import serve  # noqa: PLC0415  # slow to import
 
     with _forward_log(on_log, config_file), use_listener(listener), suppress(Abort):  # the log says why
-        with _name_failed_plugin():
+        with _name_failed_plugin(config_file):
             serve(_locate_yaml(config_file), dev_addr=address, strict=False)
         return
     sys.exit(1)
 
 
 @contextmanager
-def _name_failed_plugin() -> Iterator[None]:
+def _name_failed_plugin(config_file: Path) -> Iterator[None]:
     """Turn an exception in somebody else's plugin or hook into one line with its name."""
     try:
         yield
@@ -123,19 +133,23 @@ def _name_failed_plugin() -> Iterator[None]:
         name = find_failed_plugin(cause) if cause else ""
         if not name or name.startswith(PLUGIN):
             raise
+        if name == "macros" and (mistake := _FROM_OUR_HOOK.match(str(cause))):
+            raise PublishError(describe_macro_mistake(config_file, mistake[1], mistake[2])) from error
         kind = "hook" if name.endswith(".py") else "plugin"
         reason = " ".join(f"{type(cause).__name__}: {cause}".split()).removesuffix(".")
         raise PublishError(f"The {kind} '{name}' failed with {reason}. For details: {MKDOCS} build") from error
 
 
 @contextmanager
-def _collect_warnings(config_file: Path) -> Iterator[list[str]]:
-    """Yield a list that gets the warnings and errors of MkDocs' log."""
+def _collect_warnings(config_file: Path, errors: list[str] | None = None) -> Iterator[list[str]]:
+    """Yield a list that gets the warnings and errors of MkDocs' log; `errors` gets only those."""
     warnings: list[str] = []
 
     def collect(level: int, text: str) -> None:
         if level >= logging.WARNING:
             warnings.append(text)
+        if level >= logging.ERROR and errors is not None:
+            errors.append(text)
 
     with _forward_log(collect, config_file):
         yield warnings
@@ -148,7 +162,7 @@ def _forward_log(on_log: OnLog, config_file: Path) -> Iterator[None]:
     class Handler(logging.Handler):
         def emit(self, record: logging.LogRecord) -> None:
             text = _OPTION.sub("mkdocs.yml: ", _PREFIX.sub("", record.getMessage()))
-            if macro := _MACRO.search(text):
+            if "[macros]" in text and (macro := _MACRO.search(text) or _FROM_OUR_HOOK.match(text)):
                 on_log(logging.ERROR, describe_macro_mistake(config_file, macro[1], macro[2]))
             elif not _EMPTY.fullmatch(text):  # the next line says why
                 on_log(record.levelno, text)

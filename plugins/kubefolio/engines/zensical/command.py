@@ -16,16 +16,15 @@ import click
 
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.errors import PublishError
+from kubefolio.engines.zensical._output import OUTPUTS, divert_output, list_broken_links
+from kubefolio.engines.zensical._output import WARNING as WARNING  # noqa: PLC0414  # released here
 from kubefolio.engines.zensical.callbacks import answer_from
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
 from kubefolio.pipeline.rules import judge_pages
 
-WARNING = re.compile(r"Warning: (.+)\n\W*([^:]+):(\d+):(\d+)")
 MACRO = re.compile(r"Macro rendering failed in (\S+): (.+)")
 COLOUR = re.compile(r"\x1b\[[\d;]*m")
-_OUTPUTS = (1, 2)
-"""The descriptors of standard output and standard error."""
 
 
 def run(content: Content, project: Path, *command: str) -> None:
@@ -58,37 +57,24 @@ def build(content: Content, project: Path) -> None:
         raise PublishError("\n".join(errors))
     content.check_pages()
     docs = project / read_config(project / "mkdocs.yml")["docs_dir"]
-    content.report(judge_pages(_list_broken_links(printed, docs)))
+    content.report(judge_pages(list_broken_links(printed, docs)))
     if failure:
         raise failure
 
 
-def _list_broken_links(printed: str, docs: Path) -> Iterator[str]:
-    for text, file, line_number, column in WARNING.findall(printed):
-        line = (docs / file).read_text("utf-8").splitlines()[int(line_number) - 1]
-        link = line[int(column) - 1 :].partition(")")[0]
-        yield f"docs/{file}: {link}: {text}"
-
-
 @contextmanager
 def _catch_output() -> Iterator[IO[str]]:
-    """Capture Zensical's output; only a part of it goes through Python."""
-    originals = {descriptor: os.dup(descriptor) for descriptor in _OUTPUTS}
-    with TemporaryFile("w+", encoding="utf-8") as file, redirect_stdout(file):
+    """Capture Zensical's output and log."""
+    with TemporaryFile("w+", encoding="utf-8") as file, redirect_stdout(file), divert_output(file):
         handler = logging.StreamHandler(file)
         logging.getLogger("zensical").addHandler(handler)
-        for descriptor in _OUTPUTS:
-            os.dup2(file.fileno(), descriptor)
         try:
             yield file
         finally:
             logging.getLogger("zensical").removeHandler(handler)
-            for descriptor, original in originals.items():
-                os.dup2(original, descriptor)
-                os.close(original)
 
 
 def silence() -> None:
     """Drop all further output of this process: Zensical's server can't be stopped, and would miss its folder."""
-    for descriptor in _OUTPUTS:
+    for descriptor in OUTPUTS:
         os.dup2(os.open(os.devnull, os.O_WRONLY), descriptor)

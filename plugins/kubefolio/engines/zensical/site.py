@@ -17,7 +17,9 @@ from pathlib import Path
 from threading import Thread
 
 from kubefolio.core.errors import KubefolioError, PublishError
+from kubefolio.engines._translations import link_translations
 from kubefolio.engines.zensical import command
+from kubefolio.engines.zensical._preview import catch_up, log_mistakes
 from kubefolio.engines.zensical.callbacks import answer_from
 from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.workspace import name_docs, new_project
@@ -40,6 +42,11 @@ def build_site(file: Path, site: Path, content: Content | None = None) -> tuple[
     with new_project(file) as project:
         languages = _write_all(file, project, content)
         command.build(content, project)
+        if len(languages) > 1:
+            addresses = {
+                language.prefix: {path: page.url for path, page in language.written.items()} for language in languages
+            }
+            link_translations(project / "site", languages[0].url, addresses)
         content.check_site(project / "site", _list_expected(languages))
         shutil.copytree(project / "site", site, dirs_exist_ok=True)
     return content.list_warnings()
@@ -54,21 +61,23 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
     content = Content(Policy(is_serving=True))
     content.listen(log_problem)
     with new_project(file) as project:
-        docs = _write_all(file, project, content)[0].docs
+        shown = _write_all(file, project, content)[0]
+        docs = shown.docs
         content.check_pages()
         times = _read_times(file.parent, docs)
         server = Thread(target=command.run, args=(content, project, "serve", "--dev-addr", address), daemon=True)
         if listener:
             listener.close()  # Zensical can't take over a socket
-        with suppress(KeyboardInterrupt):
+        with suppress(KeyboardInterrupt), log_mistakes(file, project / name_docs(shown.config), on_log) as mistakes:
             server.start()
             on_log(logging.INFO, f"Serving on http://{address}/")
             while server.is_alive():
                 time.sleep(_POLL_S)
+                mistakes.tell(shown.content.prose)
                 before = times
                 times = _read_times(file.parent, docs)
                 if times != before:
-                    content = _write_again(file, project, content, on_log)
+                    shown = _write_again(file, project, shown, on_log)
             raise PublishError("Zensical has stopped")
         command.silence()
         atexit.register(_end_threads_and_remove, project)
@@ -80,18 +89,20 @@ def _end_threads_and_remove(project: Path) -> None:
     os.execv(sys.executable, [sys.executable, "-I", "-c", remove, str(project)])  # noqa: S606  # our own Python
 
 
-def _write_again(file: Path, project: Path, shown: Content, on_log: OnLog) -> Content:
-    """Write the pages again, and return their content; after a mistake, the one that's still shown."""
-    content = copy.copy(shown)  # Zensical may be rendering from it
+def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog) -> Language:
+    """Write the pages again, and return their site; after a mistake, the one that's still shown."""
+    content = copy.copy(shown.content)  # Zensical may be rendering from it
     try:
         language = Language(file, content=content)
         answer_from(content)
         language.write(project)
+        catch_up(project, shown, language)
         content.check_pages()
     except KubefolioError as error:
         on_log(logging.ERROR, str(error))
         return shown
-    return content
+    on_log(logging.INFO, "Reloading browsers")  # as MkDocs says
+    return language
 
 
 def _read_times(folder: Path, docs: Path) -> dict[Path, float]:

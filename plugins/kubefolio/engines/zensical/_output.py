@@ -1,0 +1,36 @@
+"""Catch and read what Zensical prints; only a part of it goes through Python."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import IO
+
+WARNING = re.compile(r"Warning: (.+)\n\W*([^:]+):(\d+):(\d+)")
+OUTPUTS = (1, 2)
+"""The descriptors of standard output and standard error."""
+
+
+def list_broken_links(printed: str, docs: Path) -> Iterator[str]:
+    """Yield page, link and reason of each warning. Its line isn't the owner's: we add front matter."""
+    for text, file, line_number, column in WARNING.findall(printed):
+        line = (docs / file).read_text("utf-8").splitlines()[int(line_number) - 1]
+        link = line[int(column) - 1 :].partition(")")[0]
+        yield f"docs/{file}: {link}: {text}"
+
+
+@contextmanager
+def divert_output(file: IO[str]) -> Iterator[None]:
+    """Send all output of this process to a file."""
+    originals = {descriptor: os.dup(descriptor) for descriptor in OUTPUTS}
+    for descriptor in OUTPUTS:
+        os.dup2(file.fileno(), descriptor)
+    try:
+        yield
+    finally:
+        for descriptor, original in originals.items():
+            os.dup2(original, descriptor)
+            os.close(original)

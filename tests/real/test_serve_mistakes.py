@@ -1,0 +1,97 @@
+"""`kubefolio serve` names a mistake while the owner writes, on both engines, and goes on."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import signal
+import subprocess
+import sys
+import urllib.request
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from tests.real.test_serve import TIMEOUT_S, until
+from tests.scenarios.small_example import SMALL, write_small_example
+
+CLAIMS = "- {id: nodes, says: some nodes, measure: nodes.total, expect: '> 0'}\n"
+
+
+@dataclass
+class Preview:
+    """The folder of a site that's being served, and the output of the command."""
+
+    folder: Path
+    log: Path
+
+    def write(self, path: str, text: str) -> None:
+        """Write one of the owner's files."""
+        (self.folder / path).write_text(text, "utf-8")
+
+    def has_said(self, pattern: str) -> bool:
+        """Return whether the output has a match."""
+        return bool(re.search(pattern, self.log.read_text("utf-8")))
+
+    def shows(self, page: str, text: str) -> bool:
+        """Return whether a page has a text."""
+        url = re.search(r"http://127\.0\.0\.1:\d+", self.log.read_text("utf-8"))
+        with contextlib.suppress(OSError):
+            if url:
+                with urllib.request.urlopen(f"{url[0]}/{page}", timeout=TIMEOUT_S) as answer:
+                    return text in answer.read().decode()
+        return False
+
+
+@pytest.fixture(scope="module", params=["mkdocs", "zensical"])
+def preview(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Preview]:
+    site = Preview(tmp_path_factory.mktemp("site"), tmp_path_factory.mktemp("log") / "log")
+    write_starter(build_starter(Answers("Ann")), site.folder)
+    write_small_example(site.folder)
+    site.write("claims.yml", CLAIMS)
+    command = [sys.executable, "-m", "kubefolio", "serve", "--port=0", "--engine", request.param]
+    with site.log.open("w") as log:
+        server = subprocess.Popen(
+            [*command, "--from", SMALL["snapshot"]], cwd=site.folder, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+        )
+    try:
+        until(lambda: site.shows("", "Ann"))
+        yield site
+    finally:
+        os.kill(server.pid, signal.SIGTERM)
+        server.wait()
+
+
+@pytest.mark.parametrize(
+    ("mistake", "message"),
+    [
+        ("[a node](claim:nodse)", r"✗ docs/rack\.md: unknown claim 'nodse'"),
+        ("```yaml\nimage: {{ .Values.image }}\n```", r"✗ docs/rack\.md:4: unexpected '\.'.*\{% raw %\}"),
+        ("```yaml\ntoken: ${{ secrets.TOKEN }}\n```", r"✗ docs/rack\.md:4: 'secrets' is undefined.*\{% raw %\}"),
+        ("[The attic](attic.md)", r"! .*rack\.md.*attic\.md"),
+    ],
+)
+def test_a_mistake_is_named_and_the_corrected_page_is_shown(preview: Preview, mistake: str, message: str) -> None:
+    preview.write("docs/rack.md", f"# Rack\n\n{mistake}\n")
+    until(lambda: preview.has_said(message))
+    preview.write("docs/rack.md", f"# Rack\n\nCorrected {len(mistake)}.\n")
+    until(lambda: preview.shows("rack/", f"Corrected {len(mistake)}."))
+
+
+def test_a_page_that_is_deleted_is_gone(preview: Preview) -> None:
+    preview.write("docs/old.md", "# Old\n")
+    until(lambda: preview.shows("old/", "Old"))
+    (preview.folder / "docs/old.md").unlink()
+    until(lambda: not preview.shows("old/", "Old"))
+    assert not preview.has_said("Traceback|No issues found")
+
+
+def test_a_claim_that_is_taken_from_the_ledger_is_named_on_the_page_that_has_it(preview: Preview) -> None:
+    preview.write("docs/rack.md", "# Rack\n\nIt has [some nodes](claim:nodes).\n")
+    until(lambda: preview.shows("rack/", "some nodes"))
+    preview.write("claims.yml", CLAIMS.replace("id: nodes", "id: machines"))
+    until(lambda: preview.has_said(r"✗ docs/rack\.md: unknown claim 'nodes'"))
