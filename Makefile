@@ -1,7 +1,7 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: engines help serve manual guide build quick mutations test test-nightly servers programs lint format example world messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test pin-images lock newest audit sbom
+.PHONY: engines help serve manual guide build quick mutations test test-nightly servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test pin-images lock newest audit sbom
 
 PYTHON ?= python3
 BIN := .venv/bin
@@ -93,6 +93,9 @@ example: .venv/test servers ## record the example's snapshot again
 
 world: .venv/test servers ## save a snapshot of the cluster whose objects are in files (OBJECTS=…)
 	$(BIN)/python -m tools.world $(OBJECTS)
+
+generated: messages reference schemas ## write all files that follow from the code, also the golden pages
+	$(BIN)/python -m pytest --quiet --update-golden tests/rendering/pages/test_golden.py
 
 messages: .venv/test ## bring the catalogues of other languages up to date with the code
 	$(BIN)/python -m tools.messages

@@ -44,18 +44,13 @@ def read_objects(world: Iterable[Object]) -> FactSet:
 
 
 def _place(one: Object) -> tuple[str, str]:
-    """Return API group and plural of an object's kind."""
-    group, slash, _ = one["apiVersion"].partition("/")
-    lower = one["kind"].lower()
-    plural = (
-        f"{lower[:-1]}ies" if lower.endswith(("cy", "ry")) else f"{lower}es" if lower.endswith("s") else f"{lower}s"
-    )
-    return (group if slash else "", plural)
+    """Return an object's API group and kind."""
+    return one["apiVersion"].rpartition("/")[0], one["kind"]
 
 
 def _read(kind: Any, every: Mapping[tuple[str, str], list[Object]]) -> Reading[Any]:  # noqa: ANN401  # a row of KINDS
     origin = Origin("kubernetes", f"/{kind.resource}", NOW)
-    objects = [one for group in kind.groups for one in every.get((group, kind.resource), ())]
+    objects = [one for group in kind.groups for one in every.get((group, kind.name), ())]
     if not objects and not set(kind.groups) & set(CORE):
         return Reading(Missing(f"the cluster does not serve {kind.resource}", "absent"), origin)
     wires = msgspec.json.decode(msgspec.json.encode(objects), type=list[kind.shape.wire])

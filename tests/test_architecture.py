@@ -61,7 +61,7 @@ def test_every_module_of_measures_is_in_the_catalogue() -> None:
 def test_every_integration_is_registered() -> None:
     modules = registered("kubefolio.integrations", "INTEGRATION")
     forgotten = [name for name, integration in modules.items() if integration not in integrations.INTEGRATIONS]
-    assert forgotten == [], "add them to _MODULES in integrations/__init__.py"
+    assert forgotten == [], "begin the module's name with an underscore"
     assert len({kind.field for kind in integrations.KINDS}) == len(integrations.KINDS)
 
 
@@ -78,9 +78,8 @@ def test_merged_fields_have_the_same_type() -> None:
 
 def test_healthy_scenario_has_every_kind_of_fact() -> None:
     empty = {name for name, reading in readings(scenario("healthy")) if not reading.if_installed}
-    assert empty == {
-        *("grpc_routes", "tls_routes", "ingress_routes", "ingress_routes_tcp", "openshift_routes", "cluster_versions"),
-        *("tcp_routes", "udp_routes", "ingress_routes_udp", "virtual_services", "experimental_listener_sets"),
+    assert empty - set(ROUTE_FIELDS) == {
+        *("cluster_versions", "experimental_listener_sets"),
         *("rollouts", "flux_helm_repositories", "flux_oci_repositories"),
         *("flux_kustomizations", "retired_applications", "application_versions", "eks_target_group_bindings"),
     }

@@ -1,17 +1,21 @@
-"""Write the guide's page of supported tools from the registry. It's committed, so that it can be read on GitHub."""
+"""Write what follows from the registry of tools: the guide's page, and the rules of the chart's ClusterRole."""
 
 from pathlib import Path
 
+import yaml
+
 from kubefolio.integrations import INTEGRATIONS
+from kubefolio.sources.kubernetes.rbac import HEADER, build_rules
 
 PAGE = Path(__file__).parents[1] / "guide/docs/reference/integrations.md"
+RULES = Path(__file__).parents[1] / "deploy/chart/rules.yaml"
 HEAD = """\
 ---
 title: Supported tools
 description: Which tools kubefolio understands, and how far.
 ---
 
-<!-- Written by `python -m tools.integrations`. To change a row, edit the tool's module in integrations/. -->
+<!-- Written by `make generated`. To change a row, edit the tool's module in integrations/. -->
 
 # Supported tools
 
@@ -34,3 +38,5 @@ def render_page() -> str:
 
 if __name__ == "__main__":
     PAGE.write_text(render_page(), encoding="utf-8")
+    rules = yaml.safe_dump(build_rules(), default_flow_style=None, sort_keys=False, width=200)
+    RULES.write_text(HEADER + rules, encoding="utf-8")

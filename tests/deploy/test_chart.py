@@ -14,7 +14,6 @@ from kubefolio.cli import load_command, main
 from kubefolio.facts.factset import FactSet
 from kubefolio.scaffold.routing import Routing
 from kubefolio.scaffold.values import Target, render_settings
-from kubefolio.sources.kubernetes.rbac import HEADER, build_rules
 from tests.deploy.rendered import (
     CHART,
     COLLECTOR,
@@ -105,13 +104,10 @@ def test_custom_resources_apply_to_the_builder_and_nginx() -> None:
 
 
 @pytest.mark.parametrize("name", ["live", "collector"])
-def test_the_role_is_the_one_that_doctor_prints(rendered: Rendered, name: str, *, update_golden: bool) -> None:
-    if update_golden:
-        rules = yaml.safe_dump(build_rules(), default_flow_style=None, sort_keys=False, width=200)
-        (CHART / "rules.yaml").write_text(HEADER + rules)
+def test_the_role_is_the_one_that_doctor_prints(rendered: Rendered, name: str) -> None:
     printed = {one["kind"]: one for one in yaml.safe_load_all(CliRunner().invoke(main, ["doctor", "--rbac"]).output)}
     (role,), (binding,) = (of_kind(rendered[name], kind) for kind in ("ClusterRole", "ClusterRoleBinding"))
-    assert role["rules"] == printed["ClusterRole"]["rules"], "pytest tests/deploy --update-golden writes them anew"
+    assert role["rules"] == printed["ClusterRole"]["rules"], "run: make generated"
     assert binding["roleRef"]["name"] == role["metadata"]["name"]
     assert binding["subjects"] == [{"kind": "ServiceAccount", "name": NAME, "namespace": NAME}]
 

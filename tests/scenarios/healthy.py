@@ -41,6 +41,7 @@ from kubefolio.facts.repository import (
 from kubefolio.facts.storage import StorageClass, Volume
 from kubefolio.facts.uptime import DAY_MIN, HostUptime, Span, Uptime, minute_of
 from kubefolio.facts.workloads import Autoscaler, DisruptionBudget, Quota, Tracking
+from kubefolio.integrations import KINDS
 from kubefolio.measures import QUERIES
 from tests.scenarios.healthy_platform import platform
 from tests.scenarios.moments import NOW
@@ -61,7 +62,10 @@ Fields = dict[str, Reading[Any]]
 def build_healthy() -> FactSet:
     """Return the facts of a small cluster from all three sources."""
     parts = (_cluster(), _running(), _network(), _storage(), platform(), _delivery(), _repository(), _metrics())
-    return msgspec.structs.replace(FactSet(), **{name: reading for part in parts for name, reading in part.items()})
+    fields = {kind.field: missing(f"the cluster does not serve {kind.resource}", "absent") for kind in KINDS}
+    for part in parts:
+        fields |= part
+    return msgspec.structs.replace(FactSet(), **fields)
 
 
 def _cluster() -> Fields:
@@ -124,11 +128,6 @@ def _network() -> Fields:
         "dns_endpoints": found(routing.DnsEndpoint(U("web"), U("dns"), ())),
         "target_group_bindings": found(routing.TargetGroupBinding(U("web"), U("web"), U("web"), True)),
         "eks_target_group_bindings": found(),
-        "tls_routes": missing("the cluster does not serve tlsroutes", "absent"),
-        "ingress_routes": missing("the cluster does not serve ingressroutes", "absent"),
-        "ingress_routes_tcp": missing("the cluster does not serve ingressroutetcps", "absent"),
-        "openshift_routes": missing("the cluster does not serve routes", "absent"),
-        "cluster_versions": missing("the cluster does not serve clusterversions", "absent"),
         "gateways": found(
             Gateway(U("web"), U("edge"), (GatewayListener(U("https"), U("HTTPS"), 443, U("*.example")),))
         ),

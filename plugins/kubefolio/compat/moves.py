@@ -409,6 +409,7 @@ MOVED_NAMES = {
         "compat.templates": "holds",
     },
     "sources.gitops.repository": {
+        "facts._values": "Body MAX_TEXT dotted mapping mappings nested sequence string strings text",
         "compat.sources": "VERSION",
     },
     "sources.gitops.revisions": {

@@ -4,7 +4,7 @@ import re
 
 from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-from kubefolio.sources.gitops._files.repository import Body
+from kubefolio.facts._values import Body
 from kubefolio.sources.gitops._render.patches import selected
 from kubefolio.sources.gitops._render.template_functions import semver, semver_compare
 

@@ -5,25 +5,19 @@ import re
 from collections.abc import Iterable
 from functools import lru_cache
 
+from kubefolio.facts._stores import STORES
 from kubefolio.facts.software import PARTS, Software, find_known, list_known_names, plain
 from kubefolio.facts.stages import STAGES
 
 GENERAL_CHARTS = frozenset({"app-template", "common", "base", "raw", "generic", "application", "onechart"})
 """Charts that can install anything."""
+STORE_IMAGES = {image: store.id for store in STORES for image in store.images}
+"""The catalogue doesn't list these: beside an application, they don't say what it is."""
 COMPANIONS = frozenset(
-    {"postgres", "postgresql", "pgvector", "postgis", "pgbouncer", "mysql", "mariadb", "mongo", "mongodb"}
-    | {"redis", "valkey", "dragonfly", "memcached", "rabbitmq", "exporter", "sidecar", "reloader", "backup"}
+    {*STORE_IMAGES, "pgbouncer", "rabbitmq", "exporter", "sidecar", "reloader", "backup"}
     | {"init", "plugin", "gluetun", "oauth2", "rbac", "updater"}
 )
 """Words in the names of what usually runs beside an application."""
-STORE_IMAGES = {
-    **{name: name for name in ("postgresql", "mysql", "mariadb", "mongodb", "redis", "valkey", "memcached")},
-    "dragonfly": "dragonfly",
-    **dict.fromkeys(("postgres", "postgis", "pgvector", "pgvecto-rs"), "postgresql"),
-    **dict.fromkeys(("cloudnative-pgvecto.rs", "cloudnative-vectorchord"), "postgresql"),
-    "mongo": "mongodb",
-}
-"""The catalogue doesn't list these: beside an application, they don't say what it is."""
 VPN_SIDECARS = frozenset({"gluetun", "wireguard", "openvpn", "tailscale"})
 """Owners add these to the name of the application whose traffic they carry."""
 WEB_SERVERS = frozenset({"nginx", "nginx-unprivileged", "httpd", "caddy", "static-web-server"})
@@ -50,9 +44,7 @@ _COLLECTION = re.compile(
     "|databases?|data|tools|utils|utilities|misc|games|automation|productivity|dependencies"
 )
 _PURPOSE = re.compile(r"(?:^|-)(?:logging|metrics|monitoring|observability)(?:-stack)?$")
-_STORE = re.compile(
-    "postgres|postgresql|pg|cnpg|pgbouncer|mysql|mariadb|mongo|mongodb|redis|valkey|dragonfly|memcached|db|database"
-)
+_STORE_WORDS = {"db", "database"} | {word for store in STORES for word in store.words}
 _ACCESSORY = re.compile(
     r"\b(?:http)?(route|secret|resource|manifest|object|certificate|polic(?=y|ies)|dashboard(?=s)|crd|pvc|config)"
     r"(?:s|y|ies)?$"
@@ -116,12 +108,12 @@ def is_bundle(chart: str) -> bool:
 
 def is_store(name: str) -> bool:
     """Return whether a name is that of a database or a cache, like `redis` or `notes-db`."""
-    return any(_STORE.fullmatch(word) for word in name.split("-"))
+    return not _STORE_WORDS.isdisjoint(name.split("-"))
 
 
 def is_component(name: str) -> bool:
     """Return whether a name only makes sense within an application, like `worker` or `postgres`."""
-    return bool(PARTS.fullmatch(name) or _STORE.fullmatch(name))
+    return name in _STORE_WORDS or bool(PARTS.fullmatch(name))
 
 
 def is_layout(name: str) -> bool:

@@ -8,6 +8,7 @@ import msgspec
 from kubefolio.facts.security import CiliumRule
 from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import ChartClass, KnownChart
 from kubefolio.integrations._shared.common import Kind, SelectorWire, condition, selector
 from kubefolio.integrations._shared.decode import Text, Wire, convert
 from kubefolio.integrations.istio import HBONE_PORT
@@ -176,5 +177,12 @@ INTEGRATION = Integration(
     kinds=(
         Kind("cilium_policies", "cilium.io/v2 CiliumNetworkPolicy", **CILIUM),
         Kind("cilium_clusterwide_policies", "cilium.io/v2 CiliumClusterwideNetworkPolicy", **CILIUM),
+    ),
+    charts=(
+        KnownChart(
+            name="cilium",
+            list_proxy_classes=ChartClass(usual_name="cilium", default_at=("ingressController.default",)),
+            services={"hubble": "hubble"},
+        ),
     ),
 )

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from kubefolio.core.language import mark
+from kubefolio.facts._values import Body, dotted, mapping
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -10,6 +11,7 @@ from kubefolio.facts.storage import Database
 from kubefolio.facts.workloads import Progress
 from kubefolio.integrations import cloudnative_pg_backups as backups
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import KnownChart, Release
 from kubefolio.integrations._shared.common import (
     ConditionWire,
     Kind,
@@ -79,6 +81,28 @@ def _find_progress(database: Database) -> Progress:
     return "done" if database.phase else "unreported"
 
 
+_CHART_INSTANCES = 3
+"""The default of CloudNativePG's chart."""
+
+
+def _list_chart_objects(release: Release) -> Iterator[Body]:
+    """Yield what the chart `cluster` makes; nothing for another chart of that name, whose values lack a database."""
+    values = release.values
+    cluster = mapping(values.get("cluster"))
+    if cluster.keys().isdisjoint({"instances", "storage"}):
+        return
+    metadata = {"name": release.full_name, "namespace": values.get("namespaceOverride") or release.namespace}
+    head = {"apiVersion": CNPG, "metadata": metadata}
+    spec = {"instances": _CHART_INSTANCES, "imageCatalogRef": {"major": dotted(values, "version.postgresql")}} | cluster
+    if dotted(spec, "walStorage.enabled") is not True:
+        spec["walStorage"] = None
+    backups = mapping(values.get("backups"))
+    if backups.get("enabled") is True and backups.get("scheduledBackups") != []:
+        spec["backup"] = {"barmanObjectStore": {}}
+        yield head | {"kind": "ScheduledBackup", "spec": {"cluster": {"name": release.full_name}}}
+    yield head | {"kind": "Cluster", "spec": spec}
+
+
 INTEGRATION = Integration(
     name="CloudNativePG",
     understood=(
@@ -113,4 +137,5 @@ INTEGRATION = Integration(
     list_backup_runs=backups.list_backup_runs,
     declare_backups=backups.declare_backups,
     list_traits=backups.list_traits,
+    charts=(KnownChart(name="cluster", list_objects=_list_chart_objects),),
 )

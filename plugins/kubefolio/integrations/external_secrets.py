@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import KnownChart
 from kubefolio.integrations._shared.common import Kind, condition, reference
 from kubefolio.integrations._shared.safeguards import Safeguard
 
@@ -27,4 +28,5 @@ INTEGRATION = Integration(
             store=reference("spec.secretStoreRef", "SecretStore"),
         ),
     ),
+    charts=(KnownChart(name="external-secrets", services={"bitwarden-sdk-server": "bitwarden-sdk-server"}),),
 )

@@ -21,6 +21,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import KnownChart
 from kubefolio.integrations._shared.common import ConditionWire, Kind, find_condition, opposite
 from kubefolio.integrations._shared.decode import Conversion, Text, Wire, constant, convert
 from kubefolio.integrations._shared.routes import NamedWire
@@ -336,5 +337,9 @@ INTEGRATION = Integration(
             app_version=latest_release("app_version"),
             **FLUX,
         ),
+    ),
+    charts=(
+        KnownChart(name="flux-instance", services={"instance": "webhook-receiver"}),
+        KnownChart(name="flux2", services={"webhookReceiver": "webhook-receiver"}),
     ),
 )

@@ -15,6 +15,7 @@ from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations import aws_load_balancer
 from kubefolio.integrations._shared.addresses import classify_clients, split_list
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import ChartClass, KnownChart
 from kubefolio.integrations._shared.decode import Text, convert
 from kubefolio.integrations._shared.entrances import Attachment, Entrance, Guard, find_controllers, list_rules
 from kubefolio.integrations._shared.routes import BASIC_AUTH, name_external_auth
@@ -124,8 +125,15 @@ def list_guards(_facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
         yield Guard(unread=_IMITATED)
 
 
+_CLASS = ChartClass(
+    usual_name="nginx",
+    name_at="controller.ingressClassResource.name",
+    default_at=("controller.ingressClassResource.default", "controller.watchIngressWithoutClass"),
+)
+
 INTEGRATION = Integration(
     name="ingress-nginx",
     understood="Aliases, sign-in and allow lists in annotations, but not its ConfigMaps.",
     list_guards=list_guards,
+    charts=(KnownChart(name="ingress-nginx", list_proxy_classes=_CLASS),),
 )

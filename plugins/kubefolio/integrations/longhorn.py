@@ -6,6 +6,7 @@ from collections.abc import Iterator
 import msgspec
 
 from kubefolio.core.language import mark
+from kubefolio.facts._values import Body, dotted, mapping
 from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import NOT_STATED
@@ -13,6 +14,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import LonghornJob, LonghornVolume
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import DEFAULT_CLASS, KnownChart, Release
 from kubefolio.integrations._shared.common import (
     LABELS,
     Kind,
@@ -179,6 +181,16 @@ def _parse_size(size: str | int | None) -> int | Missing:
     return int(str(size)) if str(size).isdecimal() else NOT_STATED
 
 
+def _list_class_parameters(release: Release) -> Iterator[tuple[str, Body]]:
+    """Yield the storage class that Longhorn's chart makes, if it chooses recurring jobs."""
+    settings = mapping(release.values.get("persistence"))
+    if dotted(settings, "recurringJobSelector.enable") is True:
+        parameters = {"recurringJobSelector": dotted(settings, "recurringJobSelector.jobList")}
+        yield "longhorn", parameters
+        if settings.get("defaultClass") is not False:
+            yield DEFAULT_CLASS, parameters
+
+
 INTEGRATION = Integration(
     name="Longhorn",
     understood=(
@@ -252,4 +264,11 @@ INTEGRATION = Integration(
     list_redundancy=list_redundancy,
     list_volume_places=list_volume_places,
     list_volume_releases=list_volume_releases,
+    charts=(
+        KnownChart(
+            name="longhorn",
+            list_class_parameters=_list_class_parameters,
+            services={"longhornUI": "longhorn-frontend"},
+        ),
+    ),
 )

@@ -1,34 +1,23 @@
 """Tunnels and proxies whose rules aren't read. While one runs, nothing is known to be closed."""
 
-import re
-
 from kubefolio.integrations._shared.base import Integration
-from kubefolio.integrations._shared.entrances import Forwarder
-
-
-def _forwarder(name: str, repository: str, *charts: str) -> Forwarder:
-    return Forwarder(
-        name, re.compile(rf"(.*/)?({repository})([:@].*)?"), charts, repositories=tuple(repository.split("|"))
-    )
-
+from kubefolio.integrations._shared.entrances import describe_forwarder
 
 TUNNELS = (
-    _forwarder("frp", "frpc", "frpc"),
-    _forwarder("inlets", "inlets|inlets-pro", "inlets-operator"),
-    _forwarder("ngrok", "ngrok/ngrok|ngrok-operator", "ngrok-operator"),
-    _forwarder("Pangolin", "fosrl/newt", "newt"),
-    _forwarder("playit", "playit-agent"),
-    _forwarder("rathole", "rathole"),
-    _forwarder("towonel", "towonel-agent", "towonel-agent", "towonel-operator"),
-    _forwarder("zrok", "openziti/zrok"),
+    describe_forwarder("frp", "frpc", "frpc"),
+    describe_forwarder("inlets", "inlets|inlets-pro", "inlets-operator"),
+    describe_forwarder("ngrok", "ngrok/ngrok|ngrok-operator", "ngrok-operator"),
+    describe_forwarder("Pangolin", "fosrl/newt", "newt"),
+    describe_forwarder("playit", "playit-agent"),
+    describe_forwarder("rathole", "rathole"),
+    describe_forwarder("towonel", "towonel-agent", "towonel-agent", "towonel-operator"),
+    describe_forwarder("zrok", "openziti/zrok"),
 )
 FORWARDERS = (
     *TUNNELS,
-    _forwarder("APISIX", "apache/apisix", "apisix"),
-    _forwarder("Contour", "contour", "contour"),
-    _forwarder("Emissary", "emissary", "emissary-ingress"),
-    _forwarder("Gloo", "solo-io/gloo", "gloo"),
-    _forwarder("Nginx Proxy Manager", "nginx-proxy-manager"),
+    describe_forwarder("Emissary", "emissary", "emissary-ingress"),
+    describe_forwarder("Gloo", "solo-io/gloo", "gloo"),
+    describe_forwarder("Nginx Proxy Manager", "nginx-proxy-manager"),
 )
 _NAMES = ", ".join(forwarder.name for forwarder in FORWARDERS)
 

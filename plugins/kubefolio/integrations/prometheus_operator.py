@@ -1,6 +1,7 @@
 """The Prometheus operator: what is scraped."""
 
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import KnownChart
 from kubefolio.integrations._shared.common import Kind
 
 MONITOR = {
@@ -9,6 +10,15 @@ MONITOR = {
     "namespaces": "spec.namespaceSelector.matchNames[]",
 }
 
+_STACK = KnownChart(
+    name="kube-prometheus-stack",
+    services={"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
+    volume_keys=(
+        r"grafana\.|(prometheus\.prometheusSpec\.storageSpec|(alertmanager|thanosRuler)\.\2Spec\.storage)"
+        r"\.volumeClaimTemplate"
+    ),
+)
+
 INTEGRATION = Integration(
     name="Prometheus operator",
     understood=("Which workloads a monitor selects, but not whether a Prometheus uses that monitor."),
@@ -16,4 +26,5 @@ INTEGRATION = Integration(
         Kind("service_monitors", "monitoring.coreos.com/v1 ServiceMonitor", **MONITOR),
         Kind("pod_monitors", "monitoring.coreos.com/v1 PodMonitor", **MONITOR),
     ),
+    charts=(_STACK,),
 )

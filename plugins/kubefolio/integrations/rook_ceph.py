@@ -4,12 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from kubefolio.facts.base import Missing
+from kubefolio.facts.dependencies import DeclaredClass
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import CephCluster, CephPool
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations._shared.base import Integration
+from kubefolio.integrations._shared.charts import KnownChart, Release, declare_class
 from kubefolio.integrations._shared.common import Kind
 from kubefolio.integrations._shared.decode import Wire, convert
 from kubefolio.integrations._shared.evidence import Redundancy, StorageSystem
@@ -122,6 +124,20 @@ def _can_lose_osd(facts: FactSet) -> bool:
     return used.issubset(safe) and all(volume.is_whole is True for volume in list_redundancy(facts))
 
 
+_CHART_CLASSES = {
+    "cephBlockPools": "ceph-block",
+    "cephFileSystems": "ceph-filesystem",
+    "cephObjectStores": "ceph-bucket",
+}
+"""A list in the values of Rook's chart for a cluster → the storage class that it creates without that list."""
+
+
+def _list_chart_classes(release: Release) -> Iterator[DeclaredClass]:
+    for key, name in _CHART_CLASSES.items():
+        if key not in release.values:
+            yield from declare_class("StorageClass", name, is_default=name == "ceph-block")
+
+
 INTEGRATION = Integration(
     name=TOOL,
     understood="Ceph's health and raw capacity, and whether the pool of each volume can lose a disk.",
@@ -150,4 +166,11 @@ INTEGRATION = Integration(
     list_redundancy=list_redundancy,
     list_storage_systems=list_storage_systems,
     list_daemon_groups=_list_daemon_groups,
+    charts=(
+        KnownChart(
+            name="rook-ceph-cluster",
+            list_storage_classes=_list_chart_classes,
+            services={"cephObjectStores": "rook-ceph-rgw", "cephClusterSpec": "rook-ceph-mgr"},
+        ),
+    ),
 )

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from kubefolio.core.language import tr
+from kubefolio.facts._stores import POSTGRESQL, STORES
 from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup, Trait, VolumeTraits
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import list_nearest
@@ -17,15 +18,7 @@ from kubefolio.integrations._shared.evidence import is_included
 from kubefolio.model.applications import Application
 from kubefolio.model.declared import group_by_cluster
 
-_POSTGRES = re.compile(r"postgres|(?<![a-z])(cn)?pg(?![a-z])")
-_DUMPED = (
-    _POSTGRES,
-    re.compile(r"mysql|mariadb"),
-    re.compile(r"mongo"),
-    re.compile(r"redis|valkey"),
-    re.compile(r"influx"),
-    re.compile(r"vault(?!warden)|bao\b|^raft/"),
-)
+_DUMPED = tuple(re.compile(store.dump_words) for store in STORES if store.dump_words)
 """For each kind of database, the words found in its name and in its dump tool's: `pg` in `pg_dump`."""
 _Address = tuple[str, str]
 """An application's namespace and name."""
@@ -197,11 +190,12 @@ def _find_dumped(
     words = next((words for words in _DUMPED if words.search(backup.tool)), None)
     if words is None or isinstance(declarer.connections, Missing):
         return None
+    is_postgres = words.pattern == POSTGRESQL.dump_words
     nearby = [one for one in declarer.connections if one.namespace == backup.namespace]
     candidates = (
         [one for one in declarer.connections if words.search(one.name)]
         or [one for one in nearby if backup.name.startswith(f"{one.name}-")]
-        or [one for one in declarer.connections if one.store == "database" and words is _POSTGRES]
+        or [one for one in declarer.connections if one.store == "database" and is_postgres]
     )
     used = {(one.namespace, one.name) for one in candidates}
     return used.pop() if len(used) == 1 else None

@@ -5,8 +5,9 @@ import subprocess
 import pytest
 import yaml
 
+from kubefolio.facts._values import nested
 from kubefolio.sources.gitops._files import checkout
-from kubefolio.sources.gitops._files.repository import BlobCache, Obj, Repo, nested
+from kubefolio.sources.gitops._files.repository import BlobCache, Obj, Repo
 from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops._follow.delivery import Delivery
 from kubefolio.sources.gitops._follow.flux_variables import fill

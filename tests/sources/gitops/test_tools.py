@@ -11,10 +11,11 @@ from typing import Any
 import pytest
 import yaml
 
+from kubefolio.facts._values import Body, mapping, string
 from kubefolio.facts.base import Untrusted
 from kubefolio.sources.gitops._files import checkout, documents
 from kubefolio.sources.gitops._files.documents import is_object
-from kubefolio.sources.gitops._files.repository import BlobCache, Body, Obj, Repo, mapping, string
+from kubefolio.sources.gitops._files.repository import BlobCache, Obj, Repo
 from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops._render.helm import Helm, Release
 from kubefolio.sources.gitops._render.images import of_objects

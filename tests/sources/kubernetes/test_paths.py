@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator, Mapping
 from functools import cache
 from pathlib import Path
@@ -21,26 +22,11 @@ Schema = Mapping[str, Any]
 NEWEST = "v1.37.0-local"
 """The newest API that `kubernetes-validate` has."""
 META = {"$ref": "#/$defs/io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"}
-WITHOUT_SCHEMA = {
-    "crd.projectcalico.org",
-    "projectcalico.org",
-    "policy.networking.k8s.io",
-    "eks.amazonaws.com",
-    "elbv2.k8s.aws",
-    "externaldns.k8s.io",
-    "gateway.envoyproxy.io",
-    "gateway.networking.x-k8s.io",
-    "config.openshift.io",
-    "metrics.k8s.io",
-    "route.openshift.io",
-    "velero.io",
-    "volsync.backube",
-    "barmancloud.cnpg.io",
-    "ceph.rook.io",
-    "k8up.io",
-    "kopiur.home-operations.com",
-}
-"""Groups that neither Kubernetes' own schemas nor the archive of definitions have."""
+WITH_SCHEMA = re.compile(
+    r"argoproj\.io|.*fluxcd\.io|gateway\.networking\.k8s\.io|cilium\.io|.*istio\.io|longhorn\.io|cert-manager\.io"
+    r"|monitoring\.coreos\.com|traefik\..*|external-secrets\.io|bitnami\.com|postgresql\.cnpg\.io"
+)
+"""The groups that the archive of definitions has."""
 TYPES = {
     "BoolType": {"boolean"},
     "DateTimeType": {"string"},
@@ -111,7 +97,9 @@ def find_mistakes(kind: Kind) -> set[str]:
 
 def has_schema(kind: Kind) -> bool:
     """Return whether a kind can be checked; the archive has Argo CD's part of `argoproj.io` only."""
-    return not {*kind.groups} & WITHOUT_SCHEMA and kind.name != "Rollout"
+    if kind.name == "Rollout" or "metrics.k8s.io" in kind.groups:
+        return False
+    return all(WITH_SCHEMA.fullmatch(group) for group in kind.groups if is_custom(group))
 
 
 def as_case(kind: Kind):

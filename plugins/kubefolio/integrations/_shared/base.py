@@ -7,6 +7,7 @@ from kubefolio.facts.backups import DeclaredBackup, Trait
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod, Workload
+from kubefolio.integrations._shared.charts import KnownChart
 from kubefolio.integrations._shared.common import Kind
 from kubefolio.integrations._shared.entrances import Attachment, Detachment, Entrance, Forwarder, Guard
 from kubefolio.integrations._shared.evidence import (
@@ -20,6 +21,7 @@ from kubefolio.integrations._shared.evidence import (
     Restores,
     StorageSystem,
 )
+from kubefolio.integrations._shared.git_routes import RouteInGit
 from kubefolio.integrations._shared.placement import DaemonGroup, VolumePlace, VolumeRelease
 from kubefolio.integrations._shared.running import Delivery, PodOwner
 from kubefolio.integrations._shared.safeguards import Membership, Safeguard, SafeguardKind
@@ -41,6 +43,9 @@ class Integration:
     understood: str
     """One sentence for the guide: how far kubefolio understands the tool."""
     kinds: tuple[Kind, ...] = ()
+    charts: tuple[KnownChart, ...] = ()
+    routes_in_git: tuple[RouteInGit, ...] = ()
+    """How to read routes from Git. A kind of route that isn't listed here is read from Git as from a cluster."""
 
     added_pod_labels: tuple[str, ...] = ()
     """Labels that it adds to pods and to the selectors of their Services, and that no pod template has."""

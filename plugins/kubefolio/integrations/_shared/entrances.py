@@ -13,16 +13,13 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import ListenerSet, Route, Service
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations._shared.decode import Text
+from kubefolio.integrations._shared.proxies import PRODUCT
 
 WEB_PORTS = frozenset({80, 443})
 WEB = frozenset({"web", "websecure"})
 """The ports for HTTP and HTTPS, as Traefik's chart names them."""
 _CONTROLLER = re.compile(r"traefik|ingress-nginx|(nginx|haproxy|kubernetes|cilium|istio)-ingress|kong.*-proxy")
 _SIDE_SERVICE = re.compile(r"admission|metrics|dashboard|backend|webhook|auth|bouncer")
-_PRODUCT = re.compile(
-    r"traefik|nginx(\.org)?|cilium|haproxy|kong|istio|tailscale|cloudflare|contour|envoy|caddy|apisix|pomerium|ngrok"
-    r"|\b(gce|alb)\b"
-)
 
 
 @dataclass(frozen=True, eq=False)
@@ -110,6 +107,12 @@ class Forwarder:
         return is_image_of(image, *self.repositories) if self.repositories else bool(self.image.fullmatch(image))
 
 
+def describe_forwarder(name: str, repository: str, *charts: str) -> Forwarder:
+    """Return a forwarder that's known by its charts, and by its image's repository; `|` separates several."""
+    image = re.compile(rf"(.*/)?({repository})([:@].*)?")
+    return Forwarder(name, image, charts, repositories=tuple(repository.split("|")))
+
+
 def hop(kind: str, fact: Namespaced) -> Hop:
     """Return an object as a part of a way."""
     return Hop(fact.namespace, fact.name, Text(kind))
@@ -117,8 +120,8 @@ def hop(kind: str, fact: Namespaced) -> Hop:
 
 def name_product(controller: str, class_name: str, services: Iterable[Service] = ()) -> str:
     """Return the software behind a class, such as `traefik`. Others imitate ingress-nginx, so `nginx` counts last."""
-    matches = [_PRODUCT.match(service.name) for service in services]
-    matches += map(_PRODUCT.search, (controller, class_name))
+    matches = [PRODUCT.match(service.name) for service in services]
+    matches += map(PRODUCT.search, (controller, class_name))
     products = [match[0] for match in matches if match]
     return min(products, key=lambda product: product == "nginx", default="")
 

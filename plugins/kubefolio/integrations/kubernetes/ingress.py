@@ -1,6 +1,5 @@
 """Which controller serves an Ingress, and where an ExternalName Service leads."""
 
-import re
 from collections.abc import Iterator, Mapping
 from itertools import chain
 
@@ -23,6 +22,7 @@ from kubefolio.integrations._shared.entrances import (
     list_rules,
     name_product,
 )
+from kubefolio.integrations._shared.proxies import SHOWS_TLS
 from kubefolio.integrations.traefik.assumed import (
     attach_ingress,
     list_class_aliases,
@@ -37,8 +37,6 @@ _NO_STATUS = Missing("its controller has given an address to other Ingresses, bu
 _NO_CLASS = Missing("its Ingress has neither an address nor a class that exists", "undecidable")
 _ONLY_REDIRECTS = Missing("the route only redirects to another address", "absent")
 _TWIN = Missing("its IngressClass has the same controller as another, so both may serve it", "undecidable")
-_KNOWN_TLS = re.compile(r"\b(nginx|cilium|istio|contour|alb|gce)\b")
-"""Controllers whose ways to turn on TLS are all read."""
 
 
 def list_entrances(facts: FactSet) -> Iterator[Entrance]:
@@ -105,7 +103,7 @@ def _has_tls(ingress: Route, entrance: Entrance) -> bool | None:
     if ingress.tls or entrance.zone:  # Tailscale and Cloudflare bring their certificates
         return True
     names = " ".join([entrance.class_name, *(service.name for service in entrance.services)])
-    return False if _KNOWN_TLS.search(names) else None
+    return False if SHOWS_TLS.search(names) else None
 
 
 def _find_entrance(facts: FactSet, ingress: Route) -> Entrance:

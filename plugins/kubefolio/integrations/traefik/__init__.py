@@ -36,6 +36,7 @@ from kubefolio.integrations._shared.routes import (
     read_targets,
 )
 from kubefolio.integrations.traefik import assumed, middlewares
+from kubefolio.integrations.traefik._chart import CHART
 from kubefolio.integrations.traefik.matchers import SYNTAXES, parse_match
 from kubefolio.integrations.traefik.routers import list_attachments, list_entrances
 
@@ -281,4 +282,5 @@ INTEGRATION = Integration(
     list_attachments=list_attachments,
     list_relays=list_relays,
     list_guards=list_guards,
+    charts=(CHART,),
 )

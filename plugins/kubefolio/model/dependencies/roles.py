@@ -2,18 +2,13 @@
 
 from collections.abc import Mapping
 
+from kubefolio.facts._stores import STORES
 from kubefolio.model.dependencies.edges import Kind
 
-_DATABASES = (
-    "cassandra chroma clickhouse cockroachdb couchdb elasticsearch ferretdb influxdb mariadb milvus mongodb mysql "
-    "neo4j opensearch patroni pgbouncer pgvector postgresql qdrant scylla surrealdb tidb timescaledb vitess yugabyte"
-)
-_CACHES = "dragonfly memcached redis valkey"
 _DIRECTORIES = "freeipa glauth lldap openldap"
 
 ROLES: Mapping[str, Kind] = {
-    **dict.fromkeys(_DATABASES.split(), "database"),
-    **dict.fromkeys(_CACHES.split(), "cache"),
+    **{store.id: store.role for store in STORES if store.role},
     **dict.fromkeys(_DIRECTORIES.split(), "sign-in"),
 }
 IDENTITY_PROVIDERS = frozenset({"authelia", "authentik", "dex", "kanidm", "keycloak", "pocket-id", "zitadel"})

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from itertools import chain
 from typing import Literal
 
+from kubefolio.facts._stores import STORES
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
@@ -14,23 +15,8 @@ _DNS = ("coredns/coredns", "k8s-dns-kube-dns")
 _FORWARDERS = (*cloudflare_tunnel.INTEGRATION.forwarders, *other_forwarders.TUNNELS)
 _TUNNELS = tuple(chain.from_iterable(tunnel.repositories for tunnel in _FORWARDERS))
 _AUTOSCALERS = ("autoscaling/cluster-autoscaler", "karpenter/controller")
-_WITH_QUORUM = ("cockroach", "consul", "etcd", "mariadb-galera", "percona-xtradb-cluster", "zookeeper", "cp-zookeeper")
-_MAYBE_WITH_QUORUM = (
-    "elasticsearch",
-    "kafka",
-    "minio",
-    "mongo",
-    "mongodb",
-    "mongodb-community-server",
-    "nats",
-    "openbao",
-    "opensearch",
-    "rabbitmq",
-    "redis-sentinel",
-    "valkey-sentinel",
-    "vault",
-)
-"""Images that may need a quorum, depending on their settings or on members in another workload."""
+_WITH_QUORUM = tuple(image for store in STORES for image in store.quorum_images)
+_MAYBE_WITH_QUORUM = tuple(image for store in STORES for image in store.possible_quorum_images)
 _REPLICABLE = (
     *_DNS,
     "cloudflare/cloudflared",

@@ -11,6 +11,7 @@ from typing import NamedTuple
 import msgspec
 
 from kubefolio.core.errors import SourceError
+from kubefolio.facts._values import text
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.dependencies import Connection
 from kubefolio.facts.grouping.corrections import Split
@@ -40,7 +41,7 @@ from kubefolio.sources.gitops._files.checkout import OwnRepository
 from kubefolio.sources.gitops._files.git import NOT_THERE, cache_name
 from kubefolio.sources.gitops._files.history import read_history
 from kubefolio.sources.gitops._files.remote_charts import RemoteCharts
-from kubefolio.sources.gitops._files.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo, text
+from kubefolio.sources.gitops._files.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo
 from kubefolio.sources.gitops._files.revisions import Revisions
 from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops._follow import environments, flux

@@ -11,6 +11,8 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.facts._stores import STORES
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings, text
 from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup
 from kubefolio.facts.image import parse_image
 from kubefolio.integrations._shared.evidence import Manifest
@@ -18,26 +20,13 @@ from kubefolio.integrations.other_backups import JOB_NAME
 from kubefolio.sources.gitops._describe.guesses import app_template
 from kubefolio.sources.gitops._describe.network import Place
 from kubefolio.sources.gitops._files.budget import spend_on_text, spend_on_values
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Obj,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-    strings,
-    text,
-)
+from kubefolio.sources.gitops._files.repository import Obj
 from kubefolio.sources.gitops._render.operated import find_operator
 
 _MAX_PATH = 256
 _LONG_RUNNING = ("Deployment", "StatefulSet", "DaemonSet", "Rollout")
-_DUMP = re.compile(
-    r"(?<![\w.-])(pg_dump(?:all)?|pg_basebackup|mysqldump|mariadb-dump|mongodump|sqlite3(?=.{0,200}\.backup)"
-    r"|(?:vault|bao) operator raft snapshot(?= save)|(?:gitea|forgejo) dump|influxd? backup|document_exporter"
-    r"|(?:redis|valkey)-cli(?=.{0,200}--rdb))\s"
-)
+_DUMP_COMMANDS = "|".join(store.dump_command for store in STORES if store.dump_command)
+_DUMP = re.compile(rf"(?<![\w.-])({_DUMP_COMMANDS}|(?:gitea|forgejo) dump|document_exporter)\s")
 _RAFT_DOWNLOAD = re.compile(
     r"\bcurl(?!.{0,500}(?:[ X=](?:POST|PUT) |--data|--upload|--head | -[a-zA-Z]{0,5}[dIT]\b))"
     r" .{0,500}/storage/raft/snapshot\s"
@@ -48,9 +37,8 @@ _NEUTRAL_NAMES = {
     EXPORT_JOB: re.compile(r"document_exporter|(?:forgejo|gitea) dump|vaultwarden-backup"),
 }
 """A backup's tool is public, and these would tell which software is behind an alias."""
-_DUMPING_IMAGE = re.compile(
-    r"(?:docker-)?((?:postgres|mysql|mariadb|mongodb|db|vaultwarden)-backup)(?:-local|-s3|-cron)?"
-)
+_BACKUP_NAMES = "|".join(store.backup_name for store in STORES if store.backup_name)
+_DUMPING_IMAGE = re.compile(rf"(?:docker-)?((?:{_BACKUP_NAMES}|db|vaultwarden)-backup)(?:-local|-s3|-cron)?")
 """Images that are made for backups."""
 _DUMPING_COMMAND = re.compile(r"(?:\S*sh (?:-c )?)?(?:\S*/)?backup(?:-now|\.sh)?|")
 """With any other command, they're only a toolbox."""

@@ -5,50 +5,28 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.facts.base import need
 from kubefolio.facts.dependencies import STORAGE_DRIVERS, ClassKind, Connection, DeclaredClass
 from kubefolio.facts.image import list_origins
 from kubefolio.facts.network import Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.software import find_known
+from kubefolio.integrations._shared.charts import DEFAULT_CLASS, Release, declare_class
+from kubefolio.integrations._shared.proxies import SOFTWARE_BY_WORD
 from kubefolio.sources.gitops._describe.network import Place
 from kubefolio.sources.gitops._files.documents import is_object
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    UnrenderedChart,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-)
+from kubefolio.sources.gitops._files.repository import Build, Obj
+from kubefolio.sources.gitops._render.known_charts import as_release, find_chart
 
-_DEFAULT = ""
-"""The name of the class that objects get if they name none."""
 _DEFAULT_MARKS = ("ingressclass.kubernetes.io/is-default-class", "storageclass.kubernetes.io/is-default-class")
 _NO_PROVISIONER = "kubernetes.io/no-provisioner"
 """Such a class has no driver, so it belongs to the application that's there to declare it."""
 _DRIVER_WORDS = re.compile(r"(^|-)(csi|provisioner)(-driver|-plugin)?(-|$)")
-_PROXIES = {
-    "ingressgateway": ("istio-gateway", "istio"),
-    "nginx": ("ingress-nginx", "nginx-ingress-controller"),
-    "alb": ("aws-load-balancer-controller",),
-    "cloudflare": ("cloudflare-operator",),
-    "konghq": ("kong",),
-    "projectcontour": ("contour",),
-    **{name: (name,) for name in ("apisix", "cilium", "contour", "haproxy", "istio", "kgateway", "kong", "ngrok")},
-    **{name: (name,) for name in ("pomerium", "tailscale", "traefik")},
-    **dict.fromkeys(("envoy", "envoyproxy"), ("envoy-gateway",)),
-}
-"""IDs in the catalogue, by a word in the name of a controller or of its usual class."""
-_ROOK_CLASSES = {
-    "cephBlockPools": "ceph-block",
-    "cephFileSystems": "ceph-filesystem",
-    "cephObjectStores": "ceph-bucket",
-}
-"""What Rook's chart for a cluster creates, unless the values have this list."""
+_USUAL_CLASSES = {"nfs-subdir-external-provisioner": "nfs-client"}
+"""A storage driver's ID in the catalogue → the class that its chart creates unless the values name another."""
+_DEFAULT_UNLESS = {"longhorn": "persistence.defaultClass"}
+"""A storage driver's ID in the catalogue → the value that keeps its class from being the default."""
 
 
 def list_with_embedded(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
@@ -66,19 +44,13 @@ def list_classes(build: Build, place: Place) -> Iterator[DeclaredClass]:
     for obj, namespace in list_with_embedded(build, place):
         yield from _read_object(obj, namespace)
     for chart in build.unrendered:
-        yield from _read_proxy_chart(chart, place.of_chart(chart).namespace)
+        known = find_chart(chart.name)
+        release = as_release(chart, place.of_chart(chart).namespace)
+        list_proxy_classes = known.list_proxy_classes or _read_usual_ingress_class
+        yield from list_proxy_classes(release)
         software = find_known(chart.name)
         yield from _read_storage_chart(chart.values, software.id if software else chart.name)
-        if chart.name == "rook-ceph-cluster":
-            for name in (name for key, name in _ROOK_CLASSES.items() if key not in chart.values):
-                yield from _declare("StorageClass", name, is_default=name == "ceph-block")
-
-
-def _declare(kind: ClassKind, name: str, controller: str = "", *, is_default: bool = False) -> Iterator[DeclaredClass]:
-    if name:
-        yield DeclaredClass(kind, name, controller)
-    if is_default:
-        yield DeclaredClass(kind, _DEFAULT, controller)
+        yield from known.list_storage_classes(release)
 
 
 def _read_object(obj: Obj, namespace: str) -> Iterator[DeclaredClass]:
@@ -86,58 +58,40 @@ def _read_object(obj: Obj, namespace: str) -> Iterator[DeclaredClass]:
         is_default = any(string(obj.annotations.get(mark)) == "true" for mark in _DEFAULT_MARKS)
         controller = string(obj.spec.get("controller") or obj.body.get("provisioner"))
         kind: ClassKind = "IngressClass" if obj.kind == "IngressClass" else "StorageClass"
-        yield from _declare(kind, obj.name, controller, is_default=is_default)
+        yield from declare_class(kind, obj.name, controller, is_default=is_default)
     elif obj.kind == "GatewayClass":
-        yield from _declare("GatewayClass", obj.name, string(obj.spec.get("controllerName")))
+        yield from declare_class("GatewayClass", obj.name, string(obj.spec.get("controllerName")))
     elif obj.kind == "Gateway":
         of_istio = "ingressgateway" if obj.group == "networking.istio.io" else ""
-        yield from _declare("Gateway", f"{namespace}/{obj.name}", of_istio or string(obj.spec.get("gatewayClassName")))
+        yield from declare_class(
+            "Gateway", f"{namespace}/{obj.name}", of_istio or string(obj.spec.get("gatewayClassName"))
+        )
     elif obj.kind == "Deployment":
         for container in mappings(dotted(obj.spec, "template.spec.containers")):
             for variable in mappings(container.get("env")):
                 if variable.get("name") == "PROVISIONER_NAME":
-                    yield from _declare("Provisioner", string(variable.get("value")))
+                    yield from declare_class("Provisioner", string(variable.get("value")))
 
 
-def _read_proxy_chart(chart: UnrenderedChart, namespace: str) -> Iterator[DeclaredClass]:
-    def read(path: str) -> str:
-        return string(dotted(chart.values, path))
-
-    if chart.name == "traefik":
-        if read("ingressClass.enabled") != "false":
-            is_default = read("ingressClass.isDefaultClass") != "false"
-            yield from _declare("IngressClass", read("ingressClass.name") or chart.full_name, is_default=is_default)
-        yield from _declare("IngressClass", read("providers.kubernetesIngress.ingressClass"))
-        yield from _declare("IngressClass", read("providers.kubernetesCRD.ingressClass"))
-        if read("providers.kubernetesGateway.enabled") == "true":
-            class_name = read("gatewayClass.name") or "traefik"
-            yield from _declare("GatewayClass", class_name)
-            if read("gateway.enabled") != "false":
-                name = f"{read('gateway.namespace') or namespace}/{read('gateway.name') or 'traefik-gateway'}"
-                yield from _declare("Gateway", name, class_name)
-    elif chart.name == "ingress-nginx":
-        marks = (read("controller.ingressClassResource.default"), read("controller.watchIngressWithoutClass"))
-        name = read("controller.ingressClassResource.name") or "nginx"
-        yield from _declare("IngressClass", name, is_default="true" in marks)
-    elif chart.name == "cilium":
-        yield from _declare("IngressClass", "cilium", is_default=read("ingressController.default") == "true")
-    else:
-        for path in ("controller.ingressClassResource", "controller.ingressClass", "ingressClass"):
-            yield from _declare("IngressClass", read(f"{path}.name"))
+def _read_usual_ingress_class(release: Release) -> Iterator[DeclaredClass]:
+    for path in ("controller.ingressClassResource", "controller.ingressClass", "ingressClass"):
+        yield from declare_class("IngressClass", release.read(f"{path}.name"))
 
 
 def _read_storage_chart(values: Body, software: str) -> Iterator[DeclaredClass]:
     if software not in STORAGE_DRIVERS.values() and not _DRIVER_WORDS.search(software):
         return
-    usual_name = "nfs-client" if software == "nfs-subdir-external-provisioner" else ""
-    is_default = software == "longhorn" and dotted(values, "persistence.defaultClass") is not False
-    yield from _declare("StorageClass", "" if "storageClass" in values else usual_name, is_default=is_default)
+    usual_name = _USUAL_CLASSES.get(software, "")
+    is_default = software in _DEFAULT_UNLESS and dotted(values, _DEFAULT_UNLESS[software]) is not False
+    yield from declare_class("StorageClass", "" if "storageClass" in values else usual_name, is_default=is_default)
     for section in nested(values):
         for entry in (mapping(section.get("storageClass")), *mappings(section.get("storageClasses"))):
             options = mapping(entry.get("storageClass")) | entry
             if options and False not in (options.get("create"), options.get("enabled")):
                 is_default = any(options.get(key) is True for key in ("defaultClass", "isDefault", "isDefaultClass"))
-                yield from _declare("StorageClass", string(options.get("name")) or usual_name, is_default=is_default)
+                yield from declare_class(
+                    "StorageClass", string(options.get("name")) or usual_name, is_default=is_default
+                )
 
 
 def _list_software(application: DeclaredApplication) -> set[str]:
@@ -203,7 +157,7 @@ class Classes:
         for gateway in route.parents:
             for declarer, name in self._declared.get(("Gateway", gateway), ()):
                 is_known = self._find_controllers("GatewayClass", name) or self._find_runners("GatewayClass", name)
-                if declarer == user and not is_known and name in _PROXIES:
+                if declarer == user and not is_known and name in SOFTWARE_BY_WORD:
                     yield name
 
     @cached_property
@@ -224,7 +178,9 @@ class Classes:
 
     def is_proxy(self, application: Connection) -> bool:
         """Return whether an application runs a controller of Ingresses or Gateways."""
-        return any(application in self._runners[software] for products in _PROXIES.values() for software in products)
+        return any(
+            application in self._runners[software] for products in SOFTWARE_BY_WORD.values() for software in products
+        )
 
     def list_proxies(self, namespace: str, service: str) -> Collection[Connection]:
         """Return the controllers of the Gateway that a Service is named after."""
@@ -259,7 +215,7 @@ class Classes:
             runners = self._find_runners(kind, controller)
             is_own = not controller or declarer in runners or (kind != "StorageClass" and not runners)
             found = {declarer} if declarer and is_own else runners
-            if not found and name == _DEFAULT:
+            if not found and name == DEFAULT_CLASS:
                 return set()  # another default may win
             controllers |= found
         return controllers
@@ -268,7 +224,7 @@ class Classes:
         if kind == "StorageClass":
             return self._find_drivers(controller)
         words = re.findall("[a-z]+", controller)
-        return self._find_first([software for word in words for software in _PROXIES.get(word, ())])
+        return self._find_first([software for word in words for software in SOFTWARE_BY_WORD.get(word, ())])
 
     def _find_drivers(self, provisioner: str) -> set[Connection]:
         if named := {runner for runner, _ in self._declared["Provisioner", provisioner] if runner}:

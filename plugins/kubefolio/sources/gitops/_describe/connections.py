@@ -7,6 +7,7 @@ from functools import cached_property
 
 from msgspec.structs import replace
 
+from kubefolio.facts._values import text
 from kubefolio.facts.dependencies import SIGN_IN_PROXIES, Connection, Mention, Offer, Rule, list_nearest
 from kubefolio.facts.kinship import is_component, is_store, list_prefixes
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
@@ -21,7 +22,6 @@ from kubefolio.sources.gitops._describe.guards import DEFINED, MIDDLEWARE
 from kubefolio.sources.gitops._describe.mentions import BUCKET_CLASS
 from kubefolio.sources.gitops._describe.security_policies import SecurityPolicies
 from kubefolio.sources.gitops._describe.volume_traits import describe_default_class
-from kubefolio.sources.gitops._files.repository import text
 
 _OPERATORS_PREFIX = re.compile(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
 """What VictoriaMetrics' operator puts before the name of a chart's object, to name its Service."""

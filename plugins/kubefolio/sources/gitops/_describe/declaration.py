@@ -4,6 +4,7 @@ from collections import Counter
 
 import msgspec
 
+from kubefolio.facts._values import mapping, mappings, nested, string, text
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.delivery import REMOTE, parse_wave
 from kubefolio.facts.grouping.members import WORKLOADS
@@ -28,16 +29,7 @@ from kubefolio.sources.gitops._describe.offers import list_offers
 from kubefolio.sources.gitops._describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops._files.budget import take_assured
 from kubefolio.sources.gitops._files.documents import Plain, is_object
-from kubefolio.sources.gitops._files.repository import (
-    FLUX_SOURCE,
-    Build,
-    Obj,
-    mapping,
-    mappings,
-    nested,
-    string,
-    text,
-)
+from kubefolio.sources.gitops._files.repository import FLUX_SOURCE, Build, Obj
 from kubefolio.sources.gitops._follow import flux
 from kubefolio.sources.gitops._follow.argocd import chart_name, sources_of
 from kubefolio.sources.gitops._follow.delivery import ARGO_KINDS, Delivery, Node, name_destination

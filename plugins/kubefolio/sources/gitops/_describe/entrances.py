@@ -7,6 +7,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from kubefolio.facts._values import Body, dotted, mapping, nested, string, text
 from kubefolio.facts.network import DeclaredForwarder, DeclaredNetwork, DeclaredTraefik, Service
 from kubefolio.facts.routing import TunnelConfiguration
 from kubefolio.facts.workloads import Owner
@@ -15,7 +16,7 @@ from kubefolio.integrations.listeners import MERGED_CLASS
 from kubefolio.integrations.traefik.instances import INGRESS_CONTROLLER
 from kubefolio.sources.gitops._describe.network import Place, parse_declared, parse_object
 from kubefolio.sources.gitops._files import documents
-from kubefolio.sources.gitops._files.repository import Body, Obj, dotted, mapping, nested, string, text
+from kubefolio.sources.gitops._files.repository import Obj
 from kubefolio.sources.gitops._render.images import of_objects
 from kubefolio.sources.gitops._render.operated import describes_program
 

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.facts._values import dotted, nested, string
 from kubefolio.facts.grouping import members as rules
 from kubefolio.facts.grouping.corrections import Split, list_split_parts
 from kubefolio.facts.grouping.rules import group_synced, split_off
@@ -18,7 +19,7 @@ from kubefolio.facts.software import find_known
 from kubefolio.sources.gitops._describe.members import Members
 from kubefolio.sources.gitops._describe.volumes import list_mounts
 from kubefolio.sources.gitops._files.folders import list_parents
-from kubefolio.sources.gitops._files.repository import Build, Obj, UnrenderedChart, dotted, nested, string
+from kubefolio.sources.gitops._files.repository import Build, Obj, UnrenderedChart
 
 
 @dataclass(eq=False)

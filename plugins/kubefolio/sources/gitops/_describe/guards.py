@@ -5,33 +5,24 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Route
 from kubefolio.integrations._shared.mentions import list_url_hosts
 from kubefolio.integrations._shared.routes import name_external_auth
-from kubefolio.integrations.traefik.middlewares import asks_for_oidc, split_middlewares
+from kubefolio.integrations.traefik.middlewares import asks_for_oidc
 from kubefolio.sources.gitops._describe.guesses import app_template
 from kubefolio.sources.gitops._describe.network import Place
 from kubefolio.sources.gitops._describe.other_routes import list_tunnel_mentions
 from kubefolio.sources.gitops._files import documents
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._files.repository import Build, Obj
+from kubefolio.sources.gitops._render.known_charts import find_chart
 
 DEFINED = "defined:"
 """What a mention's name begins with if another object has the address, such as Istio's mesh or a Composition."""
 MIDDLEWARE = "middleware:"
 """What it begins with if it's a middleware of Traefik's entry points, which Traefik itself calls."""
-_MIDDLEWARES_OPTION = re.compile(r"--entrypoints\.[\w-]{1,63}\.http\.middlewares=(.*)", re.IGNORECASE)
 _PROVIDER_KEY = re.compile(r"issuer|provider(url)?|keycloakurl", re.IGNORECASE)
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 
@@ -43,8 +34,8 @@ def list_guards(build: Build, routes: Sequence[Route], place: Place) -> Iterator
     for chart in build.unrendered:
         values = chart.values
         yield from _list_istio_providers(mapping(values.get("meshConfig") or dotted(values, "istiod.meshConfig")))
-        if chart.name == "traefik":
-            yield from _list_entry_point_middlewares(values)
+        for name in find_chart(chart.name).list_middlewares(values):
+            yield Mention("address", "", MIDDLEWARE + name)
         for section in filter(documents.is_object, nested(values)):
             yield from _list_in_object(Obj(section, chart.file, 0), build, routes, place.of_chart(chart).namespace)
         if any(route.sign_in for route in routes):
@@ -96,16 +87,6 @@ def _list_providers(obj: Obj, build: Build, routes: Sequence[Route], namespace: 
         yield from _list_istio_providers(mapping(obj.spec.get("meshConfig")))
     elif obj.kind == "AuthorizationPolicy" and obj.spec.get("action") == "CUSTOM" and _may_guard(obj.spec, routes):
         yield Mention("guard", namespace, DEFINED + string(dotted(obj.spec, "provider.name")))
-
-
-def _list_entry_point_middlewares(values: Body) -> Iterator[Mention]:
-    lists = [
-        option[1] for option in map(_MIDDLEWARES_OPTION.match, strings(values.get("additionalArguments"))) if option
-    ]
-    for port in mapping(values.get("ports")).values():
-        lists += strings(dotted(port, "http.middlewares") or dotted(port, "middlewares"))
-    for name in split_middlewares(",".join(lists)):
-        yield Mention("address", "", MIDDLEWARE + name)
 
 
 def _list_istio_providers(mesh: Body) -> Iterator[Mention]:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from kubefolio.facts._values import mapping, string, text
 from kubefolio.facts.grouping import members as rules
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.grouping.rules import group_synced
@@ -17,16 +18,7 @@ from kubefolio.sources.gitops._describe.declaration import declared
 from kubefolio.sources.gitops._describe.grouping import Division, Group, distribute, number_division
 from kubefolio.sources.gitops._describe.members import Members, is_workload
 from kubefolio.sources.gitops._describe.unread import is_remote
-from kubefolio.sources.gitops._files.repository import (
-    NO_PATH,
-    OTHER_REPOSITORY,
-    Build,
-    Obj,
-    UnrenderedChart,
-    mapping,
-    string,
-    text,
-)
+from kubefolio.sources.gitops._files.repository import NO_PATH, OTHER_REPOSITORY, Build, Obj, UnrenderedChart
 from kubefolio.sources.gitops._follow.delivery import Delivery, Node
 from kubefolio.sources.gitops._follow.repeats import without_repeats
 from kubefolio.sources.gitops._render.conventions import APPLICATION_CHARTS

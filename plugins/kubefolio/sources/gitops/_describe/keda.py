@@ -4,10 +4,11 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
+from kubefolio.facts._values import mapping, mappings, string, strings, text
 from kubefolio.facts.network import Backend, Route
 from kubefolio.facts.routing import RouteRule
 from kubefolio.sources.gitops._describe.network import Place
-from kubefolio.sources.gitops._files.repository import Obj, mapping, mappings, string, strings, text
+from kubefolio.sources.gitops._files.repository import Obj
 
 _GROUP = "http.keda.sh"
 _INTERCEPTOR = "interceptor"

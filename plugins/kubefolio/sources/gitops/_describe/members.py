@@ -5,12 +5,13 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from kubefolio.facts._values import dotted, mapping, mappings, string
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS, Member, MemberKey, describe_workload
 from kubefolio.facts.kinship import is_collection, is_store, name_folder
 from kubefolio.integrations._shared.mentions import find_mentions, list_services_meant
 from kubefolio.sources.gitops._describe import network
 from kubefolio.sources.gitops._files.folders import find_own_folder
-from kubefolio.sources.gitops._files.repository import Build, Obj, UnrenderedChart, dotted, mapping, mappings, string
+from kubefolio.sources.gitops._files.repository import Build, Obj, UnrenderedChart
 from kubefolio.sources.gitops._render.images import pod_specs, read_image
 from kubefolio.sources.gitops._render.operated import find_operator
 

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.grouping.operated import OPERATED
 from kubefolio.facts.kinship import is_store
@@ -18,16 +19,7 @@ from kubefolio.sources.gitops._describe.offers import POSTGRES, REFLECTOR, is_pl
 from kubefolio.sources.gitops._files import documents
 from kubefolio.sources.gitops._files.budget import spend_on_values
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-)
+from kubefolio.sources.gitops._files.repository import Build, Obj
 from kubefolio.sources.gitops._render.images import POD_PARENTS
 from kubefolio.sources.gitops._render.operated import describes_program
 

@@ -6,6 +6,7 @@ from itertools import filterfalse
 from typing import Any, NamedTuple, Self
 
 from kubefolio import integrations
+from kubefolio.facts._values import Body, mapping, mappings, string, text
 from kubefolio.facts.network import Backend, Route
 from kubefolio.integrations import Kind, cloudflare_tunnel
 from kubefolio.integrations._shared.manifest import parse_manifest
@@ -15,15 +16,7 @@ from kubefolio.sources.gitops._describe.guesses.value_routes import (
     list_chart_routes,
     list_operator_routes,
 )
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Obj,
-    UnrenderedChart,
-    mapping,
-    mappings,
-    string,
-    text,
-)
+from kubefolio.sources.gitops._files.repository import Obj, UnrenderedChart
 
 RELEASE = re.compile(r"\{\{-?\s*\.Release\.(Name|Namespace)\s*-?\}\}")
 KINDS = frozenset(kind.name for kind in integrations.KINDS if kind.fact is Route) | other_routes.KINDS
@@ -100,7 +93,7 @@ def _is_https_redirect(route_filter: Body) -> bool:
 
 
 def _find_route_kind(obj: Obj) -> Kind | None:
-    if obj.kind not in KINDS:
+    if obj.kind not in KINDS or (obj.group, obj.kind) in other_routes.ROUTES_IN_GIT:
         return None
     fits_any_group = "." not in obj.group  # the old `extensions`, or left to a chart's template
     for kind in integrations.KINDS:

@@ -3,20 +3,14 @@
 import re
 from collections.abc import Iterator
 
+from kubefolio.facts._values import dotted, mapping, string, strings
 from kubefolio.facts.dependencies import Offer
 from kubefolio.facts.kinship import GENERAL_CHARTS, is_store
 from kubefolio.sources.gitops._describe.classes import list_with_embedded
 from kubefolio.sources.gitops._describe.network import Place
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    UnrenderedChart,
-    dotted,
-    mapping,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._describe.other_routes import ROUTES_IN_GIT
+from kubefolio.sources.gitops._files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops._render.known_charts import as_release, find_chart
 from kubefolio.sources.gitops._render.operated import describes_program, find_operator
 
 POSTGRES = "postgresql.cnpg.io"
@@ -25,29 +19,13 @@ _NO_CLIENT = re.compile(
     r"k8s\.io|istio|cilium|calico|traefik|nginx|cert-manager|fluxcd|kyverno|gatekeeper|apiextensions"
     r"|Probe|Scrape|Monitor|Check|Canary|Test|Chaos|Rule|Dashboard|Polic|Firewall|Route|Ingress|Gateway"
     r"|Certificate|DNS|Dns|Record|Secret|Realm|Definition|Application|Binding"
-    r"|Mapping|Upstream|Tunnel|HTTPProxy|(Endpoint|Resource|Client)$"
+    r"|Mapping|Upstream|Tunnel|(Endpoint|Resource|Client)$"
 )
 """In the groups and kinds of custom resources whose addresses are watched, allowed, routed to or meant for others."""
 _SERVER_KIND = re.compile(
     r"(Cluster|Server|Service|Instance|Installation|Single|Agent|Alertmanager|EventSource|VMAlert|VMAuth)$"
 )
 _SERVER_KEYS = frozenset({"replicas", "replicaCount", "resources"})
-_SERVICES_BY_CHART = {
-    "kube-prometheus-stack": {"prometheus": "prometheus-operated", "alertmanager": "alertmanager-operated"},
-    "tenant": {"tenant": "minio"},
-    "aistor-objectstore": {"objectStore": "minio"},
-    "kiali-server": {"deployment": "kiali"},
-    "longhorn": {"longhornUI": "longhorn-frontend"},
-    "rook-ceph-cluster": {"cephObjectStores": "rook-ceph-rgw", "cephClusterSpec": "rook-ceph-mgr"},
-    "cilium": {"hubble": "hubble"},
-    "flux-instance": {"instance": "webhook-receiver"},
-    "flux2": {"webhookReceiver": "webhook-receiver"},
-    "connect": {"connect": "onepassword-connect"},
-    "external-secrets": {"bitwarden-sdk-server": "bitwarden-sdk-server"},
-}
-"""What a chart's Services begin with if it isn't the release's name, by the section of its values."""
-_RESOURCE_NAMES = {"tenant": "tenant.name", "aistor-objectstore": "objectStore.name"}
-"""Where a chart's values have the name of the custom resource that an operator names Services after."""
 
 
 def list_offers(build: Build, place: Place) -> Iterator[Offer]:
@@ -69,26 +47,19 @@ def list_offers(build: Build, place: Place) -> Iterator[Offer]:
 
 
 def _list_chart_offers(chart: UnrenderedChart, namespace: str) -> Iterator[Offer]:
+    known = find_chart(chart.name)
     names = {chart.full_name, chart.release or chart.name.replace("-", "")}
-    for section, service in _SERVICES_BY_CHART.get(chart.name, {}).items():
+    for section, service in known.services.items():
         if dotted(chart.values, f"{section}.enabled") is not False:
             names.add(service)
-    if path := _RESOURCE_NAMES.get(chart.name):
-        names.update(strings([dotted(chart.values, path)]))
+    if known.resource_name_at:
+        names.update(strings([dotted(chart.values, known.resource_name_at)]))
     for name in sorted(names):
         yield Offer(namespace, name, is_prefix=True)
-    if chart.name == "kiali-operator" and dotted(chart.values, "cr.create") is True:
-        yield _describe_kiali(chart.values, namespace)
+    yield from known.list_offers(as_release(chart, namespace))
     is_renamed = any(chart.values.get(key) for key in ("nameOverride", "fullnameOverride"))
     if not (is_renamed or chart.name in GENERAL_CHARTS or is_store(chart.name)):  # any chart may bring a `redis`
         yield Offer(namespace, chart.name, is_last_resort=True)
-
-
-def _describe_kiali(values: Body, namespace: str) -> Offer:
-    """Return the Service of the Kiali that its operator's chart asks for, which may be in another namespace."""
-    deployment = mapping(dotted(values, "cr.spec.deployment"))
-    home = deployment.get("namespace") or values.get("watchNamespace") or dotted(values, "cr.namespace")
-    return Offer(string(home) or namespace, string(deployment.get("instance_name")) or "kiali")
 
 
 def _may_have_service(obj: Obj) -> bool:
@@ -99,4 +70,6 @@ def _may_have_service(obj: Obj) -> bool:
 
 def is_plain_custom(obj: Obj) -> bool:
     """Return whether an object is a custom resource that doesn't deliver, route, allow or probe."""
-    return "." in obj.group and not obj.is_delivery and not _NO_CLIENT.search(f"{obj.group}/{obj.kind}")
+    is_route = (obj.group, obj.kind) in ROUTES_IN_GIT
+    is_custom = "." in obj.group and not obj.is_delivery
+    return is_custom and not is_route and not _NO_CLIENT.search(f"{obj.group}/{obj.kind}")

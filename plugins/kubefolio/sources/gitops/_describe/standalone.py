@@ -9,6 +9,7 @@ from typing import NamedTuple, get_args
 
 import msgspec
 
+from kubefolio.facts._values import Body, string, strings
 from kubefolio.facts.dependencies import ClassKind
 from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication
@@ -16,7 +17,7 @@ from kubefolio.facts.stages import production, promotion
 from kubefolio.sources.gitops._describe.grouping import divide
 from kubefolio.sources.gitops._describe.inventory import declare_group, declare_manifests
 from kubefolio.sources.gitops._files.folders import find_own_folder, is_retired_path, is_within, list_parents
-from kubefolio.sources.gitops._files.repository import Body, Build, Obj, string, strings
+from kubefolio.sources.gitops._files.repository import Build, Obj
 from kubefolio.sources.gitops._follow import environments
 from kubefolio.sources.gitops._follow.delivery import Delivery
 from kubefolio.sources.gitops._follow.k3s import install_helm_charts

@@ -6,6 +6,7 @@ from typing import Any
 
 from msgspec import structs
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, text
 from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.repository import Chart
@@ -18,17 +19,7 @@ from kubefolio.sources.gitops._describe.backup_jobs import (
 )
 from kubefolio.sources.gitops._describe.network import Place
 from kubefolio.sources.gitops._files.budget import take_assured
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Obj,
-    UnrenderedChart,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-    text,
-)
+from kubefolio.sources.gitops._files.repository import Obj, UnrenderedChart
 
 
 def find_backups(

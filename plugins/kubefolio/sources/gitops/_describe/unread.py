@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from kubefolio.facts._values import text
 from kubefolio.facts.base import Missing
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, Unread, UnreadKind
 from kubefolio.facts.software import plain
@@ -27,7 +28,6 @@ from kubefolio.sources.gitops._files.repository import (
     OTHER_REPOSITORY,
     Obj,
     Repo,
-    text,
 )
 from kubefolio.sources.gitops._files.submodules import list_submodules
 from kubefolio.sources.gitops._follow.applicationset import NEEDS_CLUSTERS

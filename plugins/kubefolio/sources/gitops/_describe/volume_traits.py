@@ -6,15 +6,18 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import reduce
 
+from kubefolio.facts._values import Body, dotted, mapping, nested, text
 from kubefolio.facts.backups import Scope, Trait, VolumeTraits
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations._shared.decode import pairs
 from kubefolio.integrations._shared.evidence import Manifest
+from kubefolio.sources.gitops._describe.guesses import app_template
 from kubefolio.sources.gitops._describe.network import Place
 from kubefolio.sources.gitops._describe.storage import add_metadata, to_manifest
 from kubefolio.sources.gitops._describe.volumes import ChartVolume, list_chart_volumes, list_operator_volumes
-from kubefolio.sources.gitops._files.repository import Body, Build, Obj, UnrenderedChart, dotted, mapping, nested, text
+from kubefolio.sources.gitops._files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops._render.known_charts import as_release, find_chart
 
 _CLAIM = "PersistentVolumeClaim"
 _DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
@@ -137,8 +140,10 @@ def _as_manifest(claim: VolumeClaim) -> Manifest:
 def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Place) -> Iterator[VolumeTraits]:
     """Yield its settings, and its claims and pods as most charts would render them."""
     yield _describe("cluster", Manifest("", text(chart.name), text(place.namespace), text(place.name), chart.values))
-    yield from _read_longhorn_class(chart)
-    label = chart.release if chart.name == "app-template" else chart.name
+    for name, parameters in find_chart(chart.name).list_class_parameters(as_release(chart, place.namespace)):
+        manifest = Manifest("storage.k8s.io", text("StorageClass"), text(""), text(""), {"parameters": parameters})
+        yield _describe("class", manifest, name)
+    label = chart.release if chart.name == app_template.CHART else chart.name
     labels = {"app.kubernetes.io/instance": chart.release, "app.kubernetes.io/name": label}
     by_name = {str(claim.name): claim for claim in claims}
     for volume in list_chart_volumes(chart):
@@ -148,17 +153,6 @@ def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Pl
         if name in by_name and not volume.settings.get("existingClaim"):
             metadata = [{"labels": labels}, *nested(volume.settings)]
             yield _describe("claim", reduce(add_metadata, metadata, _as_manifest(by_name[name])), name)
-
-
-def _read_longhorn_class(chart: UnrenderedChart) -> Iterator[VolumeTraits]:
-    """Yield the class that Longhorn's chart makes, if it chooses recurring jobs."""
-    settings = mapping(chart.values.get("persistence"))
-    if chart.name == "longhorn" and dotted(settings, "recurringJobSelector.enable") is True:
-        body = {"parameters": {"recurringJobSelector": dotted(settings, "recurringJobSelector.jobList")}}
-        manifest = Manifest("storage.k8s.io", text("StorageClass"), text(""), text(""), body)
-        yield _describe("class", manifest, "longhorn")
-        if settings.get("defaultClass") is not False:
-            yield _describe("class", manifest)
 
 
 def _list_pod_metadata(volume: ChartVolume) -> Iterator[Body]:

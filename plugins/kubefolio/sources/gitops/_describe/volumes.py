@@ -8,6 +8,8 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.facts._stores import STORES
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
 from kubefolio.facts.storage import Namer, VolumeClaim
 from kubefolio.integrations import KINDS
@@ -16,16 +18,8 @@ from kubefolio.sources.gitops._describe.guesses import app_template
 from kubefolio.sources.gitops._describe.guesses.unused_volumes import is_unused
 from kubefolio.sources.gitops._describe.network import Place, parse_declared
 from kubefolio.sources.gitops._files.documents import Plain, is_object
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Obj,
-    UnrenderedChart,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-)
+from kubefolio.sources.gitops._files.repository import Obj, UnrenderedChart
+from kubefolio.sources.gitops._render.known_charts import find_chart
 from kubefolio.sources.gitops._render.operated import find_operator, read_own_pod
 
 _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
@@ -62,10 +56,9 @@ _POD_PARTS = ("spec", "volumeSpec", "statefulset", "dataDirs", "jetstream", "fil
 _COUNTS = ("replicas", "replicaCount", "count", "servers", "deployment.replicaCount", "statefulset.replicas")
 _QUORUM = 3
 """The default of charts whose servers elect a leader."""
+_STATEFUL_CHARTS = "|".join(chart for store in STORES for chart in store.stateful_charts)
 _STATEFUL = re.compile(
-    r"\b(alertmanager|cassandra|clickhouse|consul|elasticsearch|etcd|garage|kafka|loki|mariadb|mimir|mongodb|mysql|"
-    r"nats|openbao|openldap-stack-ha|opensearch|postgresql|psmdb|pxc|qdrant|rabbitmq|redis|redpanda|seaweedfs|tempo|"
-    r"thanos|valkey|vault|victoria-\w+-(single|cluster)|zookeeper|statefulset|sts|volumeclaimtemplates?|pools)\b"
+    rf"\b({_STATEFUL_CHARTS}|statefulset|sts|volumeclaimtemplates?|pools)\b"
     r"(?!.*\b(backup|dashboards|disasterrecovery|grafana|snapshots|vmselect)\b"
     r"|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
 )
@@ -208,17 +201,17 @@ def list_operator_volumes(obj: Obj) -> Iterator[ChartVolume]:
 def _list_of_chart(values: Body, chart_name: str, version: str, prefix: str) -> Iterator[tuple[str, _Request]]:
     if isinstance(values.get("dataStorage"), str):  # the older form of Atlantis's `volumeClaim`
         values = {"volumeClaim": {key: values.get(key) for key in ("dataStorage", "storageClassName")}} | values
-    template_version = version if chart_name == "app-template" else ""  # other charts use its library
+    template_version = version if chart_name == app_template.CHART else ""  # other charts use its library
     for request in _find_requests(values, (), 1, values):
         if is_unused(chart_name, values, request.path, version):
             continue
         is_numbered = False
-        is_certain = chart_name == "app-template"
+        is_certain = chart_name == app_template.CHART
         match request.path:
             case ("controllers", controller, "statefulset", "volumeClaimTemplates", template):
                 name = f"{template}-{app_template.name_controller(values, controller, prefix, template_version)}"
                 is_numbered = True
-            case ("persistence", key) if chart_name == "app-template":
+            case ("persistence", key) if chart_name == app_template.CHART:
                 name = app_template.name_claim(values, key, prefix, version)
             case _:
                 written = _read_claim_name(request)
@@ -239,20 +232,22 @@ def _read_claim_name(request: _Request) -> str:
 
 def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) -> int:
     """Return one for each pod if they're known to be a StatefulSet's, and none for a part of it that doesn't run."""
+    known = find_chart(chart_name)
     pod = request.pod
     kinds = (pod.get("kind"), pod.get("type"), dotted(pod, "deployment.kind"), request.settings.get("type"))
     modes = (pod.get("mode"), pod.get("architecture"))
-    is_standalone = "standalone" in modes or (chart_name == "mongodb" and "replicaset" not in modes)
+    is_standalone = "standalone" in modes or (known.is_standalone and "replicaset" not in modes)
     description = " ".join((chart_name, *map(string, kinds), *request.path)).lower()
     is_stateful = "statefulSet" in modes or dotted(pod, "statefulSet.enabled") is True or _STATEFUL.search(description)
     if "Deployment" in kinds or "deployment" in modes or is_standalone or not is_stateful:
         return 1
-    if is_part and chart_name == "loki" and _read_pods(pod) == 0:
+    if is_part and known.drops_empty_parts and _read_pods(pod) == 0:
         return 0
-    if chart_name == "valkey" and request.path[0] == "replica" and pod.get("enabled") and "replicaCount" not in pod:
-        return _count(pod.get("replicas"), _QUORUM - 1) + 1  # Valkey's own chart adds the primary
-    is_bitnami_replica = chart_name in ("redis", "valkey") and request.path[0] == "replica" and "enabled" not in pod
-    return _count_claims(pod, _QUORUM if is_bitnami_replica else 1)
+    if request.path[:1] != ("replica",):
+        return _count_claims(pod, 1)
+    if known.adds_primary and pod.get("enabled") and "replicaCount" not in pod:
+        return _count(pod.get("replicas"), 2) + 1
+    return _count_claims(pod, 1 if "enabled" in pod else known.default_replicas)
 
 
 def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:

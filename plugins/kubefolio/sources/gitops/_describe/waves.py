@@ -2,14 +2,10 @@
 
 from collections.abc import Mapping, Sequence
 
+from kubefolio.facts._values import Body, mapping, mappings
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import DeclaredApplication, WaveStep
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Obj,
-    mapping,
-    mappings,
-)
+from kubefolio.sources.gitops._files.repository import Obj
 from kubefolio.sources.gitops._follow.applicationset import selected
 
 Identity = tuple[str, str]

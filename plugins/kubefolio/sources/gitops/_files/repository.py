@@ -15,6 +15,7 @@ import msgspec
 
 from kubefolio.core.cache import Results, read_cached, write_cached
 from kubefolio.core.errors import SourceError
+from kubefolio.facts._values import Body, dotted, mapping, nested, string, text
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import GENERAL_CHARTS
@@ -39,7 +40,6 @@ from kubefolio.sources.gitops._files.settings import GitopsSettings
 
 OTHER_REPOSITORY = "its source is another repository"
 
-Body = dict[str, Plain]
 ARGO = "argoproj.io"
 FLUX_KUSTOMIZE = "kustomize.toolkit.fluxcd.io"
 FLUX_HELM = "helm.toolkit.fluxcd.io"
@@ -49,7 +49,6 @@ DELIVERY = frozenset(
 )
 HOLDERS = frozenset({"ConfigMap", "Secret"})
 """The kinds that kustomize generates, and that others take settings from."""
-MAX_TEXT = 2_000
 MAX_GROWTH = 8_000_000
 """Characters that YAML aliases add to all files together; see `ParsedFile.growth`."""
 TOO_LARGE = f"larger than {MAX_FILE_BYTES} bytes"
@@ -89,52 +88,6 @@ class Obj:
 
     def with_metadata(self, **fields: Plain) -> Obj:
         return self.with_body({**self.body, "metadata": {**self.metadata, **fields}})
-
-
-def mapping(value: Plain) -> Body:
-    """Return a value if it's a mapping, else an empty one."""
-    return value if isinstance(value, dict) else {}
-
-
-def sequence(value: Plain) -> list[Plain]:
-    return value if isinstance(value, list) else []
-
-
-def mappings(value: Plain) -> list[Body]:
-    return [item for item in sequence(value) if isinstance(item, dict)]
-
-
-def dotted(value: Plain, key: str) -> Plain:
-    for part in key.split("."):
-        value = mapping(value).get(part)
-    return value
-
-
-def nested(value: Plain) -> Iterator[Body]:
-    """Yield a mapping, and all those in it."""
-    waiting = [value]
-    while waiting:
-        item = waiting.pop()
-        if isinstance(item, dict):
-            yield item
-            waiting += reversed(item.values())
-        elif isinstance(item, list):
-            waiting += reversed(item)
-
-
-def string(value: Plain) -> str:
-    """Return a scalar as text; empty for anything else."""
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    return str(value) if isinstance(value, str | int) else ""
-
-
-def strings(value: Plain) -> list[str]:
-    return [string(item) for item in sequence(value) if string(item)]
-
-
-def text(value: Plain) -> Untrusted:
-    return Untrusted(string(value)[:MAX_TEXT])
 
 
 MAX_OBJECTS = 20_000

@@ -1,8 +1,8 @@
 """Labels and label selectors in manifests."""
 
+from kubefolio.facts._values import Body, mapping, mappings, string, strings
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.selector import Selector, require
-from kubefolio.sources.gitops._files.repository import Body, mapping, mappings, string, strings
 
 
 def read_labels(labels: Body) -> dict[Untrusted, Untrusted]:

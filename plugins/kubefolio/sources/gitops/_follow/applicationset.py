@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.sources.gitops._files import documents, globs
 from kubefolio.sources.gitops._files.budget import (
     spend,
@@ -15,7 +16,7 @@ from kubefolio.sources.gitops._files.budget import (
 from kubefolio.sources.gitops._files.checkout import OwnRepository
 from kubefolio.sources.gitops._files.documents import Plain
 from kubefolio.sources.gitops._files.patterns import Pattern
-from kubefolio.sources.gitops._files.repository import Body, Obj, Repo, dotted, mapping, mappings, string, strings
+from kubefolio.sources.gitops._files.repository import Obj, Repo
 from kubefolio.sources.gitops._files.selectors import read_labels, read_selector
 from kubefolio.sources.gitops._follow.clusters import Cluster, list_needed, selects_clusters
 from kubefolio.sources.gitops._render import patches

@@ -5,26 +5,14 @@ import re
 from collections.abc import Callable
 from dataclasses import replace
 
+from kubefolio.facts._values import Body, mapping, mappings, nested, string, strings
 from kubefolio.facts.image import repository_path
 from kubefolio.sources.gitops._files import documents, globs
 from kubefolio.sources.gitops._files.budget import spend, spend_on_text, spend_on_values
 from kubefolio.sources.gitops._files.checkout import OwnRepository, join
 from kubefolio.sources.gitops._files.documents import Plain
 from kubefolio.sources.gitops._files.remote_charts import Archive
-from kubefolio.sources.gitops._files.repository import (
-    NO_JSONNET,
-    NO_PATH,
-    Body,
-    Build,
-    Obj,
-    Repo,
-    chart,
-    mapping,
-    mappings,
-    nested,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._files.repository import NO_JSONNET, NO_PATH, Build, Obj, Repo, chart
 from kubefolio.sources.gitops._render import patches
 from kubefolio.sources.gitops._render.helm import Helm, Release
 from kubefolio.sources.gitops._render.images import split_image

@@ -4,19 +4,10 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.facts.delivery import IN_CLUSTER
 from kubefolio.sources.gitops._files.budget import spend_on_values
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._files.repository import Build, Obj
 from kubefolio.sources.gitops._render.template_functions import merged, sanitize
 
 _SECRET_TYPE = "argocd.argoproj.io/secret-type"  # noqa: S105 - a label

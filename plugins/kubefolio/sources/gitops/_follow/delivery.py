@@ -10,23 +10,13 @@ from itertools import pairwise
 
 import msgspec
 
+from kubefolio.facts._values import Body, dotted, mapping, string, text
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.delivery import IN_CLUSTER
 from kubefolio.integrations.argocd import cluster
 from kubefolio.sources.gitops._files.checkout import OwnRepository, join
 from kubefolio.sources.gitops._files.folders import HOMES, is_retired_path
-from kubefolio.sources.gitops._files.repository import (
-    FLUX_SOURCE,
-    HOLDERS,
-    Body,
-    Build,
-    Obj,
-    Repo,
-    dotted,
-    mapping,
-    string,
-    text,
-)
+from kubefolio.sources.gitops._files.repository import FLUX_SOURCE, HOLDERS, Build, Obj, Repo
 from kubefolio.sources.gitops._follow import applicationset, flux
 from kubefolio.sources.gitops._follow.argocd import ArgoCD
 from kubefolio.sources.gitops._follow.clusters import OWN_CLUSTER, Cluster, list_clusters, selects_clusters

@@ -11,13 +11,14 @@ from typing import NamedTuple
 
 import msgspec
 
+from kubefolio.facts._values import Body, dotted, mapping, string, strings
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.repository import ApplicationVersions, Chart, DeclaredApplication, EnvironmentVersion
 from kubefolio.facts.stages import production, promotion, stage
 from kubefolio.sources.gitops._files import git
 from kubefolio.sources.gitops._files.checkout import join
 from kubefolio.sources.gitops._files.folders import HOMES
-from kubefolio.sources.gitops._files.repository import Body, Build, Obj, Repo, dotted, mapping, string, strings
+from kubefolio.sources.gitops._files.repository import Build, Obj, Repo
 from kubefolio.sources.gitops._follow.argocd import set_values, sources_of
 from kubefolio.sources.gitops._render.images import split_image
 

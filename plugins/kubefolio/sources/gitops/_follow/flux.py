@@ -10,6 +10,7 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from kubefolio.core.versions import parse_semver
+from kubefolio.facts._values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops._files import documents, globs
 from kubefolio.sources.gitops._files.budget import (
@@ -20,22 +21,7 @@ from kubefolio.sources.gitops._files.checkout import OwnRepository, join
 from kubefolio.sources.gitops._files.documents import Plain, is_object
 from kubefolio.sources.gitops._files.folders import is_retired_path
 from kubefolio.sources.gitops._files.remote_charts import Archive
-from kubefolio.sources.gitops._files.repository import (
-    FLUX_KUSTOMIZE,
-    NO_INPUTS,
-    NO_PATH,
-    YAML,
-    Body,
-    Build,
-    Obj,
-    Repo,
-    chart,
-    dotted,
-    mapping,
-    mappings,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._files.repository import FLUX_KUSTOMIZE, NO_INPUTS, NO_PATH, YAML, Build, Obj, Repo, chart
 from kubefolio.sources.gitops._follow.argocd import parse_values
 from kubefolio.sources.gitops._follow.flux_artifacts import artifact_folder
 from kubefolio.sources.gitops._follow.flux_variables import substituted

@@ -4,8 +4,9 @@ import posixpath
 import re
 from collections.abc import Callable, Iterator
 
+from kubefolio.facts._values import Body, mappings, string
 from kubefolio.sources.gitops._files.checkout import Tree, join
-from kubefolio.sources.gitops._files.repository import Body, Obj, mappings, string
+from kubefolio.sources.gitops._files.repository import Obj
 
 
 def list_artifacts(generator: Obj) -> Iterator[Obj]:

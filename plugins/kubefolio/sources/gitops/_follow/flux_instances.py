@@ -9,9 +9,10 @@ from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from functools import partial
 
+from kubefolio.facts._values import Body, dotted, mapping, string
 from kubefolio.sources.gitops._files.checkout import join
 from kubefolio.sources.gitops._files.folders import is_retired_path
-from kubefolio.sources.gitops._files.repository import Body, Build, Obj, Repo, dotted, mapping, string
+from kubefolio.sources.gitops._files.repository import Build, Obj, Repo
 from kubefolio.sources.gitops._follow.flux import BOOTSTRAPPED, instance_as_kustomization
 from kubefolio.sources.gitops._follow.flux_variables import fill
 from kubefolio.sources.gitops._render.kustomize import Kustomize

@@ -6,10 +6,11 @@ from collections.abc import Callable, Mapping
 from fnmatch import fnmatchcase
 from functools import partial
 
+from kubefolio.facts._values import Body, mapping
 from kubefolio.sources.gitops._files import documents
 from kubefolio.sources.gitops._files.budget import spend, spend_characters, spend_on_text, spend_on_top_level
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import Body, Obj, mapping
+from kubefolio.sources.gitops._files.repository import Obj
 from kubefolio.sources.gitops._files.yaml_output import is_unquoted
 
 DISABLED = "kustomize.toolkit.fluxcd.io/substitute"

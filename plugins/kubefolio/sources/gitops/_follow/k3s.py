@@ -3,8 +3,9 @@
 from dataclasses import replace
 from functools import partial
 
+from kubefolio.facts._values import mapping, string
 from kubefolio.sources.gitops._files.remote_charts import Archive
-from kubefolio.sources.gitops._files.repository import Build, Obj, chart, mapping, string
+from kubefolio.sources.gitops._files.repository import Build, Obj, chart
 from kubefolio.sources.gitops._follow.argocd import parse_values
 from kubefolio.sources.gitops._render.helm import Helm, Release
 from kubefolio.sources.gitops._render.values import Values, parse_parameter

@@ -5,9 +5,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from kubefolio.facts._values import dotted, string
 from kubefolio.facts.delivery import REMOTE
 from kubefolio.facts.grouping.members import WORKLOADS
-from kubefolio.sources.gitops._files.repository import Obj, dotted, string
+from kubefolio.sources.gitops._files.repository import Obj
 from kubefolio.sources.gitops._follow.argocd import sources_of
 from kubefolio.sources.gitops._follow.delivery import Delivery, Node, name_destination
 from kubefolio.sources.gitops._render.operated import describes_program

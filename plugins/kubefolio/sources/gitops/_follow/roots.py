@@ -25,24 +25,13 @@ from functools import cached_property, partial
 from itertools import chain
 from typing import NamedTuple
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.software import plain
 from kubefolio.sources.gitops._files.checkout import join
 from kubefolio.sources.gitops._files.documents import Plain
 from kubefolio.sources.gitops._files.folders import HOMES, is_retired_path, is_trial_path, is_within, list_parents
-from kubefolio.sources.gitops._files.repository import (
-    ARGO,
-    YAML,
-    Body,
-    Build,
-    Obj,
-    Repo,
-    dotted,
-    mapping,
-    mappings,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._files.repository import ARGO, YAML, Build, Obj, Repo
 from kubefolio.sources.gitops._follow import environments
 from kubefolio.sources.gitops._follow.argocd import sources_of
 from kubefolio.sources.gitops._follow.delivery import Delivery, Node, deliveries

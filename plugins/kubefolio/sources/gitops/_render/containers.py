@@ -4,10 +4,11 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from kubefolio.facts._values import mappings, string
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.software import find_known, plain
 from kubefolio.sources.gitops._files.budget import spend_on_values
-from kubefolio.sources.gitops._files.repository import Build, Obj, mappings, string
+from kubefolio.sources.gitops._files.repository import Build, Obj
 from kubefolio.sources.gitops._render.images import find_in_values, pod_specs, read_image
 from kubefolio.sources.gitops._render.operated import find_operator, name_operated_image, read_own_pod
 

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from contextlib import suppress
 from itertools import chain
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, sequence, string
 from kubefolio.sources.gitops._files import documents
 from kubefolio.sources.gitops._files.budget import spend_characters
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import Body, dotted, mapping, mappings, sequence, string
 from kubefolio.sources.gitops._render.gotemplate import render
 from kubefolio.sources.gitops._render.template_functions import GoTemplateError, map_strings, merged, to_yaml
 

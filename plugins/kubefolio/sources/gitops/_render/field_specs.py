@@ -4,9 +4,10 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 
 from kubefolio.core.bounded_yaml import MAX_DEPTH
+from kubefolio.facts._values import Body, mapping, mappings, string
 from kubefolio.sources.gitops._files.budget import spend, spend_on_top_level, spend_on_values
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import Body, Obj, mapping, mappings, string
+from kubefolio.sources.gitops._files.repository import Obj
 
 _Change = Callable[[Plain], Plain]
 _IDENTITY = ("group", "version", "kind", "path")

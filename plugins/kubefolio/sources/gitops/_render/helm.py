@@ -5,10 +5,11 @@ from __future__ import annotations
 import hashlib
 import posixpath
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.sources.gitops._files import documents, globs
 from kubefolio.sources.gitops._files.budget import (
     spend,
@@ -23,18 +24,11 @@ from kubefolio.sources.gitops._files.repository import (
     NOT_RENDERED,
     WORK_PER_OBJECT,
     YAML,
-    Body,
     Build,
     Obj,
     Repo,
     UnrenderedChart,
     ValueImage,
-    dotted,
-    mapping,
-    mappings,
-    sequence,
-    string,
-    strings,
 )
 from kubefolio.sources.gitops._files.repository import chart as remote_chart
 from kubefolio.sources.gitops._render import conventions
@@ -65,17 +59,37 @@ def embedded_objects(chart: str, values: list[Body], file: str, line: int) -> li
     bodies: list[Body] = []
     spend_on_values(*values)
     for value in values:
-        rendered = conventions.render_extra_objects(value) if chart == "argo-cd" else value
-        bodies += whole(rendered | {"itemTemplates": None})
-        if chart == "argocd-apps":
-            bodies += [body for key, kind in APPS_CHART.items() for body in named(value.get(key), kind)]
-            bodies += conventions.list_templated_items(value)
-        if chart == "argocd-app-of-app":
-            bodies += named(conventions.read_app_of_app(value), "Application")
-        if chart == "argo-cd":
-            server = mapping(value.get("server"))
-            bodies += [body for key, kind in ADDITIONAL.items() for body in named(server.get(key), kind)]
+        bodies += _EMBEDDED_BY_CHART.get(chart, _list_extra_objects)(value)
     return [obj for body in bodies if (obj := Obj(body, file, line)).is_delivery]
+
+
+def _list_extra_objects(values: Body) -> list[Body]:
+    return whole(values | {"itemTemplates": None})
+
+
+def _list_named(section: Body, kinds: Mapping[str, str]) -> list[Body]:
+    return [body for key, kind in kinds.items() for body in named(section.get(key), kind)]
+
+
+def _read_argo_cd(values: Body) -> list[Body]:
+    extra = _list_extra_objects(conventions.render_extra_objects(values))
+    return extra + _list_named(mapping(values.get("server")), ADDITIONAL)
+
+
+def _read_argocd_apps(values: Body) -> list[Body]:
+    return [*_list_extra_objects(values), *_list_named(values, APPS_CHART), *conventions.list_templated_items(values)]
+
+
+def _read_app_of_app(values: Body) -> list[Body]:
+    return _list_extra_objects(values) + named(conventions.read_app_of_app(values), "Application")
+
+
+_EMBEDDED_BY_CHART = {
+    "argo-cd": _read_argo_cd,
+    "argocd-apps": _read_argocd_apps,
+    "argocd-app-of-app": _read_app_of_app,
+}
+"""A chart that makes Applications → what finds the manifests in its values. Some are templates, to be rendered."""
 
 
 def whole(value: Plain) -> list[Body]:

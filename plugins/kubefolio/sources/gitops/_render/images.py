@@ -5,23 +5,13 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, string, text
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import is_same_name, is_similar_name
 from kubefolio.sources.gitops._files.budget import spend, spend_on_values
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    UnrenderedChart,
-    ValueImage,
-    dotted,
-    mapping,
-    mappings,
-    string,
-    text,
-)
+from kubefolio.sources.gitops._files.repository import Build, Obj, UnrenderedChart, ValueImage
 from kubefolio.sources.gitops._render.operated import name_operated_image, read_own_pod
 
 CONTAINERS = ("containers", "initContainers", "ephemeralContainers")

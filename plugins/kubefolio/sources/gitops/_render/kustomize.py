@@ -9,6 +9,7 @@ from dataclasses import replace
 from itertools import product
 from urllib.parse import parse_qsl
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import name_with_maker
 from kubefolio.sources.gitops._files import documents
@@ -19,19 +20,7 @@ from kubefolio.sources.gitops._files.budget import (
 from kubefolio.sources.gitops._files.checkout import OwnRepository, join
 from kubefolio.sources.gitops._files.documents import Plain, is_object
 from kubefolio.sources.gitops._files.remote_charts import Archive
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    Repo,
-    chart,
-    dotted,
-    mapping,
-    mappings,
-    nested,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._files.repository import Build, Obj, Repo, chart
 from kubefolio.sources.gitops._files.submodules import locate_in_submodule
 from kubefolio.sources.gitops._render import patches
 from kubefolio.sources.gitops._render.field_specs import OPTIONS, edit_fields

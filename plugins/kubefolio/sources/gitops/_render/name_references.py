@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import product
 
+from kubefolio.facts._values import Body, mappings, string
 from kubefolio.sources.gitops._files.budget import spend
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import HOLDERS, Body, Build, Obj, mappings, string
+from kubefolio.sources.gitops._files.repository import HOLDERS, Build, Obj
 from kubefolio.sources.gitops._render.field_specs import edit_field
 
 _POD_SPECS = {"Pod": "spec", "CronJob": "spec/jobTemplate/spec/template/spec"}

@@ -1,28 +1,18 @@
 """Read the objects for which an operator runs a program."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, string
 from kubefolio.facts.grouping.operated import OPERATED, Operated
 from kubefolio.facts.image import parse_image
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Build,
-    Obj,
-    UnrenderedChart,
-    dotted,
-    mapping,
-    mappings,
-    string,
-)
+from kubefolio.sources.gitops._files.repository import Build, Obj
+from kubefolio.sources.gitops._render.known_charts import as_release, find_chart
 
 _IMAGE_PATHS = ("imageName", "image", "baseImage", "dockerImage", "kubernetesConfig.image", "image.repository")
 _IMAGE_PARTS = ("image.repository", "image.tag")
 _PROGRAM_PATHS = ("image", "env", "template.spec.containers", "podTemplate.spec.containers", "workflowSpec")
 _NOT_LASTING = ("Template", "Job", "Run")
 """How the kinds end whose pods run once, or only if something else asks for them."""
-_POSTGRES_INSTANCES = 3
-"""The default of CloudNativePG's chart."""
 
 
 def find_operator(obj: Obj) -> Operated | None:
@@ -69,31 +59,15 @@ def name_written_image(obj: Obj) -> str:
 
 
 def expand_database_charts(build: Build) -> Build:
-    """Return a build with the objects that CloudNativePG's chart `cluster` makes, in place of that chart."""
-    databases = [chart for chart in build.unrendered if _is_database_chart(chart)]
-    objects = [obj for chart in databases for obj in _list_database_objects(chart)]
-    others = [chart for chart in build.unrendered if not _is_database_chart(chart)]
-    return replace(build, objects=build.objects + objects, unrendered=others)
-
-
-def _is_database_chart(chart: UnrenderedChart) -> bool:
-    return chart.name == "cluster" and bool(mapping(chart.values.get("cluster")).keys() & {"instances", "storage"})
-
-
-def _list_database_objects(chart: UnrenderedChart) -> Iterator[Obj]:
-    def make(kind: str, spec: Body) -> Obj:
-        metadata = {"name": chart.full_name, "namespace": chart.values.get("namespaceOverride") or chart.namespace}
-        return Obj({"apiVersion": "postgresql.cnpg.io/v1", "kind": kind, "metadata": metadata, "spec": spec}, "", 0)
-
-    spec = {"instances": _POSTGRES_INSTANCES, "imageCatalogRef": {"major": dotted(chart.values, "version.postgresql")}}
-    spec |= mapping(chart.values["cluster"])
-    if dotted(spec, "walStorage.enabled") is not True:
-        spec["walStorage"] = None
-    backups = mapping(chart.values.get("backups"))
-    if backups.get("enabled") is True and backups.get("scheduledBackups") != []:
-        spec["backup"] = {"barmanObjectStore": {}}
-        yield make("ScheduledBackup", {"cluster": {"name": chart.full_name}})
-    yield make("Cluster", spec)
+    """Return a build with manifests in place of each chart whose values tell them, like CloudNativePG's `cluster`."""
+    objects = list(build.objects)
+    others = []
+    for chart in build.unrendered:
+        bodies = list(find_chart(chart.name).list_objects(as_release(chart, chart.namespace)))
+        objects += [Obj(body, "", 0) for body in bodies]
+        if not bodies:
+            others.append(chart)
+    return replace(build, objects=objects, unrendered=others)
 
 
 def read_ingress_settings(obj: Obj) -> Body:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from kubefolio.facts._values import Body, mapping, mappings, sequence, string, strings
 from kubefolio.facts.selector import parse_selector
 from kubefolio.sources.gitops._files.budget import (
     LimitError,
@@ -13,7 +14,7 @@ from kubefolio.sources.gitops._files.budget import (
 )
 from kubefolio.sources.gitops._files.documents import Plain
 from kubefolio.sources.gitops._files.patterns import Pattern
-from kubefolio.sources.gitops._files.repository import Body, Obj, mapping, mappings, sequence, string, strings
+from kubefolio.sources.gitops._files.repository import Obj
 from kubefolio.sources.gitops._files.selectors import read_labels
 
 BUILT_IN_GROUPS = frozenset({"", "apps", "batch", "autoscaling", "policy", "networking.k8s.io"})

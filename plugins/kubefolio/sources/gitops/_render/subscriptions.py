@@ -4,9 +4,10 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from kubefolio.facts._values import string
 from kubefolio.facts.kinship import has_operator_version, is_component, is_same_name, list_runs
 from kubefolio.facts.software import Software, find_known
-from kubefolio.sources.gitops._files.repository import Obj, string
+from kubefolio.sources.gitops._files.repository import Obj
 
 _CSV = re.compile(r"(?P<name>[a-z0-9-]{1,100})\.(?P<version>v?\d+\.\d+[\w.+-]{0,60})")
 _OPENSHIFT_BUILD = re.compile(r"v?4\.\d+\.0-\d{12}")

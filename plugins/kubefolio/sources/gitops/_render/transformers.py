@@ -1,6 +1,7 @@
 """Translate other ways to configure kustomize into the fields of a kustomization."""
 
-from kubefolio.sources.gitops._files.repository import Body, Obj, mappings, sequence, string
+from kubefolio.facts._values import Body, mappings, sequence, string
+from kubefolio.sources.gitops._files.repository import Obj
 
 NEUTRAL = frozenset({"ReplicaCountTransformer", "HashTransformer", "SortOrderTransformer"})
 """Built-in transformers that change nothing that pages show."""

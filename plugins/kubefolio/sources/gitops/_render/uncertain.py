@@ -2,8 +2,9 @@
 
 from dataclasses import replace
 
+from kubefolio.facts._values import Body, nested, string
 from kubefolio.sources.gitops._files.budget import spend_on_values
-from kubefolio.sources.gitops._files.repository import Body, Build, Obj, chart, nested, string
+from kubefolio.sources.gitops._files.repository import Build, Obj, chart
 from kubefolio.sources.gitops._render.images import change_images, join_image, split_image
 
 UNREAD_REVISION = "kubefolio/unread-revision"

@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from kubefolio.core.go_yaml import resolve
+from kubefolio.facts._values import Body, mapping, sequence
 from kubefolio.sources.gitops._files.budget import spend
 from kubefolio.sources.gitops._files.documents import Plain
-from kubefolio.sources.gitops._files.repository import Body, mapping, sequence
 from kubefolio.sources.gitops._render.template_functions import merged
 
 PATH_PART = re.compile(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from kubefolio.sources.gitops._files.repository import Body, dotted, mapping, mappings, string
+from kubefolio.facts._values import Body, dotted, mapping, mappings, string
 
 CHART = "app-template"
 _MAJOR = re.compile(r"[v^~= ]*(\d{1,3})(\.|$)")

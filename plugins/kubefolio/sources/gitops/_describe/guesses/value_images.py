@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator, Sequence
 
+from kubefolio.facts._values import mapping
 from kubefolio.facts.image import is_image_of, parse_image
 from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion
 from kubefolio.facts.software import plain
 from kubefolio.sources.gitops._describe.container_choice import is_among, is_own_image, list_upstream_images
-from kubefolio.sources.gitops._files.repository import UnrenderedChart, ValueImage, mapping
+from kubefolio.sources.gitops._files.repository import UnrenderedChart, ValueImage
 from kubefolio.sources.gitops._render.containers import Container
 
 MAIN_SECTIONS = frozenset(

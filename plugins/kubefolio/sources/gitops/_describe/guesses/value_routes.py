@@ -4,22 +4,14 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from kubefolio.facts._values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.integrations import tailscale
 from kubefolio.integrations._shared.addresses import zone_of
 from kubefolio.integrations._shared.mentions import list_url_hosts
 from kubefolio.sources.gitops._describe.guesses import app_template
 from kubefolio.sources.gitops._files.documents import Plain, is_object
-from kubefolio.sources.gitops._files.repository import (
-    Body,
-    Obj,
-    UnrenderedChart,
-    dotted,
-    mapping,
-    mappings,
-    sequence,
-    string,
-    strings,
-)
+from kubefolio.sources.gitops._files.repository import Obj, UnrenderedChart
+from kubefolio.sources.gitops._render.known_charts import find_chart
 from kubefolio.sources.gitops._render.operated import describes_program, read_ingress_settings
 
 _RELEASE_NAME = "{{ .Release.Name }}"
@@ -41,8 +33,6 @@ _GATEWAY_KEYS = frozenset({"parentRefs", "hostnames", "gateway", "gatewayName"})
 _PORT_KINDS = ("TCPRoute", "UDPRoute")
 _GATEWAY_KINDS = ("GRPCRoute", "TLSRoute", *_PORT_KINDS)
 """Besides HTTPRoute."""
-_INGRESS_BY_DEFAULT = re.compile("rancher")
-"""Charts that make an Ingress unless it's switched off."""
 _NOT_IN_HOST = re.compile(r"^/|^[^{]*,")
 """Shows that a value is a path, or a list."""
 _LISTEN_ADDRESS = re.compile(r"[\d.:\[\]]+|localhost")
@@ -61,24 +51,18 @@ def read_route_values(chart: UnrenderedChart) -> Body:
     values = chart.values
     if chart.name == app_template.CHART:
         return app_template.name_routes(values, chart.full_name, chart.version)
+    known = find_chart(chart.name)
     ingress = mapping(values.get("ingress"))
-    if _INGRESS_BY_DEFAULT.fullmatch(chart.name) or _is_ingress_for(string(values.get("host")), ingress):
+    if known.has_ingress_by_default or _is_ingress_for(string(values.get("host")), ingress):
         return values | {"ingress": {"enabled": True} | ingress}
     shared = mapping(dotted(values, "global.ingress"))
-    if chart.name == "gitlab" and string(dotted(values, "global.hosts.domain")) and _is_shared(shared):
-        return values | {"ingress": shared | {"hosts": _list_gitlab_hosts(values["global"]["hosts"])}}
+    if (hosts := known.list_shared_hosts(values)) and _is_shared(shared):
+        return values | {"ingress": shared | {"hosts": list(hosts)}}
     expose = mapping(values.get("expose"))
     if expose.keys() & {"type", "ingress"}:  # `type` chooses one of its sections
         chosen = string(expose.get("type")).lower() or "ingress"
         return values | {"expose": {key: value for key, value in expose.items() if key.lower() in (chosen, "enabled")}}
     return values
-
-
-def _list_gitlab_hosts(hosts: Body) -> list[str]:
-    """Return the host of GitLab itself, and that of its registry if `global.hosts` names it."""
-    label = "-".join(filter(None, ("gitlab", string(hosts.get("hostSuffix")))))
-    own = string(dotted(hosts, "gitlab.name")) or f"{label}.{hosts['domain']}"
-    return strings([own, dotted(hosts, "registry.name")])
 
 
 def list_chart_routes(values: Body) -> Iterator[RouteManifest]:
