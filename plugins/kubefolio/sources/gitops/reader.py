@@ -52,7 +52,7 @@ from kubefolio.sources.gitops._follow.roots import Roots, find_retired, named_pa
 __all__ = ["GitopsFacts", "GitopsSettings", "read"]
 
 MAX_PASSES = 5
-"""A chart that Helm rendered may declare applications with further charts."""
+"""How often to read the repository at most, since a chart that Helm renders may deploy further charts."""
 
 
 class GitopsFacts(msgspec.Struct, frozen=True, kw_only=True):
@@ -68,11 +68,11 @@ class GitopsFacts(msgspec.Struct, frozen=True, kw_only=True):
     documents: tuple[DeclaredDocument, ...] = ()
     problems: tuple[DocumentProblem, ...] = ()
     versions: tuple[ApplicationVersions, ...] = ()
-    """Empty if there's only one environment."""
+    """Each application's version in each environment; empty if there's only one environment."""
     order: tuple[WaveStep, ...] = ()
-    """The steps in which each parent deploys its applications, if there are several."""
+    """The sync waves or `dependsOn` steps in which each parent deploys its applications, if there are several."""
     history: History | None = None
-    """None without Git, or if its log can't be read; then there's a problem."""
+    """The commit history; None for a plain folder, or if Git's log can't be read, which `problems` then says."""
 
 
 def read(
@@ -155,11 +155,11 @@ class Walk(NamedTuple):
     applications: tuple[DeclaredApplication, ...]
     sets: tuple[DeclaredApplicationSet, ...]
     shared: tuple[DeclaredApplication, ...] = ()
-    """Those of its applications whose roots belong to no environment."""
+    """The environment's applications that come from root objects which all environments share."""
 
 
 def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Repository) -> GitopsFacts:
-    """Find the roots and follow them, each environment separately."""
+    """Return what a repository deploys, by following its root Argo CD and Flux objects in each environment."""
     settings = repo.settings
     delivery = Delivery(repo, own)
     roots = Roots(repo, delivery, written)
@@ -208,7 +208,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
 
 
 def _forget_found_paths(repo: Repo, nodes: list[Node]) -> None:
-    """Forget that a Kustomization's path was missing before its variables were known."""
+    """Drop the "path not found" problems of Kustomizations whose path was found once their variables were known."""
     found = {node.obj.place for node in nodes if node.obj.kind == "Kustomization"}
     found -= {node.obj.place for node in nodes if NO_PATH in node.build.unknown}
     missing = [problem for problem in repo.problems if problem.message.startswith(NO_PATH)]
@@ -216,7 +216,7 @@ def _forget_found_paths(repo: Repo, nodes: list[Node]) -> None:
 
 
 def _may_be_applied_by_hand(repo: Repo, nodes: list[Node]) -> bool:
-    """Return whether Argo CD and Flux apply no folder of this repository, and can't be meant to."""
+    """Return whether the repository may be applied by hand, since Argo CD and Flux apply none of its folders."""
     for node in nodes:
         reads_folder = "." in node.build.paths or not node.build.paths.isdisjoint(repo.tree.folders)
         if reads_folder or node.missing or node.obj.kind == "Kustomization":
@@ -227,7 +227,7 @@ def _may_be_applied_by_hand(repo: Repo, nodes: list[Node]) -> bool:
 
 
 def _add_standalone(walks: dict[str, Walk], standalone: dict[str, list[DeclaredApplication]]) -> dict[str, Walk]:
-    """Add what's applied by hand to each environment; the empty name stands for all."""
+    """Return each environment's applications plus the hand-applied ones; the empty name stands for all environments."""
     joined = {}
     for name in sorted({*walks, *standalone} - {""}, key=promotion) or [""]:
         walk = walks.get(name) or walks.get("") or Walk([], (), ())
@@ -239,22 +239,22 @@ def _add_standalone(walks: dict[str, Walk], standalone: dict[str, list[DeclaredA
 
 
 class _Choice(NamedTuple):
-    """The environment that's shown, and those that it's compared with."""
+    """The environment that the site shows, and the environments whose versions are compared."""
 
     environment: str
     clusters: list[list[DeclaredApplication]]
     """The applications that are shown, for each cluster."""
     names: list[str]
-    """Of those clusters, if there are several."""
+    """The names of the clusters that are shown; empty if there's only one."""
     compared: tuple[str, ...]
     versions: tuple[ApplicationVersions, ...]
     walks: list[Walk]
     left_out: list[str]
-    """Clusters that weren't chosen, although their names don't say that they're no production."""
+    """The clusters that aren't shown although they may be production, since their names tell no stage, like `home`."""
 
 
 def _connect(choice: _Choice) -> tuple[DeclaredApplication, ...]:
-    """Return the applications with their connections. Git calls each Argo CD's or Flux's own cluster alike."""
+    """Return the applications with their dependencies, resolved within each cluster, and with equal copies merged."""
     numbered: list[DeclaredApplication] = []
     for number, cluster in enumerate(choice.clusters):
         numbered += (msgspec.structs.replace(each, environments=(number,)) for each in ordered(cluster))
@@ -332,7 +332,7 @@ def _list_steps(applications: Iterable[DeclaredApplication], walks: Iterable[Wal
 
 
 def follow_environments(delivery: Delivery, starts: list[Start]) -> dict[str, Walk]:
-    """Return what each environment deploys; empty if one cluster can run everything."""
+    """Return what each environment deploys; empty if they share no object, so that one cluster may run them all."""
     names = sorted({start.environment for start in starts} - {""}, key=promotion)
     if len(names) < 2:  # noqa: PLR2004 - one environment is no choice
         return {}

@@ -13,36 +13,36 @@ from typing import TypeVar
 from kubefolio.core.bounded_yaml import MAX_DEPTH
 
 MAX_FILE_BYTES = 4_000_000
-"""Of a larger file, one more byte is read, which shows that it's too large."""
+"""The size limit of a file. One more byte is read from a larger file, to show that it's too large."""
 CHARACTERS_PER_UNIT = 16
 MAX_TEMPLATE_WORK = 3_000_000
 MAX_APPLICATION_WORK = 5_000_000
 ASSURED_WORK = 40_000
-"""What an application may use whatever the others did. What it leaves is theirs."""
+"""The units of rendering work that each application is guaranteed. What it doesn't use goes to a shared pool."""
 MAX_EXTRA_WORK = 10_000_000
-"""What all applications of a repository together may use beyond that, by default."""
+"""The default size of the shared pool: the units of work that all applications may use beyond their guarantee."""
 MAX_RENDER_S = 20.0
-"""Helm's work can't be counted, so all its charts share this CPU time by default."""
+"""The default CPU seconds for rendering all charts with the real Helm, whose work can't be counted in units."""
 _WORK_PER_SECOND = 1_000_000
 _Result = TypeVar("_Result")
 
 
 class LimitError(Exception):
-    """Rendering reached a limit; the text names it."""
+    """Rendering reached a limit on work, time or size; the message says which."""
 
 
 @dataclass(slots=True)
 class Budget:
-    """The work that a template or an application may cause."""
+    """How many units of work rendering a template or an application may take, and how many it has taken."""
 
     limit: int
     spent: int = 0
     matching_s: float = 0.0
-    """CPU time of regular expressions, whose work can't be counted."""
+    """The CPU seconds spent on regular expressions, whose work can't be counted in units."""
 
     @property
     def left_s(self) -> float:
-        """The CPU time that the rest of its work is worth."""
+        """The budget's remaining units of work, converted to CPU seconds."""
         return (self.limit - self.spent) / _WORK_PER_SECOND - self.matching_s
 
 
@@ -50,13 +50,13 @@ _current: ContextVar[Budget | None] = ContextVar("budget", default=None)
 
 
 def current_budget() -> Budget | None:
-    """Return the budget that `spend` charges."""
+    """Return the work budget of the innermost `limited_to` block, which `spend` charges; None outside of one."""
     return _current.get()
 
 
 @contextmanager
 def limited_to(limit: int) -> Iterator[Budget]:
-    """Limit the work inside the block. It also counts for the budget around it."""
+    """Limit the units of rendering work inside a `with` block. They're also charged to the enclosing budget."""
     spend(1)
     outer = _current.get()
     if outer:
@@ -74,7 +74,7 @@ def limited_to(limit: int) -> Iterator[Budget]:
 
 
 def take_assured(results: Iterator[_Result]) -> list[_Result]:
-    """Return the results that are found with an application's assured work: many may read what's stored once."""
+    """Collect an iterator's results until it ends or has used one application's guaranteed work; drop the rest."""
     taken: list[_Result] = []
     with suppress(LimitError), limited_to(ASSURED_WORK):
         taken.extend(results)
@@ -83,14 +83,14 @@ def take_assured(results: Iterator[_Result]) -> list[_Result]:
 
 @dataclass(slots=True)
 class SharedWork:
-    """The work that the applications of a repository share, in all its revisions."""
+    """The pool of extra rendering work that all applications of a repository share, across all its revisions."""
 
     left: int
     has_run_out: bool = False
 
     @contextmanager
     def for_application(self) -> Iterator[None]:
-        """Limit the work inside the block to what's left for one more application."""
+        """Limit the work in a `with` block to one application's guarantee plus the pool, and charge the pool."""
         with limited_to(min(MAX_APPLICATION_WORK, ASSURED_WORK + self.left)) as budget:
             yield
         matching = int(round(budget.matching_s, 2) * _WORK_PER_SECOND)  # ordinary patterns cost nothing
@@ -99,7 +99,7 @@ class SharedWork:
 
 
 def spend(units: int) -> None:
-    """Count work, or raise LimitError."""
+    """Charge units of rendering work to the current budget; raise LimitError if that exceeds its limit."""
     budget = _current.get()
     if budget is not None:
         budget.spent += units
@@ -108,18 +108,18 @@ def spend(units: int) -> None:
 
 
 def spend_characters(count: int) -> None:
-    """Count the work of reading or making a text of this length."""
+    """Charge the current work budget for reading or making a text of this length."""
     spend(1 + count // CHARACTERS_PER_UNIT)
 
 
 def spend_on_text(text: str) -> str:
-    """Count the work of copying a text, and return it."""
+    """Charge the current work budget for copying a text, and return the text."""
     spend_characters(len(text))
     return text
 
 
 def spend_on_top_level(value: object) -> None:
-    """Count the work of copying a value, without the values in it."""
+    """Charge the current work budget for a shallow copy of a string, list or mapping."""
     if isinstance(value, str):
         spend_characters(len(value))
     elif isinstance(value, (list, dict)):
@@ -127,7 +127,7 @@ def spend_on_top_level(value: object) -> None:
 
 
 def spend_on_values(*values: object) -> None:
-    """Count the work of walking through values; a shared part counts each time that it's reached."""
+    """Charge the current work budget for walking through nested values. A YAML alias counts each time it's used."""
     level = list(values)
     for depth in range(MAX_DEPTH + 1):
         weight = 1 + depth // 8  # printing indents each line once for each level

@@ -27,7 +27,7 @@ from kubefolio.sources.options import read_secret
 LINK = "120000"
 SUBMODULE = "160000"
 _LONGEST_LOCK_S = 1
-"""A running Git holds its locks for milliseconds."""
+"""How old a lock file must be to count as stale. A running Git holds its locks for milliseconds."""
 MAX_LINK_BYTES = 4_096
 MAX_ENTRIES = 500_000
 _MAX_URL_PARTS = 25
@@ -157,9 +157,9 @@ class Checkout(NamedTuple):
     tree: Tree
     repository: Repository
     store: Path | None
-    """The Git repository; None for a plain folder."""
+    """The path of the Git repository on disk; None for a plain folder."""
     own_urls: tuple[str, ...]
-    """URLs of the repository itself."""
+    """The URLs under which the repository is known: the configured URL, or the remotes of a local clone."""
 
 
 @contextmanager
@@ -185,7 +185,7 @@ def opened(settings: GitopsSettings, cache_dir: Path | None) -> Iterator[Checkou
 
 
 def _clear_leftovers(store: Path, timeout_s: float) -> None:
-    """Delete what a killed fetch left in our cache: a lock stops each later one, and half a pack counts as size."""
+    """Delete the stale locks and partial packs that a killed `git fetch` left in the cached repository."""
     locks = [*store.glob("*.lock"), *store.glob("refs/**/*.lock")]
     if locks:
         time.sleep(_LONGEST_LOCK_S)
@@ -274,11 +274,11 @@ def repository_name(normalised: str) -> str:
 
 
 class OwnRepository:
-    """Tells the repository's own URL from others.
+    """Decides whether a URL in a manifest means the repository that's being read.
 
-    If no manifest names its URL, as in a fork or a plain folder, it's the one whose paths exist most often. So is a URL
-    whose paths all exist, if they're too specific for chance. A repository with the same name elsewhere counts as a
-    mirror if the path exists.
+    If no manifest names the known remote, as in a fork or a plain folder, the URL whose paths exist here most often is
+    taken. So is a URL whose paths all exist, if two have a slash, like `apps/web` and `apps/db`. A repository of the
+    same name on another host counts as a mirror if the path exists.
     """
 
     def __init__(self, tree: Tree, urls: Iterable[str], named: Iterable[tuple[str, str]]) -> None:
@@ -291,7 +291,7 @@ class OwnRepository:
         self.learn(named)
 
     def learn(self, named: Iterable[tuple[str, str]]) -> bool:
-        """Take more (URL, path) pairs, and return whether they show another URL of this repository."""
+        """Take more (URL, path) pairs from manifests, and return whether they reveal another URL of this repository."""
         for url, path in named:
             if url and "{{" not in url:
                 self._urls.setdefault(normal(url), url)
@@ -312,19 +312,19 @@ class OwnRepository:
 
     @property
     def url(self) -> str:
-        """Return its remote, else the Git URL that its manifests name; empty if neither is known."""
+        """Return the repository's remote, else the URL by which its manifests refer to it; empty if unknown."""
         urls = (url for address, url in self._urls.items() if address in self.own)
         return next((url for url in urls if url.startswith(("https://", "http://", "ssh://")) or SCP.match(url)), "")
 
     def exists(self, path: str) -> bool:
-        """Return whether a path exists, up to its first wildcard or placeholder."""
+        """Return whether a path is in the repository, up to its first wildcard or placeholder: `apps` for `apps/*`."""
         fixed = re.split(r"[*?\[{]", path, maxsplit=1)[0]
         fixed = fixed if fixed == path else fixed.rpartition("/")[0]
         target = join("", fixed)
         return bool(target) and target is not None and (target in self.tree.folders or target in self.tree.files)
 
     def find_base(self, url: str) -> str | None:
-        """Return the folder in a kustomize URL such as `github.com/me/infra//apps/web`; None if it's elsewhere."""
+        """Return `apps/web` for a remote base like `github.com/me/infra//apps/web`; None if it's another repository."""
         parts = url.removeprefix("git::").partition("?")[0].split("/")
         for end in range(1, min(len(parts), _MAX_URL_PARTS) + 1):
             if normal("/".join(parts[:end])) in self.own:
@@ -332,7 +332,7 @@ class OwnRepository:
         return None
 
     def is_own(self, url: str, path: str = "") -> bool:
-        """Return whether a URL is this repository's; if its URL is unknown, whether the path exists."""
+        """Return whether a URL means the repository being read; if no URL is known, whether `path` exists in it."""
         address = normal(url)
         if not self.own:
             return self.exists(path)

@@ -28,7 +28,7 @@ CONTENT = re.compile(r"^[ \t]*[^\s#%]|^[ \t]*%\S", re.MULTILINE)
 class DocumentText(NamedTuple):
     text: str
     line: int
-    """The first line that isn't empty or a comment."""
+    """The number of the document's first line that isn't empty or a comment."""
     start: int
 
 
@@ -46,9 +46,9 @@ def split(text: str) -> Iterator[DocumentText]:
 
 WORK_PER_VALUE = 3
 CHARACTERS_PER_VALUE = 10
-"""What a value costs besides its text."""
+"""How many characters each YAML value counts for besides its text, when a file's expanded size is measured."""
 FREE_GROWTH = 8
-"""Aliases may make any file this many times larger."""
+"""YAML aliases may expand a file to this many times its size before that counts against the repository's limit."""
 
 
 def parse(text: str) -> Plain:
@@ -86,9 +86,9 @@ SECRET_KEY = re.compile(
     re.IGNORECASE,
 )
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
-"""An exported object has a copy of itself there, with a Secret's values."""
+"""An annotation in which an exported object has a copy of itself, including a Secret's values."""
 MAX_CONFIG_CHARACTERS = 20_000
-"""Longer values of a ConfigMap are dropped, such as dashboards, unless they're Helm values."""
+"""A ConfigMap's values that are longer than this, such as dashboards, are dropped unless they're Helm values."""
 
 
 def is_encrypted(body: dict[str, Plain]) -> bool:
@@ -96,7 +96,7 @@ def is_encrypted(body: dict[str, Plain]) -> bool:
 
 
 def _is_too_long(value: Plain) -> bool:
-    """Return whether a ConfigMap's value is dropped. A tunnel's rules stay, however many there are."""
+    """Return whether a ConfigMap's value is too long to keep. The rules of a Cloudflare Tunnel are always kept."""
     return isinstance(value, str) and len(value) > MAX_CONFIG_CHARACTERS and "http_status:" not in value
 
 
@@ -123,7 +123,7 @@ def cut(body: dict[str, Plain]) -> dict[str, Plain]:
 
 
 def mask(value: Plain, seen: dict[int, Plain]) -> Plain:
-    """Replace encrypted strings and those under secret keys, except for templates."""
+    """Return a copy with SOPS ciphertext and the strings under keys like `password` masked. Templates are kept."""
     if isinstance(value, str):
         return NOT_KEPT if value.startswith("ENC[") else value
     if id(value) in seen:
@@ -148,7 +148,7 @@ MAX_DOCUMENTS = 20_000
 class Document(msgspec.Struct, array_like=True):
     line: int
     body: Plain
-    """Without secret values."""
+    """The parsed YAML document, without secret values."""
 
 
 class Flaw(msgspec.Struct, array_like=True):
@@ -163,11 +163,11 @@ class ParsedFile(msgspec.Struct, array_like=True):
     documents: list[Document]
     flaws: list[Flaw]
     hidden: bool = False
-    """The file tells Argo CD not to render it."""
+    """Whether the file has the comment `+argocd:skip-file-rendering`."""
     commented_out: list[str] = []
     """Commented-out resources of a kustomization."""
     growth: int = 0
-    """Characters that aliases add, beyond `FREE_GROWTH`."""
+    """How many characters YAML aliases add to the file, beyond `FREE_GROWTH` times its size."""
 
 
 def parse_file(data: bytes) -> ParsedFile:
@@ -194,7 +194,7 @@ def parse_file(data: bytes) -> ParsedFile:
 
 
 def refuse_file(limit: str) -> ParsedFile:
-    """Return a file without documents, which names the limit that it exceeds."""
+    """Return an empty parse result for a file that's too big, with a flaw that names the limit."""
     return ParsedFile([], [Flaw(0, "limit", f"{limit}, so it wasn't read")])
 
 

@@ -1,4 +1,4 @@
-"""What folders' names say: which are archives, which hold many applications, and which is an application's own."""
+"""What folder names tell: which are archives, which hold many applications, and which belong to one application."""
 
 import posixpath
 import re
@@ -15,18 +15,18 @@ RETIRED = re.compile(
     re.IGNORECASE,
 )
 HOMES = frozenset({"clusters", "environments", "envs", "env", "overlays", "stages"})
-"""Their subfolders are environments, whatever their names."""
+"""Names of folders whose subfolders are environments, whatever those are called, as in `clusters/home`."""
 _TRIAL = re.compile(r"(^|/)(demos|experiments|[^/]*(stress|e2e)-tests?)/")
 
 
 def is_retired_path(path: str) -> bool:
-    """Return whether a path is named as retired, an example or a test."""
+    """Return whether a part of a path is named like an archive, an example or a test, as in `archive/web.yaml`."""
     *folders, name = path.split("/")
     return any(map(_is_retired_name, (*folders, posixpath.splitext(name)[0])))
 
 
 def is_trial_path(path: str) -> bool:
-    """Return whether a path is in a folder of demos. Among applications or clusters, that's only one's name."""
+    """Return whether a path is in a folder of demos, like `demos/a.yaml`; `apps/demos/` is just an application."""
     match = _TRIAL.search(path)
     if match is None:
         return False
@@ -40,7 +40,7 @@ def _is_retired_name(name: str) -> bool:
 
 
 def is_within(path: str, folder: str) -> bool:
-    """Return whether a path is a folder, or below it."""
+    """Return whether a path equals `folder` or lies below it."""
     return not folder or f"{path}/".startswith(f"{folder}/")
 
 

@@ -37,12 +37,12 @@ SIGNS = (
     (Message("there is none at its address"), r"not found|does not (exist|appear)|no such file"),
     (Message("its server did not answer"), r"timed out|refused|unreachable|(failed to|couldn't) connect|reset|hung up"),
 )
-"""Reasons for readers, and Git's messages; the first match counts."""
+"""Plain reasons why a fetch failed, each with a pattern for Git's error message; the first match counts."""
 _URL = re.compile(r"[a-zA-Z]+://.*")
 
 
 def find_error_line(stderr: bytes, authorization: str = "") -> str:
-    """Return Git's error without credentials. It may name hosts, so it's for the operator only."""
+    """Return Git's error line without credentials. It may name hosts, so it belongs in the log, not on the site."""
     lines = [line.strip() for line in stderr.decode(errors="replace").splitlines() if line.strip()]
     told = next((line for line in lines if line.startswith(("fatal:", "error:", "ERROR:"))), lines[-1] if lines else "")
     words = [_URL.sub(lambda url: strip_credentials(url[0]), word) for word in told.split()]
@@ -94,14 +94,14 @@ KEPT = (
 )
 POLL_S = 0.1
 TIMEOUT_S = 120
-"""For a command that only reads local files."""
+"""The time limit for a Git command that only reads local files."""
 MAX_COMMITS = 20_000
 
 
 class Remote(NamedTuple):
     url: str
     authorization: str
-    """Value of the HTTP header; empty without credentials."""
+    """The value of the HTTP `Authorization` header; empty without credentials."""
 
 
 def parse_remote(url: str, token: str = "") -> Remote:
@@ -114,7 +114,7 @@ def parse_remote(url: str, token: str = "") -> Remote:
 
 
 def environment(remote: Remote | None = None) -> dict[str, str]:
-    """Return the complete environment of a Git command."""
+    """Return all environment variables for a Git command: safe settings, and the credentials for a remote."""
     settings = list(SAFE.items())
     if remote is not None and remote.authorization:
         settings.append(("http.followRedirects", "false"))  # Git would show the header to whom it is sent to
@@ -202,7 +202,7 @@ def run_limited(arguments: Sequence[str], folder: Path, remote: Remote, timeout_
 
 
 def watch(process: subprocess.Popen[bytes], folder: Path, timeout_s: float, max_bytes: int) -> str:
-    """Wait for a process; at a limit, kill its process group and return why."""
+    """Wait for Git; kill it and return why if it takes too long or `folder` grows too large. Else return ""."""
     deadline = time.monotonic() + timeout_s
     while True:
         running = process.poll() is None
@@ -235,7 +235,7 @@ class Blobs:
                 self.process.kill()
 
     def read(self, blob_id: str) -> bytes:
-        """Return a blob. Only the wait for Git is limited: much time may pass between two reads."""
+        """Return the contents of a Git blob, cut just past the size limit for files. Each read has a time limit."""
         self._deadline = time.monotonic() + TIMEOUT_S
         try:
             return self._ask(blob_id)

@@ -11,7 +11,7 @@ from kubefolio.sources.gitops._files.budget import (
 from kubefolio.sources.gitops._files.patterns import Pattern
 
 MAX_PATTERN = 500
-"""Longer patterns match nothing."""
+"""The most characters that a glob may have. A longer one matches nothing."""
 NEVER = Pattern(r"\Z.")
 
 
@@ -46,7 +46,7 @@ def translate(pattern: str, *, star: str, double: str, one: str, braces: bool) -
 
 
 def character_class(word: str, one: str) -> str:
-    """Convert a bracket expression; if wildcards don't match `/`, a negated one doesn't either."""
+    """Convert a glob's `[a-z]` to a regular expression. `[!a]` doesn't match `/` unless wildcards do."""
     negated = word[1] in "!^"
     body = word[2:-1] if negated else word[1:-1]
     safe = body.replace("\\", r"\\").replace("[", r"\[").replace("]", r"\]")
@@ -56,7 +56,7 @@ def character_class(word: str, one: str) -> str:
 directory_pattern = partial(translate, star="[^/]*", double="[^/]*", one="[^/]", braces=False)
 """Go's `path.Match`, for the git directories generator: wildcards don't match a slash."""
 source_pattern = partial(translate, star=".*", double=".*", one=".", braces=True)
-"""Include and exclude of a directory source: wildcards match slashes, and `{a,b}` is a choice."""
+"""Converts an Argo CD directory source's `include` or `exclude`: `*` matches slashes, `{a,b}` is a choice."""
 chart_pattern = partial(translate, star="[^/]*", double=".*", one="[^/]", braces=True)
 """Helm's `.Files.Glob`: only `**` matches slashes, and `{a,b}` is a choice."""
 
@@ -69,7 +69,7 @@ def file_pattern(pattern: str) -> Pattern:
 
 
 def ignored(path: str, rules: list[str]) -> bool:
-    """Return whether gitignore rules exclude a path. The last rule wins that matches it or one of its folders."""
+    """Return whether gitignore rules exclude a path. The last rule that matches the path or a parent folder wins."""
     for rule in reversed(rules):
         spend(1)
         if ignore_pattern(rule.removeprefix("!")).match(path):
@@ -79,7 +79,7 @@ def ignored(path: str, rules: list[str]) -> bool:
 
 @lru_cache(maxsize=2_000)
 def ignore_pattern(rule: str) -> Pattern:
-    """Convert a gitignore rule. pathspec only translates it, because its own matching has no time limit."""
+    """Convert a gitignore rule to a regular expression whose matching has a time limit."""
     if len(rule) > MAX_PATTERN:
         return NEVER
     if rule.endswith("/*"):  # for pathspec, this leaves what's in the subfolders

@@ -16,7 +16,7 @@ from kubefolio.sources.gitops._files.git import KEPT
 
 MAX_OUTPUT_BYTES = 50_000_000
 MAX_FILE_BYTES = 200_000_000
-"""The index of a large chart repository has tens of megabytes."""
+"""The largest file that Helm may write. The index of a large chart repository has tens of megabytes."""
 MAX_MEMORY_BYTES = 2_000_000_000
 PASSED_ON = (*KEPT, "HTTP_PROXY", "http_proxy", "SSL_CERT_DIR")
 OWN_FOLDERS = ("HELM_CONFIG_HOME", "HELM_CACHE_HOME", "HELM_DATA_HOME", "HELM_PLUGINS", "DOCKER_CONFIG")
@@ -24,7 +24,7 @@ NOT_INSTALLED = "helm isn't on the PATH. Install Helm 3.17 or newer"
 
 
 class HelmError(Exception):
-    """Helm failed. The text may name hosts and values, so it's for the operator only."""
+    """Helm failed. The message may name hosts and values, so it belongs in the log, not on the site."""
 
 
 class HelmTimeoutError(HelmError):

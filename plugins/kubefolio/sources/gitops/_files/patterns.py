@@ -1,4 +1,4 @@
-"""Match a repository's regular expressions within a time limit: Go's take linear time, but Python's backtrack."""
+"""Match regular expressions from a repository within a time limit, since Python's can backtrack without end."""
 
 import math
 import re
@@ -14,13 +14,13 @@ T = TypeVar("T")
 Match = re.Match[str]
 
 MAX_MATCHING_S = 2
-"""CPU time for all patterns of an application."""
+"""The CPU seconds that matching may take, for all regular expressions of one application together."""
 MAX_COPIES = 10_000
-"""Compiling `x{8}` makes eight copies of `x`."""
+"""The largest size that a pattern may have once counted repetitions are expanded: `x{8}` makes eight copies."""
 SHORT_TEXT = 300
 FEW_CHOICES = 2
 NOT_IN_GO = re.compile(r"(?<!\\)(?:\\\\)*\(\?(?!P?<\w|[ims-]*[:)])")
-"""Groups such as lookarounds and recursion."""
+"""Finds regular expression syntax that Go doesn't support, such as lookarounds and recursion."""
 COUNT = re.compile(r"(\)?)\{(\d+)")
 
 
@@ -66,7 +66,7 @@ class Pattern:
 
 
 def _count_copies(pattern: str) -> int:
-    """Return the most copies that the counted repetitions of a pattern can make."""
+    """Return an upper bound for a pattern's size once repetitions such as `(ab){100}` are expanded."""
     counts = COUNT.findall(pattern)
     of_groups = math.prod(int(count) + 1 for group, count in counts if group)
     of_characters = sum(int(count) for group, count in counts if not group)
@@ -75,7 +75,7 @@ def _count_copies(pattern: str) -> int:
 
 
 def _timed(work: Callable[[float], T]) -> T:
-    """Call a function with the seconds that are left, and count those that it takes."""
+    """Call `work` with the CPU seconds left for regular expressions and charge its time; raise LimitError if out."""
     budget = current_budget() or Budget(MAX_APPLICATION_WORK)
     left_s = min(MAX_MATCHING_S - budget.matching_s, budget.left_s)
     if left_s > 0:

@@ -1,7 +1,7 @@
 """Pull charts and render them with the real Helm, into a cache.
 
-Reading a repository only looks into the cache, and notes what it lacks. That's then pulled and rendered, for the
-applications that turned out to be deployed, and the repository is read again.
+While a repository is read, charts are only looked up in the cache, and misses are noted. The missing charts of deployed
+applications are then pulled and rendered, and the repository is read again.
 """
 
 import hashlib
@@ -38,10 +38,10 @@ from kubefolio.sources.gitops._files.helm_program import (
 
 CACHE_FORMAT = 1
 MAX_PARALLEL = 4
-"""Pulls. Charts are rendered one by one, so that each can have this much memory."""
+"""How many charts are pulled at once. Rendering is done one chart at a time, to limit memory."""
 _RENDER_BYTES = 800_000_000
 _BYTES_PER_UNIT = 4
-"""Of work, for a cached chart. Else the cache could grow until the manifests fill the memory."""
+"""How many bytes of a cached chart's manifests cost one unit of work, so that the cache can't fill the memory."""
 _SHORTEST_RUN_S = 0.5
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
@@ -55,7 +55,7 @@ ASSUMED_APIS = {
     "networking.k8s.io/v1": ("Ingress",),
     "policy/v1": ("PodDisruptionBudget",),
 }
-"""What charts look for in the cluster before they accept values that need it."""
+"""The APIs that `helm template` is told the cluster has, since charts check for them before accepting values."""
 
 
 class Archive(msgspec.Struct, frozen=True):
@@ -63,12 +63,12 @@ class Archive(msgspec.Struct, frozen=True):
 
     chart: Chart
     url: str = ""
-    """Set if the OCI artifact has an address of its own, which ends with the chart's name."""
+    """The full URL of the chart's OCI artifact, ending in the chart's name; empty if only the repository is known."""
     digest: str = ""
     is_insecure: bool = False
-    """The registry has no TLS."""
+    """Whether the chart's registry is reached without TLS."""
     is_packaged: bool = True
-    """False for a folder of a Git repository or a bucket."""
+    """False if the chart is only a folder in a Git repository or a bucket, which Helm can't pull."""
 
     @property
     def repository(self) -> str:
@@ -77,7 +77,7 @@ class Archive(msgspec.Struct, frozen=True):
         return url if "://" in url else f"oci://{url}"
 
     def explain_refusal(self) -> str:
-        """Return why it can't be pulled; empty if it can."""
+        """Return why Helm can't pull the chart, such as an unpinned version; empty if it can."""
         if not (self.is_packaged and REPOSITORY.fullmatch(self.repository) and CHART_NAME.fullmatch(self.chart.name)):
             return "its chart isn't in an HTTP or OCI repository"
         if not PINNED.fullmatch(self.digest or self.chart.version):
@@ -94,9 +94,9 @@ class Request(msgspec.Struct, frozen=True, kw_only=True):
     kube_version: str
     api_versions: tuple[str, ...]
     archives: dict[str, Archive]
-    """The chart under the key "", or the dependencies of a chart in the repository by their path in it."""
+    """The charts to pull: a remote chart under the key "", or a local chart's dependencies by their path in it."""
     files: dict[str, bytes] = {}
-    """The files of a chart in the repository."""
+    """The contents of a local chart's files, by path; empty for a remote chart."""
 
 
 class Manifest(msgspec.Struct, array_like=True):
@@ -108,7 +108,7 @@ class Manifest(msgspec.Struct, array_like=True):
 
 @dataclass
 class _SharedTime:
-    """The time that all charts have for one step, and the option that raises it."""
+    """The time left for pulling all charts, or for rendering them, and the option that raises that limit."""
 
     left_s: float
     option: str
@@ -122,7 +122,7 @@ class _SharedTime:
         self.left_s -= self.clock() - self._since_s
 
     def find_share_s(self) -> float:
-        """Return the time for one more chart: a third of the rest, so that a slow one leaves enough to the others."""
+        """Return the seconds for the next chart: a third of what's left, so that a slow chart can't use it all."""
         share_s = (self.left_s - (self.clock() - self._since_s)) / 3
         if share_s < _SHORTEST_RUN_S:
             raise _OutOfTimeError(self.describe())
@@ -133,7 +133,7 @@ class _SharedTime:
 
 
 class _OutOfTimeError(Exception):
-    """The time for all charts is over, or this chart's share of it."""
+    """The time for all charts has run out, or one chart has used up its share."""
 
 
 class RemoteCharts:
@@ -148,7 +148,7 @@ class RemoteCharts:
         pull_s: float = math.inf,
         render_s: float = MAX_RENDER_S,
     ) -> None:
-        """Take the time for one run of Helm, and for all pulls and all renderings together."""
+        """Take the cache folder, the time limit for one Helm command, and the totals for pulling and rendering."""
         self._folder = folder.absolute()
         self._timeout_s = timeout_s
         self._warn = warn
@@ -158,7 +158,7 @@ class RemoteCharts:
         self._rendering = _SharedTime(render_s, "max_render_s", read_cpu_clock)
 
     def find(self, request: Request) -> list[Manifest] | str:
-        """Return what a chart renders to, or why that isn't known."""
+        """Return a chart's rendered manifests from the cache, or why they aren't there. A miss is noted."""
         for archive in request.archives.values():
             if reason := archive.explain_refusal():
                 return reason
@@ -171,7 +171,7 @@ class RemoteCharts:
         return self._failures.get(file, "its chart wasn't pulled")
 
     def render_missing(self, deployed: Collection[Chart]) -> bool:
-        """Render what `find` lacked of these charts, and return whether there was any."""
+        """Pull and render the cache misses among the `deployed` charts, and return whether there were any."""
         wanted = {}
         archives: set[Archive] = set()
         for file, request in self._wanted.items():

@@ -48,9 +48,9 @@ DELIVERY = frozenset(
     {(ARGO, "Application"), (ARGO, "ApplicationSet"), (FLUX_KUSTOMIZE, "Kustomization"), (FLUX_HELM, "HelmRelease")}
 )
 HOLDERS = frozenset({"ConfigMap", "Secret"})
-"""The kinds that kustomize generates, and that others take settings from."""
+"""ConfigMap and Secret: the kinds that kustomize generates, and that other objects take settings from."""
 MAX_GROWTH = 8_000_000
-"""Characters that YAML aliases add to all files together; see `ParsedFile.growth`."""
+"""The most characters that YAML aliases may add to all files of a repository together."""
 TOO_LARGE = f"larger than {MAX_FILE_BYTES} bytes"
 
 
@@ -71,11 +71,11 @@ class Obj:
         self.place = (file, line)
         self.is_delivery = (self.group, self.kind) in DELIVERY
         self.former_names: tuple[tuple[str, str], ...] = ()
-        """Namespace and name before each renaming; kustomize's patches may use any of them."""
+        """The object's namespace and name before each renaming; kustomize's patches may use any of them."""
         self.is_hashed = False
-        """Whether kustomize adds a hash to its name, so that only objects of the same build can refer to it."""
+        """Whether kustomize adds a hash to the name, so that only objects built with this one can refer to it."""
         self.is_partial = False
-        """Whether it's in a remote base, so that it only has the fields that patches give it."""
+        """Whether the object stands in for one in a remote base, and only has the fields that patches set."""
 
     def with_body(self, body: Body) -> Obj:
         changed = Obj(body, self.file, self.line)
@@ -99,21 +99,21 @@ NO_JSONNET = "Jsonnet isn't supported"
 NOT_RENDERED = "Helm template could not be rendered"
 AT_LIMIT = "rendering stopped at a limit"
 HIDING_OBJECTS = (TOO_MANY, NO_PATH, NO_JSONNET, NOT_RENDERED, AT_LIMIT)
-"""The reasons in `Build.unknown` that mean missing objects. Details may follow each."""
+"""The beginnings of the messages in `Build.unknown` which mean that some objects weren't rendered."""
 
 
 class ValueImage(NamedTuple):
     """An image in Helm values, which may leave its name or its tag to the chart."""
 
     path: tuple[str, ...]
-    """The keys that lead to it."""
+    """The keys that lead to the image in the values, such as `("server", "image")`."""
     name: str
     tag: str = ""
     digest: str = ""
 
     @property
     def reference(self) -> str:
-        """Return it as `name:tag@digest`."""
+        """Return the image as `name:tag@digest`, without the parts that are empty."""
         tag = f":{self.tag}" if self.tag else ""
         digest = f"@{self.digest}" if self.digest else ""
         return self.name + tag + digest
@@ -127,22 +127,22 @@ class UnrenderedChart:
     images: tuple[ValueImage, ...] = ()
     values: Body = field(default_factory=dict, compare=False)
     release: str = ""
-    """Empty for a remote base."""
+    """The Helm release's name; empty for a remote base."""
     namespace: str = ""
     file: str = ""
     alias: str = ""
-    """What a parent chart calls it."""
+    """The key under which a parent chart has this chart as a dependency; empty if it's none."""
     patched: tuple[Plain, ...] = field(default=(), compare=False)
-    """The variables and files that patches give it."""
+    """The `env` lists and ConfigMap data that kustomize patches add to the unrendered objects."""
     is_definitions: bool = False
-    """Whether it's a remote base of CRDs."""
+    """Whether this is a remote base that only holds CRDs."""
     has_affix: bool = field(default=False, compare=False)
-    """Whether kustomize has given its objects a prefix or a suffix."""
+    """Whether kustomize adds a `namePrefix` or `nameSuffix` to the unrendered objects."""
     version: str = ""
 
     @property
     def full_name(self) -> str:
-        """Return what the names of its objects begin with, by Helm's convention."""
+        """Return the prefix of the chart's object names by Helm's `fullname` convention, such as `shop-redis`."""
         if override := string(self.values.get("fullnameOverride") or dotted(self.values, "global.fullnameOverride")):
             return override
         name = string(self.values.get("nameOverride")) or self.alias or self.name
@@ -153,11 +153,11 @@ class UnrenderedChart:
 
 @dataclass(slots=True)
 class Build:
-    """Rendered objects, and what's known about their origin."""
+    """The result of rendering a folder, kustomization or chart: objects, charts, files read, and what's unknown."""
 
     objects: list[Obj] = field(default_factory=list)
     charts: list[Chart] = field(default_factory=list)
-    """Remote charts."""
+    """The remote Helm charts that are installed, whether or not they were rendered."""
     values: list[Plain] = field(default_factory=list)
     """The merged values of each chart that wasn't rendered."""
     places: list[str] = field(default_factory=list)
@@ -168,16 +168,16 @@ class Build:
     local_charts: list[Chart] = field(default_factory=list)
     unrendered: list[UnrenderedChart] = field(default_factory=list)
     image_fields: list[Body] = field(default_factory=list)
-    """Where kustomize's `images` apply besides containers; overlays inherit them."""
+    """Field specs for where kustomize's `images` apply besides containers; overlays inherit them."""
     field_specs: list[tuple[str, Body]] = field(default_factory=list)
-    """The same for its other options, each with the option's name; for a name reference, with the kind."""
+    """Field specs for kustomize's other options, each with the option's name or, in a name reference, the kind."""
 
     def without_paths(self) -> Build:
-        """Return the same contents as the key of a cache: a set has another order in each run."""
+        """Return a copy without `paths` to use as a cache key, since a set's order differs between runs."""
         return replace(self, paths=set())
 
     def add(self, other: Build) -> None:
-        """Add another build, up to `MAX_OBJECTS`: kustomizations can multiply each other."""
+        """Append another build's objects, charts and paths, up to `MAX_OBJECTS`: overlays can multiply objects."""
         if len(self.objects) + len(other.objects) > MAX_OBJECTS and TOO_MANY not in self.unknown:
             self.unknown.insert(0, TOO_MANY)
         for name in self.__dataclass_fields__:
@@ -193,7 +193,7 @@ def chart(name: Plain, version: Plain, repository: Plain) -> Chart:
 
 
 class BlobCache:
-    """Files parsed in earlier runs, by blob ID, and what was concluded from them. A damaged cache counts as empty."""
+    """A cache on disk of parsed files by Git blob ID, and of results derived from them. If damaged, it's empty."""
 
     def __init__(self, cache_dir: Path | None, repository: str) -> None:
         self.path = cache_dir / "gitops" / f"{repository}.documents" if cache_dir is not None else None
@@ -251,7 +251,7 @@ class Repo:
         self.cache = cache
         self.settings = settings
         self.remote_charts = remote_charts
-        """None unless the owner lets Helm pull charts."""
+        """The cache of charts that Helm has rendered; None unless the option `pull_charts` is on."""
         self.splits: tuple[Split, ...] = ()
         self._revisions = revisions
         self._by_tree = {tree: self}
@@ -275,7 +275,7 @@ class Repo:
 
     @cached_property
     def _usual_branch(self) -> str:
-        """Return the branch that most manifests follow: a copy without branches is taken to be of that one."""
+        """Return the branch that most manifests follow, which a copy without branches is assumed to be."""
         branches: Counter[str] = Counter()
         for parsed in self.parsed.values():
             for document in parsed.documents:
@@ -284,7 +284,7 @@ class Repo:
         return "" if any(map(str.isdigit, usual)) or "*" in usual else usual
 
     def build_within_budget(self, file: str, line: int, render: Callable[[], Build]) -> Build:
-        """Render what a file declares. Past a limit, the build is empty and says so, and the file has a problem."""
+        """Call `render` within an application's work limit. Past it, report a problem and return an empty build."""
         if current_budget():  # it's a part of something that has one
             return render()
         with self.work.for_application():

@@ -19,9 +19,9 @@ COMMIT = re.compile(r"[0-9a-f]{7,64}")
 
 
 class Revisions(ExitStack):
-    """The revisions of a repository; close it after use.
+    """Gives access to a repository's other branches, tags and commits; close it after use.
 
-    The files that were opened stand for the default branch, so that a pull request shows what it would deploy.
+    The checked-out files stand for the default branch, so that a pull request shows what it would deploy.
     """
 
     def __init__(self, opened: Checkout, settings: GitopsSettings) -> None:

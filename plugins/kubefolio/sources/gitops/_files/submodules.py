@@ -1,4 +1,4 @@
-"""Read which folders of a repository are other repositories. Their files are never fetched."""
+"""List a repository's Git submodules. Their files are never fetched."""
 
 import posixpath
 import re
@@ -23,7 +23,7 @@ def list_submodules(repo: Repo) -> dict[str, str]:
 
 
 def locate_in_submodule(repo: Repo, file: str, entry: str) -> str:
-    """Return a kustomization's entry as a remote base; empty if it's in no submodule."""
+    """Return a kustomization's resource that lies in a submodule as a remote base's URL; else an empty string."""
     path = join(posixpath.dirname(file), entry) or ""
     for folder, url in list_submodules(repo).items():
         if is_within(path, folder):

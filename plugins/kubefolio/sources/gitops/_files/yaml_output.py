@@ -11,12 +11,12 @@ _NOT_A_BLOCK = re.compile(r" $|\A\s", re.MULTILINE)
 
 
 def is_unquoted(text: str) -> bool:
-    """Return whether a string is written as it is."""
+    """Return whether Helm and Flux write a string to YAML without quotes."""
     return resolve(text) is text and not _NOT_PLAIN.search(text) and not _UNPRINTABLE.search(text)
 
 
 def write_scalar(value: Plain) -> list[str]:
-    """Return the lines of a value without items; those after the first are indented."""
+    """Return the YAML lines for a scalar, or an empty list or mapping. Lines after the first are indented."""
     if not isinstance(value, str) or resolve(value) is not value or _UNPRINTABLE.search(value):
         return [json.dumps(value, ensure_ascii=False)]
     if is_unquoted(value):

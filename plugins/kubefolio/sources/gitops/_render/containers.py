@@ -18,12 +18,12 @@ _INSTANCE_KIND = re.compile(r"(?:Cluster|Installation|Instance|Server)$")
 _OWN_IMAGE_KEY = re.compile(
     r"(?!.*(?:backup|exporter|init|metrics|monitor|proxy|reload|sidecar))(?:\w+\.)?image|", re.IGNORECASE
 )
-"""`image` and `storage.image` are the program's. Deeper ones, and those of helpers, aren't."""
+"""Matches the keys of a custom resource's main image, like `image` or `storage.image`, but not `backup.image`."""
 _VERSION = re.compile(r"v?\d[\w.+-]*")
 
 
 class Container(NamedTuple):
-    """An image, and where it runs."""
+    """A container's image and name, with the name of its workload."""
 
     image: str
     workload: str = ""
@@ -46,7 +46,7 @@ def list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[Conta
 
 
 def has_lasting_workloads(build: Build) -> bool:
-    """Return whether a build's manifests have containers other than those of jobs and operators."""
+    """Return whether rendered manifests have a long-running workload, such as a Deployment, that is no hook."""
     return bool(list_containers(build.objects, LONG_RUNNING))
 
 
@@ -59,12 +59,12 @@ def list_operated_containers(objects: Sequence[Obj]) -> list[Container]:
 
 
 def name_subject(obj: Obj) -> str:
-    """Return what a custom resource of an unknown operator is an instance of, made plain: `neo4j` for Neo4jCluster."""
+    """Return the software that an unknown custom resource stands for, from its kind: `neo4j` for Neo4jCluster."""
     return plain(_INSTANCE_KIND.sub("", obj.kind)) if "." in obj.group and not find_operator(obj) else ""
 
 
 def _list_product_images(obj: Obj) -> set[str]:
-    """Return the versioned images of the known software that both a resource's kind and its API group name."""
+    """Return a custom resource's versioned images, if both its kind and its API group name the same known software."""
     subject = name_subject(obj)
     software = subject and (find_known(obj.kind) or find_known(subject))
     if not software or not software.images or obj.is_delivery or plain(software.id) not in plain(obj.group):

@@ -13,7 +13,7 @@ from kubefolio.sources.gitops._render.gotemplate import render
 from kubefolio.sources.gitops._render.template_functions import GoTemplateError, map_strings, merged, to_yaml
 
 APPLICATION_CHARTS = frozenset({"argocd-apps", "argocd-app-of-app"})
-"""Charts that only make Applications, from values that we can read."""
+"""Charts that only create Argo CD Applications, from values whose format is known."""
 _EXTRA_OBJECTS = re.compile(r"extra(Objects|Manifests|Deploy|Resources)")
 _HELPERS = """
 {{- define "CHART.name" }}{{ .Values.nameOverride | default .Chart.Name }}{{ end }}
@@ -53,7 +53,10 @@ def _render_objects(template: Plain, data: Body, *, is_strict: bool = False) -> 
 
 
 def parse_extra_objects(values: Body) -> Body:
-    """Return values with the manifests parsed that a key such as `extraObjects` has as text, unless it's a template."""
+    """Return Helm values with the YAML texts under keys like `extraObjects` parsed into objects.
+
+    Templates stay text.
+    """
     parsed = dict(values)
     for key in filter(_EXTRA_OBJECTS.fullmatch, values):
         entries = [values[key]] if isinstance(values[key], str) else sequence(values[key])
@@ -73,7 +76,7 @@ def _parse_entry(entry: Plain) -> list[Plain]:
 
 
 def list_templated_items(values: Body) -> Iterator[Body]:
-    """Yield the objects of `itemTemplates` in the values of argocd-apps, without those that fail."""
+    """Yield the objects that `itemTemplates` in the values of argocd-apps render to, skipping templates that fail."""
     for entry in mappings(values.get("itemTemplates")):
         for item in mappings(entry.get("items")):
             with suppress(GoTemplateError, documents.YamlError):
@@ -81,7 +84,10 @@ def list_templated_items(values: Body) -> Iterator[Body]:
 
 
 def render_extra_objects(values: Body) -> Body:
-    """Return values whose `extraObjects` went through `tpl`, as in Argo CD's chart, except for those that fail."""
+    """Return Helm values with `extraObjects` rendered by `tpl`, as Argo CD's chart does.
+
+    Failing ones stay as written.
+    """
     objects: list[Plain] = []
     written = values.get("extraObjects")
     for item in sequence(written) or mapping(written).values():
@@ -93,7 +99,7 @@ def render_extra_objects(values: Body) -> Body:
 
 
 def read_app_of_app(values: Body) -> Body:
-    """Return the applications in the values of argocd-app-of-app, in the form that argocd-apps has."""
+    """Return the Applications in the values of the chart argocd-app-of-app, in the format of the chart argocd-apps."""
     defaults = mapping(dotted(values, "default.app"))
     applications: Body = {}
     for name, own in mapping(values.get("applications")).items():

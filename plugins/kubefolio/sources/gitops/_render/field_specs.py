@@ -16,7 +16,7 @@ OPTIONS = ("namespace", "namePrefix", "nameSuffix", "commonLabels", "commonAnnot
 
 
 def edit_fields(objects: list[Obj], options: Body, specs: Sequence[tuple[str, Body]]) -> list[Obj]:
-    """Apply a kustomization's options to the fields that these specs name, each for one option."""
+    """Apply a kustomization's options, such as `namePrefix`, to the fields that (option, field spec) pairs name."""
     for spec, change in _list_changes(options, specs):
         spend(len(objects))
         objects = [edit_field(obj, spec, change) for obj in objects]
@@ -53,7 +53,7 @@ def _selects(spec: Body, obj: Obj) -> bool:
 
 
 def edit_field(obj: Obj, spec: Body, change: _Change) -> Obj:
-    """Change the field that a spec names, if it's for this kind of object."""
+    """Return an object with `change` applied to the field that a kustomize field spec names, if the kind matches."""
     if not _selects(spec, obj):
         return obj
     path = string(spec.get("path")).strip("/")

@@ -50,14 +50,14 @@ TOKEN = re.compile(
 
 
 class TemplateLimitError(GoTemplateError):
-    """A template reached a limit; the text names it."""
+    """A Go template reached a limit on work or output; the message says which."""
 
 
 class Token(NamedTuple):
     kind: str
     text: str
     spaced: bool
-    """`.a .b` are two operands, `.a.b` is one."""
+    """Whether white space comes before the token: `.a .b` are two operands, `.a.b` is one."""
 
 
 def parts(template: str) -> Iterator[str | tuple[Token, ...]]:
@@ -99,7 +99,7 @@ def tokens(code: str) -> Iterator[Token]:
 
 
 def unquote(text: str) -> str:
-    """Return the value of a string, whose escapes are those of JSON."""
+    """Return the value of a quoted string in a Go template. Escapes are read as in JSON."""
     try:
         value = text[1:-1] if text[0] == "`" else str(json.loads(text, strict=False))
         value.encode()  # refuses half of a surrogate pair, as Go does
@@ -110,7 +110,7 @@ def unquote(text: str) -> str:
 
 MAX_OUTPUT = 4_000_000
 MAX_ACTION = 1_000_000
-"""Matching `ACTION` takes memory for each character."""
+"""The most characters in one `{{ … }}` action, since matching an action takes memory for each character."""
 MAX_CALLS = 40
 WORK_PER_STEP = 2
 WORK_PER_TOKEN = 12
@@ -119,16 +119,16 @@ CONSTANTS = {"true": True, "false": False, "nil": None}
 
 Scope = list[dict[str, Plain]]
 Value = Callable[["Run", Plain, Scope], Plain]
-"""Returns a value, given the run, the dot and the variables."""
+"""A compiled piece of a Go template: a function from the rendering, the dot and the variables to a value."""
 Word = Value | str
-"""An operand, or the name of a function."""
+"""One word of a Go template's command: a compiled operand, or the name of a function."""
 Command = Callable[["Run", Plain, Scope, list[Plain]], Plain]
-"""Like Value, but also gets the value of the previous command."""
+"""A compiled command in a Go template's pipeline, which also gets the previous command's result."""
 Body = tuple[Value, ...]
 
 
 class Pipe(NamedTuple):
-    """The value of an action, and the variables it's assigned to."""
+    """A Go template's compiled pipeline, and the variables that it's assigned to, as in `$x := .a | upper`."""
 
     value: Value
     names: tuple[str, ...]
@@ -143,7 +143,7 @@ class Pipe(NamedTuple):
 
 
 class Jump(Exception):  # noqa: N818 - control flow, not an error
-    """Goes on with the next value of a range, or leaves it."""
+    """Raised by `break` and `continue` in a Go template, and caught by the enclosing `range`."""
 
 
 Parsed = tuple[Body, dict[str, Body]]
@@ -158,7 +158,7 @@ class Library:
         self.defined: dict[str, Body] = {}
 
     def parse(self, template: str) -> Body:
-        """Parse a template, and add those that it defines."""
+        """Parse a Go template, and add the named templates that it defines to this library."""
         if template not in self.parsed:
             try:
                 with _template_budget():
@@ -177,7 +177,7 @@ class Library:
 
 @contextmanager
 def _template_budget() -> Iterator[None]:
-    """Stop a template at its own limits, so that the other templates of an application are still rendered."""
+    """Give one template a separate work limit, so that an application's other templates still render if it's hit."""
     with limited_to(MAX_TEMPLATE_WORK):
         try:
             yield
@@ -197,7 +197,7 @@ def render(template: str, data: Plain, *, library: Library | None = None, missin
 
 
 class Run:
-    """One rendering, with its limits."""
+    """The state of rendering one Go template: its output, call depth and functions."""
 
     def __init__(self, library: Library, *, missing_is_error: bool) -> None:
         self.library = library
@@ -246,7 +246,7 @@ class Run:
         self.out.append(text)
 
     def fields(self, value: Plain, names: Sequence[str]) -> Plain:
-        """Follow a chain of fields. It may start at nothing, as in `(.a).b`, but not pass through it, as in `.a.b`."""
+        """Look up a chain of fields like `.a.b`. As in Go, a missing `a` is an error there, but not in `(.a).b`."""
         spend(len(names))
         if (value is None or value is NO_VALUE) and not self.missing_is_error:
             return NO_VALUE
@@ -336,7 +336,7 @@ def leave(word: str) -> None:
 
 
 def _range(pipe: Pipe, body: Body, otherwise: Body) -> Value:
-    """Render a body for each item; maps are sorted by key, like in Go."""
+    """Compile a Go template's `range`, which renders its body for each item; maps in the order of their keys."""
 
     def loop(run: Run, dot: Plain, scope: Scope) -> None:
         pairs = items(pipe.value(run, dot, [*scope, {}]))
@@ -441,7 +441,7 @@ def operand(token: Token) -> Word:
 
 
 def command(words: list[Word]) -> Command:
-    """Build a function call; the previous command's value is its last argument."""
+    """Compile one command of a pipeline, such as `default "x"`; the piped value becomes its last argument."""
     head, *rest = words
     name = _without_must(head) if isinstance(head, str) else ""
     arguments = [command([word]) if isinstance(word, str) else _as_argument(word) for word in rest]
@@ -470,13 +470,13 @@ def command(words: list[Word]) -> Command:
 
 
 def _without_must(name: str) -> str:
-    """Return `toJson` for `mustToJson`, which costs the same."""
+    """Return a template function's name without `must`: `toJson` for `mustToJson`."""
     name = name.removeprefix("must")
     return name[:1].lower() + name[1:]
 
 
 def _call(name: str, function: Callable[..., Plain], values: list[Plain]) -> Plain:
-    """Call a function, and count its work."""
+    """Call a template function, and charge the work budget by the size of its arguments and result."""
     if name in SHALLOW:
         return function(*values)
     if name in FLAT:
@@ -492,7 +492,7 @@ def _call(name: str, function: Callable[..., Plain], values: list[Plain]) -> Pla
 
 
 def _as_argument(word: Value) -> Command:
-    """Return an operand's value; a method such as `.AsConfig` is called."""
+    """Compile an operand as a function's argument; a method such as `.AsConfig` is called for its value."""
 
     def evaluate(run: Run, dot: Plain, scope: Scope, _: list[Plain]) -> Plain:
         value = word(run, dot, scope)

@@ -1,4 +1,4 @@
-"""Render Helm charts: those in the repository ourselves, and remote ones by the real Helm, if it may pull them."""
+"""Render Helm charts: local ones with the built-in template engine, remote ones with Helm if `pull_charts` is on."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ _EMBEDDED_BY_CHART = {
 
 
 def whole(value: Plain) -> list[Body]:
-    """Return the Kubernetes objects in a value, without those inside another."""
+    """Return the Kubernetes objects nested anywhere in Helm values, but not objects within those objects."""
     if is_object(value):
         return [value]
     children = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
@@ -101,7 +101,7 @@ def whole(value: Plain) -> list[Body]:
 
 
 def named(value: Plain, kind: str) -> list[Body]:
-    """Return objects from a map by name, or from a list of items with names."""
+    """Build Argo CD objects of a kind from chart values: a map by name, or a list of items with a `name`."""
     pairs = [(string(item.get("name")), item) for item in mappings(value)]
     pairs += [(key, item) for key, item in mapping(value).items() if isinstance(item, dict)]
     return [{
@@ -116,24 +116,24 @@ TEMPLATES = (".yaml", ".yml", ".json", ".tpl")
 NO_FILE = re.compile(r"(templates|charts)/|(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)\Z")
 UNUSUAL_API = re.compile(r"openshift\.io|^(extensions|apps|batch|policy|autoscaling|networking\.k8s\.io)/v\dbeta")
 _JOINED_MARKER = re.compile(r"^---(?=[A-Za-z#])", re.MULTILINE)
-"""Helm also begins a document where `{{-` has taken the line break after `---`."""
+"""Finds a `---` whose line break `{{-` has removed. Helm still starts a new document there."""
 MAX_DEPTH = 6
 MAX_RENDERED = 5_000
-"""Charts in one run; a chart that's rendered twice counts twice."""
+"""The most local charts to render in one run; a chart that's rendered twice counts twice."""
 
 
 class Release(NamedTuple):
-    """What a chart is installed as."""
+    """A Helm release's name and namespace, and the Kubernetes version and APIs to render it for."""
 
     name: str
     namespace: str
     kube_version: str = KUBE_VERSION["Version"]
     api_versions: tuple[str, ...] = ()
-    """Empty if the cluster's aren't known."""
+    """The API versions that the cluster has, for `.Capabilities`; empty if they aren't known."""
 
     @classmethod
     def configured(cls, options: Body, name: str, namespace: str) -> Release:
-        """Return a release by the options of Argo CD or kustomize, which have the same names."""
+        """Return the release that an Argo CD `helm` section or a kustomize `helmCharts` entry describes."""
         return cls(
             string(options.get("releaseName")) or name,
             string(options.get("namespace")) or namespace,
@@ -145,10 +145,10 @@ class Release(NamedTuple):
 class Chart(NamedTuple):
     folder: str
     path: str
-    """Its name in templates, such as `web/charts/db`."""
+    """The chart's path in template names, such as `web/charts/db`."""
     values: Body
     parts: list[Chart]
-    """Its local dependencies."""
+    """The chart's dependencies that are in the repository."""
 
 
 class Helm:
@@ -157,10 +157,10 @@ class Helm:
         self.rendered = 0
         self._texts: dict[str, str] = {}
         self._objects_by_digest: dict[bytes, list[Body]] = {}
-        """Releases of one chart print many equal documents, and parsing takes longer than printing."""
+        """Parsed objects by the hash of their rendered text, since releases of one chart print many equal documents."""
         self.parsed: dict[str, Parsed] = {}
         self._over_limit: dict[str, TemplateLimitError] = {}
-        """Templates that aren't tried again for the next application."""
+        """The templates that hit a limit, by path, so that they aren't tried again for the next application."""
 
     def render(self, folder: str, values: list[Body], release: Release) -> Build:
         """Render a chart with its dependencies; a template that fails is skipped."""
@@ -168,14 +168,14 @@ class Helm:
         return self.repo.build_within_budget(file, 0, lambda: self._render(folder, values, release))
 
     def install(self, folder: str, values: Values, release: Release) -> Build:
-        """Render a chart in the repository, without the tags that unread values may change."""
+        """Render a chart in the repository, and drop the image tags that an unreadable values file may override."""
         build = self.render(folder, [values.known], release)
         if values.certain is not None:
             forget_tags(build, values.certain)
         return build
 
     def install_remote(self, archive: Archive, values: Values, release: Release, place: tuple[str, int]) -> Build:
-        """Return a remote chart's manifests if Helm has rendered them, else what its values say."""
+        """Return a remote chart's manifests if Helm has rendered them, else a build with just chart and values."""
         build = Build(charts=[archive.chart])
         manifests = self._find_rendered({"": archive}, {}, values.known, release, build)
         if manifests is None:
@@ -327,7 +327,10 @@ class Helm:
         return [(path, f"{chart.path}/{name}") for path, name in names if not globs.ignored(name, rules)]
 
     def learn(self, chart: Chart, library: Library, build: Build) -> None:
-        """Parse all templates. Of two with one name, the chart's wins over a dependency's, then the first file's."""
+        """Parse a chart's and its dependencies' templates.
+
+        For a name defined twice, the parent wins, then the first file.
+        """
         for part in chart.parts:
             self.learn(part, library, build)
         for path, name in reversed(self.templates(chart)):
@@ -337,7 +340,7 @@ class Helm:
                 self.unreadable(path, error, build)
 
     def print_chart(self, chart: Chart, library: Library, release: Release, build: Build) -> None:
-        """Render all templates in Helm's order, the deepest and last first: each sees what others did to the values."""
+        """Render a chart's templates in Helm's order, deepest and last first, since templates can change the values."""
         pending = {}
         for part, context in _with_parts(chart, self.context(chart, release)):
             if context["Chart"].get("Type") == "library":
@@ -399,7 +402,7 @@ class Helm:
         build.unknown.append(f"{message}, in {path}")
 
     def context(self, chart: Chart, release: Release) -> Body:
-        """Return the built-in objects of a chart's templates."""
+        """Return Helm's built-in objects for a chart's templates, such as `.Values`, `.Release` and `.Files`."""
         metadata = self.metadata(chart.folder) | {"name": posixpath.basename(chart.path)}
         fields = {key[:1].upper() + key[1:]: value for key, value in metadata.items()}
         return {
@@ -429,7 +432,7 @@ def _with_locked_version(dependency: Body, locked: list[Body]) -> Body:
 
 
 def _import_values(dependency: Body, part: Chart, values: Body) -> None:
-    """Copy what `import-values` names to the parent's values, unless they have it."""
+    """Copy what a dependency's `import-values` names into the parent's values, where the parent sets nothing."""
     for entry in sequence(dependency.get("import-values")):
         paths = entry if isinstance(entry, dict) else {"child": f"exports.{string(entry)}"}
         imported = map_strings(mapping(dotted(part.values, string(paths.get("child")))), str)
@@ -461,7 +464,7 @@ def _describe_capabilities(release: Release) -> Body:
     numbers = {"Major": major, "Minor": rest.partition(".")[0]}
 
     def has_api(name: str) -> bool:
-        """Assume a current cluster that isn't OpenShift, with every custom kind."""
+        """Implement `.Capabilities.APIVersions.Has` for a current cluster with every CRD, that isn't OpenShift."""
         return name in release.api_versions or not UNUSUAL_API.search(name)
 
     return {

@@ -26,7 +26,7 @@ _VALUE = re.compile(r"\{\{ ?\.Values\.([\w.]{1,200}) ?\}\}")
 _MAX_TAG = 128
 
 Change = Callable[[str], str]
-"""Returns the image that replaces another."""
+"""A function that takes an image reference and returns its replacement."""
 
 
 def split_image(image: str) -> tuple[str, str, str]:
@@ -47,7 +47,7 @@ def is_reference(value: Plain) -> bool:
 
 
 def read_image(value: Plain) -> str:
-    """Return an image, without a tag that's a placeholder; empty if its name is one."""
+    """Return an image reference, without its tag if that's a placeholder like `${TAG}`; empty if its name is one."""
     image = string(value)
     if is_reference(image):
         return text(image.removesuffix(":"))
@@ -84,12 +84,12 @@ def of_build(build: Build) -> set[Untrusted]:
 
 
 def list_pinned(images: Iterable[ValueImage]) -> set[Untrusted]:
-    """Return those images that have a name, and a tag or a digest."""
+    """Return the references of the images in Helm values that have a name, and a tag or a digest."""
     return {text(image.reference) for image in images if image.name and (image.tag or image.digest)}
 
 
 def find_in_values(values: Plain, path: tuple[str, ...] = (), root: Body | None = None) -> Iterator[ValueImage]:
-    """Yield the images under the keys that charts usually have, except in sections that are switched off."""
+    """Yield the images in Helm values under usual keys like `image.repository`, except below `enabled: false`."""
     root = mapping(values) if root is None else root
     if isinstance(values, list):
         for item in mappings(values):
@@ -105,7 +105,7 @@ def find_in_values(values: Plain, path: tuple[str, ...] = (), root: Body | None 
 
 
 def _with_filled_tag(section: Body, root: Body) -> Body:
-    """Return a section whose tag has the text that `{{ .Values.x }}` stands for."""
+    """Return a section of Helm values with `{{ .Values.x }}` in its `tag` replaced by that value."""
     tag = string(section.get("tag"))
     reference = _VALUE.search(tag)
     value = dotted(root, reference[1]) if reference else None
@@ -141,13 +141,13 @@ def _read_section(section: Body, path: tuple[str, ...]) -> ValueImage | None:
 
 
 def compose(values: Body) -> str:
-    """Build an image from the usual keys of a chart; empty if they're missing."""
+    """Return the image that values like `registry`, `repository` and `tag` make; empty without a name or version."""
     image = _read_section(values, ())
     return min(list_pinned([image] if image else []), default="")
 
 
 def change_images(build: Build, change_image: Change) -> None:
-    """Change the images in a build's manifests and values."""
+    """Apply `change_image` to each image in rendered containers, and in the values of unrendered charts."""
     spend_on_values(*(obj.body for obj in build.objects))
     build.objects = [obj.with_body(_change_containers(obj.body, change_image)) for obj in build.objects]
     build.unrendered = [_change_chart(chart, change_image) for chart in build.unrendered]
@@ -195,7 +195,10 @@ def apply_rules(build: Build, rules: list[Body], fields: list[Body]) -> None:
 
 
 def _name_main_image(chart: UnrenderedChart, rules: list[Body]) -> UnrenderedChart:
-    """Let a rule name the image that the values leave to the chart; a tag that a rule may replace is dropped."""
+    """Guess an unrendered chart's main image from kustomize's `images`: `acme/notes` for the chart `notes`.
+
+    If a rule may change an image that the values don't name, tags without an image name are dropped.
+    """
     spend(len(rules) + len(chart.images))
     named = tuple(image for image in chart.images if image.name)
     targets = {string(rule.get("name")) for rule in rules if rule.get("newTag") or rule.get("digest")}
@@ -228,14 +231,14 @@ def _follow_rules(rules: list[Body], image: str) -> str:
 
 
 def replaced(objects: list[Obj], rules: list[Body]) -> list[Obj]:
-    """Return objects after a kustomization's `images`."""
+    """Return the objects with a kustomization's `images` rules applied."""
     build = Build(objects)
     apply_rules(build, rules, [])
     return build.objects
 
 
 def change(value: Plain, rules: dict[str, Body]) -> Plain:
-    """Return a manifest after the rules for these image names."""
+    """Return a manifest with its containers' images changed by kustomize `images` rules, given by image name."""
     return _change_containers(value, _by_name(rules))
 
 

@@ -45,7 +45,7 @@ CLUSTER_SCOPED = frozenset(
 UNNAMED = frozenset({"Namespace", "CustomResourceDefinition", "APIService"})
 NOT_EVALUATED = ("vars", "validators")
 EDITED = ("images", "patches", "components", "namePrefix", "nameSuffix")
-"""Fields for which editing a kustomization differs from adding an overlay."""
+"""The fields that Argo CD and Flux must write into the kustomization itself, as an overlay would differ."""
 
 
 class Kustomize:
@@ -67,7 +67,7 @@ class Kustomize:
         return self._by_repo[repo]
 
     def build_edited(self, folder: str, file: str, edits: Body) -> Build:
-        """Build a folder after an Application or a Flux Kustomization in `file` has edited its kustomization."""
+        """Build a kustomization with the edits, like `images`, of the Application or Flux Kustomization in `file`."""
         build = Build()
         if any(edits.get(key) for key in EDITED):
             build = self.overlay(folder, build, (), edits)
@@ -141,7 +141,7 @@ class Kustomize:
         return build
 
     def _build_own_base(self, url: str) -> Build | None:
-        """Build a remote base that's in this repository; None if it isn't, or if its revision can't be read."""
+        """Build a remote base whose URL points to this repository; None for another, or an unreadable revision."""
         folder = self._own.find_base(url) if self._own else None
         if folder is None:
             return None
@@ -193,7 +193,7 @@ class Kustomize:
         return _describe_generated("ConfigMap", item) | {"data": data}
 
     def inflate(self, folder: str, home: str, item: Body, build: Build, file: str) -> None:
-        """Add a Helm chart; a copy in the repository comes before the remote one."""
+        """Add the chart of a `helmCharts` entry to a build, preferring a copy in the repository to the remote chart."""
         values = Values.of(self.helm_values(folder, item, build))
         if "://" in string(item.get("valuesFile")):
             values.certain = values.known
@@ -209,7 +209,7 @@ class Kustomize:
         build.add(self.helm.install_remote(Archive(remote), values, release, (file, 0)))
 
     def helm_values(self, folder: str, item: Body, build: Build) -> list[Body]:
-        """Return a chart's values in ascending precedence: file and inline as `valuesMerge` says, then more files."""
+        """Return the values of a `helmCharts` entry in layers, lowest precedence first, following `valuesMerge`."""
 
         def read(name: str) -> Body:
             target = self.repo.tree.file(folder, name)
@@ -336,13 +336,13 @@ class Kustomize:
 
 
 def _describe_generated(kind: str, item: Body) -> Body:
-    """Return what a generator makes, without its data."""
+    """Return the ConfigMap or Secret that a kustomize generator makes, without its data."""
     metadata = {key: string(item[key]) for key in ("name", "namespace") if key in item}
     return {"apiVersion": "v1", "kind": kind, "metadata": metadata, "data": {}}
 
 
 def _add_generated(build: Build, generated: Obj, item: Body, spec: Body) -> None:
-    """Add a generated ConfigMap or Secret, which may be merged into one of a base, or replace it."""
+    """Add a generated ConfigMap or Secret to a build; with `behavior`, merge it into a base's or replace that."""
     options = mappings([item.get("options"), spec.get("generatorOptions")])
     generated.is_hashed = not any(given.get("disableNameSuffixHash") is True for given in options)
     behavior = item.get("behavior")
@@ -359,7 +359,7 @@ def _add_generated(build: Build, generated: Obj, item: Body, spec: Body) -> None
 
 
 def _find_own_target(patch: Obj, objects: list[Obj]) -> Body:
-    """Return a selector for the object that a patch names; its namespace decides between namesakes."""
+    """Return a target selector for the object that a patch names, with the namespace only if an object has it."""
     if not patch.name or not patch.kind:
         return {}
     target = patches.literal({"name": patch.name, "kind": patch.kind, "group": patch.group})
@@ -368,7 +368,7 @@ def _find_own_target(patch: Obj, objects: list[Obj]) -> Body:
 
 
 def _add_outline(build: Build, patch: Obj) -> None:
-    """Add what a patch without a `target` names, if that must be in a remote base."""
+    """Add a stand-in for a PVC or Ingress that a patch names and the build lacks, so must be in a remote base."""
     if outline := outline_patched(patch, build.unrendered):
         target = _find_own_target(patch, build.objects)
         if not any(patches.is_target(obj, target) for obj in build.objects):
@@ -376,7 +376,7 @@ def _add_outline(build: Build, patch: Obj) -> None:
 
 
 def _note_unrendered_patch(build: Build, patch: Plain) -> None:
-    """Keep what a patch tells about an object of a remote base or a chart: its settings, and that images may differ."""
+    """Record what a patch does to an unrendered base or chart: keep its `env` or data, and distrust changed images."""
     if _changes_container_image(patch):
         forget_unrendered_images(build)
     settings = [section["env"] for section in nested(patch) if "env" in section]
@@ -407,7 +407,7 @@ def apply(obj: Obj, patch: Plain) -> Obj | None:
 
 
 def _edit_metadata(spec: Body, build: Build) -> list[Obj]:
-    """Write namespace, affixes, labels and annotations. A transformer only does so where its `fieldSpecs` say."""
+    """Return a build's objects with a kustomization's namespace, prefix, suffix, labels and annotations applied."""
     if "fieldSpecs" not in spec:
         further = [(option, field) for option, field in build.field_specs if field.get("path") != "metadata/name"]
         return edit_fields([renamed(obj, spec) for obj in build.objects], spec, further)

@@ -1,4 +1,4 @@
-"""Kustomize's name references: what names a ConfigMap or a Secret follows it when it gets a prefix or a suffix."""
+"""Update references to a ConfigMap or Secret that kustomize has given a prefix or suffix, as `nameReference` does."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ _BUILT_IN = [
 ]
 
 _Names = dict[tuple[str, str, str], set[str]]
-"""The names that objects have now, by kind, namespace and former name."""
+"""The current names of ConfigMaps and Secrets, by kind, namespace and former name."""
 
 
 def list_references(configuration: Body) -> Iterator[tuple[str, Body]]:

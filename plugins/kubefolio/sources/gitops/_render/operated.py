@@ -1,4 +1,4 @@
-"""Read the objects for which an operator runs a program."""
+"""Read custom resources for which an operator runs pods, such as a CloudNativePG Cluster."""
 
 from dataclasses import replace
 
@@ -12,23 +12,23 @@ _IMAGE_PATHS = ("imageName", "image", "baseImage", "dockerImage", "kubernetesCon
 _IMAGE_PARTS = ("image.repository", "image.tag")
 _PROGRAM_PATHS = ("image", "env", "template.spec.containers", "podTemplate.spec.containers", "workflowSpec")
 _NOT_LASTING = ("Template", "Job", "Run")
-"""How the kinds end whose pods run once, or only if something else asks for them."""
+"""Endings of custom kinds whose pods run once or only on demand, as in WorkflowTemplate or PipelineRun."""
 
 
 def find_operator(obj: Obj) -> Operated | None:
-    """Return what an operator makes of an object; None if it runs nothing, like a Grafana that's hosted elsewhere."""
+    """Return the image and Services that a known operator makes for a custom resource; None if it runs nothing."""
     return None if obj.spec.get("external") else OPERATED.get((obj.group, obj.kind))
 
 
 def describes_program(obj: Obj) -> bool:
-    """Return whether a custom resource has the settings of a program, also if its operator isn't known."""
+    """Return whether a custom resource runs a program: its operator is known, or it has a field like `image`."""
     if obj.is_delivery or "." not in obj.group:
         return False
     return bool(find_operator(obj)) or any(dotted(obj.spec, path) for path in _PROGRAM_PATHS)
 
 
 def read_own_pod(obj: Obj) -> Body:
-    """Return the specification of the lasting pods of any custom resource, unless it only adjusts an operator's."""
+    """Return the pod spec in an unknown custom resource, if it's complete and long-running; else an empty mapping."""
     if "." not in obj.group or obj.kind.endswith(_NOT_LASTING) or obj.spec.keys() & {"image", "version"}:
         return {}
     pod = mapping(dotted(obj.spec, "podTemplate.spec") or dotted(obj.spec, "template.spec"))
@@ -38,7 +38,7 @@ def read_own_pod(obj: Obj) -> Body:
 
 
 def name_operated_image(obj: Obj) -> str:
-    """Return the image that an operator runs for an object, without a tag if that's left to it; empty for others."""
+    """Return the image that a known operator runs for a custom resource, with the tag if one is set; else ""."""
     operated = find_operator(obj)
     if operated is None:
         return ""
@@ -53,7 +53,7 @@ def name_operated_image(obj: Obj) -> str:
 
 
 def name_written_image(obj: Obj) -> str:
-    """Return the image with its tag that any custom resource names for a lasting program; empty if there's none."""
+    """Return the tagged image in any custom resource's `spec.image`; empty without one, or for kinds like jobs."""
     image = string(obj.spec.get("image")) or ":".join(string(dotted(obj.spec, key)) for key in _IMAGE_PARTS)
     return image if parse_image(image).tag and not obj.kind.endswith(_NOT_LASTING) else ""
 
@@ -71,7 +71,7 @@ def expand_database_charts(build: Build) -> Build:
 
 
 def read_ingress_settings(obj: Obj) -> Body:
-    """Return the settings of an operator's object, with its Ingress written as a chart's values would have it."""
+    """Return a custom resource's spec; for Keycloak and AWX, its Ingress settings in the shape of Helm values."""
     spec = obj.spec
     if obj.kind == "Keycloak":  # the operator makes one unless it's switched off
         address = string(dotted(spec, "hostname.hostname"))

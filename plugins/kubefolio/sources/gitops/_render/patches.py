@@ -29,7 +29,7 @@ MERGE_KEYS = {
 }
 MAX_OPERATIONS = 500
 NAME = re.compile(r"(?:[\w-]|\\[.-])*+")
-"""A pattern that only matches one text."""
+"""Matches a patch target that has no regular expression syntax, and so can be compared as plain text."""
 
 
 class PatchError(Exception):
@@ -147,7 +147,7 @@ def is_target(obj: Obj, target: Body) -> bool:
 
 
 def matches(pattern: str, value: str) -> bool:
-    """Match a pattern with a whole value; an invalid one is taken literally."""
+    """Return whether a patch target's regular expression matches a whole value; an invalid one is taken literally."""
     if NAME.fullmatch(pattern):
         return pattern.replace("\\", "") == value
     try:
@@ -194,7 +194,7 @@ def split_by(value: Plain, options: Body) -> tuple[list[str], int]:
 
 
 def literal(selector: Body) -> Body:
-    """Convert a selector of plain names to one of patterns."""
+    """Convert a selector with plain names to a patch target, whose names are regular expressions."""
     keys = ("group", "version", "kind", "name", "namespace")
     patterns = {key: re.escape(string(selector[key])) for key in keys if selector.get(key)}
     return patterns | {key: selector[key] for key in ("labelSelector", "annotationSelector") if key in selector}
@@ -224,7 +224,7 @@ def look_up(value: Plain, keys: Sequence[str]) -> Plain:
 
 
 def put(value: Plain, keys: Sequence[str], new: Plain, options: Body) -> Plain:
-    """Return a copy with one field replaced, or a part of it."""
+    """Return a copy with `new` at the path `keys`, or in one `delimiter` part there, as `replacements` do."""
     spend_on_top_level(value)
     if keys and isinstance(value, list):
         return [put(item, keys[1:], new, options) if is_item(item, at, keys[0]) else item

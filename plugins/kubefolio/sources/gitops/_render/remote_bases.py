@@ -1,4 +1,4 @@
-"""Tell the software and the release of manifests in other repositories from their addresses."""
+"""Infer software and version from the URLs of remote bases and other manifests that aren't fetched."""
 
 import re
 from collections.abc import Sequence
@@ -25,11 +25,11 @@ _OUTLINES: dict[tuple[str, str], Body] = {
     ("", "PersistentVolumeClaim"): {"storageClassName": str(UNKNOWN_CLASS)},
     ("networking.k8s.io", "Ingress"): {"rules": [{}]},  # for a JSON patch that sets the host
 }
-"""The `spec` to start from, for the kinds that are worth knowing in part."""
+"""The `spec` of a stand-in for a PVC or an Ingress in a remote base, which patches then fill in."""
 
 
 def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
-    """Return a remote base. Where a repository holds several programs, a tag such as `name-1.5.1` tells which."""
+    """Describe an unfetched remote base by its URL. In a monorepo, a tag like `name-1.5.1` names the software."""
     named = _NAMED_RELEASE.search(url)
     if named and is_product(named["name"], ()) and f"/{named['name']}/" in url.replace("?", "/"):
         project = named["name"]
@@ -38,7 +38,7 @@ def describe_remote_base(url: str, project: str, file: str) -> UnrenderedChart:
 
 
 def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
-    """Return remote manifests. Those of a release, or at a tag of known software, run that version."""
+    """Describe unfetched manifests by their URL, with the version if it's like `…/releases/download/v1.2.3/x.yaml`."""
     release = _RELEASE.search(url)
     is_program = "crd" not in url.lower() or project.endswith("-api")
     is_released = "/releases/download/" in url or is_product(project, ())
@@ -50,7 +50,7 @@ def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
 
 
 def outline_patched(patch: Obj, bases: Sequence[UnrenderedChart]) -> list[Obj]:
-    """Return a stand-in for the claim or Ingress that a patch names. If no base had it, kustomize would fail."""
+    """Return a stand-in for the PVC or Ingress that a patch names, which a remote base must have; none if unsure."""
     spec = _OUTLINES.get((patch.group, patch.kind))
     if spec is None or not bases or any(base.release for base in bases):  # a chart's values tell of its objects
         return []
@@ -67,7 +67,7 @@ def outline_patched(patch: Obj, bases: Sequence[UnrenderedChart]) -> list[Obj]:
 
 
 def drop_vague_outlines(objects: Sequence[Obj], *, has_replacements: bool) -> list[Obj]:
-    """Leave out the stand-ins that lack a host, and all if replacements follow: those may need any of their fields."""
+    """Drop stand-ins for remote objects: Ingresses without a host, and all if the kustomization has `replacements`."""
 
     def is_vague(obj: Obj) -> bool:
         has_host = any(rule.get("host") for rule in mappings(obj.spec.get("rules")))
@@ -77,7 +77,7 @@ def drop_vague_outlines(objects: Sequence[Obj], *, has_replacements: bool) -> li
 
 
 def describe_source(source: DeclaredSource) -> UnrenderedChart:
-    """Return a source in another repository as a remote base."""
+    """Describe an Argo CD or Flux source in another repository as if it were a kustomize remote base."""
     path = repository_path(source.repository)
     maker, _, project = path.rpartition("/")
     name = name_with_maker(maker, project)
@@ -85,16 +85,16 @@ def describe_source(source: DeclaredSource) -> UnrenderedChart:
 
 
 def with_remote_sources(build: Build, sources: Sequence[DeclaredSource]) -> Build:
-    """Return a build whose manifests are all in other repositories as if it named those as remote bases."""
+    """Return a build with its sources in other repositories added as remote bases, if nothing else in it runs."""
     if OTHER_REPOSITORY not in build.unknown or build.unrendered or has_lasting_workloads(build):
         return build
     return replace(build, unrendered=list(map(describe_source, sources)))
 
 
 def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
-    """Return the known software whose remote bases, or charts in other Git repositories, are all that a build runs.
+    """Return the catalogue IDs of software that an application installs only from elsewhere, as by a remote base.
 
-    Owners call their repositories `argocd`, too, so it takes a release or a similar name.
+    A base counts if it's a release, like cert-manager's `v1.16.0`, or if it's named like the application.
     """
     subscribed = find_subscribed(name, build.objects)
     if subscribed and subscribed.software and not build.unrendered:
@@ -115,7 +115,7 @@ def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
 
 
 def _list_wrapped(charts: Sequence[UnrenderedChart]) -> tuple[Untrusted, ...]:
-    """Return the stacks and operators that a lone chart such as `acme-logging` has values for, as its subcharts."""
+    """Return the software that an umbrella chart like `acme-logging` wraps, by values keys such as `loki-stack`."""
     if len(charts) != 1 or not is_bundle(charts[0].name):
         return ()
     sections = {key: mapping(section) for key, section in charts[0].values.items() if _SUBCHART.search(str(key))}
@@ -124,7 +124,7 @@ def _list_wrapped(charts: Sequence[UnrenderedChart]) -> tuple[Untrusted, ...]:
 
 
 def _has_only_definitions(build: Build) -> bool:
-    """Return whether all that wasn't read are remote CRDs, and nothing else may start a program."""
+    """Return whether everything unread in a build is remote CRDs, and no rendered object may run a program."""
     may_run = any(obj.is_delivery or describes_program(obj) or obj.kind in SHORT_LIVED for obj in build.objects)
     are_definitions = {base.is_definitions for base in build.unrendered} == {True}
     return are_definitions and len(build.unknown) <= len(build.unrendered) and not may_run

@@ -11,11 +11,11 @@ from kubefolio.sources.gitops._files.repository import Obj
 
 _CSV = re.compile(r"(?P<name>[a-z0-9-]{1,100})\.(?P<version>v?\d+\.\d+[\w.+-]{0,60})")
 _OPENSHIFT_BUILD = re.compile(r"v?4\.\d+\.0-\d{12}")
-"""Red Hat gives the operators that come with OpenShift its version, and the time of their build."""
+"""Matches versions like `4.16.0-202406131906`, which are OpenShift's version and a build time, not an operator's."""
 
 
 class Subscribed(NamedTuple):
-    """The operator that an application is."""
+    """The operator that an OLM Subscription installs, and its version if that's pinned."""
 
     software: Software | None
     version: str
@@ -27,7 +27,7 @@ def is_subscription(obj: Obj) -> bool:
 
 
 def find_subscribed(name: str, objects: Sequence[Obj]) -> Subscribed | None:
-    """Return the operator that an application is called after. One that only runs its software is another product."""
+    """Return the operator that an OLM Subscription installs, if the application is named after that operator."""
     own = {_read_subscription(obj) for obj in objects if is_subscription(obj) and _is_called_after(obj, name)}
     if len(own) != 1:
         return None
@@ -47,7 +47,7 @@ def _is_called_after(subscription: Obj, name: str) -> bool:
 
 
 def _read_subscription(subscription: Obj) -> Subscribed:
-    """Return its software and version. Unless upgrades need approval, `startingCSV` is only where they began."""
+    """Return a Subscription's software and version. `startingCSV` is only the version if upgrades are manual."""
     software = find_known(string(subscription.spec.get("name")))
     csv = _CSV.fullmatch(string(subscription.spec.get("startingCSV")))
     is_pinned = subscription.spec.get("installPlanApproval") == "Manual"

@@ -131,7 +131,7 @@ def required(_: str, value: Plain) -> Plain:
 
 
 def same(a: Plain, b: Plain) -> bool:
-    """Compare two values; numbers with a fraction may be strings."""
+    """Implement a template's `eq`. A float equals its text, since fractions in YAML are kept as strings."""
     a = plain(a)
     b = plain(b)
     if isinstance(a, bool) or isinstance(b, bool):
@@ -241,7 +241,7 @@ def from_yaml_map(text: str) -> Plain:
 
 
 def pattern(text: str, *subjects: str) -> Pattern:
-    """Compile a regular expression for these texts."""
+    """Compile a template's regular expression, and charge the work budget for matching it against `subjects`."""
     if len(text) > MAX_PATTERN:
         raise LimitError(f"a regular expression has more than {MAX_PATTERN} characters")
     spend(sum(map(len, subjects)))  # each character can be a match
@@ -272,7 +272,7 @@ def trim_all(characters: str, text: str) -> str:
 
 
 def unique(value: Plain) -> list[Plain]:
-    """Return the first of each group of equal items."""
+    """Implement sprig's `uniq`: return a list without duplicates, in the same order."""
     kept: list[Plain] = []
     for item in as_list(value):
         spend(len(kept) // 8)
@@ -282,7 +282,7 @@ def unique(value: Plain) -> list[Plain]:
 
 
 def without(value: Plain, *unwanted: Plain) -> list[Plain]:
-    """Return a list without some items."""
+    """Implement sprig's `without`: return a list without the `unwanted` items."""
     every = as_list(value)
     spend(len(every) * len(unwanted) // 8)
     return [item for item in every if item not in unwanted]
@@ -407,7 +407,7 @@ def _type_of(value: Plain) -> str:
 
 
 def _is_kind(wanted: str, kind: str) -> bool:
-    """Compare kinds or types. In Go, a whole number's depends on whether it came from a file, `--set` or a template."""
+    """Implement `kindIs` and `typeIs`. An integer also passes as `int64` and `float64`, as Helm may make it either."""
     return wanted == kind or (kind == "int" and wanted in ("int64", "float64"))
 
 
@@ -419,7 +419,7 @@ def _parse_url(url: str) -> dict[str, str]:
 
 
 def dig(*arguments: Plain) -> Plain:
-    """Implement `dig key … default map`."""
+    """Implement sprig's `dig key … default map`: return the value at the nested keys, else the default."""
     *keys, fallback, value = arguments
     for key in keys:
         if not isinstance(value, dict) or key not in value:
@@ -628,18 +628,18 @@ FUNCTIONS: dict[str, Callable[..., Plain]] = {
     "deepCopy": lambda v: map_strings(v, str),
     "dig": dig,
 }
-"""Like Argo CD and Helm, without `env`, `expandenv` and `getHostByName`."""
+"""The functions that templates can call, by name. As in Argo CD, `env`, `expandenv` and `getHostByName` are absent."""
 SHALLOW = frozenset(
     {"include", "tpl", "not", "default", "empty", "coalesce", "all", "any", "ternary", "required"}
     | {"kindOf", "kindIs", "typeOf", "typeIs", "len", "index", "list", "tuple"}
     | {"dict", "get", "set", "unset", "hasKey", "dig", "merge", "mergeOverwrite", "deepCopy"}
 )
-"""Functions whose work doesn't grow with their arguments, or that count it themselves."""
+"""Template functions that aren't charged to the work budget per argument: they're cheap, or charge it themselves."""
 FLAT = frozenset({"omit", "pick", "keys", "values", "first", "last", "rest", "append", "prepend", "concat", "compact"})
-"""Functions that don't look into the items of their arguments. All others pay for every value."""
+"""Template functions that are only charged for the top level of their arguments, not for nested values."""
 WORDWISE = frozenset(
     {"title", "untitle", "camelcase", "initials", "nospace", "normalize", "slugify", "clean"}
     | {"split", "splitn", "splitList", "semverCompare"}
 )
-"""Functions that make a value for each word of a text, and so pay for each character."""
+"""Template functions that split a text into words, and so are charged one unit of work for each character."""
 FUNCTIONS |= {f"must{name[0].upper()}{name[1:]}": function for name, function in FUNCTIONS.items()}

@@ -1,4 +1,4 @@
-"""Translate other ways to configure kustomize into the fields of a kustomization."""
+"""Translate kustomize's built-in transformers, and Argo CD's and Flux's edits, into a kustomization's fields."""
 
 from kubefolio.facts._values import Body, mappings, sequence, string
 from kubefolio.sources.gitops._files.repository import Obj

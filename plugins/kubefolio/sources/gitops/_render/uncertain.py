@@ -1,4 +1,4 @@
-"""Take back the versions that something unread may have changed."""
+"""Remove image tags and chart versions that unread values, patches or revisions may have changed."""
 
 from dataclasses import replace
 
@@ -8,11 +8,11 @@ from kubefolio.sources.gitops._files.repository import Build, Obj, chart
 from kubefolio.sources.gitops._render.images import change_images, join_image, split_image
 
 UNREAD_REVISION = "kubefolio/unread-revision"
-"""Annotation on a delivery object that was read from another revision than the one that's deployed."""
+"""The annotation that marks an Argo CD or Flux object as read from another revision than the deployed one."""
 
 
 def forget_tags(build: Build, certain: Body | None = None) -> None:
-    """Remove the tags of all images, except those that the `certain` values name."""
+    """Remove the tags of a build's images, except tags that appear in `certain`, the Helm values known to apply."""
     spend_on_values(certain)
     kept: set[str] = set()
     for section in nested(certain):
@@ -27,7 +27,7 @@ def forget_tags(build: Build, certain: Body | None = None) -> None:
 
 
 def forget_versions(build: Build, revision: str) -> None:
-    """Remove all versions from a build that stands in for a revision, and mark what it deploys in turn."""
+    """Remove a build's versions because its pinned revision couldn't be read, and mark its Argo CD and Flux objects."""
     forget_tags(build)
     build.charts = [chart(remote.name, "", remote.repository) for remote in build.charts]
     build.local_charts = [chart(local.name, "", "") for local in build.local_charts]
@@ -40,6 +40,6 @@ def _mark(obj: Obj, revision: str) -> Obj:
 
 
 def forget_unrendered_images(build: Build) -> None:
-    """Remove the images that values name, after a patch to the manifests that we don't have."""
+    """Forget the images in the values of unrendered charts and bases, because a patch may have replaced them."""
     build.unrendered = [replace(unrendered, images=()) for unrendered in build.unrendered]
     build.unknown.append("a patch changes an image of a chart that wasn't rendered")

@@ -17,11 +17,11 @@ _ESCAPED = re.compile(r"\\(.)")
 
 @dataclass
 class Values:
-    """What the owner passes to a chart. A null stays, since it removes the chart's default."""
+    """The values that a Helm release passes to its chart. Nulls are kept, since they remove the chart's defaults."""
 
     known: Body = field(default_factory=dict)
     certain: Body | None = None
-    """What was set after the last values that can't be read, and so holds whatever they say; None if all were read."""
+    """The values set after the last unreadable values file, which that file can't override; None if all were read."""
 
     @classmethod
     def of(cls, layers: Iterable[Body]) -> "Values":
@@ -32,13 +32,13 @@ class Values:
         return values
 
     def add(self, layer: Body) -> None:
-        """Merge values over those so far, like `--values`."""
+        """Merge a layer of values over the earlier layers, like Helm's `--values`."""
         self.known = merged(self.known, layer)
         if self.certain is not None:
             self.certain = merged(self.certain, layer)
 
     def add_unread(self) -> None:
-        """Note values that can't be read, and may override all so far."""
+        """Record a layer of values that can't be read, and that may override all earlier layers."""
         self.certain = {}
 
     def set(self, path: str, value: Plain) -> None:
@@ -67,7 +67,7 @@ def _with_value(parent: Plain, keys: list[str | int], value: Plain) -> Plain:
 
 
 def as_nulls(defaults: Body) -> Body:
-    """Return the values that remove these defaults."""
+    """Return Helm values that set each of these defaults to null, which removes it."""
     spend(len(defaults))
     return {key: as_nulls(value) if isinstance(value, dict) else None for key, value in defaults.items()}
 
