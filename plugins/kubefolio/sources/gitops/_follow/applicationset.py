@@ -33,14 +33,14 @@ LIVE = {
 }
 KINDS = ("list", "git", "matrix", "merge", *LIVE)
 NEEDS_CLUSTERS = "its clusters generator"
-"""How the reason begins if Git may lack some of the clusters."""
+"""The start of the message that says an ApplicationSet may select clusters which aren't in Git."""
 MAX_FLAT = 5_000
 MAX_CHILDREN = 5_000
 MAX_NESTING = 4
 
 
 class UndecidableError(Exception):
-    """Git cannot tell what a generator gives; the text says why."""
+    """Git alone can't tell what an ApplicationSet's generator produces; the message says why."""
 
 
 class Params(NamedTuple):
@@ -94,7 +94,7 @@ class Generator:
             for cluster in clusters
             if len({cluster.namespace, obj.namespace} - {""}) <= 1 and needed.isdisjoint(cluster.unknown)
         }
-        """Those of its Argo CD for which Git decides the Applications."""
+        """The clusters of this ApplicationSet's Argo CD whose needed parameters are all in Git, by server."""
         self._parsed: dict[str, Parsed] = {}
         self.go_template = obj.spec.get("goTemplate") is True
         self.missing_is_error = "missingkey=error" in strings(obj.spec.get("goTemplateOptions"))
@@ -148,7 +148,7 @@ class Generator:
         return self._clusters.get(string(destination.get("server"))) or next(named, None)
 
     def text(self, template: str, params: Body) -> str:
-        """Render a template; without `goTemplate`, unknown placeholders stay."""
+        """Fill an ApplicationSet's parameters into a template; without `goTemplate`, unknown placeholders stay."""
         if "{{" not in template:
             return template
         if self.go_template:
@@ -219,7 +219,7 @@ class Generator:
         return [self._add_values(generator, item) for item in parameter_sets]
 
     def _add_values(self, generator: Body, params: Params) -> Params:
-        """Add a generator's `values`, which may use its parameters."""
+        """Return a set of parameters with the generator's `values` added, which may refer to those parameters."""
         filled = self.deep(mapping(generator.get("values")), params.values)
         more = {"values": filled} if self.go_template and filled else flatten(filled, "values")
         return params._replace(values=params.values | more)
@@ -242,7 +242,10 @@ class Generator:
             yield Params(merged(item, place) if self.go_template else flatten(item) | place, path)
 
     def matrix_params(self, generator: Body, depth: int) -> list[Params]:
-        """Combine two generators; the second may use parameters of the first, which also override its own."""
+        """Return a matrix generator's parameter sets.
+
+        The second generator may use the first's parameters, which win.
+        """
         inner = mappings(generator.get("generators"))
         if len(inner) != 2:  # noqa: PLR2004 - Argo CD takes exactly two
             raise UndecidableError("its matrix generator needs exactly two generators")
@@ -263,7 +266,7 @@ class Generator:
         return combined
 
     def _interpolate(self, generator: Body, params: Body) -> Body:
-        """Render a matrix's second generator, except for `values` that need its own parameters."""
+        """Fill a matrix's first parameters into its second generator, except in `values` that need the second's."""
 
         def render_if_known(template: str) -> str:
             try:
@@ -279,7 +282,7 @@ class Generator:
         return merged(rendered, {kind: {"values": map_strings(options["values"], render_if_known)}})
 
     def merge_params(self, generator: Body, depth: int) -> list[Params]:
-        """Merge the parameters of all generators by their merge keys."""
+        """Return a merge generator's parameter sets: the first generator's, overridden by others with equal keys."""
         keys = strings(generator.get("mergeKeys"))
         base, *others = [self.params(item, depth + 1) for item in mappings(generator.get("generators"))] or [[]]
         indexes = [_index_by(keys, other) for other in others]

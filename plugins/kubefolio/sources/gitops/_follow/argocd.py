@@ -29,7 +29,7 @@ _VALUES_ARGUMENT = re.compile(r"(?<!\S)(?:-f|--values)[\s=]+[\"']?([^\s\"']+)")
 _SET_ARGUMENT = re.compile(r"(?<!\S)--set(-string)?[\s=]+((?:\"[^\"]*\"|'[^']*'|\S)+)")
 _QUOTED = re.compile(r"([\"'])(.*?)\1")
 HELM_SECRETS = re.compile(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
-"""How the helm-secrets plugin names an encrypted file, whose keys can still be read."""
+"""The prefix, like `secrets://`, by which the helm-secrets plugin marks an encrypted values file."""
 _RAW_FILE = re.compile(
     r"https://raw\.githubusercontent\.com/(?P<repository>[^/]+/[^/]+)/(refs/heads/)?(main|master|HEAD)/(?P<path>.+)"
 )
@@ -46,7 +46,7 @@ def sources_of(obj: Obj) -> list[Body]:
 
 
 def chart_name(source: Body, own: OwnRepository) -> str:
-    """Return a source's chart; an OCI artifact is one unless its source asks for manifests."""
+    """Return the name of the chart in an Argo CD source, or "". An `oci://` source without a path is usually one."""
     url = string(source.get("repoURL"))
     path = string(source.get("path"))
     if source.get("chart") or not url.startswith("oci://") or join("", path):
@@ -58,14 +58,14 @@ def chart_name(source: Body, own: OwnRepository) -> str:
 
 
 def _may_change_images(plugin: Body, filled: set[str]) -> bool:
-    """Return whether a plugin is told more than where it finds secrets, and the variables that were filled in."""
+    """Return whether an Argo CD plugin gets settings that may change images, unlike `AVP_…` or filled variables."""
     settings = [*mappings(plugin.get("env")), *mappings(plugin.get("parameters"))]
     names = (string(setting.get("name")) for setting in settings)
     return not all(_FOR_SECRETS.match(name) or f"ARGOCD_ENV_{name}" in filled for name in names)
 
 
 def _read_helm_arguments(plugin: Body) -> Body:
-    """Return what a plugin passes to Helm as a source's `helm`; empty if it's given no such arguments."""
+    """Return the `-f` and `--set` in a plugin's variable like `HELM_ARGS`, shaped as a source's `helm` section."""
     variables = {string(item.get("name")): string(item.get("value")) for item in mappings(plugin.get("env"))}
     line = " ".join(value for name, value in variables.items() if _HELM_ARGUMENTS.fullmatch(name))
     parameters = [
@@ -84,7 +84,7 @@ class ArgoCD:
         self.kustomize = kustomize
         self.helm = helm
         self._opened = repo
-        """Resolves the revisions of other sources, also if `repo` is a pinned one."""
+        """The checked-out repository, from which other sources' revisions are found even if `repo` is a pinned one."""
 
     def build(self, obj: Obj) -> Build:
         build = Build()
@@ -177,7 +177,7 @@ class ArgoCD:
         return source
 
     def kind_of(self, folder: str, source: Body) -> str:
-        """Return how Argo CD renders a folder."""
+        """Return how Argo CD renders a source's folder: `directory`, `helm`, `kustomize` or `plugin`."""
         for kind in ("directory", "helm", "kustomize"):
             if _says_something(mapping(source.get(kind))):
                 return kind
@@ -206,11 +206,14 @@ class ArgoCD:
         return build
 
     def values(self, source: Body, sources: list[Body], folder: str, build: Build) -> list[Body]:
-        """Return a source's merged Helm values, as the only item."""
+        """Return an Argo CD source's merged Helm values, in a list of one item."""
         return [self._read_values(source, sources, folder, build).known]
 
     def _read_values(self, source: Body, sources: list[Body], folder: str | None, build: Build) -> Values:
-        """Merge files, inline values, parameters and file parameters. A remote chart has no `folder`."""
+        """Merge an Argo CD source's Helm values: files, inline, then parameters.
+
+        `folder` is None for a remote chart.
+        """
         helm = mapping(source.get("helm"))
         values = Values()
         for name in strings(helm.get("valueFiles")):
@@ -236,7 +239,7 @@ class ArgoCD:
         return values
 
     def _sets_no_image(self, name: str) -> bool:
-        """Return whether a URL is of an encrypted file in this repository, none of whose keys is about an image."""
+        """Return whether a `secrets://` URL points to a file of this repository without keys like `image` or `tag`."""
         raw = _RAW_FILE.fullmatch(HELM_SECRETS.sub("", name)) if HELM_SECRETS.match(name) else None
         if not raw or not self.own.is_own(f"https://github.com/{raw['repository']}", raw["path"]):
             return False
@@ -245,7 +248,7 @@ class ArgoCD:
         return bool(values) and not any(any(map(_IMAGE_KEY.search, section)) for section in nested(values))
 
     def _find_files(self, name: str, folder: str | None, sources: list[Body]) -> list[tuple[Repo, str]] | None:
-        """Return the files of a name or a glob, in order; None if they're somewhere that we can't look."""
+        """Return the files that a `valueFiles` name or glob matches, in order; None if their source isn't read."""
         repo = self.repo if folder is not None else None
         for source in sources:
             if source.get("ref") and name.startswith(f"${source['ref']}/"):
@@ -271,7 +274,7 @@ class ArgoCD:
 
 
 def _says_something(options: Plain) -> bool:
-    """Return whether options have more than defaults. Argo CD drops those that don't, and then looks at the files."""
+    """Return whether a source's `helm`, `kustomize` or `directory` has any non-empty value; else Argo CD ignores it."""
     if isinstance(options, dict):
         return any(map(_says_something, options.values()))
     return bool(options)
@@ -289,7 +292,7 @@ def _release_of(obj: Obj, source: Body) -> Release:
 
 
 def _make_filler(obj: Obj, source: Body) -> Callable[[str], str]:
-    """Return what fills in the variables that the Application decides; others, such as the commit, stay."""
+    """Return a function that fills in variables like `$ARGOCD_APP_NAME`. Unknown ones, such as the commit, stay."""
     known = {
         "ARGOCD_APP_NAME": obj.name,
         "ARGOCD_APP_NAMESPACE": string(mapping(obj.spec.get("destination")).get("namespace")),

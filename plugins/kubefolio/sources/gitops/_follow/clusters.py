@@ -19,19 +19,19 @@ _PARAMETER = re.compile(r"(?<![\w.])\.?(\w+)")
 
 
 class Cluster(NamedTuple):
-    """A registered cluster. Its name and its server are values of the Secret, which aren't read."""
+    """A cluster that's registered with Argo CD by a Secret, of which only the metadata is read."""
 
     name: str
     namespace: str
-    """That of Argo CD; empty if it isn't known."""
+    """The namespace of the Argo CD that the cluster is registered with; empty if it isn't known."""
     labels: Body
     annotations: Body
     is_named: bool = True
-    """False if `name` is a stand-in. That's never shown: `argocd cluster add` calls a Secret after the address."""
+    """False if `name` is only the Secret's name, which may hold the cluster's address and so is never shown."""
 
     @property
     def destination(self) -> Body:
-        """Return the destination of its Applications."""
+        """Return the `spec.destination` of Applications that deploy to this cluster."""
         if self.is_named:
             return {"name": self.name, "server": ""}
         if _OWN_CLUSTER_NAME.search(self.name):
@@ -40,28 +40,28 @@ class Cluster(NamedTuple):
 
     @property
     def server(self) -> str:
-        """Return what stands for its address."""
+        """Return a placeholder for the cluster's API server URL, since the Secret's values aren't read."""
         return f"(server of {self.name})"
 
     @property
     def parameters(self) -> Body:
-        """Return what a clusters generator gives for it."""
+        """Return the parameters that an ApplicationSet's clusters generator gives for this cluster."""
         metadata = {"labels": self.labels, "annotations": self.annotations}
         return {"name": self.name, "nameNormalized": sanitize(self.name), "server": self.server, "metadata": metadata}
 
     @property
     def unknown(self) -> set[str]:
-        """Return the parameters that only have a stand-in, or nothing."""
+        """Return the clusters generator's parameters whose real values Git doesn't have, such as `server`."""
         names = () if self.is_named else ("name", "nameNormalized")
         return {"server", "project", *names, *(() if self.labels else ("metadata",))}
 
 
 OWN_CLUSTER = Cluster("in-cluster", "", {}, {}, is_named=False)
-"""Argo CD always has it, but a Secret outside of Git may give it another name, and labels."""
+"""The cluster that Argo CD runs in. A Secret outside of Git may give it another name, and labels."""
 
 
 def list_clusters(build: Build) -> Iterator[Cluster]:
-    """Yield the clusters of a build's Secrets, and of `clusterCredentials` in the values of Argo CD's chart."""
+    """Yield the clusters that rendered Secrets register with Argo CD, or `clusterCredentials` in Argo CD's chart."""
     for obj in build.objects:
         metadata = _find_secret_metadata(obj)
         is_cluster = mapping(metadata.get("labels")).get(_SECRET_TYPE) == "cluster"
@@ -106,7 +106,7 @@ def _list_generators(parent: Body) -> Iterator[Body]:
 
 
 def list_needed(spec: Body) -> set[str]:
-    """Return the parameters that decide more of an ApplicationSet's Applications than their cluster."""
+    """Return the parameters that an ApplicationSet uses for anything but the destination cluster, such as `name`."""
     spend_on_values(spec)
     rest = merged(spec, {"template": {"spec": {"destination": {"name": "", "server": ""}}}})
     needed = set(_PARAMETER.findall(" ".join(_ACTION.findall(str(rest)))))

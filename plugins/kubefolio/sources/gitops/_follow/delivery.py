@@ -31,7 +31,7 @@ from kubefolio.sources.gitops._render.uncertain import UNREAD_REVISION, forget_v
 
 MAX_NODES = 20_000
 _MAX_WALKS = 4
-"""A ConfigMap that one walk finds may have variables from another that the next one finds."""
+"""How often to follow the roots again, since a ConfigMap found in one pass can change what the next finds."""
 SOURCE_KINDS = frozenset(
     {"GitRepository", "OCIRepository", "HelmRepository", "HelmChart", "Bucket", "ConfigMap", "Secret"}
 )
@@ -48,12 +48,12 @@ class Node:
     obj: Obj
     build: Build
     children: list[Obj]
-    """The delivery objects in the build, or an ApplicationSet's Applications."""
+    """The Applications, Kustomizations and HelmReleases that this object deploys or generates."""
     missing: str = ""
-    """Why an ApplicationSet may have more Applications."""
+    """Why an ApplicationSet may generate more Applications than were found; empty if all are known."""
     parent: str = ""
     unit: Obj | None = None
-    """What applies it, if it's only a part of a build."""
+    """The Application or Kustomization that applies these manifests, if they're only a part of what it applies."""
 
 
 class Delivery:
@@ -68,25 +68,25 @@ class Delivery:
         self.keys: dict[int, tuple[Obj, bytes]] = {}
         self.deployed: _Index = {}
         self._built_by: dict[bytes, _Index] = {}
-        """The ConfigMaps and Secrets that each delivery object applies."""
+        """The ConfigMaps and Secrets that each Application, Kustomization or HelmRelease applies."""
         self._built_with: dict[bytes, _Index] = {}
-        """Those that are applied together with it."""
+        """For each Argo CD or Flux object, the ConfigMaps and Secrets that are applied along with that object."""
         self._deployed_here: _Index = {}
-        """What's deployed, except to other clusters through a `kubeConfig`."""
+        """The deployed sources, ConfigMaps and Secrets, except what a `kubeConfig` sends to another cluster."""
         self._deployed_later: _Index = {}
-        """What the previous walk from the same roots ended with."""
+        """The deployed sources, ConfigMaps and Secrets that the previous pass from the same roots found."""
         self._guesses: _Found = {}
-        """What this walk took for the objects that weren't deployed yet."""
+        """For each reference to an object that this pass hadn't yet seen deployed, the object that it assumed."""
         self._rendered_with: dict[bytes, _Found] = {}
         self._patch_files: Container[str] = ()
         self.providers: list[Obj] = []
         self.written: dict[tuple[str, str], list[Obj]] = {}
         self._root_folders: set[str] = set()
         self._clusters: list[Cluster] = []
-        """Those that the current walk has registered."""
+        """The clusters that the manifests followed so far have registered with Argo CD."""
 
     def learn(self, objects: Iterable[Obj], patch_files: Container[str] = ()) -> None:
-        """Index sources and ConfigMaps as written, in case no deployed one matches a reference."""
+        """Index the Flux sources and ConfigMaps as written in files, for references that no deployed object matches."""
         self._patch_files = patch_files
         objects = list(objects)
         current = without_archives(objects, self.repo.settings.path)
@@ -103,13 +103,13 @@ class Delivery:
                 self._note_applied(source, string(obj.spec.get("path")), obj.namespace)
 
     def _note_applied(self, ref: Body, path: str, namespace: str) -> None:
-        """Note a path that a source must have, which helps to find the folder that it was made from."""
+        """Record a path that is applied from an OCI artifact or bucket, which helps to find its folder in Git."""
         artifact = self.find(ref, namespace) if ref.get("kind") == "ExternalArtifact" else None
         for source, origin in list_origins(artifact, path) if artifact else [(ref, path)]:
             self.flux.applied[string(source.get("name"))].add(origin)
 
     def list_visible(self, obj: Obj) -> Mapping[tuple[str, str, str], Obj]:
-        """Return what a delivery object and its manifests can refer to. Of namesakes, their own comes first."""
+        """Return the sources, ConfigMaps and Secrets that an Argo CD or Flux object can refer to, its nearest first."""
         key = self.key_of(obj)
         return ChainMap(self._built_by.get(key, {}), self._built_with.get(key, {}), self.deployed)
 
@@ -132,7 +132,7 @@ class Delivery:
         return guess
 
     def _find_written(self, kind: str, namespace: str, name: str) -> Obj | None:
-        """Return the best match in the repository. A patch only counts together with what it changes."""
+        """Return the source or ConfigMap in any file that best fits a reference; a patch is merged onto its base."""
 
         def rank(obj: Obj) -> tuple[bool, bool, int, bool]:
             nearness = len(self._root_folders.intersection(obj.file.split("/")))
@@ -146,7 +146,7 @@ class Delivery:
         return apply_merge(whole, matches[0].body)
 
     def _is_patch_of_other_cluster(self, file: str) -> bool:
-        """Return whether it's a patch in a folder such as `clusters/staging`, beside that of the roots."""
+        """Return whether a file is a patch for another cluster than the roots', as in `clusters/staging`."""
         if file not in self._patch_files:
             return False
         homes = self._root_folders.intersection(HOMES)
@@ -154,7 +154,7 @@ class Delivery:
         return bool(clusters.difference(self._root_folders, SHARED))
 
     def start_from(self, roots: Iterable[Obj]) -> None:
-        """Prefer the sources in folders named like those of these roots: each cluster may have its own."""
+        """Note the folder names of these root objects, so that sources in the same cluster's folder are preferred."""
         self._root_folders = set()
         for root in roots:
             self._root_folders.update(root.file.split("/"))
@@ -168,7 +168,7 @@ class Delivery:
         return known[1]
 
     def forget(self) -> None:
-        """Forget deployed sources, and what Flux rendered from them; the same for clusters and Argo CD."""
+        """Reset for another environment: drop the deployed sources and clusters, and what was rendered from them."""
         self._forget_deployed()
         self._rendered_with = {}
         self.nodes = {
@@ -192,7 +192,7 @@ class Delivery:
         return self.nodes[key]
 
     def expand(self, obj: Obj) -> Node:
-        """Render a delivery object within its budget."""
+        """Render an Argo CD or Flux object within the work limit, and find the further such objects that it deploys."""
         build = self.repo.build_within_budget(obj.file, obj.line, lambda: self._render(obj))
         missing = "; ".join(build.unknown)
         if revision := string(obj.annotations.get(UNREAD_REVISION)):
@@ -216,13 +216,13 @@ class Delivery:
         return install_helm_charts(build, self.helm)
 
     def _flux_for(self, obj: Obj) -> Flux:
-        """Return a renderer that resolves references as this object does."""
+        """Return a Flux renderer that looks up sources and ConfigMaps from this object's point of view."""
         renderer = copy(self.flux)
         renderer.find = partial(self.find, referrer=obj)
         return renderer
 
     def _register(self, node: Node) -> None:
-        """Note what a node applies that others refer to."""
+        """Index the sources, ConfigMaps, Secrets and secret stores that a rendered Argo CD or Flux object deploys."""
         holders: _Index = {}
         destination = string(dotted(node.obj.spec, "destination.namespace"))
         for source in node.build.objects:
@@ -239,10 +239,9 @@ class Delivery:
             self._built_with.setdefault(self.key_of(child), holders)
 
     def walk(self, roots: Iterable[Obj]) -> list[Node]:
-        """Return everything that's reachable from the roots, parents first.
+        """Render the roots and all Argo CD and Flux objects that they lead to, and return them, parents first.
 
-        Flux retries until what an object refers to is there, so the order doesn't matter: what was rendered too early
-        is rendered again.
+        Flux retries until a referenced object exists, so an object that was rendered too early is rendered again.
         """
         roots = list(roots)
         self.start_from(roots)
@@ -258,7 +257,7 @@ class Delivery:
         return nodes
 
     def _forget_if_outdated(self, obj: Obj) -> None:
-        """Forget a node if its references now lead to something else."""
+        """Drop an object's cached rendering if its references to sources or ConfigMaps now resolve differently."""
         key = self.key_of(obj)
         used = self._rendered_with.get(key, {})
         if not all(_is_same(found, self._resolve(reference, obj)) for reference, found in used.items()):
@@ -297,14 +296,14 @@ def _is_same(first: Obj | None, second: Obj | None) -> bool:
 
 
 def without_archives(objects: list[Obj], entry_point: str | None) -> list[Obj]:
-    """Return the objects outside of archives and examples, unless the owner's entry point is in one."""
+    """Return the objects outside of folders like `archive` or `examples`; all, if the `path` option is in one."""
     if entry_point and is_retired_path(f"{join('', entry_point)}/"):
         return objects
     return [obj for obj in objects if not is_retired_path(obj.file)]
 
 
 def deliveries(objects: Iterable[Obj]) -> list[Obj]:
-    """Return the delivery objects; a FluxInstance counts as the Kustomization it creates."""
+    """Return the Argo CD and Flux objects that deploy something; a FluxInstance as the Kustomization it creates."""
     deliveries: list[Obj] = []
     for obj in objects:
         if obj.kind == "FluxInstance" and isinstance(obj.spec.get("sync"), dict):
@@ -315,6 +314,6 @@ def deliveries(objects: Iterable[Obj]) -> list[Obj]:
 
 
 def name_destination(obj: Obj) -> Untrusted:
-    """Return the cluster that an Application deploys to; empty for what's Flux's."""
+    """Return the name of the cluster that an Argo CD Application deploys to; empty for a Flux object."""
     target = mapping(obj.spec.get("destination"))
     return text(cluster(string(target.get("name")), string(target.get("server"))) if target else "")

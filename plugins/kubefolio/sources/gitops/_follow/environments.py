@@ -31,19 +31,19 @@ VALUES_FILE = re.compile(
 _NO_ENVIRONMENT = re.compile(r"secret|sops|enc\b|example|sample|schema|default|override|template|seed|bootstrap|^ci$")
 PARAMETER = re.compile(r"\.Values\.(\w+(?:\.\w+)*)")
 _MAY_DIFFER = frozenset({"file", "line", "paths", "parent", "object_names", "environments", "connections", "backends"})
-"""Where the copies of an application are written, and what's added up over their clusters."""
+"""The fields in which an application's copies in several clusters may differ, and still be listed as one."""
 
 
 class Start(NamedTuple):
     obj: Obj
     place: str
-    """The file or folder that was applied."""
+    """The file or folder that somebody applied by hand to create this root object."""
     environment: str = ""
-    """Empty for all environments."""
+    """The environment that this root object belongs to; empty if it belongs to all."""
 
 
 def labelled(starts: Sequence[Start]) -> list[Start]:
-    """Set each start's environment, if its file or folder is named after one."""
+    """Return the root objects with their environments set from their paths: `prod` for `clusters/prod/apps.yaml`."""
     environment_of = label_places([start.place for start in starts], _find_homes(starts))
     named = [start._replace(environment=start.environment or environment_of[start.place]) for start in starts]
     by_environment = defaultdict(list)
@@ -54,7 +54,10 @@ def labelled(starts: Sequence[Start]) -> list[Start]:
 
 
 def _find_clusters(starts: Sequence[Start]) -> list[tuple[str, str]]:
-    """Return parent and name of the folders in one environment that define the same root in different ways."""
+    """Return parent and name of an environment's cluster folders, like `prod/east` and `prod/west`.
+
+    Folders count as clusters if they define the same root object with different specs.
+    """
     versions: dict[tuple[str, tuple[str, ...]], dict[str, Body]] = defaultdict(dict)
     for start in starts:
         for parent, name in segments(start.place):
@@ -70,7 +73,7 @@ def _find_clusters(starts: Sequence[Start]) -> list[tuple[str, str]]:
 
 
 def _assign(start: Start, clusters: Sequence[tuple[str, str]]) -> list[Start]:
-    """Return a start for its own cluster, such as `prod-east`; one that's beside the clusters is for each of them."""
+    """Return a root object under its cluster's name, like `prod-east`; a copy for each cluster if it's in none."""
     if not clusters:
         return [start]
     own = [name for parent, name in segments(start.place) if (parent, name) in clusters]
@@ -85,7 +88,7 @@ def list_meant(name: str, known: Collection[str]) -> list[str]:
 
 
 def _find_homes(starts: Sequence[Start]) -> set[str]:
-    """Return the folders whose entries each define the same root in another way: no cluster can run two of them."""
+    """Return the folders whose entries must be environments, as each defines the same root object differently."""
     roots: dict[str, dict[str, dict[tuple[str, ...], Body]]] = defaultdict(lambda: defaultdict(dict))
     for start in starts:
         for parent, name in segments(start.place):
@@ -101,7 +104,10 @@ def _find_homes(starts: Sequence[Start]) -> set[str]:
 
 
 def label_places(places: Sequence[str], homes: Container[str] = ()) -> dict[str, str]:
-    """Return the environment of each file or folder; empty for all. The entries of `homes` are environments."""
+    """Return each path's environment, like `dev` for `overlays/dev` beside `overlays/prod`; empty if it's for all.
+
+    The entries of the folders in `homes` are environments, whatever their names.
+    """
     siblings: dict[str, set[str]] = defaultdict(set)
     for place in places:
         for parent, name in segments(place):
@@ -138,7 +144,7 @@ def of_chart(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]
 
 
 def _try_values(repo: Repo, folder: str, values: list[Body], render: Callable[[str, list[Body]], Build]) -> Build:
-    """Render a chart with values of our own choice. If a template fails, that's not the repository's problem."""
+    """Render a chart with trial values, without reporting failed templates as problems of the repository."""
     before = set(repo.problems)
     built = render(folder, values)
     repo.problems -= {item for item in repo.problems - before if item.kind_of_problem == "template"}
@@ -146,7 +152,10 @@ def _try_values(repo: Repo, folder: str, values: list[Body], render: Callable[[s
 
 
 def list_values_files(repo: Repo, folder: str, known: Container[str] = ()) -> dict[str, Body]:
-    """Return a chart's values files by environment. Whatever their names, files that set the same keys are ones."""
+    """Return a chart's values files by environment: `prod` for `values-prod.yaml`.
+
+    An unusual name, as in `values-home.yaml`, counts if another such file sets one of the same top-level keys.
+    """
     files: dict[str, Body] = {}
     for path in repo.tree.under(folder):
         if match := VALUES_FILE.fullmatch(posixpath.relpath(path, folder or ".")):
@@ -164,7 +173,7 @@ def list_values_files(repo: Repo, folder: str, known: Container[str] = ()) -> di
 
 
 def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]) -> dict[str, set[str]]:
-    """Return the values that select files or folders, as in `values-{{ … }}.yaml`, with their choices."""
+    """Return the chart's values that select files, with their choices: `env` in `values-{{ .Values.env }}.yaml`."""
     own = repo.value(posixpath.join(folder, "values.yaml"))
     templates = "".join(repo.text(path) for path in repo.tree.under(posixpath.join(folder, "templates")))
     current = {key: dotted(own, key) for key in sorted(set(PARAMETER.findall(templates)))}
@@ -189,9 +198,9 @@ def files_of(source: Body) -> list[str]:
 
 
 def common(found: Mapping[str, Sequence[DeclaredApplication]]) -> list[DeclaredApplication]:
-    """Return the applications of all environments, each once, with the charts and images that are the same.
+    """Return the applications of all environments, each once, with the charts and images that are the same in all.
 
-    Clusters whose names aren't stages, such as `home` and `cloud`, each have their own applications.
+    Clusters that aren't named like stages, such as `home` and `cloud`, keep separate applications.
     """
     if all(stage(name) is None for name in found):
         return [application for applications in found.values() for application in applications]
@@ -203,22 +212,22 @@ def common(found: Mapping[str, Sequence[DeclaredApplication]]) -> list[DeclaredA
 
 
 def select(shown: Iterable[DeclaredApplication], own: Iterable[DeclaredApplication]) -> list[DeclaredApplication]:
-    """Return those of the merged applications that one environment has."""
+    """Return the applications in `shown`, merged across environments, that one environment has in `own`."""
     identities = set(map(_identify_across_stages, own))
     return [application for application in shown if _identify_across_stages(application) in identities]
 
 
 def _identify_across_stages(application: DeclaredApplication) -> tuple[object, ...]:
-    """Return what stages must share to be listed as one. Their versions may differ: another page compares those."""
+    """Return a key that an application's copies in `dev` and `prod` must share to be listed once; not the version."""
     place = (application.kind, application.namespace, application.name, application.own_namespace)
     return *place, application.routes, application.claims, application.backups
 
 
 def group_alike(copies: Iterable[DeclaredApplication], *, is_shared: bool) -> list[list[DeclaredApplication]]:
-    """Group the clusters' copies of an application that one description is true of.
+    """Group an application's copies in several clusters that are equal, so that each group is listed once.
 
-    Each copy with volumes stands alone: it has its own data, which only its own cluster can back up.
-    That's unless its root `is_shared`: it's in no cluster's folder, so Git doesn't say that each runs it.
+    A copy with volumes stays alone, as each cluster has separate data. That doesn't apply if `is_shared`: the root
+    object is in no cluster's folder, so Git doesn't say that every cluster runs the application.
     """
     groups: list[list[DeclaredApplication]] = []
     for copy in copies:
@@ -237,7 +246,7 @@ def _is_alike(first: DeclaredApplication, other: DeclaredApplication) -> bool:
 
 
 def merge(several: Sequence[DeclaredApplication]) -> DeclaredApplication:
-    """Merge an application's environments; a chart whose version differs has none."""
+    """Merge an application's copies in several environments into one, without the versions that differ."""
     first = several[0]
     is_uniform = len({(application.main_images, application.main_tag) for application in several}) == 1
     charts = {(chart.name, chart.repository): chart for member in several for chart in member.charts}
@@ -273,7 +282,7 @@ def versions(
 
 
 def choose(found: Iterable[ApplicationVersions], names: Sequence[str]) -> tuple[ApplicationVersions, ...]:
-    """Keep only these environments, in this order."""
+    """Return the table of versions with only these environments, in this order."""
     chosen = []
     for application in found:
         cells = {str(cell.environment): cell for cell in application.versions}
@@ -283,7 +292,7 @@ def choose(found: Iterable[ApplicationVersions], names: Sequence[str]) -> tuple[
 
 
 def group_by_stage(applications: Sequence[DeclaredApplication]) -> dict[str, list[DeclaredApplication]]:
-    """Group applications that one cluster runs several times, such as `web-dev` and `web-prod`."""
+    """Return the applications that one cluster runs in several stages, by stage: `web-dev` under `dev`."""
     groups: dict[tuple[str, str], dict[str, DeclaredApplication]] = defaultdict(dict)
     for application in applications:
         word = stage_word(application.name) or stage_word(application.namespace)
@@ -308,7 +317,7 @@ def without_stage(name: str) -> str:
 
 
 def _list_versions(row: Mapping[str, DeclaredApplication]) -> tuple[EnvironmentVersion, ...]:
-    """Return an application's own versions, or its chart's if some are unknown or only the chart differs."""
+    """Return an application's version per environment: its chart's if a tag is unknown or only the chart differs."""
     own = set(map(_find_own_version, row.values()))
     charts = {application.charts[:1] for application in row.values()}
     compares_charts = "" in own or (len(own) == 1 and len(charts) > 1)
@@ -345,13 +354,13 @@ MAX_LINE = 500
 Line = tuple[str, str]
 """A file and one of its lines."""
 Change = tuple[datetime, str]
-"""A time, and the version since then."""
+"""A commit's time, and the version that the commit set."""
 
 
 def dated(
     versions: Sequence[ApplicationVersions], repo: Repo, store: Path, commit: str
 ) -> tuple[ApplicationVersions, ...]:
-    """Add to each version when another environment moved on from it, according to Git's history."""
+    """Return the table of versions with, for each version, when an environment first replaced it in Git's history."""
     wanted = {str(pinned.version) for application in versions for pinned in application.versions if pinned.version}
     if not wanted:
         return tuple(versions)
@@ -376,7 +385,7 @@ def find_lines(repo: Repo, wanted: set[str]) -> dict[str, list[Line]]:
 
 
 def source_line(name: str, one: EnvironmentVersion, lines: Iterable[Line]) -> Line | None:
-    """Return the line that sets an application's version, if one matches its name and environment best."""
+    """Return the one line in the repository that best fits an application's name and environment; None on a tie."""
     ranked: dict[tuple[bool, ...], list[Line]] = defaultdict(list)
     for line in lines:
         *folders, file = posixpath.splitext(line[0])[0].split("/")
@@ -422,7 +431,7 @@ def changes(line: Line | None, version: str, logs: dict[str, list[tuple[datetime
 
 
 def with_dates(one: ApplicationVersions, histories: Iterable[Sequence[Change]]) -> ApplicationVersions:
-    """Add to each version when another environment moved on from it."""
+    """Return an application's versions, each with the time when an environment first replaced that version."""
     moves = [(older, at) for history in histories for (at, newer), (_, older) in pairwise(history) if newer != older]
     times = (min((at for older, at in moves if older == cell.version), default=None) for cell in one.versions)
     dated = (msgspec.structs.replace(cell, superseded_at=at) for cell, at in zip(one.versions, times, strict=True))

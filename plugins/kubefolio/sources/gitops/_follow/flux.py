@@ -33,10 +33,10 @@ from kubefolio.sources.gitops._render.uncertain import forget_versions
 from kubefolio.sources.gitops._render.values import Values, as_nulls, parse_parameter
 
 BOOTSTRAPPED = "flux-system"
-"""The GitRepository of `flux bootstrap` is the repository itself, so it counts twice."""
+"""The name of the GitRepository that `flux bootstrap` creates, which points to the cluster's main repository."""
 UNKNOWN = re.compile(r"\$\{([_a-zA-Z][_a-zA-Z0-9]*)\}")
 _FILLED_IN_LATER = re.compile(r"\$\{|\b__[A-Z]\w*__\b")
-"""A variable, or a mark for an overlay to replace."""
+"""Finds a placeholder in a path: a variable like `${CLUSTER}`, or a mark like `__ENV__` that an overlay replaces."""
 
 
 Find = Callable[[Body, str], Obj | None]
@@ -46,19 +46,19 @@ Find = Callable[[Body, str], Obj | None]
 class ChartSource(NamedTuple):
     chart: Chart
     folder: str | None = None
-    """Set if the chart is in this repository."""
+    """The chart's folder if the chart is in this repository; else None."""
     known: bool = True
-    """False if the source object isn't in this repository."""
+    """False if the HelmRepository or other source that the HelmRelease names isn't in this repository."""
     file: str = ""
-    """The file with the version, besides that of the HelmRelease."""
+    """The file of the source object, if that pins the chart's version, as an OCIRepository does."""
     archive: Archive | None = None
-    """Set if Helm can pull it."""
+    """Where Helm can pull the chart from; None if it isn't in a chart repository or registry."""
     revision: str = ""
-    """The branch, tag or commit of `folder`."""
+    """The branch, tag or commit at which to read the chart's `folder`."""
     values_files: tuple[str, ...] = ()
     """Files of the source that replace the chart's values.yaml."""
     tag: str = ""
-    """The tag of another Git repository that has the chart."""
+    """The tag that the source is pinned to, if the chart is in another Git repository."""
 
 
 class Flux:
@@ -69,7 +69,7 @@ class Flux:
         self.helm = helm
         self.find = find
         self.applied: defaultdict[str, set[str]] = defaultdict(set)
-        """Paths that Kustomizations apply from each artifact or bucket."""
+        """The paths that Kustomizations apply from each OCI artifact or bucket, by the source's name."""
 
     def build(self, obj: Obj) -> Build:
         """Render a Kustomization at the revision that its source pins."""
@@ -88,7 +88,7 @@ class Flux:
         return render(flux)
 
     def build_folder(self, obj: Obj) -> Build:
-        """Render a Kustomization from these files, whatever its source pins."""
+        """Render a Flux Kustomization from this renderer's files, ignoring the revision that its source pins."""
         folder = self.folder(obj)
         if folder is None:
             return Build(unknown=["its source is another repository"])
@@ -112,7 +112,7 @@ class Flux:
         return self._locate({"namespace": obj.namespace} | ref, path)
 
     def _locate(self, ref: Body, path: str) -> str | None:
-        """Return the folder for a path in a Git repository, an OCI artifact or a bucket."""
+        """Return this repository's folder for a path in a Flux source; None if the source is another repository."""
         source = self.find(ref, "")
         url = string(source.spec.get("url")) if source is not None else ""
         if ref.get("kind") == "GitRepository":
@@ -123,7 +123,10 @@ class Flux:
         return join(root or "", path.lstrip("/"))
 
     def artifact_root(self, name: str, url: str, wanted: str = "") -> str | None:
-        """Return the folder that an artifact was built from: its URL names it, or it has most paths applied from it."""
+        """Return the folder that an OCI artifact was built from: the one that has most paths applied from it.
+
+        A URL that ends in the repository's name and a folder, like `oci://ghcr.io/me/infra/deploy`, comes first.
+        """
         for own_name in sorted(self.own.names):
             below = url.rstrip("/").rpartition(f"/{own_name}/")[2]
             if below and below in self.repo.tree.folders:
@@ -158,11 +161,11 @@ class Flux:
         return build
 
     def overridden(self, obj: Obj, folder: str, build: Build) -> Build:
-        """Apply the Kustomization's own patches, images, namespace and labels."""
+        """Apply a Flux Kustomization's patches, images, namespace and labels to the rendered objects."""
         return self.kustomize.apply_overrides(folder, obj.file, _list_edits(obj), build)
 
     def substituted(self, obj: Obj, build: Build) -> Build:
-        """Substitute variables, if the Kustomization has `postBuild`."""
+        """Substitute a Flux Kustomization's `postBuild` variables in the rendered objects."""
         post = mapping(obj.spec.get("postBuild"))
         if not post:
             return build
@@ -284,7 +287,7 @@ class Flux:
 
 
 def _read_variables(source: Obj) -> dict[str, str]:
-    """Return the variables of a ConfigMap, or those of a Secret as placeholders. Empty if they aren't known."""
+    """Return a ConfigMap's data as `postBuild` variables; a Secret's keys stay `${KEY}`. Empty if they aren't known."""
     if source.kind == "ConfigMap":
         return {key: string(value) for key, value in mapping(source.body.get("data")).items()}
     keys = _read_template(source) if source.kind == "ExternalSecret" else mapping(source.body.get("keys"))
@@ -292,7 +295,7 @@ def _read_variables(source: Obj) -> dict[str, str]:
 
 
 def _read_template(external_secret: Obj) -> Body:
-    """Return the template of its Secret's data; empty if the Secret may have other keys too."""
+    """Return the data template of an ExternalSecret's Secret; empty if the Secret may have other keys too."""
     target = mapping(external_secret.spec.get("target"))
     template = mapping(target.get("template"))
     makes_secret = target.get("creationPolicy") in (None, "Owner", "Orphan") and "manifest" not in target
@@ -301,7 +304,7 @@ def _read_template(external_secret: Obj) -> Body:
 
 
 def _may_be_absent(reference: Body) -> bool:
-    """Return whether an object that Git lacks counts as empty. Secrets usually come from elsewhere."""
+    """Return whether a reference that Git lacks counts as empty: an optional ConfigMap does, a Secret never."""
     return reference.get("optional") is True and reference.get("kind") == "ConfigMap"
 
 
@@ -324,7 +327,7 @@ def _list_patches(spec: Body) -> list[Body]:
 
 
 def _pinned_revision(source: Obj | None) -> str:
-    """Return the field of a source's `ref` that Flux prefers. An artifact's tag only counts if it's a version."""
+    """Return the commit, tag, range or branch that a Flux source pins. An OCI tag only counts if it's a version."""
     if source is None:
         return ""
     ref = mapping(source.spec.get("ref"))
@@ -341,7 +344,7 @@ def find_tag(source: Obj | None) -> str:
 
 
 def _read_oci_chart(source: Obj) -> ChartSource:
-    """Return the chart of an OCIRepository: a digest comes before a range, and that before a tag."""
+    """Return the chart of an OCIRepository. As in Flux, `digest` wins over `semver`, and `semver` over `tag`."""
     ref = mapping(source.spec.get("ref"))
     tag, _, digest = string(ref.get("tag")).partition("@")
     digest = string(ref.get("digest")) or digest
@@ -381,7 +384,7 @@ INPUTS = re.compile(r"(?<![.$\w])inputs\b")
 
 
 def expanded(objects: list[Obj], written: Iterable[Obj], repo: Repo) -> list[Obj]:
-    """Add the objects that ResourceSets generate."""
+    """Return the objects, plus the objects that Flux Operator's ResourceSets among them generate."""
     sets = [obj for obj in objects if obj.kind == "ResourceSet" and obj.group == GROUP]
     providers = [obj for obj in written if obj.kind == "ResourceSetInputProvider"] if sets else []
     generated: list[Obj] = []
@@ -422,7 +425,7 @@ def resources(obj: Obj, providers: list[Obj], repo: Repo) -> Iterator[Obj]:
 
 
 def chosen(obj: Obj, providers: list[Obj]) -> Iterator[Obj]:
-    """Yield a ResourceSet's input providers; one that isn't in the repository has no type."""
+    """Yield the input providers that a ResourceSet selects, with an empty stand-in for any that Git lacks."""
     by_name: dict[str, Obj] = {}
     for item in mappings(obj.spec.get("inputsFrom")):
         labels = mapping(mapping(item.get("selector")).get("matchLabels"))
@@ -433,7 +436,7 @@ def chosen(obj: Obj, providers: list[Obj]) -> Iterator[Obj]:
 
 
 def instantiated(value: Plain, inputs: Body) -> Plain:
-    """Render a resource; unquoted values are parsed as YAML again."""
+    """Fill `<< inputs.x >>` into a ResourceSet's resource. Unquoted values are then parsed as YAML again."""
     spend_on_top_level(value)
     if isinstance(value, dict):
         return {filled(key, inputs): instantiated(item, inputs) for key, item in value.items()}

@@ -1,4 +1,4 @@
-"""Follow the artifacts that an ArtifactGenerator copies together back to the folders of their sources."""
+"""Trace the artifacts that Flux's ArtifactGenerator assembles back to the folders that they're copied from."""
 
 import posixpath
 import re
@@ -19,7 +19,7 @@ def list_artifacts(generator: Obj) -> Iterator[Obj]:
 
 
 def list_origins(artifact: Obj, path: str) -> Iterator[tuple[Body, str]]:
-    """Yield each source that a folder of an artifact may come from, with its path there; the last copy first."""
+    """Yield each source and path that a folder of an ExternalArtifact may be copied from, the last copy rule first."""
     sources = {f"@{source.get('alias')}": source for source in mappings(artifact.spec.get("sources"))}
     wanted = join("", path)
     for copy in reversed(mappings(artifact.spec.get("copy"))):
@@ -38,7 +38,7 @@ def list_origins(artifact: Obj, path: str) -> Iterator[tuple[Body, str]]:
 def artifact_folder(
     artifact: Obj, path: str, tree: Tree, locate: Callable[[Body, str], str | None] = lambda _, path: path
 ) -> str | None:
-    """Return the repository's folder for a path in an artifact; `locate` does so for a path in one of its sources."""
+    """Return the repository's folder for a path in an ExternalArtifact; `locate` maps a source's path to a folder."""
     for source, origin in list_origins(artifact, path):
         folder = locate(source, origin)
         if folder in tree.folders:

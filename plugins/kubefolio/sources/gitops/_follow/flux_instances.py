@@ -1,4 +1,4 @@
-"""Find the folders that Flux Operator syncs, wherever its instance is configured.
+"""Find the folders that Flux Operator syncs, wherever its FluxInstance is configured.
 
 That may be a HelmRelease of the chart flux-instance, a values file for it, or a cluster's patch.
 """
@@ -22,7 +22,7 @@ _VARIABLE = re.compile(r"\$\{[^{}]*\}|\{\{[^{}]*\}\}")
 
 
 def list_synced(repo: Repo, kustomize: Kustomize | None = None) -> list[Obj]:
-    """Return the Kustomizations that the operator creates. They're in no file, so their place is their folder."""
+    """Return the root Kustomizations that Flux Operator creates. No file has them, so `file` is the synced folder."""
     folders: set[str] = set()
     for file, sync in list(_list_syncs(repo)):
         path = string(sync.get("path"))
@@ -41,7 +41,7 @@ def list_synced(repo: Repo, kustomize: Kustomize | None = None) -> list[Obj]:
 
 
 def _fill_path(path: str, repo: Repo, kustomize: Kustomize) -> Build:
-    """Return the paths that the variables of each ConfigMap and Kustomization give."""
+    """Return, as `Build.paths`, what a path like `clusters/${NAME}` becomes with each set of variables in Git."""
     paths = set()
     for obj in _list_current_objects(repo, kustomize):
         data = obj.body.get("data") if obj.kind == "ConfigMap" else dotted(obj.spec, "postBuild.substitute")
@@ -52,7 +52,7 @@ def _fill_path(path: str, repo: Repo, kustomize: Kustomize) -> Build:
 
 
 def _list_current_objects(repo: Repo, kustomize: Kustomize) -> Iterator[Obj]:
-    """Yield the objects outside of archives, with generated ConfigMaps."""
+    """Yield all objects outside of archive folders, including ConfigMaps that kustomize generates."""
     for file in [file for file in repo.parsed if not is_retired_path(file)]:
         yield from repo.objects(file)
         folder = posixpath.dirname(file)
@@ -73,7 +73,7 @@ def _list_syncs(repo: Repo) -> Iterator[tuple[str, Body]]:
 
 
 def _find_folders(repo: Repo, sync: Body, path: str) -> list[str]:
-    """Return the folder of a sync; with a variable in its path, that of each cluster."""
+    """Return the folders that a FluxInstance's sync path means: every cluster's for `clusters/${NAME}`."""
     pattern = join("", _VARIABLE.sub("*", path))
     if not pattern or not pattern.strip("*/"):
         return []

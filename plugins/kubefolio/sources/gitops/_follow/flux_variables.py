@@ -18,19 +18,19 @@ _TOKEN = re.compile(r"(\$\$|\$\{|\})")
 _EXPRESSION = re.compile(r"(#?)(\w+)(?:(:?[-=?+]|:|\^\^?|,,?|##?|%%?|/[/#%]?)(.*))?", re.DOTALL)
 _SLICE = re.compile(r"(\d{1,9})(?::(\d{1,9}))?")
 _DEFAULTS = frozenset({":-", ":=", ":?", ":+", "-", "=", "?", "+"})
-"""Unlike Bash, Flux takes them all for "if it's empty"."""
+"""The operators as in `${NAME:-x}`. Unlike Bash, Flux takes them all to mean "use x if NAME is empty"."""
 _WITHOUT_DEFAULT = re.compile(r"\$\{(\w+)\b(?!:?[-=?+])")
 _GAP = "\0"
 _BREAKING_GAP = re.compile(r"[-.:/@]\0+(?![\w\0])|(?<![\w\0])\0+(?:[-.:/@]|[KMGTP]i?\b)")
-"""A whole part of a host, an image or a size is missing, not only a prefix or a suffix."""
+"""Finds where an unset variable (a NUL) is a whole part of a host, image or size, as in `app.${DOMAIN}`."""
 _NEEDS_VALUE = re.compile(r"(host(name)?s?|domain|image|repository|tag|version|size|storage|capacity)$", re.IGNORECASE)
 
 
 def substituted(obj: Obj, variables: dict[str, str], *, complete: bool) -> Obj:
-    """Substitute variables in an object.
+    """Substitute Flux's `postBuild` variables in an object.
 
-    A variable that isn't set becomes its default or nothing; if some variables are unknown (not `complete`), it
-    stays. It also stays where nothing would break the value: then a webhook sets it, or the object doesn't work.
+    An unset variable becomes its default or an empty string. It stays as `${NAME}` if some variables are unknown (not
+    `complete`), or if an empty string would break the value, as in `app.${DOMAIN}`.
     """
     if complete and not variables:
         return obj
@@ -52,7 +52,7 @@ def _fill_field(text: str, field: str, variables: dict[str, str], *, complete: b
 
 
 def _fill_value(value: Plain, fill_text: Callable[[str, str], str], field: str = "") -> Plain:
-    """Fill in each string. Flux does it in YAML, so an unquoted one can become a number, a boolean or a list."""
+    """Substitute variables in each string of a value. As in Flux, an unquoted `${N}` can become a number or a list."""
     spend_on_top_level(value)
     if isinstance(value, dict):
         return {fill_text(key, ""): _fill_value(item, fill_text, key) for key, item in value.items()}
@@ -88,7 +88,7 @@ def fill(text: str, variables: Mapping[str, str], *, complete: bool) -> str:
 
 
 def _evaluate(expression: str, variables: Mapping[str, str], *, complete: bool) -> str | None:
-    """Return the value of what's between the braces; None if it can't be known."""
+    """Return the value of a variable expression such as `NAME:-x` from `${NAME:-x}`; None if it can't be known."""
     match = _EXPRESSION.fullmatch(expression)
     if match is None or not (complete or match[2] in variables):
         return None
@@ -115,7 +115,7 @@ def _call(function: str, value: str, argument: str) -> str:
 
 
 def _trim(function: str, value: str, pattern: str) -> str:
-    """Remove what a pattern matches at the start (`#`) or the end (`%`); if that's doubled, as much as possible."""
+    """Implement Bash's `${v#p}` and `${v%p}`, which remove a matching start or end; `##` and `%%` the longest."""
     spend_characters(len(value) ** 2 + 100 * len(pattern))
     lengths = range(1, len(value) + 1)
     for length in reversed(lengths) if function[1:] else lengths:

@@ -14,7 +14,7 @@ _GROUP = "helm.cattle.io"
 
 
 def install_helm_charts(build: Build, helm: Helm) -> Build:
-    """Return a build with the charts that its HelmCharts install, in their place."""
+    """Return rendered objects with each k3s HelmChart replaced by what its chart installs."""
     releases = list(filter(_is_readable, build.objects))
     if not releases:
         return build
@@ -40,7 +40,7 @@ def _install(obj: Obj, config: Obj | None, helm: Helm) -> Build:
 
 
 def _is_readable(obj: Obj) -> bool:
-    """Return whether an object is a HelmChart that names a chart in a repository, not an archive."""
+    """Return whether an object is a k3s HelmChart that names a chart in a repository, and not a `.tgz` file."""
     if (obj.group, obj.kind) != (_GROUP, "HelmChart") or obj.spec.get("chartContent"):
         return False
     name = string(obj.spec.get("chart"))
@@ -48,7 +48,7 @@ def _is_readable(obj: Obj) -> bool:
 
 
 def _read_values(release: Obj, config: Obj | None) -> Values:
-    """Merge a HelmChart's values, then those of its HelmChartConfig, then its `set`."""
+    """Merge a k3s HelmChart's values, then its HelmChartConfig's values, then the HelmChart's `set`."""
     values = Values()
     for obj in filter(None, (release, config)):
         values.add(parse_values(string(obj.spec.get("valuesContent"))))

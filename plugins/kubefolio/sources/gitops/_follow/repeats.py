@@ -1,4 +1,4 @@
-"""Give each manifest to one unit, where a unit applies a folder again that its parent has applied already."""
+"""Count a manifest only once if both an Application or Kustomization and one of its children apply it."""
 
 from collections import deque
 from collections.abc import Iterator, Sequence
@@ -15,7 +15,7 @@ from kubefolio.sources.gitops._render.operated import describes_program
 
 
 class _Applied(NamedTuple):
-    """What a unit makes of a manifest. If two units make the same of it, one repeats the other."""
+    """The identity of a manifest as applied: its file and line, cluster, namespace, kind and name."""
 
     place: tuple[str, int]
     cluster: str
@@ -23,11 +23,11 @@ class _Applied(NamedTuple):
     kind: str
     name: str
     paths: tuple[str, ...]
-    """What it applies in turn: a patch or a variable can lead one copy to other applications."""
+    """The paths that the manifest applies in turn, which a patch or a variable can make differ between copies."""
 
 
 def without_repeats(nodes: Sequence[Node], delivery: Delivery) -> Iterator[Node]:
-    """Yield the nodes, parents first. What a child applies too is only the child's; in a cycle, the last one's."""
+    """Yield the rendered Argo CD and Flux objects, parents first, each without the manifests that a child applies."""
     by_key = {delivery.key_of(node.obj): node for node in nodes}
     queue = deque(node for node in nodes if node.parent == "bootstrap")
     queued = {delivery.key_of(node.obj) for node in queue}
@@ -45,7 +45,10 @@ def without_repeats(nodes: Sequence[Node], delivery: Delivery) -> Iterator[Node]
 
 
 def _leave_to(children: Sequence[Node], node: Node) -> Node:
-    """Return a node without what these children apply, and without itself, unless it's a mere app-of-apps."""
+    """Return a rendered Application or Kustomization without the manifests that these children also apply.
+
+    Its own manifest is dropped too, unless it's an app-of-apps that runs nothing.
+    """
     unit = node.obj
     runs_something = node.build.unrendered or any(map(_is_program, node.build.objects))
     taken = {_as_applied(unit, unit)} if unit.kind == "Kustomization" or runs_something else set()
@@ -71,7 +74,7 @@ def _as_applied(obj: Obj, unit: Obj) -> _Applied:
 
 
 def _identify_cluster(unit: Obj) -> str:
-    """Return what tells the cluster that a unit deploys to from others; it's not for showing."""
+    """Return a key for the cluster that an Argo CD or Flux object deploys to. It may be a URL, so never show it."""
     name = name_destination(unit)
     if name == REMOTE:
         return string(dotted(unit.spec, "destination.server"))

@@ -43,7 +43,7 @@ from kubefolio.sources.gitops._render.helm import Release, embedded_objects
 
 
 def named_paths(written: list[Obj]) -> Iterator[tuple[str, str]]:
-    """Yield the URLs and paths in manifests, which tell the repository's own URL."""
+    """Yield the (repository URL, path) pairs in manifests, from which this repository's URL is inferred."""
     repositories = {obj.name: string(obj.spec.get("url")) for obj in written if obj.kind == "GitRepository"}
     pointers = _find_pointers(written)
     for obj in written:
@@ -59,9 +59,9 @@ def named_paths(written: list[Obj]) -> Iterator[tuple[str, str]]:
 
 
 def _find_pointers(written: list[Obj]) -> set[tuple[str, int]]:
-    """Return the places of Kustomizations whose path exists here without showing that their source is this repository.
+    """Return file and line of Kustomizations whose `path` exists here but may mean another repository.
 
-    That's the folder that only they are kept in, or that of a bootstrapped cluster, which has its own source.
+    That's a path to the folder that holds nothing but such Kustomizations, or to a bootstrapped cluster's folder.
     """
     paths: dict[Place, str | None] = {}
     own_folders: dict[Place, str | None] = {}
@@ -92,7 +92,7 @@ def _list_values_files(application: Obj) -> Iterator[tuple[str, str]]:
 
 
 def addresses(value: Plain, url: str) -> Iterator[tuple[str, str]]:
-    """Yield each path with the nearest `repoURL`."""
+    """Yield (URL, path) for each `path` in an Argo CD spec, with the nearest enclosing `repoURL`."""
     if isinstance(value, dict):
         url = string(value.get("repoURL")) or url
         yield from [(url, string(value.get("path")))] if "repoURL" in value or "path" in value else []
@@ -119,14 +119,14 @@ Place = tuple[str, int]
 
 
 class Reach(NamedTuple):
-    """Everything that's reachable from the objects at one place."""
+    """The Argo CD and Flux objects (by file and line) and the paths that one possible root leads to."""
 
     places: set[Place]
     paths: set[str]
 
 
 def is_complete(obj: Obj) -> bool:
-    """Return whether an object has a source, unlike a patch for it."""
+    """Return whether an Argo CD or Flux object can be applied: it has a source, and no placeholder like `<name>`."""
     unfilled = any(
         UNFILLED.search(string(source.get(key))) for source in sources_of(obj) for key in ("repoURL", "path")
     )
@@ -147,7 +147,7 @@ def _is_exported(obj: Obj) -> bool:
 
 
 def _find_dumps(objects: list[Obj], others: list[Obj]) -> set[str]:
-    """Return the files that record what a cluster once had (rule 8). A single export may well be applied by hand."""
+    """Return the files of Applications exported with their status: several in one file, or copies of ones in Git."""
     originals = {(obj.kind, obj.name) for obj in (*objects, *others) if not _is_exported(obj)}
     exports = list(filter(_is_exported, objects)) if originals else []
     counts = Counter(obj.file for obj in exports)
@@ -155,13 +155,13 @@ def _find_dumps(objects: list[Obj], others: list[Obj]) -> set[str]:
 
 
 def neighbours(obj: Obj) -> list[tuple[str, ...]]:
-    """Return keys that an object shares with its siblings: in its folder, or in the same file of sibling folders."""
+    """Return keys that an object shares with siblings: by its folder, and by a pattern like `apps/*/app.yaml`."""
     folder, name = posixpath.split(obj.file)
     return [(obj.kind, folder), (obj.kind, posixpath.dirname(folder), name)]
 
 
 def _find_cluster_folder(path: str) -> str:
-    """Return `clusters/home` for a path in it; empty if it's in no such folder."""
+    """Return the cluster's folder in a path: `clusters/home` for `clusters/home/apps.yaml`; empty if there's none."""
     for parent, name in environments.segments(path):
         if posixpath.basename(parent) in HOMES and name not in environments.SHARED:
             return f"{parent}/{name}"
@@ -174,14 +174,14 @@ def _read_values_file(file: str, values: Body) -> Build:
 
 
 class Roots:
-    """Finds the roots of a repository."""
+    """Finds the roots: the Argo CD and Flux objects that were applied by hand, and that deploy everything else."""
 
     def __init__(self, repo: Repo, delivery: Delivery, written: list[Obj]) -> None:
         self.repo = repo
         self.delivery = delivery
         self._bootstrapped_clusters: set[str] = set()
         self._awaited: set[str] = set()
-        """Names of the Kustomizations that must be ready before a bootstrap starts."""
+        """The names of the Kustomizations that a bootstrap Kustomization has in its `dependsOn`."""
         self.commented_out: set[str] = set()
         self.patch_files = self.fragments()
         self.written = [obj for obj in deliveries(written) if obj.file not in self.patch_files and is_complete(obj)]
@@ -189,11 +189,11 @@ class Roots:
         self.reaches: dict[Place, Reach] = {}
         self.bootstraps: set[Place] = set()
         self.picked: dict[tuple[str, ...], dict[str, set[Place]]] = {}
-        """For each group of siblings, the objects that each kustomization selects."""
+        """For each group of sibling Argo CD or Flux objects, which of them each kustomization includes."""
         self.held: dict[Place, list[tuple[str, Obj]]] | None = None
 
     def fragments(self) -> set[str]:
-        """Return the files that are patches, and note commented-out resources."""
+        """Return the files that kustomizations use as patches, and note the resources that they comment out."""
         patch_files: set[str] = set()
         for folder in list(self.repo.tree.folders):
             file = self.repo.kustomization(folder)
@@ -211,7 +211,7 @@ class Roots:
         return patch_files
 
     def entry(self, path: str) -> list[Start] | None:
-        """Return the delivery objects at an entry point; None if there's no such path."""
+        """Return the Argo CD and Flux objects in the file or folder of the `path` option; None if it doesn't exist."""
         target = join("", path)
         if target is not None and target in self.repo.tree.files:
             return [Start(obj, target) for obj in deliveries(self.repo.objects(target))]
@@ -224,7 +224,7 @@ class Roots:
         return [Start(obj, obj.file) for obj in deliveries(self.delivery.flux.generated(target).objects)]
 
     def installed(self, folder: str) -> list[Start]:
-        """Return the delivery objects of a chart that's installed by hand, for each environment."""
+        """Return the Argo CD and Flux objects that a hand-installed chart renders, for each of its environments."""
         values = environments.of_chart(self.repo, folder, self.rendered) or {"": []}
         built = {name: deliveries(self.rendered(folder, given).objects) for name, given in values.items()}
         starts: list[Start] = []
@@ -233,7 +233,7 @@ class Roots:
         return starts
 
     def _start(self, rendered: list[Obj], place: str, environment: str = "") -> list[Start]:
-        """Return rendered objects as roots. In a fork, they may be the first to tell the repository's own URL."""
+        """Return rendered Argo CD or Flux objects as roots, and learn this repository's URL from them, as in a fork."""
         if self.delivery.own.learn(named_paths(rendered)):
             self.delivery.nodes.clear()
         return [Start(obj, place, environment) for obj in rendered]
@@ -242,7 +242,7 @@ class Roots:
         return self.delivery.helm.render(folder, values, Release(posixpath.basename(folder), "argocd"))
 
     def find(self) -> list[Start]:
-        """Return the roots of the whole repository."""
+        """Return the Argo CD and Flux objects in the whole repository that must have been applied by hand."""
         entries = {match[0] for obj in self.written if (match := CATALOGUE.match(obj.file))}
         catalogue = tuple(entries) if len(entries) > 1 else ()  # with one entry, it's an application of that name
         starts = [obj for obj in self.written if not is_retired_path(obj.file) and not obj.file.startswith(catalogue)]
@@ -286,7 +286,7 @@ class Roots:
         ]
 
     def _find_unapplied_syncs(self, tops: list[Obj], kept: list[Place]) -> set[str | None]:
-        """Return the folders of FluxInstances that gave way to a bootstrap, although each starts its own cluster."""
+        """Return the folders that FluxInstances sync and no chosen root applies: each starts another cluster."""
         instances = [obj for obj in tops if obj.place in self._instances and not self._is_commented_out(obj)]
         if not instances or not self.bootstraps:
             return set()
@@ -298,7 +298,7 @@ class Roots:
         return any(f"{obj.file}/".startswith(f"{path}/") for path in self.commented_out)
 
     def _may_apply_own_folder(self, obj: Obj) -> bool:
-        """Return whether it's a Kustomization, and not one of another Git repository."""
+        """Return whether an object is a Flux Kustomization that may apply a folder of this repository."""
         if obj.kind != "Kustomization":
             return False
         return dotted(obj.spec, "sourceRef.kind") != "GitRepository" or self.delivery.flux.folder(obj) is not None
@@ -319,7 +319,7 @@ class Roots:
         return reached
 
     def topmost(self, starts: list[Obj]) -> list[Obj]:
-        """Return the objects that no other leads to; of a cycle, the first."""
+        """Return the Argo CD and Flux objects that no other of these deploys; of a cycle, the first."""
         leading: dict[Place, list[Obj]] = {}
         for other in starts:
             for place in self.reaches[other.place].places - {other.place}:
@@ -341,7 +341,7 @@ class Roots:
         return readers
 
     def is_left_out(self, obj: Obj, readers: dict[str, list[Obj]]) -> bool:
-        """Return whether a deployed source reads the object's folder but skips the object (rules 4 and 5)."""
+        """Return whether a possible root is retired, as when a kustomization skips it or comments it out."""
         own = self.reaches[obj.place]
         folder = posixpath.dirname(obj.file)
         if not own.places and self.is_unlisted(obj, folder):
@@ -366,7 +366,7 @@ class Roots:
         return {obj.file for obj in self.written if _ABOUT_BACKUPS.search(f"{obj.name} {obj.spec}")}
 
     def _is_put_aside(self, folder: str, readers: dict[str, list[Obj]]) -> bool:
-        """Return whether a folder keeps former applications beside the folder that a root takes its own from."""
+        """Return whether a folder like `argocd/backup` holds retired Applications, beside a deployed `argocd/apps`."""
         parent, name = posixpath.split(folder)
         if not _BACKUP_FOLDER.fullmatch(name) or folder in readers:
             return False
@@ -377,14 +377,14 @@ class Roots:
         return any(other and posixpath.dirname(other) == parent for other in folders)
 
     def is_unlisted(self, obj: Obj, folder: str) -> bool:
-        """Return whether the folder's kustomization lists other objects of its kind, but not this one."""
+        """Return whether a folder's kustomization includes other Argo CD or Flux objects, but not this one."""
         if not self.repo.kustomization(folder):
             return False
         listed = deliveries(self.delivery.kustomize.build(folder).objects)
         return bool(listed) and all(other.place != obj.place for other in listed)
 
     def is_passed_over(self, obj: Obj) -> bool:
-        """Return whether a kustomization selects several of its siblings, but not this one."""
+        """Return whether a kustomization includes several siblings of an Argo CD or Flux object, but not the object."""
         holders = {folder for folder, _ in self.holders().get(obj.place, [])}
         if holders:
             return holders == {posixpath.dirname(obj.file)} and self._is_folder_passed_over(obj)
@@ -392,7 +392,7 @@ class Roots:
         return any(len(places) > 1 and not places & self.reaches[obj.place].places for places in picked)
 
     def _is_folder_passed_over(self, obj: Obj) -> bool:
-        """Return whether a kustomization gathers most folders like the object's, which could each be applied alone."""
+        """Return whether one kustomization includes most folders like `apps/*`, but not the folder of this object."""
         is_cluster = _find_cluster_folder(obj.file) == posixpath.dirname(obj.file)
         if is_cluster or self.reaches[obj.place].places or plain(obj.name) == "argocd":
             return False  # these are what people apply by hand
@@ -403,7 +403,7 @@ class Roots:
         return obj.file in others and len(gathered) > len(others)
 
     def as_applied(self, place: Place, written: list[Obj]) -> list[Start]:
-        """Return objects as the outermost kustomizations render them, else as written."""
+        """Return the root objects at a file and line as the outermost kustomizations render them, else as written."""
         holding = self.holders().get(place, [])
         inner = {
             path for folder, _ in holding for path in self.delivery.kustomize.build(folder).paths if path != folder
@@ -413,7 +413,7 @@ class Roots:
         ]
 
     def holders(self) -> dict[Place, list[tuple[str, Obj]]]:
-        """Return the kustomizations that include each place, with the rendered object."""
+        """Return the kustomizations that include each Argo CD or Flux object, with the object as they render it."""
         if self.held is None:
             self.held = {}
             for folder in sorted(self.repo.tree.folders):
@@ -427,7 +427,7 @@ class Roots:
         return self.held
 
     def chart_roots(self) -> list[Start]:
-        """Return the objects of charts that contain Applications and that nothing refers to."""
+        """Return the Argo CD and Flux objects rendered from charts that nothing deploys, so were installed by hand."""
         charts = [folder for folder in sorted(self.repo.charts) if self._may_declare_applications(folder)]
         names = {*_ARGO_CHARTS, *map(posixpath.basename, charts)}
         inflating = [folder for folder in sorted(self.repo.tree.folders) if self._inflates(folder, names)]
