@@ -272,7 +272,7 @@ def _connect(choice: _Choice) -> tuple[DeclaredApplication, ...]:
 
 
 def _merge_connections(copies: list[DeclaredApplication]) -> DeclaredApplication:
-    """Return one application with the connections of its copies in several clusters."""
+    """Return one application with the dependencies of all its copies in several clusters."""
     connections = set[Connection]()
     for copy in copies:
         if not isinstance(copy.connections, Missing):

@@ -1,4 +1,4 @@
-"""Find the owner's own backups: scheduled jobs that dump a database or copy a volume."""
+"""Find home-made backups: CronJobs and sidecars that dump a database or copy a volume."""
 
 import posixpath
 import re
@@ -36,12 +36,12 @@ _NEUTRAL_NAMES = {
     _RAFT_SNAPSHOT: re.compile(r"\w+ operator raft snapshot"),
     EXPORT_JOB: re.compile(r"document_exporter|(?:forgejo|gitea) dump|vaultwarden-backup"),
 }
-"""A backup's tool is public, and these would tell which software is behind an alias."""
+"""Generic names for backup commands like `gitea dump`, which would reveal an aliased application's software."""
 _BACKUP_NAMES = "|".join(store.backup_name for store in STORES if store.backup_name)
 _DUMPING_IMAGE = re.compile(rf"(?:docker-)?((?:{_BACKUP_NAMES}|db|vaultwarden)-backup)(?:-local|-s3|-cron)?")
-"""Images that are made for backups."""
+"""Matches the names of images that are made for backups, such as `postgres-backup-local`."""
 _DUMPING_COMMAND = re.compile(r"(?:\S*sh (?:-c )?)?(?:\S*/)?backup(?:-now|\.sh)?|")
-"""With any other command, they're only a toolbox."""
+"""The commands with which a backup image makes a backup: none, or one like `/backup.sh`."""
 _ARCHIVER = re.compile(
     r"(?<![\w.-])(restic|proxmox-backup-client|borg|kopia) (?:.{0,200}? )?"
     r"(?:backup|snap(?:shot)? create|(?<=borg )create) (?P<arguments>.*)"
@@ -50,12 +50,12 @@ _COPIER = re.compile(
     r"(?<![\w.-])(tar(?= -?[a-z]{0,5}c)|rsync|rclone(?= (?:sync|copy) )|aws s3(?= (?:sync|cp) )|mc(?= (?:mirror|cp) )"
     r"|cp(?= -\w{0,5}[arR])) (?P<arguments>.*)"
 )
-"""These only make a backup in a job that's named so."""
+"""General copy commands, such as `tar c` or `rsync`. They only count in a job that's named like a backup."""
 _ARGUMENT = re.compile(r"(?<!\S)(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w.@-]+[:/]\S*)")
 _TAR_FOLDER = re.compile(r"-C (\S+) (?:--\S+ )*")
 _OTHER_TASK = re.compile(r"restore|verif|refresh|clone|\b(seed|from-(back-?up|dump|snapshot))\b")
 _COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
-"""Text that names a program and doesn't run it."""
+"""Parts of a shell script that may name a program without running it: comments, `echo` and package installs."""
 _PATH_SETTING = re.compile(r"(?<!\S)(\w+)=((?:\w{1,30}\.pxar:)?/[\w./-]{0,100})(?!\S)")
 _VARIABLE = re.compile(r"\$(\w+)|\$[{(](\w+)[)}]")
 _EXPRESSION = re.compile(r"\{\{[^{}]{0,200}\}\}")
@@ -63,27 +63,27 @@ _END_OF_COMMAND = re.compile(
     r"&&|[;>]|\|(?!\s{0,20}(?:\w{1,40}=\S{0,200} ){0,5}(?:psql|pg_restore|mysql|mariadb|mongorestore)\s)"
 )
 _SAVES_NOTHING = re.compile(r"\|| --(?:help|version|dry-run|schema-only|globals-only|no-data)(?!\S)")
-"""A pipe that doesn't end a command fills another database."""
+"""Marks a command that saves no data: it has a flag like `--dry-run`, or pipes a dump into another database."""
 
 
 class _Job(NamedTuple):
-    """Something that runs on a schedule."""
+    """A CronJob, an Argo CronWorkflow or a chart's cron job, which may make a backup."""
 
     kind: str
     name: str
     namespace: str
     sections: list[Body]
-    """All mappings in its settings."""
+    """Every mapping nested in the job's spec or Helm values."""
     mounts: list[tuple[str, Body]]
-    """Each with its claim."""
+    """The job's volume mounts, each with the name of its PVC."""
     purpose: str
-    """The words that its owner chose, which a chart may leave out of its name."""
+    """The job's name as written in Git, in which words like `backup` or `restore` are looked for."""
 
 
 def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
-    """Yield the backups that jobs make, by their commands and the scripts that these name.
+    """Yield the backups that scheduled jobs make, going by commands like `pg_dump` and the scripts that jobs run.
 
-    Unless it copies a whole claim, a job without a program beside it saves another application's data.
+    If the application has no long-running workload, the backup is marked as being of another application's data.
     """
     has_program = any(map(_runs_program, values)) or any(
         obj.kind in _LONG_RUNNING or find_operator(obj) for obj in objects
@@ -110,7 +110,7 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
 
 
 def list_generated_backups(policy: Manifest) -> Iterator[DeclaredBackup]:
-    """Yield the jobs that Kyverno generates for each claim with some labels, unless it has further conditions."""
+    """Yield the backups of a Kyverno policy that generates a backup CronJob for every PVC with certain labels."""
     if not policy.is_a("kyverno.io", "ClusterPolicy") or _OTHER_TASK.search(policy.name):
         return
     for rule in policy.parts("rules"):
@@ -142,7 +142,7 @@ def _select_claims(backup: DeclaredBackup, rule: Manifest) -> Iterator[DeclaredB
 
 
 def list_sidecar_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
-    """Yield the backups that a container makes of the program in its pod."""
+    """Yield the backups that sidecars make, such as a Litestream container beside the application's container."""
     pods = [(obj.kind, obj.name, mappings(dotted(obj.spec, "template.spec.containers"))) for obj in objects]
     for chart_values in values:
         for controller in map(mapping, mapping(chart_values.get("controllers")).values()):
@@ -207,7 +207,7 @@ def _list_chart_jobs(values: Sequence[Any], place: Place) -> Iterator[_Job]:
 
 
 def _index_scripts(objects: Sequence[Obj]) -> dict[str, dict[str, str]]:
-    """Return the files of ConfigMaps, by their name and then the ConfigMap's."""
+    """Return the contents of the files in ConfigMaps, by file name and then by the ConfigMap's name."""
     scripts = defaultdict[str, dict[str, str]](dict)
     for obj in objects:
         if obj.kind == "ConfigMap":
@@ -217,7 +217,7 @@ def _index_scripts(objects: Sequence[Obj]) -> dict[str, dict[str, str]]:
 
 
 def _read_code(job: _Job, scripts: Mapping[str, Mapping[str, str]]) -> str:
-    """Return a job's commands, and the scripts that they name. A chart's job doesn't show what it mounts."""
+    """Return a job's commands as one text, with the scripts from ConfigMaps that the commands name."""
     lines = []
     for section in job.sections:
         entrypoint = parse_image(string(section.get("image"))).name  # as in restic/restic
@@ -230,7 +230,7 @@ def _read_code(job: _Job, scripts: Mapping[str, Mapping[str, str]]) -> str:
 
 
 def _split_commands(code: str, job: _Job) -> str:
-    """Return the commands that may save data, one on a line, without comments and quotes."""
+    """Return the commands of a shell script that may save data, one per line, without comments and quotes."""
     code = _COMMENT.sub("", re.sub(r"\\\n\s*", "", code))
     code = _END_OF_COMMAND.sub("\n", re.sub("[\"']", "", code))
     commands = filterfalse(_SAVES_NOTHING.search, _fill_paths(code, job).splitlines())
@@ -238,14 +238,14 @@ def _split_commands(code: str, job: _Job) -> str:
 
 
 def _fill_paths(code: str, job: _Job) -> str:
-    """Replace the variables that the job's environment or the code itself sets to a path."""
+    """Replace variables like `$DATA` in a script where the job's `env` or the script sets them to a path."""
     settings = [f"{string(section.get('name'))}={string(section.get('value'))}" for section in job.sections]
     paths = dict(_PATH_SETTING.findall("\n".join((*settings, code))))
     return _VARIABLE.sub(lambda match: paths.get(match[1] or match[2], match[0]), code)
 
 
 def _list_copied(job: _Job, paths: set[str]) -> Iterator[str]:
-    """Yield each claim that paths cover, and an empty name for each that they cover in part."""
+    """Yield the name of each of a job's PVCs that the copied `paths` cover whole, and "" for each covered in part."""
     parents = {str(parent) for path in paths for parent in PurePosixPath(path).parents}
     for claim, mount in job.mounts:
         folder = posixpath.normpath(string(mount.get("mountPath")))
@@ -256,7 +256,7 @@ def _list_copied(job: _Job, paths: set[str]) -> Iterator[str]:
 
 
 def _list_sources(job: _Job, code: str) -> dict[str, set[str]]:
-    """Return the paths that each program copies."""
+    """Return the paths that each backup program in a script copies: `/data` for `restic backup /data`."""
     matches = list(_ARCHIVER.finditer(code))
     if JOB_NAME.search(job.purpose):
         matches += _COPIER.finditer(code)

@@ -21,7 +21,7 @@ from kubefolio.sources.gitops._render.known_charts import as_release, find_chart
 
 _DEFAULT_MARKS = ("ingressclass.kubernetes.io/is-default-class", "storageclass.kubernetes.io/is-default-class")
 _NO_PROVISIONER = "kubernetes.io/no-provisioner"
-"""Such a class has no driver, so it belongs to the application that's there to declare it."""
+"""The provisioner of a storage class without a driver. Such a class belongs to the application that declares it."""
 _DRIVER_WORDS = re.compile(r"(^|-)(csi|provisioner)(-driver|-plugin)?(-|$)")
 _USUAL_CLASSES = {"nfs-subdir-external-provisioner": "nfs-client"}
 """A storage driver's ID in the catalogue → the class that its chart creates unless the values name another."""
@@ -95,7 +95,7 @@ def _read_storage_chart(values: Body, software: str) -> Iterator[DeclaredClass]:
 
 
 def _list_software(application: DeclaredApplication) -> set[str]:
-    """Return the IDs of what it installs: by its charts, its main images, and its name."""
+    """Return the catalogue IDs of the software that an application installs, by its charts, main images and name."""
     names: list[str] = [chart.name.rpartition("/")[2] for chart in application.charts]
     names += [origin for image in need(application.main_images) for origin in list_origins(image)]
     if names or application.images or not application.is_rendered:
@@ -105,24 +105,27 @@ def _list_software(application: DeclaredApplication) -> set[str]:
 
 
 def _list_driver_names(application: DeclaredApplication) -> set[str]:
-    """Return what a provisioner may be named after, if it's this application's: a chart, or `x` of `x-csi`."""
+    """Return the names that a provisioner may have for an application: its charts', or `nfs` for `csi-driver-nfs`."""
     charts = {chart.name.rpartition("/")[2] for chart in application.charts}
     drivers = filter(_DRIVER_WORDS.search, (*charts, application.name))
     return charts | {_DRIVER_WORDS.sub("", name) for name in drivers}
 
 
 class Classes:
-    """Knows who declares the classes and Gateways of one cluster, and who runs their controllers."""
+    """Knows which applications declare one cluster's ingress classes, Gateways and storage classes, and serve them."""
 
     def __init__(self) -> None:
         self._declared = defaultdict[tuple[ClassKind, str], list[tuple[Connection | None, str]]](list)
-        """The application that declares each, unless a step does, and its controller."""
+        """For each class or Gateway, the application that declares it (None if unlisted) and its controller's name."""
         self._runners = defaultdict[str, set[Connection]](set)
         self._drivers = defaultdict[str, set[Connection]](set)
         self._with_own_class: set[tuple[ClassKind, Connection | None]] = set()
 
     def add(self, application: DeclaredApplication, target: Connection | None) -> None:
-        """Note what an application declares and runs. A step has no `target`."""
+        """Index the classes that an application declares and the software that it runs.
+
+        `target` is None if it's unlisted.
+        """
         runs_nothing = application.is_rendered and not application.images
         for declared in application.classes:
             is_own = runs_nothing and declared.controller == _NO_PROVISIONER
@@ -135,7 +138,7 @@ class Classes:
                 self._drivers[name].add(target)
 
     def list_entrances(self, route: Route) -> Iterator[Collection[Connection]]:
-        """Yield the candidates for each application that a route's requests pass."""
+        """Yield, for each Gateway or ingress controller in front of a route, the applications that may provide it."""
         if route.kind == "Ingress":
             yield self.list_ingress_controllers("".join(route.parents))
         elif route.kind == "VirtualServer":  # another controller's class has the same usual name
@@ -153,7 +156,7 @@ class Classes:
                 yield self._common_controller
 
     def list_unserved(self, route: Route, user: Connection) -> Iterator[str]:
-        """Yield the classes of a route's Gateways that are its user's own, if no application is their controller."""
+        """Yield the classes of the Gateways that `user` declares for its route, if their controller isn't in Git."""
         for gateway in route.parents:
             for declarer, name in self._declared.get(("Gateway", gateway), ()):
                 is_known = self._find_controllers("GatewayClass", name) or self._find_runners("GatewayClass", name)
@@ -162,7 +165,7 @@ class Classes:
 
     @cached_property
     def _common_controller(self) -> set[Connection]:
-        """The controller of all Gateways, which a route uses whichever a variable names; empty if they differ."""
+        """The controller that all Gateways share, for routes whose Gateway is a variable; empty if they differ."""
         gateways = [declared for (kind, _), declared in self._declared.items() if kind == "Gateway"]
         names = {class_name for declarations in gateways for _, class_name in declarations}
         controllers = {frozenset(self._find_controllers("GatewayClass", name)) for name in names}
@@ -183,13 +186,13 @@ class Classes:
         )
 
     def list_proxies(self, namespace: str, service: str) -> Collection[Connection]:
-        """Return the controllers of the Gateway that a Service is named after."""
+        """Return the applications that serve the Gateway which a Service like `cilium-gateway-web` was created for."""
         name = service.removeprefix("cilium-gateway-").removesuffix("-istio")
         declarations = self._declared.get(("Gateway", f"{namespace}/{name}"), ())
         return set().union(*(self._find_controllers("GatewayClass", class_name) for _, class_name in declarations))
 
     def list_runners(self, software: str) -> Collection[Connection]:
-        """Return the applications that install the software with this ID, else those with its operator."""
+        """Return the applications that install the software with this catalogue ID, else those with its operator."""
         return self._find_first([software, f"{software}-operator"])
 
     def list_tailscale_operators(self) -> Collection[Connection]:
@@ -198,7 +201,7 @@ class Classes:
         return self._drivers["tailscale-operator"] or named
 
     def index_storage(self) -> Mapping[Connection, list[str]]:
-        """Return the storage classes of each driver. The default class has an empty name."""
+        """Return the storage classes that each storage driver's application provides; "" is the default class."""
         by_driver = defaultdict[Connection, list[str]](list)
         for name in sorted(name for kind, name in self._declared if kind == "StorageClass"):
             if len(drivers := self._find_controllers("StorageClass", name)) == 1:

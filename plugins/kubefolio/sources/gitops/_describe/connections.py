@@ -1,4 +1,4 @@
-"""Look up the names in each application's settings among what the others declare, and forget all other names."""
+"""Find dependencies in Git: match the hosts and Services in each application's settings with what others declare."""
 
 import re
 from collections import defaultdict
@@ -24,14 +24,14 @@ from kubefolio.sources.gitops._describe.security_policies import SecurityPolicie
 from kubefolio.sources.gitops._describe.volume_traits import describe_default_class
 
 _OPERATORS_PREFIX = re.compile(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
-"""What VictoriaMetrics' operator puts before the name of a chart's object, to name its Service."""
+"""The prefix, like `vmsingle-`, that VictoriaMetrics' operator adds to a custom resource's name for its Service."""
 _Hosts = defaultdict[str, set[Connection]]
 
 
 def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[DeclaredApplication, ...]:
-    """Return the applications with their connections in place of their mentions.
+    """Return the applications with the names in their settings (`mentions`) resolved to dependencies (`connections`).
 
-    Only a route's host leads to another environment.
+    Names are resolved within one cluster. Only a route's host can lead to another environment.
     """
     hosts = defaultdict[object, _Hosts](lambda: defaultdict(set))
     directories: dict[object, _Directory] = {}
@@ -52,7 +52,7 @@ def connect_applications(applications: Sequence[DeclaredApplication]) -> tuple[D
 
 
 def forget_mentions(application: DeclaredApplication) -> DeclaredApplication:
-    """Return an application without anything that was read from its settings."""
+    """Return an application without the raw names from its settings, which only served to find dependencies."""
     return replace(application, mentions=(), offers=(), classes=(), server="")
 
 
@@ -61,7 +61,7 @@ def _as_target(application: DeclaredApplication) -> Connection:
 
 
 def _name_sign_in(service: str) -> str:
-    """Return the ID of the software that creates a Service for its proxy; empty for other Services."""
+    """Return the sign-in software behind a proxy's Service, like `authentik` for `ak-outpost-…`; else ""."""
     return next((software for prefix, software in SIGN_IN_PROXIES.items() if service.startswith(prefix)), "")
 
 
@@ -72,7 +72,7 @@ def _abbreviates(word: str, kind: str) -> bool:
 
 
 def _is_shared_store(offer: Offer, declarer: DeclaredApplication) -> bool:
-    """Return whether a store isn't its declarer's: that is a step, or only one part of a program, like its worker."""
+    """Return whether a database or cache is shared: declared by no application, or by a part like `shop-worker`."""
     if declarer.listed is not True:
         return bool(offer.store)
     is_part = is_component(declarer.name.rpartition("-")[2]) and not is_store(declarer.name)
@@ -87,42 +87,42 @@ def _narrow(route: Route, service: tuple[str, str]) -> Route:
 
 
 class _Directory:
-    """What the applications of one cluster offer."""
+    """Looks up which application of one cluster is behind a Service name, a host or a class."""
 
     def __init__(self, all_hosts: _Hosts) -> None:
         self._all_hosts = all_hosts
-        """Those of the other environments' routes, too."""
+        """The applications behind each route's host, in all environments that deploy to this destination."""
         self._services = defaultdict[tuple[str, str], set[Connection]](set)
         self._stores = defaultdict[tuple[str, str], set[Connection]](set)
-        """Those that may belong to no application."""
+        """The databases and caches that may belong to no application, by namespace and name of their Services."""
         self._releases = defaultdict[tuple[str, str], set[Connection]](set)
         self._charts = defaultdict[tuple[str, str], set[Connection]](set)
         self._operated = defaultdict[tuple[str, str], set[tuple[str, Connection]]](set)
-        """The kind and the declarer of the custom resources with a name."""
+        """Kind and declaring application of each custom resource that may get a Service, by namespace and name."""
         self._reflected = defaultdict[str, set[tuple[str, str]]](set)
         """The Services of databases whose Secrets are copied to other namespaces, by name."""
         self._hosts = defaultdict[str, set[Connection]](set)
         self._balanced = defaultdict[str, set[Connection]](set)
-        """By the hosts and addresses of their own load balancers."""
+        """The applications by the DNS names and IP addresses of their LoadBalancer Services."""
         self._proxy_addresses = set[str]()
-        """These may lead to any application, or be the nodes' own."""
+        """The load balancer addresses of ingress controllers, which identify no single application."""
         self._files: dict[tuple[str, str], str] = {}
         self._classes = Classes()
         self._routes = defaultdict[Connection, list[Route]](list)
         self._backends = defaultdict[Connection, set[Backend]](set)
         self._sign_in_by_host: dict[str, str] = {}
-        """The software whose proxy a path leads to."""
+        """For each host with a path to a sign-in proxy, that proxy's software, such as authentik."""
         self._names_by_host = defaultdict[str, set[str]](set)
-        """The applications that the other paths lead to."""
+        """For each host, the names of the applications that its routes lead to, apart from sign-in proxies."""
         self._mentions = defaultdict[Connection, list[Mention]](list)
-        """Those that have a caller, by the application that runs it."""
+        """Addresses that one application declares for another to call, like a Grafana data source, by the caller."""
         self._definitions = defaultdict[str, dict[tuple[str, Connection], set[Mention]]](dict)
-        """What a middleware, a policy, a bound host, a provider or a composed kind stands for, by file and declarer."""
+        """The addresses behind each named middleware, policy, auth provider or Composition, by file and application."""
         self._chains: dict[str, Middleware] = {}
         self._policies = SecurityPolicies()
 
     def add(self, application: DeclaredApplication) -> None:
-        """Note what an application or a step offers."""
+        """Index the Services, classes, middlewares and policies that an application declares."""
         declarer = (application.file, _as_target(application))
         middlewares = (application.network or DeclaredNetwork()).middlewares
         for middleware in middlewares:
@@ -171,7 +171,7 @@ class _Directory:
                 self._balanced[host].add(target)
 
     def add_routes(self, declarer: DeclaredApplication) -> None:
-        """Note each route for the applications that it leads to, else for the one that declares it."""
+        """Assign each declared route to the applications behind its backends, else to the declaring application."""
         for route in declarer.routes:
             for service, hosts in list(route.list_served()) or [(("", ""), route.hosts)]:
                 if sign_in := _name_sign_in(service[1]):
@@ -190,7 +190,7 @@ class _Directory:
                             self._names_by_host[host].add(target.name)
 
     def add_mentions(self, declarer: DeclaredApplication) -> None:
-        """Note the names that have a caller for the application that runs it: their declarer, or the only one."""
+        """Assign addresses meant for other software, like a Grafana data source, to the application that runs it."""
         for mention in declarer.mentions:
             callers = set(self._classes.list_runners(mention.caller) if mention.caller else ())
             callers = callers & {_as_target(declarer)} or callers
@@ -198,7 +198,7 @@ class _Directory:
                 self._mentions[callers.pop()].append(mention)
 
     def add_tunnels(self, declarer: DeclaredApplication) -> None:
-        """Note the Services that a tunnel leads to without a proxy, and their hosts unless a route has those."""
+        """Index the Services that a tunnel forwards to directly, and their hosts unless a route has the same host."""
         for tunnel in (declarer.network or DeclaredNetwork()).tunnels:
             for rule in tunnel.rules:
                 if rule.service and (target := self._find_behind_tunnel(rule.service.namespace, rule.service.service)):
@@ -212,14 +212,14 @@ class _Directory:
         return replace(min(servers), store="") if len(servers) == 1 else None
 
     def _find_traefik(self, route: Route, declarer: DeclaredApplication) -> Collection[Connection]:
-        """Return the Traefik that shows its own dashboard at a route, unless several may."""
+        """Return the Traefik application whose dashboard a route leads to; nothing if several are possible."""
         entrances = set[Connection]().union(*self._classes.list_entrances(route))
         traefiks = entrances.intersection(self._classes.list_runners("traefik"))
         traefiks = traefiks & {_as_target(declarer)} or traefiks
         return traefiks if len(traefiks) == 1 else ()
 
     def _find_servers(self, service: tuple[str, str], declarer: DeclaredApplication) -> Collection[Connection]:
-        """Return the applications with a Service. A name is only a guess, so a declarer's own chart comes first."""
+        """Return the applications that have a route's backend Service, else the release that it's named after."""
         own = {_as_target(declarer)} if declarer.listed is True else set()
         if targets := {replace(target, store="") for target in self._services[service]}:
             return targets & own or targets
@@ -230,7 +230,7 @@ class _Directory:
         return releases if len(releases) == 1 else ()
 
     def connect(self, application: DeclaredApplication) -> DeclaredApplication:
-        """Return an application with what it uses, and with its Services that routes lead to."""
+        """Return an application with its dependencies, its storage classes, and its Services that routes lead to."""
         if application.listed is not True:
             return replace(application, connections=())
         connections = tuple(sorted(set(self._list_connections(application))))
@@ -275,7 +275,7 @@ class _Directory:
             yield from _choose(self._find(mention, application), mention.rule, application)
 
     def _look_up(self, name: str, user: DeclaredApplication) -> set[Mention]:
-        """Return what a name stands for. Of several definitions, the user's own counts, or what the nearest share."""
+        """Return the addresses behind a middleware's or policy's name, by the definition nearest to `user`."""
         definitions = self._definitions[name]
         own = (user.file, _as_target(user))
         nearest = [own] if own in definitions else list_nearest(user.file, {key: key[0] for key in definitions})
@@ -288,7 +288,7 @@ class _Directory:
                 yield from (replace(guard, rule="address") for guard in self._look_up(name, user))
 
     def _keep_nearest(self, targets: Collection[Connection], user: DeclaredApplication) -> Collection[Connection]:
-        """Choose among those with one Service or class. They run in several clusters, which Git may call alike."""
+        """Return the candidate applications whose files are nearest to `user`'s, and so likely in its cluster."""
         if len(targets) <= 1:
             return targets
         return list_nearest(user.file, {each: self._files.get((each.namespace, each.name), "") for each in targets})
@@ -327,9 +327,10 @@ class _Directory:
             yield from originals
 
     def _find_release(self, namespace: str, service: str) -> Collection[Connection]:
-        """Return who has the release or custom resource with the longest name that a Service's begins with.
+        """Return the application that probably creates a Service: the release `shop` for `shop-web`.
 
-        An operator may put the kind before it, or a short form of that. Failing both, a chart may have its very name.
+        The longest matching release or custom resource wins. An operator may add a prefix for the kind, like `el-` for
+        an EventListener. Failing both, a chart with exactly the Service's name counts.
         """
         for name in list_prefixes(service):
             if makers := self._releases[namespace, name]:
@@ -343,7 +344,7 @@ class _Directory:
 
 
 def _choose(targets: Collection[Connection], rule: Rule, user: DeclaredApplication) -> Iterator[Connection]:
-    """Yield the only target. Of the user's own, only a Gateway is kept: it would seem to be nobody's."""
+    """Yield a dependency if there's exactly one candidate. An application only depends on itself for a Gateway."""
     if len(targets) == 1:
         (target,) = targets
         is_own = (target.namespace, target.name) == (user.runs_in or user.namespace, user.name)

@@ -1,4 +1,4 @@
-"""Choose the containers that are the application itself, by their names and places."""
+"""Choose an application's main containers by the names of their images, containers and workloads."""
 
 import re
 from collections.abc import Sequence
@@ -23,7 +23,7 @@ _CHORE_TOOLS = frozenset({"borgmatic", "kopia", "rclone", "restic", "velero"})
 
 
 def choose_images(containers: list[Container], names: Sequence[str]) -> set[str]:
-    """Return the main images. `names` has the application's name first, then those of its charts."""
+    """Return an application's main images. `names` has the application's name first, then its charts' names."""
     chosen = _narrow(_without_vpn(containers, names[0]), names)
     return {container.image for container in chosen if not _is_client(container, names[0])}
 
@@ -34,7 +34,7 @@ def is_among(word: str, names: Sequence[str]) -> bool:
 
 
 def is_own_image(image: str, names: Sequence[str]) -> bool:
-    """Return whether an image has one of the names, or is the server of that name."""
+    """Return whether an image is named after one of `names`, as `acme/shop` and `acme/shop-server` are after `shop`."""
     name = parse_image(image).name
     return is_among(name, names) or is_among(name.removesuffix("-server"), names)
 
@@ -56,7 +56,7 @@ def list_upstream_images(name: str) -> tuple[str, ...]:
 
 
 def _without_vpn(containers: list[Container], name: str) -> list[Container]:
-    """Leave out a VPN if the application is also called after the program beside it."""
+    """Drop a VPN sidecar like Gluetun if the application is named after another container, as `qbittorrent-vpn` is."""
     others = [container for container in containers if _name_product(container) not in VPN_SIDECARS]
     is_sidecar = any(_name_product(container) in name.split("-") for container in others)
     return others if is_sidecar else containers
@@ -67,7 +67,7 @@ def _name_product(container: Container) -> str:
 
 
 def _is_client(container: Container, name: str) -> bool:
-    """Return whether a job runs a product's image only to look after that product, as `vault-backup` does."""
+    """Return whether a job only uses a product's image for chores, like the `vault` image in `vault-backup`."""
     image = parse_image(container.image).name
     is_for_chores = image in _CHORE_TOOLS or _CHORE.search(image)
     software = find_known(image)
@@ -76,7 +76,7 @@ def _is_client(container: Container, name: str) -> bool:
 
 
 def _narrow(containers: list[Container], names: Sequence[str]) -> list[Container]:
-    """Keep the containers with the best sign of being the application: by their image, else by their place."""
+    """Return the containers most likely to be the application: by image name, else by workload and container name."""
     for name in names:
         if same := [container for container in containers if is_same_name(parse_image(container.image).name, name)]:
             return _prefer_main_place(same, names)
@@ -95,7 +95,7 @@ def _narrow(containers: list[Container], names: Sequence[str]) -> list[Container
 
 
 def _without_additions(containers: list[Container]) -> list[Container]:
-    """Leave out the images that are called after another one, like `headscale-ui` beside `headscale`."""
+    """Drop containers whose image extends another image's name, like `headscale-ui` beside `headscale`."""
     programs = {parse_image(container.image).name for container in containers} - RUNTIMES
     additions = {program for program in programs if programs.intersection(list_prefixes(program)[1:])}
     return [container for container in containers if parse_image(container.image).name not in additions]
@@ -110,5 +110,5 @@ def _prefer_main_place(containers: list[Container], names: Sequence[str]) -> lis
 
 
 def _names_its_workload(container: Container) -> bool:
-    """Return whether it's the one that the other containers of its pod serve: charts name both after themselves."""
+    """Return whether a container's name ends its workload's, like `server` in `shop-server`, as a main one's does."""
     return bool(container.name) and f"-{container.workload}".endswith(f"-{container.name}")

@@ -40,11 +40,11 @@ from kubefolio.sources.gitops._render.remote_bases import list_remote_software, 
 WAVE = "argocd.argoproj.io/sync-wave"
 HOOK = "argocd.argoproj.io/hook"
 _KEPT_WITH_FLUX = frozenset({FLUX_SOURCE, "image.toolkit.fluxcd.io", "notification.toolkit.fluxcd.io"})
-"""Groups whose objects are often in Flux's namespace, wherever their application runs."""
+"""Flux's API groups whose objects often live in `flux-system`, and so don't tell an application's namespace."""
 
 
 def find_home(build: Build, destination: str) -> str:
-    """Return the namespace of most manifests, if nothing is in the destination; else, or if it's unclear, empty."""
+    """Return the namespace of most manifests if none is in the `destination` namespace; else, or if unclear, ""."""
     of_charts = [chart.namespace for chart in build.unrendered if chart.namespace == destination]
     has_workloads = any(obj.kind in WORKLOADS for obj in build.objects)
     placed = (obj for obj in build.objects if not (has_workloads and obj.group in _KEPT_WITH_FLUX))
@@ -57,7 +57,7 @@ def find_home(build: Build, destination: str) -> str:
 
 
 def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
-    """Return the application that a node declares. Most of it only changes when its own manifests do."""
+    """Return the application that a rendered Application, Kustomization or HelmRelease declares."""
     obj = node.obj
     specific = argocd_fields(node, delivery) if obj.kind == "Application" else flux_fields(obj, delivery)
     application, uses = delivery.repo.cache.results.recall(_declare, obj, node.build.without_paths(), specific)

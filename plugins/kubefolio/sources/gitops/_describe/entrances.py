@@ -24,13 +24,13 @@ _KINDS = {kind.field: kind for kind in KINDS if kind.field in DeclaredNetwork.__
 _NONE = (0, "0")
 _HOSTNAME = "/hostname"
 _SERVICE_KEY = re.compile(r"service|serviceTemplate|(?P<part>[a-z]+)ServiceTemplate")
-"""An operator adds the part to the Service's name."""
+"""Matches keys that configure a Service. For `webServiceTemplate`, operators add `-web` to the Service's name."""
 _ENDPOINTS = ("Endpoints", "EndpointSlice")
 _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")
 
 
 def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> DeclaredNetwork:
-    """Return what an application's manifests and Helm values declare."""
+    """Return the Gateways, Services, tunnels and policies that an application's manifests and Helm values declare."""
     facts = defaultdict[str, list[Any]](list)
     for obj in objects:
         for field, kind in _KINDS.items():
@@ -57,7 +57,7 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
 
 
 def _with_own_hosts(obj: Obj, objects: Sequence[Obj]) -> Obj:
-    """Return a Service with the hosts of its application: none if it leads to the API server or out of the cluster."""
+    """Return a Service with its hostname annotations normalised, or removed if it selects no application's pods."""
     if obj.kind != "Service":
         return obj
     selector = mapping(obj.spec.get("selector"))
@@ -71,7 +71,7 @@ def _with_own_hosts(obj: Obj, objects: Sequence[Obj]) -> Obj:
 
 
 def _with_usual_prefix(annotations: Body) -> Body:
-    """Return annotations with the hosts for each external-dns under one key, if its `--annotation-prefix` has "dns"."""
+    """Return annotations with the hosts from keys like `internal-dns.example.com/hostname` under external-dns's key."""
     keys = (key for key in annotations if key.endswith(_HOSTNAME) and "dns" in key)
     hosts = ",".join(string(annotations[key]) for key in keys)
     return annotations | {external_dns.HOSTNAME: hosts}
@@ -91,7 +91,7 @@ def _is_scaled_to_zero(values: Body) -> bool:
 
 
 def _find_traefiks(values: Sequence[Any], place: Place) -> list[DeclaredTraefik]:
-    """Return the releases of Traefik's chart, also as another chart's dependency."""
+    """Return the ingress classes of each Traefik that Helm values configure, directly or as a chart's dependency."""
     traefiks = []
     for chart_values in values:
         own = mapping(chart_values.get("traefik")) or chart_values
@@ -134,7 +134,7 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
 
 
 def _find_services(values: Body, place: Place) -> Iterator[Service]:
-    """Yield the Services with a port outside the cluster that values or a custom resource ask for, also by name."""
+    """Yield the exposed Services, such as LoadBalancers, that Helm values or a custom resource's spec ask for."""
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False:
             continue
@@ -161,7 +161,7 @@ def _parse_service(options: Body, place: Place) -> Service | None:
 
 
 def _find_tunnels(data: Body, place: Place) -> Iterator[TunnelConfiguration]:
-    """Yield cloudflared's rules, whether they're values or a file in a text."""
+    """Yield cloudflared's ingress rules from Helm values or a ConfigMap, also from a config file embedded as text."""
     for section in nested(data):
         files = [value for value in section.values() if isinstance(value, str) and "ingress:" in value]
         for configuration in (section, *(_parse_file(place.fill(file)) for file in files)):

@@ -1,6 +1,7 @@
-"""Divide a build among applications.
+"""Divide rendered manifests among applications.
 
-The rules group what runs. Other objects go to the application that they lead to, are named after, or lie beside.
+Workloads are grouped first. Each other object goes to the application that it points to, is named after, or shares a
+folder with.
 """
 
 from collections import Counter, defaultdict
@@ -31,26 +32,26 @@ class Group:
     folder: str
     objects: list[Obj] = field(default_factory=list)
     release: Obj | None = None
-    """The HelmRelease or Application that these objects accompany."""
+    """The HelmRelease or Application that these objects belong with, such as the release that a database serves."""
     charts: list[UnrenderedChart] = field(default_factory=list)
     bonds: tuple[rules.Bond, ...] = ()
     former_names: set[str] = field(default_factory=set)
 
     @property
     def is_store(self) -> bool:
-        """Whether it's a database or a cache, by its name or its chart."""
+        """Whether the group is a database or a cache, going by its name or its chart."""
         spec = self.release.spec if self.release else {}
         charts = (string(dotted(spec, key)) for key in ("chart.spec.chart", "chartRef.name", "source.chart"))
         return any(map(is_store, (self.name, *charts)))
 
     @property
     def is_unit(self) -> bool:
-        """Whether it's the application that the Application or the Kustomization itself stands for."""
+        """Whether the group is the application that the applying Application or Kustomization itself stands for."""
         return "unit" in self.bonds and self.release is None
 
 
 class NumberedGroup(NamedTuple):
-    """A group that can be cached: in place of objects and charts, it has their positions in the build."""
+    """An application's group of objects in a cacheable form: indexes into the build instead of objects and charts."""
 
     name: str
     namespace: str
@@ -62,7 +63,7 @@ class NumberedGroup(NamedTuple):
     former_names: set[str]
 
     def fill(self, build: Build) -> Group:
-        """Return the group with the objects and charts of its build."""
+        """Return the `Group` with the objects and charts that the indexes point to in this build."""
         objects = [build.objects[position] for position in self.objects]
         release = None if self.release is None else build.objects[self.release]
         charts = [build.unrendered[position] for position in self.charts]
@@ -70,11 +71,11 @@ class NumberedGroup(NamedTuple):
 
 
 Division = tuple[list[NumberedGroup], list[int]]
-"""The groups of a build, and the positions of the objects that belong to none."""
+"""A build's objects divided into applications, and the indexes of the objects that belong to none."""
 
 
 def number_division(groups: Sequence[Group], rest: Sequence[Obj], build: Build) -> Division:
-    """Return groups and other objects by their positions in a build."""
+    """Return groups and leftover objects in a cacheable form, as indexes into the build's lists."""
     positions = {id(item): at for items in (build.objects, build.unrendered) for at, item in enumerate(items)}
 
     def locate(items: Sequence[object]) -> list[int]:
@@ -91,9 +92,9 @@ def number_division(groups: Sequence[Group], rest: Sequence[Obj], build: Build) 
 def divide(
     objects: Sequence[Obj], name: str = "", splits: tuple[Split, ...] = (), charts: Sequence[UnrenderedChart] = ()
 ) -> tuple[list[Group], list[Obj]]:
-    """Return the applications among objects that are applied by hand, and what belongs to none.
+    """Return the applications among manifests that are applied by hand, and the objects that belong to none.
 
-    No cluster could tell how these were applied together, so an application is called after its folder.
+    An application that has a folder to itself is named after that folder.
     """
     members = Members(Build(list(objects), unrendered=list(charts)), "")
     found = group_synced(list(members.by_key.values()), name, is_step=True)
@@ -108,7 +109,7 @@ def divide(
 def distribute(
     found: Sequence[rules.Group], members: Members, unit: str, splits: tuple[Split, ...]
 ) -> tuple[list[Group], list[Obj]]:
-    """Return the groups of the rules with the owner's splits and all their objects, and what belongs to none."""
+    """Return grouped workloads with their other objects, after the splits from `mkdocs.yml`, and the leftovers."""
     own_folders = _name_own_folders(found, members)
     owners = _Owners(members, unit)
     for whole in found:
@@ -128,7 +129,7 @@ def distribute(
 def _list_other_names(
     group: rules.Group, members: Members, own_folders: Mapping[rules.MemberKey, str]
 ) -> Iterator[str]:
-    """Yield what a group's members are called by their folders, or would be as applications of their own."""
+    """Yield a group's former names: its workloads' folder names, and their names as separate applications."""
     are_stores = not group.joins and all(members.by_key[key].is_store for key in group.members)
     for key in group.members:
         if key in own_folders:
@@ -138,7 +139,7 @@ def _list_other_names(
 
 
 def _name_own_folders(found: Sequence[rules.Group], members: Members) -> dict[rules.MemberKey, str]:
-    """Return the name of each member's folder, if no other application but a database's release is in it."""
+    """Return each workload's folder name, like `notes` for `apps/notes`, if no other application shares the folder."""
     users = Counter[str]()
     for group in found:
         users.update({members.by_key[key].folder for key in group.members})
@@ -153,11 +154,11 @@ def _name_own_folders(found: Sequence[rules.Group], members: Members) -> dict[ru
 
 
 _Clue = tuple[str, object]
-"""What ties an object to an application, such as `("claim", "data")`."""
+"""A hint that ties an object to an application, such as `("claim", "data")` for a PVC that it mounts."""
 
 
 class _Owners:
-    """Finds the application of objects that run nothing themselves."""
+    """Finds the application that a Service, route, PVC, ConfigMap or other object without pods belongs to."""
 
     def __init__(self, members: Members, unit: str) -> None:
         self.groups: list[Group] = []
@@ -166,7 +167,7 @@ class _Owners:
         self._by_clue: dict[_Clue, set[Group]] = defaultdict(set)
 
     def add(self, found: rules.Group) -> Group:
-        """Add an application with the manifests and charts of its members."""
+        """Add an application for a group of workloads, and index the names, folders and PVCs that point to it."""
         keys = (found.joins, *found.members) if found.joins else found.members
         folders = [self._members.by_key[key].folder for key in keys]
         group = Group(found.name, found.namespace, min(folders, key=len), bonds=found.bonds)
@@ -214,7 +215,7 @@ class _Owners:
         return None
 
     def _list_clues(self, obj: Obj, namespace: str) -> Iterator[_Clue]:
-        """Yield what may tie an object to an application, the strongest first."""
+        """Yield what may tie an object to an application, strongest first: selector, mount, name, folder, namespace."""
         if obj.kind == "Service":
             yield from (("member", key) for key in sorted(self._members.selected.get((namespace, obj.name), ())))
         if obj.kind == "PersistentVolumeClaim":
@@ -231,12 +232,12 @@ class _Owners:
 
 
 def _list_config_maps(workloads: Sequence[Obj]) -> set[str]:
-    """Return the names of the ConfigMaps that are mounted."""
+    """Return the names of the ConfigMaps that these workloads mount as volumes."""
     return {string(dotted(section, "configMap.name")) for obj in workloads for section in nested(obj.spec)}
 
 
 def _is_for_other(obj: Obj, database: Group) -> bool:
-    """Return whether a Job or a secret is named after another product, like `temporal-schema`, and not its data."""
+    """Return whether a Job or ExternalSecret beside a database is for another product, like `temporal-schema`."""
     product = obj.name.partition("-")[0]
     is_for_database = product in database.name or is_store(obj.name) or is_companion(obj.name)
     is_product = product == name_folder(database.folder) or find_known(product) is not None

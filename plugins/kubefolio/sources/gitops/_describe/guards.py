@@ -20,15 +20,15 @@ from kubefolio.sources.gitops._files.repository import Build, Obj
 from kubefolio.sources.gitops._render.known_charts import find_chart
 
 DEFINED = "defined:"
-"""What a mention's name begins with if another object has the address, such as Istio's mesh or a Composition."""
+"""The prefix of a reference to something that another object defines, such as an Istio provider or a Composition."""
 MIDDLEWARE = "middleware:"
-"""What it begins with if it's a middleware of Traefik's entry points, which Traefik itself calls."""
+"""The prefix of a reference to a Traefik middleware whose calls count as Traefik's, as on an entry point."""
 _PROVIDER_KEY = re.compile(r"issuer|provider(url)?|keycloakurl", re.IGNORECASE)
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 
 
 def list_guards(build: Build, routes: Sequence[Route], place: Place) -> Iterator[Mention]:
-    """Yield what guards an application's routes, and what its middlewares and policies name for any route."""
+    """Yield references to the sign-in services that guard an application's routes, or that its policies name."""
     for obj in build.objects:
         yield from _list_in_object(obj, build, routes, place.of(obj).namespace)
     for chart in build.unrendered:
@@ -75,7 +75,7 @@ def _list_oidc_providers(middleware: Obj) -> Iterator[Plain]:
 
 
 def _list_providers(obj: Obj, build: Build, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
-    """Yield the services that Istio and kgateway know by a name, and the names in their policies."""
+    """Yield the external auth providers that an Istio or kgateway object defines, or that its policy refers to."""
     if obj.kind == "GatewayExtension":
         for mention in _list_backend_guards(obj.spec.get("extAuth"), namespace):
             yield replace(mention, middleware=f"{DEFINED}{namespace}/{obj.name}")
@@ -97,7 +97,7 @@ def _list_istio_providers(mesh: Body) -> Iterator[Mention]:
 
 
 def _may_guard(policy: Body, routes: Sequence[Route]) -> bool:
-    """Return whether an AuthorizationPolicy names a host of these routes, or none at all."""
+    """Return whether an AuthorizationPolicy may apply to these routes: it names one of their hosts, or no host."""
     hosts = {host for section in nested(policy.get("rules")) for host in strings(section.get("hosts"))}
     return not hosts or any(hosts.intersection(route.hosts) for route in routes)
 
@@ -116,7 +116,7 @@ def _read_guard(url: Plain, namespace: str) -> Iterator[Mention]:
 
 
 def _targets_any(policy: Body, routes: Sequence[Route], build: Build) -> bool:
-    """Return whether a policy aims at one of these routes."""
+    """Return whether a policy's `targetRefs` name one of these routes."""
     for target in (*mappings(policy.get("targetRefs")), mapping(policy.get("targetRef"))):
         name = string(target.get("name"))
         for route in (route for route in routes if route.kind == target.get("kind")):
@@ -126,6 +126,6 @@ def _targets_any(policy: Body, routes: Sequence[Route], build: Build) -> bool:
 
 
 def _may_get_suffix(route: Route, build: Build) -> bool:
-    """Return whether a chart or an operator names a route in a way that we don't know."""
+    """Return whether a route's real name may have an unknown suffix, because a chart or an operator creates it."""
     is_written = any((obj.kind, obj.name) == (route.kind, route.name) for obj in build.objects)
     return not is_written and all(chart.name != app_template.CHART for chart in build.unrendered)

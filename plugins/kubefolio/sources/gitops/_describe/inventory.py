@@ -1,4 +1,4 @@
-"""Turn what Argo CD and Flux apply into applications: a step that applies many is divided among them."""
+"""Turn what Argo CD and Flux apply into applications, dividing a Kustomization or Application that holds several."""
 
 import dataclasses
 import posixpath
@@ -24,12 +24,12 @@ from kubefolio.sources.gitops._follow.repeats import without_repeats
 from kubefolio.sources.gitops._render.conventions import APPLICATION_CHARTS
 
 _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
-"""Charts that run nothing of their own."""
+"""Charts that only create other objects from their values, and run no software."""
 _DEFINITIONS = re.compile(r"\bcrds?\b|-api$")
 
 
 def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[DeclaredApplication, ...]:
-    """Return the applications and steps of one environment, whose nodes come parents first."""
+    """Return one environment's applications, and the unlisted Argo CD and Flux objects that only deploy others."""
     companions: dict[bytes, Group] = {}
     applications: list[DeclaredApplication] = []
     for node in without_repeats(nodes, delivery):
@@ -39,7 +39,10 @@ def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[Declar
 
 
 def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> Iterator[DeclaredApplication]:
-    """Yield a unit and its parts. What accompanies one of its releases is added to `companions`."""
+    """Yield an Application, Kustomization or HelmRelease as an application, then the applications split off from it.
+
+    Objects that belong with a child release, such as its database, are put into `companions` for that release.
+    """
     beside = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
     build = dataclasses.replace(node.build, objects=node.build.objects + beside.objects)
     whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), beside)
@@ -72,7 +75,7 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
 
 
 def _is_application(node: Node, unit: DeclaredApplication) -> bool:
-    """Return whether a unit in which no application was found is one itself."""
+    """Return whether to list an Argo CD or Flux object as an application although no workload was found in it."""
     if unit.role == "app":
         return not _is_unread_app_of_apps(unit)
     if node.children or is_collection(unit.name):
@@ -82,7 +85,7 @@ def _is_application(node: Node, unit: DeclaredApplication) -> bool:
 
 
 def _is_unread_app_of_apps(application: DeclaredApplication) -> bool:
-    """Return whether an Application is named as a root, and applies what we can't read to Argo CD's namespace."""
+    """Return whether an Application like `root` or `apps` deploys an unreadable source to Argo CD's namespace."""
     is_named_so = is_collection(application.name) or "root" in application.name.split("-")
     is_beside_itself = bool(application.namespace) and application.namespace == application.own_namespace
     has_own_namespace = application.namespace == application.name  # Argo CD can watch any namespace
@@ -93,7 +96,7 @@ def _is_unread_app_of_apps(application: DeclaredApplication) -> bool:
 def _recall_groups(
     node: Node, build: Build, whole: DeclaredApplication, delivery: Delivery
 ) -> tuple[list[Group], list[Obj]]:
-    """Return the applications in a build, and the objects that belong to none."""
+    """Return the applications among rendered objects, and the objects that belong to none. The result is cached."""
     contents = dataclasses.replace(node, build=build.without_paths())
     groups, rest = delivery.repo.cache.results.recall(_find_groups, contents, whole, delivery.repo.splits)
     return [group.fill(build) for group in groups], [build.objects[position] for position in rest]
@@ -114,7 +117,7 @@ def _find_groups(node: Node, whole: DeclaredApplication, splits: tuple[Split, ..
 
 
 def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:
-    """Return whether charts only bring other applications or definitions."""
+    """Return whether unrendered charts or bases bring no software, only Applications or CRDs, like `argocd-apps`."""
     for chart in charts:
         is_local = any(local.name == chart.name for local in node.build.local_charts)
         if chart.release and node.children and (chart.name in _CARRIERS or is_local):
@@ -128,7 +131,7 @@ def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:
 
 
 def _is_installed_apart(bases: Sequence[UnrenderedChart], node: Node) -> bool:
-    """Return whether remote bases run a release, in a folder that is called after it and declares no application."""
+    """Return whether a versioned remote base has a folder named after it, like `keda/`, with no Applications."""
     for base in bases:
         folder = posixpath.dirname(base.file)
         is_own_folder = find_known(name_folder(folder)) is find_known(base.name)
@@ -138,7 +141,7 @@ def _is_installed_apart(bases: Sequence[UnrenderedChart], node: Node) -> bool:
 
 
 def _with_origin(application: DeclaredApplication, group: Group) -> DeclaredApplication:
-    """Return an application with what tells how it was grouped."""
+    """Return an application with the reasons for its grouping, its former names and its objects' names."""
     names = {obj.name for obj in group.objects if "Secret" not in obj.kind}
     names.update(chart.release for chart in group.charts if chart.release)
     return replace(
@@ -150,7 +153,7 @@ def _with_origin(application: DeclaredApplication, group: Group) -> DeclaredAppl
 
 
 def _narrow(build: Build, group: Group) -> Build:
-    """Return a group's share of a build."""
+    """Return the objects, charts and paths of a build that belong to one application's group."""
     names = {chart.name for chart in group.charts}
     labels = {string(mapping(obj.metadata.get("labels")).get("helm.sh/chart")) for obj in group.objects}
 
@@ -202,7 +205,7 @@ def _declare_part(group: Group, node: Node, unit: DeclaredApplication, delivery:
 def declare_group(
     group: Group, delivery: Delivery, build: Build | None = None, unit: Obj | None = None
 ) -> DeclaredApplication:
-    """Return the application that a group makes; `build` is the one that it's from, and `unit` applies that."""
+    """Return the application for a group of objects in `build`; `unit` is the Argo CD or Flux object applying it."""
     if group.charts:
         first = Obj({}, group.charts[0].file, 0)
     else:
@@ -214,7 +217,7 @@ def declare_group(
 def declare_manifests(
     head: Obj, build: Build, delivery: Delivery, *, listed: bool = True, unit: Obj | None = None
 ) -> DeclaredApplication:
-    """Return an application that no object stands for; `head` gives its metadata and its place."""
+    """Return an application for plain manifests without an Argo CD or Flux object; `head` gives name and file."""
     destination = {"namespace": head.namespace}
     stand_in = head.with_body({"kind": "Application", "metadata": head.metadata, "spec": {"destination": destination}})
     return replace(

@@ -15,7 +15,7 @@ _INTERCEPTOR = "interceptor"
 
 
 def follow_interceptor(routes: Iterable[Route], objects: Iterable[Obj], place: Place) -> tuple[Route, ...]:
-    """Return routes with the Service behind the interceptor in its place, where these objects name one."""
+    """Return routes with KEDA's HTTP interceptor replaced by the Service that it forwards each host to."""
     targets = dict(_list_targets(objects, place))
     return tuple(_follow_route(route, targets) for route in routes)
 

@@ -1,4 +1,4 @@
-"""Tell an application's own images from those of its databases, sidecars and jobs."""
+"""Tell an application's main images from the images of its databases, sidecars and jobs."""
 
 import posixpath
 from collections.abc import Sequence
@@ -55,15 +55,15 @@ from kubefolio.sources.gitops._render.subscriptions import find_subscribed, is_s
 
 
 class MainImages(NamedTuple):
-    """What can name an application's version."""
+    """An application's main images, or just their tag, from which its version is read."""
 
     images: tuple[Untrusted, ...] = ()
     tag: Untrusted = Untrusted("")
-    """Set if values give the main image a tag, and leave its name to the chart."""
+    """The main image's tag if only that is known, as when Helm values set `image.tag` but no repository."""
 
 
 def find_main_images(name: str, build: Build) -> MainImages:
-    """Return the images that may be the application itself; none if it's in a part that wasn't rendered."""
+    """Return an application's main images; none if they're in a chart or base that wasn't rendered."""
     chart_names = _name_own_charts(name, build)
     own_charts = [chart for chart in build.unrendered if chart.name in chart_names]
     names = [name, *sorted(chart_names - GENERAL_CHARTS)]
@@ -89,7 +89,7 @@ def find_main_images(name: str, build: Build) -> MainImages:
 
 
 def _list_sole_stores(containers: Sequence[Container]) -> tuple[Untrusted, ...]:
-    """Return the images of databases, if all other containers only help them."""
+    """Return the database images among containers, if all other containers are helpers such as exporters."""
     programs = {container.image: parse_image(container.image).name for container in containers}
     if not all(program in STORE_IMAGES or is_companion(program) for program in programs.values()):
         return ()
@@ -97,7 +97,7 @@ def _list_sole_stores(containers: Sequence[Container]) -> tuple[Untrusted, ...]:
 
 
 def _may_run_more(name: str, build: Build) -> bool:
-    """Return whether something that wasn't read, a job or an operator may run a program beside a build's databases."""
+    """Return whether an application may run more than its databases: in a job, by an operator, or in an unread part."""
     containers = list_operated_containers(build.objects) + list_containers(build.objects, SHORT_LIVED)
     programs = {parse_image(container.image).name for container in containers} - RUNTIMES - STORE_IMAGES.keys()
     if build.unrendered or build.unknown or not all(map(is_companion, programs)):
@@ -109,7 +109,10 @@ def _may_run_more(name: str, build: Build) -> bool:
 
 
 def _list_lasting_containers(name: str, build: Build) -> list[Container]:
-    """Return those of workloads and operators. Beside another program, an operator's must be in the name."""
+    """Return an application's long-running containers. Beside workloads, an operator's count if the name has them.
+
+    For example, a CloudNativePG Cluster beside a Deployment counts in `shop-postgresql`, but not in `shop`.
+    """
     containers = list_containers(build.objects, LONG_RUNNING)
     operated = list_operated_containers(build.objects)
     if containers or build.unrendered:
@@ -123,7 +126,7 @@ def _is_in_name(image: str, name: str) -> bool:
 
 
 def _list_custom_programs(name: str, objects: Sequence[Obj]) -> list[Container]:
-    """Return the images of the resources that unknown operators run, if the application is called after them."""
+    """Return the images in custom resources of unknown operators that have the application's name."""
     custom = [obj for obj in objects if describes_program(obj) and not find_operator(obj)]
     containers = [Container(read_image(name_written_image(obj)), obj.name) for obj in custom]
     return [container for container in containers if is_same_name(parse_image(container.image).name, name)]
@@ -134,7 +137,7 @@ def _has_similar_image(containers: Sequence[Container], names: Sequence[str]) ->
 
 
 def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[str]) -> list[Container]:
-    """Return the jobs whose image is called like the application, else the containers. Most jobs run general tools."""
+    """Return the job containers whose image is named like the application, else `containers`, else its only CronJob."""
     is_own = is_own_image if containers else is_similar_image
     upstream = () if containers else list_upstream_images(names[0])
     jobs = list_containers(build.objects, SHORT_LIVED)
@@ -143,7 +146,7 @@ def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[
 
 
 def _list_sole_job(build: Build, name: str) -> list[Container]:
-    """Return the containers of CronJobs if nothing else runs, and one of this name runs no general tool."""
+    """Return an application's CronJob containers if it runs nothing else, and their one image is no general tool."""
     jobs = list_containers(build.objects, frozenset({"CronJob"}))
     if len({job.image for job in jobs}) != 1 or build.unrendered or build.unknown or is_product(name, ()):
         return []
@@ -155,7 +158,7 @@ def _list_sole_job(build: Build, name: str) -> list[Container]:
 
 
 def _find_in_values(charts: Sequence[UnrenderedChart], names: Sequence[str]) -> MainImages:
-    """Return what the values of the application's charts, or the releases of its remote bases, tell."""
+    """Return the main images or tag that the values of unrendered charts, or the URLs of remote bases, give."""
     releases = {find_bare_tag(base, names) for base in charts if not base.release} - {""}
     if len(releases) > 1:
         return MainImages()
@@ -172,7 +175,7 @@ def _choose(containers: list[Container], names: Sequence[str]) -> MainImages:
 
 
 def find_release_tag(name: str, main: MainImages, build: Build, sources: Sequence[DeclaredSource]) -> Untrusted:
-    """Return the main tag. Unless values set one, a chart in its software's own Git repository has that release's."""
+    """Return an application's main tag; if none is set, the release tag of the upstream repository it deploys."""
     if main.tag or any(parse_image(image).tag or parse_image(image).digest for image in main.images):
         return main.tag
     bases = [describe_source(source) for source in sources if source.path or not source.ref]
@@ -185,21 +188,21 @@ def find_release_tag(name: str, main: MainImages, build: Build, sources: Sequenc
 
 
 def has_only_jobs(name: str, objects: Sequence[Obj]) -> bool:
-    """Return whether there are jobs, and nothing else that may run the software in an application's name."""
+    """Return whether an application has Jobs or CronJobs, and nothing that may run its software permanently."""
     may_last = any(obj.kind in LONG_RUNNING or describes_program(obj) or is_subscription(obj) for obj in objects)
     has_jobs = any(obj.kind in SHORT_LIVED for obj in objects)
     return has_jobs and not may_last and not _list_products_run_by_others(name, objects)
 
 
 def _list_products_run_by_others(name: str, objects: Sequence[Obj]) -> set[str]:
-    """Return the known software in a name that an unknown operator runs, or an application that this one declares."""
+    """Return the software in an application's name that a child release or a resource like Neo4jCluster runs."""
     products = {plain(run) for run in list_runs(name) if is_product(run, ())}
     subjects = {plain(obj.name.partition("-")[0]) if obj.is_delivery else name_subject(obj) for obj in objects}
     return products & subjects
 
 
 def _name_own_charts(name: str, build: Build) -> set[str]:
-    """Return the charts that install the application, rather than something that it needs."""
+    """Return the names of the charts that install the application itself, and not something like its database."""
     charts = {str(chart.name) for chart in build.charts} | {chart.name for chart in build.unrendered}
     is_alone = len(charts) == 1 and not (build.unrendered and has_lasting_workloads(build))
     if is_alone and not (is_companion(min(charts), name) and _may_serve_objects(min(charts), build)):
@@ -210,13 +213,13 @@ def _name_own_charts(name: str, build: Build) -> set[str]:
 
 
 def _may_serve_objects(chart: str, build: Build) -> bool:
-    """Return whether a chart with a helper's name has something to help. Alone, a device plugin is the program."""
+    """Return whether a chart named like a helper, such as `redis`, has other objects beside it that it may serve."""
     may_run = any(obj.kind in LONG_RUNNING or obj.is_delivery or describes_program(obj) for obj in build.objects)
     return may_run or bool(build.objects and is_store(chart))
 
 
 def _name_own_bases(name: str, build: Build) -> set[str]:
-    """Return the released remote bases of software that's in an application's name, if nothing else runs."""
+    """Return the versioned remote bases whose software is in the application's name, if nothing else runs."""
     if has_lasting_workloads(build) or build.charts:
         return set()
     named = set(filter(None, map(find_known, list_runs(name))))
@@ -224,5 +227,5 @@ def _name_own_bases(name: str, build: Build) -> set[str]:
 
 
 def _is_helper(chart: UnrenderedChart, name: str) -> bool:
-    """Return whether a chart runs beside the application, or runs nothing. Known software may be called like that."""
+    """Return whether a chart only supports the application, as `redis` does for `shop`, or runs nothing."""
     return is_companion(chart.name, name) or (is_accessory(chart.name, name) and not find_known(chart.name))

@@ -1,4 +1,4 @@
-"""Describe what runs in a build for the rules of grouping."""
+"""Describe rendered workloads as `Member`s: the input of the rules that group workloads into applications."""
 
 import posixpath
 from collections import defaultdict
@@ -19,7 +19,7 @@ _FLUX_ITSELF = "gotk-components.yaml"
 
 
 def is_workload(obj: Obj) -> bool:
-    """Return whether an object runs something of the owner's."""
+    """Return whether an object is a workload, apart from Flux's controllers in `gotk-components.yaml`."""
     return obj.kind in WORKLOADS and not obj.file.endswith(_FLUX_ITSELF)
 
 
@@ -30,15 +30,15 @@ def read_pod_labels(obj: Obj) -> dict[str, str]:
 
 
 class Members:
-    """The members of a build, with the manifests and charts behind them."""
+    """The workloads, releases and unrendered charts in a build, described for grouping into applications."""
 
     def __init__(self, build: Build, namespace: str) -> None:
-        """Take a build, and the namespace of its objects that name none."""
+        """Take rendered manifests, and the default namespace for objects that set none."""
         self.by_key: dict[MemberKey, Member] = {}
         self.objects = defaultdict[MemberKey, list[Obj]](list)
         self.charts = defaultdict[MemberKey, list[UnrenderedChart]](list)
         self.others: list[Obj] = []
-        """What runs nothing itself."""
+        """The objects that run no pods, such as Services, routes and ConfigMaps."""
         self._namespace = namespace
         self._in_folder: dict[str, str] = {}
         for obj in build.objects:
@@ -53,12 +53,12 @@ class Members:
         for chart in build.unrendered:
             self._add_chart(chart)
         self.selected = self._index_selected()
-        """The members behind each Service, by its namespace and name."""
+        """The workloads that each Service selects, by the Service's namespace and name."""
         if len(self.by_key) > 1:
             self._link()
 
     def find_namespace(self, obj: Obj) -> str:
-        """Return an object's namespace; if nothing sets it, that of others in its folder."""
+        """Return an object's namespace; if nothing sets it, the namespace of other objects in its folder."""
         return obj.namespace or self._namespace or self._in_folder.get(_find_folder(obj), "")
 
     def _describe(self, obj: Obj) -> Member | None:
@@ -100,7 +100,7 @@ class Members:
         return selected
 
     def _link(self) -> None:
-        """Give each member its hosts, and the members that its settings name."""
+        """Give each workload the hosts that route to it, and the workloads whose Services its pod spec names."""
         hosts = defaultdict[MemberKey, set[str]](set)
         for obj in self.others:
             for service, names in self.list_served(obj):
@@ -133,7 +133,7 @@ def _describe_release(release: Obj) -> Member:
 
 
 def _find_folder(obj: Obj) -> str:
-    """Return an object's own folder; the one above for `immich-ml` in `immich/ml`."""
+    """Return the folder of an object's application: `immich` for the object `immich-ml` in `immich/ml`."""
     folder = find_own_folder(posixpath.dirname(obj.file))
     parent = posixpath.dirname(folder)
     parent_name = name_folder(parent)

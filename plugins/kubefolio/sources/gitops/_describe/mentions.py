@@ -25,7 +25,7 @@ from kubefolio.sources.gitops._render.operated import describes_program
 
 _ALIAS = re.compile(r"(?<=[\s\[{,:])\*[\w-]+")
 _UNUSED_BLOCK = re.compile(r"enabled: false|job_name:|conditions:|(http|icmp|ssh|tcp|tls)_?check")
-"""Shows that a file may have a block that's turned off, or that lists what's probed or scraped."""
+"""Marks an embedded config file that must be parsed, since parts of it are off or only list probe targets."""
 _DATA_SOURCE_KINDS = ("GrafanaDatasource", "GrafanaDataSource")
 _CLIENT_KINDS = frozenset(
     {"AlertmanagerConfig", *_DATA_SOURCE_KINDS, "Instrumentation", "VMAgent", "VMAlert", "VMAuth"}
@@ -35,23 +35,23 @@ _CLIENT_KINDS = frozenset(
 )
 """Custom resources with the addresses that a program connects to."""
 _CLIENT_SECTIONS = {"ClusterIssuer": "vault", "Issuer": "vault", "Middleware": "plugin"}
-"""Where other kinds have such an address."""
+"""For further kinds, the key of the spec under which they have an address that they connect to."""
 _CONFIG_MAP_KEY = re.compile(r"configMap(Name)?|existing\w{0,30}Config\w{0,30}")
 _PART_KIND = re.compile(r"(Database|User|Grant|Bucket|Key|Queue)$")
-"""What an operator creates within a server."""
+"""Endings of custom kinds that ask for something inside a server, such as a KafkaUser or a Database."""
 _SERVER_REFERENCE = re.compile(r"cluster|\w{0,30}(?i:cluster|db|server|instance)Ref(erence)?")
 _REFERENCE_SUFFIX = re.compile(r"Ref(erence)?$")
 _COPYING_KIND = re.compile(r"Backup|Restore|Snapshot")
-"""The server, or its operator, does that work, and not the application that declares it."""
+"""Kinds like Backup, whose reference to a server doesn't mean that the declaring application uses that server."""
 _OWN_STORE_VARIABLE = re.compile(r"([a-z0-9]{1,30})_{1,2}(db|database|postgres|mysql|redis)", re.IGNORECASE)
 _COPY_MARKS = (f"{REFLECTOR}/reflects", "replicator.v1.mittwald.de/replicate-from")
 _BLUEPRINT = re.compile(r"^[ -]*model: *[\"']?(?P<software>authentik)_providers_(?P<type>proxy|oauth2)\.", re.MULTILINE)
 BUCKET_CLASS = "bucket:"
-"""What a mention's name begins with if it's the storage class of a bucket."""
+"""The prefix of a reference to a bucket's storage class, as an ObjectBucketClaim makes."""
 
 
 def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[Mention, ...]:
-    """Return the names in an application's settings, and in what guards its routes."""
+    """Return the Services and hosts that an application's settings name, and the sign-in services of its routes."""
     mentions = set(list_guards(build, routes, place))
     has_grafana = _has_grafana(build)
     unused = _list_unused(build)
@@ -77,7 +77,7 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
 
 
 def _has_grafana(build: Build) -> bool:
-    """Return whether an operator's object or a part of a chart runs Grafana."""
+    """Return whether an application runs Grafana, by a Grafana custom resource or a chart's `grafana` section."""
     sections = (mapping(chart.values.get("grafana")) for chart in build.unrendered)
     is_in_chart = any(section and section.get("enabled") is not False for section in sections)
     return is_in_chart or any(obj.kind == "Grafana" for obj in build.objects)
@@ -88,7 +88,7 @@ def _is_data_source(obj: Obj) -> bool:
 
 
 def _list_unused(build: Build) -> set[Obj]:
-    """Return the ConfigMaps and ExternalSecrets of an application without pods that none of its objects names."""
+    """Return the ConfigMaps and ExternalSecrets that nothing refers to, if the application has no pods."""
     if build.unrendered or build.unknown or any(obj.kind in POD_PARENTS for obj in build.objects):
         return set()
     holders = {obj for obj in build.objects if obj.kind in ("ConfigMap", "ExternalSecret")}
@@ -98,7 +98,7 @@ def _list_unused(build: Build) -> set[Obj]:
 
 
 def _list_other_calls(obj: Obj, place: Place) -> Iterator[Mention]:
-    """Yield the full Service names in a custom resource of any other kind, or in the Composition for it."""
+    """Yield the `….svc` addresses in a custom resource of an unknown kind, or in a Crossplane Composition."""
     if obj.kind == "Composition":
         composite = mapping(obj.spec.get("compositeTypeRef"))
         kind = Obj(composite, obj.file, 0)
@@ -115,14 +115,14 @@ def _list_full_names(settings: Body, place: Place) -> Iterator[Mention]:
 
 
 def _list_ingress_classes(ingress: Body) -> Iterator[Mention]:
-    """Yield the class of a chart's Ingress, whose host may be the chart's default, or none."""
+    """Yield a reference to the ingress class in a chart's enabled `ingress` values, for when no host is set."""
     name = string(ingress.get("className") or ingress.get("ingressClassName"))
     if name and ingress.get("enabled") is True:
         yield Mention("gateway", "", name)
 
 
 def _list_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
-    """Yield the server in which an object asks for a database, a user or a bucket, or whose Secret it's a copy of."""
+    """Yield the server in which an object asks for a database, user or bucket, or whose Secret the object copies."""
     if obj.kind == "Secret":
         for mark in _COPY_MARKS:
             origin, _, name = string(obj.annotations.get(mark)).rpartition("/")
@@ -140,7 +140,7 @@ def _list_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
 
 
 def _list_sibling_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
-    """Yield the servers of the same maker that a custom resource names under their kind, as in `kafka: {name: a}`."""
+    """Yield the servers of the same operator that a custom resource refers to by kind, as in `kafka: {name: a}`."""
     references = {_REFERENCE_SUFFIX.sub("", key).lower(): mapping(value) for key, value in obj.spec.items()}
     for (group, kind), operated in OPERATED.items():
         server = references.get(kind.lower(), {})
@@ -151,7 +151,7 @@ def _list_sibling_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
 
 
 def _list_identity_providers(obj: Obj) -> Iterator[Mention]:
-    """Yield the product with which an object registers the application."""
+    """Yield the identity provider that an object registers the application with, as a PocketIDOIDCClient does."""
     if obj.kind == "PocketIDOIDCClient":
         yield Mention("issuer", "", "", software="pocket-id")
     elif obj.kind == "ConfigMap":
@@ -169,12 +169,12 @@ class SettingsUse(NamedTuple):
     namespace: str
     name: str
     key: str = ""
-    """Empty if it takes all."""
+    """The key that the pod takes from the ConfigMap or Secret; empty if it takes all keys."""
     variable: str = ""
 
 
 def list_settings_uses(build: Build, place: Place) -> Iterator[SettingsUse]:
-    """Yield the settings that an application's pods take, except for whole objects of its own."""
+    """Yield the ConfigMaps and Secrets that an application's pods use: single keys, or objects declared elsewhere."""
     own = {(obj.kind, place.of(obj).namespace, obj.name) for obj in build.objects}
     sources = [(obj.spec, place.of(obj)) for obj in build.objects if obj.kind in POD_PARENTS]
     sources += [(chart.values, place.of_chart(chart)) for chart in build.unrendered]
@@ -207,7 +207,7 @@ def _read_uses(section: Body, namespace: str) -> Iterator[SettingsUse]:
 
 
 def list_referenced(uses: Iterable[SettingsUse], deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
-    """Yield the names in the settings that pods take, whoever declares those."""
+    """Yield the Services and hosts named in the ConfigMaps and ExternalSecrets that pods use, wherever declared."""
     for use in dict.fromkeys(uses):
         holder = deployed.get((use.kind, use.namespace, use.name))
         if holder and _name_settings(holder) == use.name:
@@ -224,7 +224,7 @@ def list_referenced(uses: Iterable[SettingsUse], deployed: Mapping[tuple[str, st
 
 
 def _name_reader(variable: str, holder: Obj) -> str:
-    """Return the ID of the software whose own database a variable names. Others take its Secret for an API key."""
+    """Return the software that a database variable is for: `sonarr` for `SONARR__POSTGRES__HOST` in `sonarr-secret`."""
     match = _OWN_STORE_VARIABLE.match(variable)
     prefix = match[1].lower() if match else ""
     software = find_known(prefix) if prefix in holder.name.split("-") and not is_store(prefix) else None
@@ -237,7 +237,7 @@ def _name_settings(holder: Obj) -> str:
 
 
 def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
-    """Yield the names in the Secrets that ExternalSecrets copy from another namespace of the cluster."""
+    """Yield the Services that are named by or in Secrets which ExternalSecrets copy from another namespace."""
     copied_whole = set[tuple[str, str]]()
     for obj in build.objects:
         if obj.kind == "ExternalSecret" and (namespace := _find_origin(obj, place, deployed)):
@@ -279,7 +279,7 @@ def _read_settings(obj: Obj) -> Plain:
 
 
 def _prepare(settings: Plain, place: Place) -> Plain:
-    """Fill in the release's name, and parse embedded files in which a block may not count."""
+    """Return settings with `{{ .Release.Name }}` filled in, and with embedded files parsed if parts may be off."""
     if isinstance(settings, dict):
         return {key: _prepare(value, place) for key, value in settings.items()}
     if isinstance(settings, list):

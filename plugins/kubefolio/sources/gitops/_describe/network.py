@@ -37,22 +37,22 @@ class Place(NamedTuple):
         return RELEASE.sub(lambda match: self.name if match[1] == "Name" else self.namespace, template)
 
     def of(self, obj: Obj) -> Self:
-        """Return the place of an object, which may name another namespace."""
+        """Return this release's name with an object's namespace, if the object sets one."""
         return self._replace(namespace=self.fill(obj.namespace) or self.namespace)
 
     def of_chart(self, chart: UnrenderedChart) -> Self:
-        """Return the place of a chart's release, which may have another name than what installs it."""
+        """Return the name and namespace of an unrendered chart's release, with this place's as defaults."""
         return self._replace(name=chart.release or self.name, namespace=chart.namespace or self.namespace)
 
 
 def parse_declared(kind: Kind, metadata: Body, spec: Body, place: Place) -> Any:  # noqa: ANN401
-    """Return the fact of a manifest, with the placeholders of its release filled."""
+    """Parse a manifest's metadata and spec into a fact such as a `Route`, with `{{ .Release.… }}` filled in."""
     manifest = {"metadata": {**metadata, "namespace": place.namespace}, "spec": spec}
     return parse_manifest(kind, manifest, lambda value: text(place.fill(value)))
 
 
 def parse_object(kind: Kind, obj: Obj, place: Place) -> Any:  # noqa: ANN401
-    """Return the fact of an object in Git."""
+    """Parse an object in Git into a fact such as a `Route`, as if it had been read from a cluster."""
     metadata = {"name": obj.name, "annotations": obj.annotations, "labels": obj.metadata.get("labels")}
     return parse_declared(kind, metadata, obj.spec, place.of(obj))
 
@@ -82,7 +82,7 @@ def _parse_route(manifest: RouteManifest, place: Place) -> Route:
 
 
 def _only_redirects_to_https(obj: Obj) -> bool:
-    """Return whether an object is an HTTPRoute that only sends its hosts on to the routes that serve them."""
+    """Return whether an object is an HTTPRoute with hostnames whose rules all just redirect to HTTPS."""
     rules = mappings(obj.spec.get("rules")) if obj.kind == "HTTPRoute" and obj.spec.get("hostnames") else []
     return bool(rules) and all(any(map(_is_https_redirect, mappings(rule.get("filters")))) for rule in rules)
 

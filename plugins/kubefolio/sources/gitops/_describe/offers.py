@@ -21,7 +21,7 @@ _NO_CLIENT = re.compile(
     r"|Certificate|DNS|Dns|Record|Secret|Realm|Definition|Application|Binding"
     r"|Mapping|Upstream|Tunnel|(Endpoint|Resource|Client)$"
 )
-"""In the groups and kinds of custom resources whose addresses are watched, allowed, routed to or meant for others."""
+"""Matches groups and kinds whose addresses are probed, allowed or routed to, like Probe, and so are no dependency."""
 _SERVER_KIND = re.compile(
     r"(Cluster|Server|Service|Instance|Installation|Single|Agent|Alertmanager|EventSource|VMAlert|VMAuth)$"
 )
@@ -69,7 +69,7 @@ def _may_have_service(obj: Obj) -> bool:
 
 
 def is_plain_custom(obj: Obj) -> bool:
-    """Return whether an object is a custom resource that doesn't deliver, route, allow or probe."""
+    """Return whether an object is a custom resource that isn't for GitOps, routing, policies or monitoring."""
     is_route = (obj.group, obj.kind) in ROUTES_IN_GIT
     is_custom = "." in obj.group and not obj.is_delivery
     return is_custom and not is_route and not _NO_CLIENT.search(f"{obj.group}/{obj.kind}")

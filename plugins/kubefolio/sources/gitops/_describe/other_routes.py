@@ -15,7 +15,7 @@ KINDS = frozenset(kind for _, kind in ROUTES_IN_GIT)
 
 
 def list_tunnel_mentions(obj: Obj, namespace: str) -> Iterator[Mention]:
-    """Yield the tunnel's operator for the routes of each host that a TunnelBinding sends to a proxy."""
+    """Yield a dependency on cloudflare-operator for each host that a TunnelBinding sends to an ingress controller."""
     return _cloudflare_operator.list_mentions(obj.body, namespace)
 
 

@@ -21,7 +21,7 @@ _NAMES = ("readme.md", "readme.markdown", "readme")
 
 
 def add_readmes(applications: Sequence[DeclaredApplication], tree: Tree) -> tuple[DeclaredApplication, ...]:
-    """Return the applications with their folders. A README that's shared with others isn't an application's own."""
+    """Return the applications with their folders and READMEs. A README in a shared folder isn't used."""
     readmes = {}
     for file in sorted(tree.files):
         folder, name = posixpath.split(file)
@@ -43,7 +43,7 @@ def add_readmes(applications: Sequence[DeclaredApplication], tree: Tree) -> tupl
 
 
 def _list_folders(application: DeclaredApplication, tree: Tree) -> list[str]:
-    """Return the folders of its sources, of its declaration, and of its other files, in that order."""
+    """Return an application's folders: of its sources, of its declaration, then of its other files."""
     sources = [posixpath.normpath(source.path).lstrip("/") for source in application.sources]
     paths = [path for path in sources if path in application.paths]
     paths += [application.file, *application.paths]

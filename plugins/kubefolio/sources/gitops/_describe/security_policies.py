@@ -12,7 +12,7 @@ _ANY = "*"
 
 
 class SecurityPolicies:
-    """The policies of one cluster. Charts name their routes, so one that may be a route's own counts as that."""
+    """Envoy Gateway's SecurityPolicies in one cluster. A policy that may target a route is assumed to target it."""
 
     def __init__(self) -> None:
         self._of_gateways: dict[tuple[str, str, str], str] = {}
@@ -20,7 +20,7 @@ class SecurityPolicies:
         self._routes: set[tuple[str, str]] = set()
 
     def add(self, application: DeclaredApplication) -> None:
-        """Note the policies and routes that an application or a step declares."""
+        """Index the SecurityPolicies and routes that an application declares."""
         self._routes.update((route.namespace, route.name) for route in application.routes)
         for policy in (application.network or DeclaredNetwork()).security_policies:
             gateways = [target for target in policy.targets if target.kind == "Gateway"]
@@ -30,7 +30,7 @@ class SecurityPolicies:
                 self._of_routes.append(policy)
 
     def list_inherited(self, route: Route) -> Iterator[str]:
-        """Yield each as `namespace/name`. A route's own replaces its listener's, which replaces the Gateway's."""
+        """Yield the SecurityPolicies that a route inherits from listeners or Gateways; none if a policy targets it."""
         if route.kind != "HTTPRoute" or not self._of_gateways or self._may_have_own(route):
             return
         for parent in route.parent_refs:
@@ -43,7 +43,7 @@ class SecurityPolicies:
 
     @cached_property
     def _with_own(self) -> set[tuple[str, str]]:
-        """Namespace and name of the routes that a policy may aim at."""
+        """Namespace and name of the routes that a SecurityPolicy may target directly; `*` for any in the namespace."""
         meant: set[tuple[str, str]] = set()
         for policy in self._of_routes:
             if policy.selectors:

@@ -29,14 +29,14 @@ _EXAMPLE_HOST = re.compile(r"(.+\.)?example\.com|chart-example\.local")
 
 
 class _Unit(NamedTuple):
-    """What one command applies."""
+    """The applications that one `kubectl apply` or `helm install` deploys, and their environment."""
 
     environment: str
     applications: list[DeclaredApplication]
 
 
 def read_standalone(delivery: Delivery, written: Sequence[Obj], top: str) -> dict[str, list[DeclaredApplication]]:
-    """Return the applications below a folder by environment; with only one, its name is empty."""
+    """Return the hand-applied applications below `top`, by environment; under "" if there's only one."""
     units = list(_Reader(delivery, top).list_units(written))
     names = {unit.environment for unit in units if any(each.listed for each in unit.applications)} - {""}
     if len(names) <= 1:
@@ -61,7 +61,7 @@ class _Reader:
             self._included |= build.paths - {folder}
 
     def _is_wanted(self, path: str) -> bool:
-        """Return whether a path is below the entry point, and in no archive or chart."""
+        """Return whether a path is below the folder being read, and not in an archive folder or inside a chart."""
         if not is_within(path, self._top) or is_retired_path(path.removeprefix(self._top)):
             return False
         return not path or self._repo.charts.isdisjoint(list_parents(path))
@@ -73,7 +73,7 @@ class _Reader:
         return [folder for folder in folders if self._repo.kustomization(folder) and self._is_wanted(folder)]
 
     def list_units(self, written: Sequence[Obj]) -> Iterator[_Unit]:
-        """Yield the outermost kustomizations, and the charts and manifests that none includes."""
+        """Yield what's applied by hand: each outermost kustomization, and the charts and manifests outside them."""
         outermost = [folder for folder in self._builds if self._is_outermost(folder)]
         loose = [obj for obj in written if self._is_loose(obj)]
         environment_of = environments.label_places([*outermost, *(obj.file for obj in loose)])
@@ -94,7 +94,7 @@ class _Reader:
         return any(chart.name == name for chart in self._builds.get(folder, Build()).local_charts)
 
     def _is_outermost(self, folder: str) -> bool:
-        """Return whether a kustomization is applied by itself; one that its parent folder leaves out isn't."""
+        """Return whether a kustomization is applied directly: nothing includes it, and its parent doesn't skip it."""
         spec = self._repo.value(self._repo.kustomization(folder) or "")
         if folder in self._included or spec.get("kind") == "Component":
             return False
@@ -146,7 +146,7 @@ class _Reader:
         return bool(self._name(path)) and (has_remote_base or bool(spec.get("helmCharts")))
 
     def _name(self, folder: str) -> str:
-        """Return the name of what a kustomization installs: that of its folder, else of its chart."""
+        """Return an application name for a kustomization: its folder's, or its chart's for a folder like `apps`."""
         name = name_folder(find_own_folder(folder))
         if not is_collection(name):
             return name
@@ -178,7 +178,7 @@ class _Reader:
 
 
 def _without_example_routes(application: DeclaredApplication, given: Body) -> DeclaredApplication:
-    """Remove the routes that only have a chart's placeholders: the real hosts are on a command line, not in Git."""
+    """Return an application without the routes that only have a chart's default host, such as `chart-example.local`."""
     stated = str(given)
 
     def is_placeholder(host: str) -> bool:
@@ -189,5 +189,5 @@ def _without_example_routes(application: DeclaredApplication, given: Body) -> De
 
 
 def _without_default_namespace(obj: Obj) -> Obj:
-    """Remove the namespace that Helm fills in: the real one is on a command line, not in Git."""
+    """Return an object without the namespace `default`, which Helm fills in when Git doesn't tell the real one."""
     return obj.with_metadata(namespace="") if obj.namespace == "default" else obj

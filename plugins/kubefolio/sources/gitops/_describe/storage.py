@@ -46,7 +46,7 @@ def find_backups(
 
 
 def to_manifest(obj: Obj, place: Place) -> Manifest:
-    """Return an object as integrations see it."""
+    """Return an object as a `Manifest`, the form in which integrations read objects from Git."""
     spec = obj.body if obj.kind == "StorageClass" else obj.spec
     manifest = Manifest(obj.group, text(obj.kind), text(place.of(obj).namespace), text(place.fill(obj.name)), spec)
     return add_metadata(manifest, obj.metadata)

@@ -1,4 +1,4 @@
-"""Find what may deploy more applications than were read: other tools, other repositories, and unreached folders."""
+"""Find what may deploy applications that weren't read: other tools, other repositories, and unreferenced folders."""
 
 import posixpath
 import re
@@ -52,7 +52,7 @@ class _Tool(NamedTuple):
     path: str
     content: str = ""
     release: str = ""
-    """Finds the names of what it installs. If Argo CD or Flux deploys all of them too, it only bootstraps."""
+    """A pattern for the names of the tool's releases. If Argo CD or Flux has them all, the tool only bootstraps."""
 
 
 _TOOLS = (
@@ -109,19 +109,19 @@ _CONTROLLERS = {
 
 
 def is_remote(application: DeclaredApplication) -> bool:
-    """Return whether it applies manifests of another repository that are more than CRDs."""
+    """Return whether an application applies manifests from another repository, other than just CRDs."""
     about = " ".join([application.name, *(source.path for source in application.sources)])
     reasons = [reason for reason in application.unknown if reason.startswith((OTHER_REPOSITORY, _REMOTE_BASE))]
     return any(not _DEFINITIONS.search(f"{about} {reason}") for reason in reasons)
 
 
 def _is_lost_root(application: DeclaredApplication) -> bool:
-    """Return whether it's listed as no application, and its path is missing."""
+    """Return whether an object that should deploy other applications has a path that isn't in the repository."""
     return application.listed is False and any(reason.startswith(NO_PATH) for reason in application.unknown)
 
 
 def _may_hide_applications(application: DeclaredApplication) -> bool:
-    """Return whether it has a remote chart that's named for making Applications, in a way that we don't know."""
+    """Return whether an application has an unrendered chart named like `app-of-apps`, which may create Applications."""
     names = {posixpath.basename(chart.name) for chart in application.charts} - APPLICATION_CHARTS
     return application.role == "app" and not application.is_rendered and any(map(_MAKES_APPLICATIONS.search, names))
 
@@ -140,7 +140,7 @@ def _is_wanted(file: str, top: str) -> bool:
 
 
 def find_other_tools(repo: Repo, written: Sequence[Obj], known: Sequence[DeclaredApplication]) -> Iterator[Unread]:
-    """Yield the files of tools that aren't read, below the entry point."""
+    """Yield the files of deployment tools that kubefolio doesn't read, such as helmfile or Terraform."""
     names = {plain(application.name) for application in known}
     is_wanted = partial(_is_wanted, top=_find_top(repo))
     files = [file for file in repo.tree.files if is_wanted(file)]
@@ -184,7 +184,7 @@ def _list_broken_workloads(repo: Repo) -> Iterator[str]:
 
 
 def _list_broken_units(repo: Repo, applications: Sequence[DeclaredApplication]) -> list[str]:
-    """Return the files and templates that would declare an Application or the like, if they could be read."""
+    """Return the broken files and templates that seem to declare an Application, Kustomization or HelmRelease."""
     top = _find_top(repo)
     broken = {
         problem.file
@@ -200,7 +200,7 @@ def _list_broken_units(repo: Repo, applications: Sequence[DeclaredApplication]) 
 def find_dead_ends(
     repo: Repo, applications: Sequence[DeclaredApplication], sets: Sequence[DeclaredApplicationSet]
 ) -> Iterator[Unread]:
-    """Yield where the walk from the roots had to stop, though more applications may follow."""
+    """Yield where following Argo CD and Flux had to stop, such as at another repository or a live generator."""
     remote = []
     unrendered: list[str] = []
     for application in applications:
@@ -224,7 +224,7 @@ def find_dead_ends(
 
 
 def find_unreached(repo: Repo, written: Sequence[Obj], nodes: Sequence[Node]) -> Iterator[Unread]:
-    """Yield the applications' folders that no root leads to, if they're the majority: a root was probably missed."""
+    """Yield the application folders that nothing deploys, if they're the majority: then a root was probably missed."""
     reached = {node.obj.file for node in nodes}
     for node in nodes:
         reached.update(node.build.paths, (obj.file for obj in node.build.objects))

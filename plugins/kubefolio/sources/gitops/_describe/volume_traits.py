@@ -1,4 +1,4 @@
-"""Find what decides whether a backup copies a volume: its claim, its pods, its class, and the tool's settings."""
+"""Find the labels, annotations and settings that decide whether a backup tool copies a volume."""
 
 import re
 from collections import defaultdict
@@ -22,17 +22,17 @@ from kubefolio.sources.gitops._render.known_charts import as_release, find_chart
 _CLAIM = "PersistentVolumeClaim"
 _DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 _BUILT_IN = frozenset({_CLAIM, "PersistentVolume", "Namespace", "Pod", "Deployment", "StatefulSet", "DaemonSet"})
-"""Not Jobs: only the volumes of running pods are copied."""
+"""The built-in kinds that can affect a volume's backup. Jobs can't: only volumes of running pods are copied."""
 _TOOLS = tuple(integration for integration in INTEGRATIONS if integration.backup_fields)
 _POD_METADATA = ("podMetadata", "defaultPodOptions", "pod", "podTemplate.metadata", "template.pod.metadata")
 _ORDINAL = re.compile(r"-\d+(-wal)?$")
 
 _Claims = defaultdict[tuple[str, str], list[VolumeClaim]]
-"""By namespace, and name without the number of their pod."""
+"""PVCs by namespace and by name without the pod's ordinal: `data-db` for `data-db-0`."""
 
 
 def find_volume_traits(build: Build, claims: Sequence[VolumeClaim], place: Place) -> tuple[VolumeTraits, ...]:
-    """Return what an application says about the volumes of its claims, and about those of others."""
+    """Return the backup-related labels and settings of an application's PVCs, pods, storage classes and tools."""
     manifests = [to_manifest(obj, place) for obj in build.objects if obj.kind in _BUILT_IN or "." in obj.group]
     by_stem: _Claims = defaultdict(list)
     for claim in claims:
@@ -59,7 +59,7 @@ def find_volume_traits(build: Build, claims: Sequence[VolumeClaim], place: Place
 
 
 def describe_default_class(driver: str) -> VolumeTraits:
-    """Return what follows for claims without a class, if the chart of this driver creates the default one."""
+    """Return the backup-related settings of the default storage class, if this driver's chart creates that class."""
     return _describe(
         "class", Manifest("storage.k8s.io", text("StorageClass"), text(""), text(""), {"provisioner": driver})
     )
@@ -116,7 +116,7 @@ def _read_claim_templates(workload: Manifest, pod: Manifest, claims: _Claims) ->
 
 
 def _read_inherited(owner: Manifest, claims: _Claims) -> Iterator[VolumeTraits]:
-    """Yield the claims and pods to which an operator passes `inheritedMetadata` on."""
+    """Yield the backup-related settings of the PVCs and pods that get a custom resource's `inheritedMetadata`."""
     if metadata := mapping(owner.get("inheritedMetadata")):
         for claim in claims[owner.namespace, owner.name]:
             manifest = add_metadata(_as_manifest(claim), metadata)
@@ -125,7 +125,7 @@ def _read_inherited(owner: Manifest, claims: _Claims) -> Iterator[VolumeTraits]:
 
 
 def _read_operated_pods(obj: Obj, place: Place) -> Iterator[VolumeTraits]:
-    """Yield the pods of an operator's object, if it gives them labels or annotations."""
+    """Yield the backup-related settings of an operator's pods, if the custom resource sets their metadata."""
     pod = Manifest("", text("Pod"), text(place.namespace), text(""), {})
     for volume in list_operator_volumes(obj):
         described = reduce(add_metadata, _list_pod_metadata(volume), pod)
@@ -138,7 +138,7 @@ def _as_manifest(claim: VolumeClaim) -> Manifest:
 
 
 def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Place) -> Iterator[VolumeTraits]:
-    """Yield its settings, and its claims and pods as most charts would render them."""
+    """Yield the backup-related settings of an unrendered chart, and of the PVCs and pods that it probably creates."""
     yield _describe("cluster", Manifest("", text(chart.name), text(place.namespace), text(place.name), chart.values))
     for name, parameters in find_chart(chart.name).list_class_parameters(as_release(chart, place.namespace)):
         manifest = Manifest("storage.k8s.io", text("StorageClass"), text(""), text(""), {"parameters": parameters})

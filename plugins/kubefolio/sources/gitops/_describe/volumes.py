@@ -26,7 +26,7 @@ _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
 _MAX_REPLICAS = 32
 _STORAGE_KEY = re.compile(r"persist|storage(spec|_requirements)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
 _CLAIM_KEY = re.compile(r"persistence|persistentvolume(claim)?|pvc|datastorage|volumeclaimtemplate", re.IGNORECASE)
-"""Switched on, these make a claim even if its size is left to the chart."""
+"""Keys in Helm values, like `persistence`, that create a PVC when enabled, even without a size."""
 _OTHER_KEY = re.compile(
     r"ephemeral|workvolume|emptydir|^(resources|env|config[mM]aps?|annotations|storages)$", re.IGNORECASE
 )
@@ -52,66 +52,69 @@ _OTHER_TYPES = ("configmap", "emptydir", "hostpath", "nfs", "secret")
 _EXISTING = ("existingClaim", "existingClaimName", "existingVolume", "useExisting", "hostPath")
 _WRAPPERS = ("spec", "pvcTemplate", "volumeClaimTemplate")
 _POD_PARTS = ("spec", "volumeSpec", "statefulset", "dataDirs", "jetstream", "fileStore")
-"""Keys between the settings of a pod and those of its volume."""
+"""Keys that may lie between a pod's settings and its volume's in Helm values, and don't start another pod."""
 _COUNTS = ("replicas", "replicaCount", "count", "servers", "deployment.replicaCount", "statefulset.replicas")
 _QUORUM = 3
-"""The default of charts whose servers elect a leader."""
+"""The default number of replicas in charts whose servers elect a leader, such as Vault and NATS."""
 _STATEFUL_CHARTS = "|".join(chart for store in STORES for chart in store.stateful_charts)
 _STATEFUL = re.compile(
     rf"\b({_STATEFUL_CHARTS}|statefulset|sts|volumeclaimtemplates?|pools)\b"
     r"(?!.*\b(backup|dashboards|disasterrecovery|grafana|snapshots|vmselect)\b"
     r"|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
 )
-"""Charts, keys and kinds whose pods have a claim each. Those of a Deployment share one, as do their backups."""
+"""Names of charts, keys and kinds that mean a StatefulSet, with one PVC per pod, such as `postgresql`."""
 _NOT_AN_OWNER = re.compile(
     r"Template|Polic(y|ies)|Backup|Restore|Snapshot|Schedule|Replication(Source|Destination)|Composition|Machine|Helm"
     r"|Autoscaler|Trigger"
     r"|(Class|Claim|Config|Definition|Job|Profile|Quota|Repository|Run|Release|Pipeline|Task|Workflow|Sensor)$"
 )
-"""Custom resources that describe the volumes of others, or ones that don't last."""
+"""Custom kinds whose volume settings create no lasting PVC for them, such as backups, templates and jobs."""
 _CLAIM_WORDS = re.compile(r"persist|pvc|claim", re.IGNORECASE)
 _MONITORS = {
     "Prometheus": ("prometheus", "db"),
     "Alertmanager": ("alertmanager", "db"),
     "ThanosRuler": ("thanos-ruler", "data"),
 }
-"""How the Prometheus operator begins the name of a StatefulSet, and ends that of its volume."""
+"""For each Prometheus operator kind, the prefix of its StatefulSet's name and the suffix of its volume's."""
 _KUBEVIRT = ("kubevirt.io", "cdi.kubevirt.io")
 _CLAIM_NAME = re.compile(r"[a-z0-9][a-z0-9.-]*|[^$]*\$\{.*")
-"""A name that Kubernetes allows, or one with a variable. An alias would hide that any other is a placeholder."""
+"""Matches a valid PVC name, or a name with a `${variable}`. Anything else is taken for a placeholder."""
 _MOUNT_KEY = re.compile(r"persist|storage|pvc|volume|mount|existing", re.IGNORECASE)
-"""Elsewhere, a `claimName` may be that of a token."""
+"""Keys below which `claimName` means a PVC. Elsewhere, it may mean a claim in an OIDC token."""
 
 
 class _Request(NamedTuple):
-    """A volume that settings ask for."""
+    """A PVC that Helm values or a custom resource ask for."""
 
     words: tuple[str, ...]
-    """The keys that tell it from others."""
+    """The keys that distinguish this PVC from the chart's others, such as `primary`; used to guess its name."""
     spec: Body
     replicas: int
     path: tuple[str, ...]
     settings: Body
     pod: Body
-    """The settings of what mounts it."""
+    """The section of the values that configures the pods which mount this PVC."""
     named_by: Namer = ""
 
 
 class ChartVolume(NamedTuple):
-    """Where a chart's values or an operator's object describe a volume."""
+    """A PVC in a chart's values or a custom resource, with the settings of the volume and of its pods."""
 
     claim: str
     name: str
-    """What its pod probably calls it; empty if the chart decides."""
+    """The volume's probable name in the pod spec; empty if the chart decides."""
     settings: Body
     component: Body
-    """The values of the part of the chart that mounts it."""
+    """The section of the values for the chart's component that mounts the volume."""
 
 
 def claims(
     objects: Iterable[Obj], values: Iterable[Any], place: Place, chart_name: str = "", chart_version: str = ""
 ) -> tuple[VolumeClaim, ...]:
-    """Return the volume claims that an application declares. A name that Git doesn't tell is a marked guess."""
+    """Return the PVCs that an application's manifests and Helm values ask for.
+
+    Guessed names are marked by `named_by`.
+    """
     declared: list[VolumeClaim] = []
     for obj in objects:
         declared += [_parse(name, spec, place.of(obj), _find_namer(obj)) for name, spec in _list_of_object(obj)]
@@ -122,7 +125,7 @@ def claims(
 
 
 def list_unrendered(asked_for: Iterable[VolumeClaim], rendered: Sequence[VolumeClaim]) -> Iterator[VolumeClaim]:
-    """Yield the claims of values that weren't rendered. A rendered claim is one of its size, best a namesake."""
+    """Yield the PVCs guessed from values that no rendered PVC accounts for, matching by size and then name."""
     sizes = Counter(claim.requested_bytes for claim in rendered)
     endings = {claim.name.rpartition("-")[2] for claim in rendered}
     for claim in sorted(asked_for, key=lambda claim: claim.name.rpartition("-")[2] not in endings):
@@ -146,7 +149,7 @@ def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> se
 
 
 def _list_replaced(obj: Obj) -> set[str]:
-    """Return the claims of a StatefulSet's volumes that give way to a template of the same name."""
+    """Return the PVCs in a StatefulSet's `volumes` that a `volumeClaimTemplates` entry of the same name overrides."""
     templates = {string(dotted(one, "metadata.name")) for one in mappings(obj.spec.get("volumeClaimTemplates"))}
     replaced = (
         one for one in mappings(dotted(obj.spec, "template.spec.volumes")) if string(one.get("name")) in templates
@@ -155,7 +158,7 @@ def _list_replaced(obj: Obj) -> set[str]:
 
 
 def _find_mounts(section: Body, path: tuple[str, ...] = ()) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """Yield each claim that settings name, with the keys that lead to it."""
+    """Yield each PVC that a spec or Helm values mount, as by `existingClaim`, with the keys that lead to it."""
     kind = string(section.get("type")).lower()
     if section.get("enabled", section.get("enable")) is False or kind in _OTHER_TYPES:
         return
@@ -175,7 +178,7 @@ def _is_claim_name(name: str) -> bool:
 
 
 def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
-    """Yield the claims that a chart makes, and the existing ones in its `persistence`."""
+    """Yield the PVCs that an unrendered chart's values ask for, and each `existingClaim` in their `persistence`."""
     for claim, request in _list_of_chart(chart.values, chart.name, chart.version, chart.full_name):
         component = chart.values
         for key in takewhile(lambda key: not _STORAGE_KEY.search(key), request.path):
@@ -193,7 +196,7 @@ def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
 
 
 def list_operator_volumes(obj: Obj) -> Iterator[ChartVolume]:
-    """Yield the claims that an operator makes for an object."""
+    """Yield the PVCs that an operator creates for a custom resource."""
     for claim, request in _list_of_operator(obj) if _may_own_volumes(obj) else ():
         yield ChartVolume(claim, "", request.settings, request.pod)
 
@@ -224,14 +227,14 @@ def _list_of_chart(values: Body, chart_name: str, version: str, prefix: str) -> 
 
 
 def _read_claim_name(request: _Request) -> str:
-    """Return the name that values give a claim, if any. Below `persistence`, `name` is that of a pod's volume."""
+    """Return the name that Helm values give a PVC, as by `claimName` or `pvc.name`; empty if they give none."""
     is_claim = any(key.lower() in ("pvc", "persistentvolumeclaims") for key in request.path[-2:])
     names = (request.settings.get("claimName"), request.settings.get("name") if is_claim else "")
     return next(filter(None, map(string, names)), "")
 
 
 def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) -> int:
-    """Return one for each pod if they're known to be a StatefulSet's, and none for a part of it that doesn't run."""
+    """Return how many PVCs a volume in Helm values makes: one per replica for a StatefulSet, else usually one."""
     known = find_chart(chart_name)
     pod = request.pod
     kinds = (pod.get("kind"), pod.get("type"), dotted(pod, "deployment.kind"), request.settings.get("type"))
@@ -275,7 +278,7 @@ def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
 
 
 def _find_namer(obj: Obj) -> Namer:
-    """Return who names an object's claims; empty if it does so itself, or if its operator's rule is known."""
+    """Return `operator` if the names of an object's PVCs are guessed; empty if they're written or known by a rule."""
     is_written = obj.kind in ("PersistentVolumeClaim", "StatefulSet") or obj.group in _KUBEVIRT
     is_monitor = obj.group == "monitoring.coreos.com" and obj.kind in _MONITORS
     has_known_rule = is_monitor or (obj.kind in ("Cluster", "Grafana") and find_operator(obj))
@@ -288,7 +291,7 @@ def _may_own_volumes(obj: Obj) -> bool:
 
 
 def _list_of_clickhouse(obj: Obj) -> Iterator[tuple[str, Body]]:
-    """Yield a claim for each server, of the templates that something refers to."""
+    """Yield name and spec of a ClickHouse installation's PVCs: one per server for each claim template in use."""
     layouts = [mapping(cluster.get("layout")) for cluster in mappings(dotted(obj.spec, "configuration.clusters"))]
     servers = sum(_count(layout.get("shardsCount")) * _count(layout.get("replicasCount")) for layout in layouts)
     keys = ("dataVolumeClaimTemplate", "logVolumeClaimTemplate", "volumeClaimTemplate")
@@ -331,18 +334,21 @@ def _list_of_operator(obj: Obj) -> Iterator[tuple[str, _Request]]:
 
 
 def _is_surely_claim(request: _Request) -> bool:
-    """Return whether settings have the marks of a claim. A size alone may be that of a cloud's disk."""
+    """Return whether a custom resource's volume is clearly a PVC, as with a storage class.
+
+    A size alone isn't enough.
+    """
     words = " ".join((*request.path, string(request.settings.get("type"))))
     return bool(_names_class(request.spec) or "resources" in request.settings or _CLAIM_WORDS.search(words))
 
 
 def _count(replicas: Plain, default: int = 1) -> int:
-    """Return how many pods have a claim. One that's scaled to zero keeps its data."""
+    """Return how many PVCs a replica count means: at least 1, as data outlives scaling to zero, and at most 32."""
     return min(max(replicas, 1), _MAX_REPLICAS) if isinstance(replicas, int) else default
 
 
 def _read_pods(section: Body) -> Plain:
-    """Return the number of pods that settings ask for; None if they don't say."""
+    """Return the replica count in a section of Helm values or a custom resource; None if it sets none."""
     if (
         dotted(section, "ha.enabled") is True and dotted(section, "ha.raft.enabled") is True
     ):  # the charts of Vault and OpenBao
@@ -389,7 +395,7 @@ def _find_requests(
 
 
 def _looks_like_volume(section: Body) -> bool:
-    """Return whether settings are those of a volume, whatever their key is."""
+    """Return whether a section of values is a volume whatever its key, as with `type: pvc`, or a size and a class."""
     if string(section.get("type")).lower() in _CLAIM_KINDS or section.keys() >= {"volumesPerServer", "size"}:
         return True
     has_size = "storageSize" in section or ("size" in section and section.get("enabled") is True)
@@ -397,7 +403,7 @@ def _looks_like_volume(section: Body) -> bool:
 
 
 def _names_class(section: Body) -> bool:
-    """Return whether settings name a storage class. Those of buckets are in capitals."""
+    """Return whether a section of values names a Kubernetes storage class, and not a bucket's like `STANDARD`."""
     return any(_CLAIM_NAME.fullmatch(string(section.get(key))) for key in ("storageClass", "storageClassName"))
 
 
@@ -423,7 +429,7 @@ def _list_children(section: Body) -> Iterator[tuple[tuple[str, ...], Body]]:
 
 
 def _is_about_storage(path: tuple[str, ...]) -> bool:
-    """Return whether a section is a volume, or one of several by name."""
+    """Return whether a path in Helm values leads to a volume, like `persistence` or `persistence.data`."""
     return any(map(_STORAGE_KEY.search, path[-2:])) or "persistentVolumeClaim" in path[-3:]
 
 

@@ -17,7 +17,7 @@ PHASES = ("PreSync", "Sync", "PostSync", "SyncFail", "PostDelete")
 def steps(
     applications: Sequence[DeclaredApplication], rolling: Mapping[str, Mapping[str, int]]
 ) -> tuple[WaveStep, ...]:
-    """Return the steps in which each parent deploys its applications.
+    """Return the steps in which each app-of-apps, ApplicationSet or Kustomization deploys its applications.
 
     Argo CD orders the resources of one Application by phase and wave. It orders an ApplicationSet's Applications
     only with a RollingSync (`rolling`: step by name, for each set). Flux orders by dependencies.
@@ -63,7 +63,7 @@ def rolling_sync(applications: Sequence[Obj], spec: Body) -> dict[str, int]:
 def depth(
     name: Identity, known: dict[Identity, DeclaredApplication], depths: dict[Identity, int], above: tuple[Identity, ...]
 ) -> int:
-    """Return the length of the longest chain of dependencies; cycles are cut."""
+    """Return the length of a Flux object's longest `dependsOn` chain; cycles are cut."""
     if name not in depths:
         needs = [(name[0], need) for need in known[name].depends_on]
         needed = [need for need in needs if need in known and need not in (*above, name) and len(above) < MAX_CHAIN]

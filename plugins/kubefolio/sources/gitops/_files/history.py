@@ -84,7 +84,7 @@ def read_log(store: Path, commit: str) -> Iterator[Change]:
 
 
 def owners_of(path: str, owners: dict[str, set[int]], known: dict[str, frozenset[int]]) -> frozenset[int]:
-    """Return the applications that own a path or a folder above it."""
+    """Return the indexes of the applications whose files include this path, or a folder above it."""
     if path not in known:
         above = owners_of(posixpath.dirname(path), owners, known) if path else frozenset[int]()
         known[path] = above | frozenset(owners.get(path or ".", ()))

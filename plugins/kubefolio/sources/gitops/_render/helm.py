@@ -266,7 +266,7 @@ class Helm:
         return self.repo.value(posixpath.join(folder, "Chart.yaml"))
 
     def load(self, folder: str, path: str, given: list[Body], build: Build) -> Chart:
-        """Load a chart with its local dependencies, and note the remote ones."""
+        """Load a local chart with its values and local dependencies, and record its remote dependencies in `build`."""
         build.paths.add(folder or ".")
         defaults = self.repo.value(posixpath.join(folder, "values.yaml"))
         overrides = Values.of(given).known

@@ -266,7 +266,7 @@ def join(separator: str, value: Plain) -> str:
 
 
 def trim_all(characters: str, text: str) -> str:
-    """Remove these characters from both ends."""
+    """Implement sprig's `trimAll`: remove these characters from both ends of a text."""
     spend_characters(len(characters) * len(text) // 16)
     return text.strip(characters)
 

@@ -25,7 +25,7 @@ class Values:
 
     @classmethod
     def of(cls, layers: Iterable[Body]) -> "Values":
-        """Return these values merged; the last win."""
+        """Return these layers of Helm values merged; later layers win."""
         values = cls()
         for layer in layers:
             values.add(layer)

@@ -1,4 +1,4 @@
-"""What bjw-s's app-template calls its claims, controllers and routes, and where it mounts volumes."""
+"""How bjw-s's app-template chart names its PVCs, workloads and routes, and where it mounts volumes."""
 
 import re
 from collections.abc import Iterator
@@ -10,19 +10,19 @@ _MAJOR = re.compile(r"[v^~= ]*(\d{1,3})(\.|$)")
 _UPPER_BOUND = re.compile(r"<(?P<inclusive>=?) ?v?(?P<major>\d{1,3})(?P<rest>[.\d]*)")
 _WORD_OR_PLACEHOLDER = re.compile(r"\{[^{}]*\}|[A-Z]+")
 _LAST_WITH_MAIN = 2
-"""Up to this version, the controller `main` has the release's name."""
+"""The last major version of app-template in which the controller `main` gets the release's name."""
 _NEWER_MAJOR = 4
-"""It changed the names, and the later ones kept them."""
+"""The major version of app-template that introduced today's naming of objects."""
 _WITH_PRIMARY_ROUTE = re.compile(r"[v^~= ]*[0-2](\.|$)|[v~= ]*3\.[0-6](\.|$)|[v= ]*3\.7\.[0-2]$")
-"""The versions in which one of the routes with `enabled: true` is the primary one, even if none says so."""
+"""The app-template versions that pick one enabled route as primary even if no route has `primary: true`."""
 _OLDER_KEYS = {"nameOverride", "primary"}
 _NEWEST = re.compile(r"[*xX]$|>|latest$")
 _NAMING_VERSIONS = ("3.7.2", "3.7.3", "4")
-"""One version for each way to name routes."""
+"""One app-template version for each scheme of naming routes, to try if the real version isn't known."""
 
 
 def name_claim(values: Body, key: str, full_name: str, version: str) -> str:
-    """Return the name of the claim that an entry of `persistence` makes."""
+    """Return the name of the PVC that app-template creates for an entry of `persistence`."""
     volumes = _list_enabled(values, "persistence")
     major = _read_major(version, values)
     if major < _NEWER_MAJOR:
@@ -33,7 +33,7 @@ def name_claim(values: Body, key: str, full_name: str, version: str) -> str:
 
 
 def name_controller(values: Body, key: str, full_name: str, version: str = "") -> str:
-    """Return the name of the workload that an entry of `controllers` makes."""
+    """Return the name of the workload that app-template creates for an entry of `controllers`."""
     controllers = _list_enabled(values, "controllers")
     major = _read_major(version, values)
     if major < _NEWER_MAJOR:
@@ -43,7 +43,7 @@ def name_controller(values: Body, key: str, full_name: str, version: str = "") -
 
 
 def name_routes(values: Body, full_name: str, version: str) -> Body:
-    """Return values with each route's name under `forceRename`. A policy only guards the route that it names."""
+    """Return app-template values with each route's rendered name under `forceRename`, so that policies can match it."""
     routes = _list_enabled(values, "route")
     namings = [_name_routes_in(each, values, full_name) for each in _list_possible_versions(version, values)]
     named = {}
@@ -69,12 +69,12 @@ def _name_routes_in(version: str, values: Body, full_name: str) -> dict[str, str
 
 
 def _name_unknown(key: str, full_name: str) -> str:
-    """Return a name that no policy can have."""
+    """Return a stand-in like `shop (main)` for a route whose name isn't known, which no policy can target."""
     return f"{full_name} ({key})"
 
 
 def _name_older_routes(routes: dict[str, Body], full_name: str, version: str) -> dict[str, str]:
-    """Return the names by key. Helm leaves some to chance."""
+    """Return the route names by key for app-template before 4.0; a stand-in where Helm picks the primary at random."""
     marked = {key for key, route in routes.items() if route.get("primary")}
     by_chance = set[str]()
     if _WITH_PRIMARY_ROUTE.match(version):
@@ -92,7 +92,7 @@ def _name_older_routes(routes: dict[str, Body], full_name: str, version: str) ->
 
 
 def list_existing_mounts(values: Body, controller: str) -> Iterator[tuple[str, Body]]:
-    """Yield each existing claim that a controller mounts, with the mount as a pod has it."""
+    """Yield each `existingClaim` that an app-template controller mounts, with its `mountPath` and `subPath`."""
     for key, volume in _list_enabled(values, "persistence").items():
         claim = string(volume.get("existingClaim"))
         if not claim or not _is_claim(volume):
@@ -108,7 +108,7 @@ def list_existing_mounts(values: Body, controller: str) -> Iterator[tuple[str, B
 
 
 def _read_major(version: str, values: Body) -> int:
-    """Return the major version; of a range, the highest that it allows. Without one, the keys of the values tell."""
+    """Return app-template's major version; for a range, the highest allowed; without one, a guess from the values."""
     if bound := _UPPER_BOUND.search(version.rpartition("||")[2]):
         is_allowed = bound["inclusive"] or bound["rest"].strip(".0")
         return int(bound["major"]) if is_allowed else int(bound["major"]) - 1

@@ -1,4 +1,4 @@
-"""Tell which volumes in its values a chart ignores, because their part is off or it has no such setting."""
+"""Tell which volume settings in Helm values a chart ignores, because a component is off or the key is wrong."""
 
 import re
 
@@ -8,7 +8,7 @@ from kubefolio.sources.gitops._render.known_charts import find_chart
 
 
 def is_unused(chart_name: str, values: Body, path: tuple[str, ...], version: str = "") -> bool:
-    """Return whether a chart is known to make no claim for the settings at a path."""
+    """Return whether a chart is known to create no PVC for the values at `path`, like Harbor's for a disabled Trivy."""
     known = find_chart(chart_name)
     has_other_keys = known.other_volume_keys_in and re.match(known.other_volume_keys_in, version)
     if not has_other_keys and not re.match(known.volume_keys, ".".join(path)):
@@ -32,7 +32,7 @@ def is_unused(chart_name: str, values: Body, path: tuple[str, ...], version: str
 
 
 def _is_left_out_of_database(part: str, database: Body) -> bool:
-    """Return whether the architecture of one of Bitnami's databases lacks a part."""
+    """Return whether a Bitnami database's `architecture` lacks a component, as `standalone` lacks `replica`."""
     architecture = database.get("architecture")
     match part:
         case "readReplicas" | "secondary" if architecture or "primary" in database:

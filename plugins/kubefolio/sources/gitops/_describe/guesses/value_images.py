@@ -14,13 +14,13 @@ MAIN_SECTIONS = frozenset(
     {"global", "image", "images", "app", "main", "server", "controller", "controllerManager", "manager"}
     | {"deployment", "statefulset", "daemonset", "workload", "container"}
 )
-"""Keys under which charts keep their main image, besides their own name."""
+"""Keys in Helm values under which charts usually have their main image, besides the chart's name."""
 _MAIN_KEYS = {"external-secrets": ("image",)}
-"""The only place where these charts read it."""
+"""For some charts, the only path in the values from which they read their main image."""
 
 
 def find_bare_tag(chart: UnrenderedChart, names: Sequence[str]) -> str:
-    """Return the tag of the main image, if the values don't name that image. A global tag is only a default."""
+    """Return the main image's tag if a chart's values set only the tag, like `image: {tag: 1.2}`; else ""."""
     main = [
         image for image in _list_used_images(chart) if _is_in_main_section(image, names) or _is_main_container(image)
     ]
@@ -64,7 +64,7 @@ def _list_main_containers(chart: UnrenderedChart, names: Sequence[str]) -> Itera
 
 
 def _list_namesakes(chart: UnrenderedChart, names: Sequence[str]) -> list[Container]:
-    """Return the images under any key that are its software's, or called like it: `shop/api` for `shop-api`."""
+    """Return the images in values that the catalogue lists for the software, or named so: `shop/api` for `shop-api`."""
     upstream = [image for name in names for image in list_upstream_images(name)]
     namesakes = []
     for image in _list_used_images(chart):

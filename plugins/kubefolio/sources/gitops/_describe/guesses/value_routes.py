@@ -20,7 +20,7 @@ _ROUTE_KEY = re.compile(r"httproute|gatewayapi", re.IGNORECASE)
 _ROUTE_LIST_KEY = re.compile(r"(extra|additional)?(http)?routes?", re.IGNORECASE)
 _HOSTS_KEY = re.compile(r"(extra|additional)?(host(name)?|fqdn)s?|domains", re.IGNORECASE)
 _SETTINGS_KEY = re.compile(r"spec|hosts?|tls|ssl|cert-?manager|certificates?|acme|letsencrypt", re.IGNORECASE)
-"""Keys within an Ingress that aren't the names of further ones."""
+"""Keys in a chart's `ingress` values that hold settings, and aren't the names of further Ingresses."""
 _PART_HOST_KEY = re.compile(r"(app|api|web|ui|frontend|admin|dashboard|public)Host(name)?")
 _OWN_URL_KEY = re.compile(r"(app|external|public|root|site)_?url", re.IGNORECASE)
 _OWN_HOSTS = (
@@ -32,14 +32,14 @@ _CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 _GATEWAY_KEYS = frozenset({"parentRefs", "hostnames", "gateway", "gatewayName"})
 _PORT_KINDS = ("TCPRoute", "UDPRoute")
 _GATEWAY_KINDS = ("GRPCRoute", "TLSRoute", *_PORT_KINDS)
-"""Besides HTTPRoute."""
+"""The Gateway API's kinds of routes besides HTTPRoute."""
 _NOT_IN_HOST = re.compile(r"^/|^[^{]*,")
-"""Shows that a value is a path, or a list."""
+"""Shows that a value is a path like `/api` or a comma-separated list, and so isn't a host."""
 _LISTEN_ADDRESS = re.compile(r"[\d.:\[\]]+|localhost")
 
 
 class RouteManifest(NamedTuple):
-    """A route that isn't parsed yet. Without a name, it has its release's, which a template mostly gives."""
+    """A route guessed from Helm values, as an unparsed manifest. Without a name, it gets the release's name."""
 
     kind: str
     metadata: Body
@@ -47,7 +47,7 @@ class RouteManifest(NamedTuple):
 
 
 def read_route_values(chart: UnrenderedChart) -> Body:
-    """Return a chart's values with the routes switched on or off that `enabled` doesn't tell, and with known names."""
+    """Return a chart's values adjusted for how known charts enable and name routes, as Rancher's has one by default."""
     values = chart.values
     if chart.name == app_template.CHART:
         return app_template.name_routes(values, chart.full_name, chart.version)
@@ -111,7 +111,7 @@ def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifes
 
 
 def _read_other_section(key: str, section: Body, own_host: str) -> RouteManifest | None:
-    """Return the route of an enabled section for Traefik, Istio or OpenShift."""
+    """Return the route that enabled values like `ingressRoute`, `virtualService` or OpenShift's `route` ask for."""
     metadata = {"annotations": section.get("annotations")}
     hosts = _list_hosts(section)
     gateways = strings(section.get("gateways")) or strings([section.get("gateway")])
@@ -126,7 +126,7 @@ def _read_other_section(key: str, section: Body, own_host: str) -> RouteManifest
 
 
 def _share_ingress_settings(values: Body) -> Body:
-    """Return values in which each Ingress has the class and annotations that are set once for all of them."""
+    """Return Helm values in which each Ingress inherits the class and annotations of `ingress` or `global.ingress`."""
     top = mapping(values.get("ingress"))
     is_charts_own = top.get("enabled") is True and _infer_hosts(top, _find_own_host(values), _find_own_url_host(values))
     candidates = mappings([None if is_charts_own else top, dotted(values, "global.ingress")])
@@ -148,7 +148,7 @@ def _with_ingress_defaults(values: Body, shared: Body) -> Body:
 
 
 def _inherit(ingress: Body, shared: Body) -> Body:
-    """Return an Ingress's values with the shared class and annotations, unless it has a class of its own."""
+    """Return an Ingress's values with the shared class and annotations, unless the Ingress names a class."""
     annotations = mapping(shared.get("annotations")) | mapping(ingress.get("annotations"))
     if _read_class(ingress) or _CLASS_ANNOTATION in annotations:
         return ingress
@@ -160,7 +160,7 @@ def _read_class(ingress: Body) -> str:
 
 
 def _is_ingress_for(host: str, ingress: Body) -> bool:
-    """Return whether an Ingress has a class and no other switch, and the chart's `host` is one for visitors."""
+    """Return whether `ingress` values with a class but no `enable` or `create` seem meant for the chart's `host`."""
     has_switch = bool(ingress.keys() & {"enable", "create"})
     return (
         bool(_read_class(ingress)) and not has_switch and "." in host and bool(_find_url_host(host.removeprefix("*.")))
@@ -168,7 +168,7 @@ def _is_ingress_for(host: str, ingress: Body) -> bool:
 
 
 def _as_section(list_key: str, entry: Body) -> Body:
-    """Return an entry of a list as a chart with only one of them would have it."""
+    """Wrap an entry of a list like `ingresses` or `routes` as the section `ingress` or `route` of a chart's values."""
     if list_key.lower().endswith("ingresses"):  # a list called `ingress` has a tunnel's or a network policy's rules
         return {"ingress": entry}
     if not (_ROUTE_LIST_KEY.fullmatch(list_key) or "parentRefs" in entry):
@@ -177,7 +177,7 @@ def _as_section(list_key: str, entry: Body) -> Body:
 
 
 def _name_gateway(section: Body) -> Body:
-    """Return the `parentRefs` of a route whose values name its Gateway in another way."""
+    """Return `parentRefs` for route values that name their Gateway by `gateway.name` or `gatewayName`."""
     by_keys = {"name": section.get("gatewayName"), "namespace": section.get("gatewayNamespace")}
     gateway = mapping(section.get("gateway")) or by_keys
     return {"parentRefs": [gateway]} if gateway.get("name") else {}
@@ -199,7 +199,7 @@ def _list_traefik_rules(key: str, section: Body) -> list[Body]:
 
 
 def _find_own_host(values: Body) -> str:
-    """Return the host that a chart takes for an Ingress that names none."""
+    """Return a chart's general host, from values like `hostname` or `global.domain`, for an Ingress without one."""
     cookies = mappings(dotted(values, "configMap.session.cookies"))  # Authelia's
     if cookies and (domain := string(cookies[0].get("domain"))):
         return f"{string(cookies[0].get('subdomain'))}.{domain}".lstrip(".")
@@ -213,7 +213,7 @@ def _find_own_url_host(values: Body) -> str:
 
 
 def _list_ingresses(section: Body, own_host: str, url_host: str, own_services: Body) -> list[RouteManifest]:
-    """Return the routes of a chart's `ingress`, which is one or several by name."""
+    """Return the routes that a chart's `ingress` values ask for: one Ingress, or several as in `ingress.main`."""
     gateway = mapping(section.get("gatewayAPI"))
     names = strings(gateway.get("hostnamesOverride")) or _list_hosts({"host": own_host or url_host})
     if names and gateway.get("enabled") is True:  # then Authelia's chart makes an HTTPRoute instead
@@ -236,7 +236,7 @@ def _list_ingresses(section: Body, own_host: str, url_host: str, own_services: B
 
 
 def _divide_by_service(ingress: Body, hosts: Sequence[str], own_services: Body) -> Iterator[RouteManifest]:
-    """Yield an Ingress for the hosts that lead to the chart's own Services, and one for the paths that name others."""
+    """Yield one Ingress for the hosts that lead to the chart's Services, and one for paths that name other Services."""
     rules: list[Body] = []
     own_hosts = list(hosts)
     for entry in mappings(ingress.get("hosts")):
@@ -261,7 +261,7 @@ def _is_attached(route: object) -> bool:
 
 
 def _infer_hosts(ingress: Body, own_host: str, url_host: str) -> list[str]:
-    """Return the hosts of an Ingress that has none under a usual key."""
+    """Return hosts for `ingress` values that list none: from `url`, the chart's host, `tls` or keys like `apiHost`."""
     if host := _find_url_host(string(ingress.get("url"))) or own_host:
         return [host]
     certified = [host for entry in mappings(ingress.get("tls")) for host in strings(entry.get("hosts"))]
@@ -280,7 +280,7 @@ def _find_url_host(url: str) -> str:
 
 
 def _list_hosts(values: Body) -> list[str]:
-    """Return the hosts of an Ingress or a route, in any of the usual shapes. `domain` completes a short name."""
+    """Return the hosts in a route's Helm values, from keys like `host` or `hosts`; `domain` completes a short name."""
     entries = []
     for key in filter(_HOSTS_KEY.fullmatch, values):
         value = values[key]
