@@ -301,7 +301,8 @@ def _choose_environment(walks: dict[str, Walk], settings: GitopsSettings) -> _Ch
         versions = environments.versions(by_name, str)
         in_production = [name for name in walks if stage(name) == PRODUCTION]
         without_stage = [name for name in walks if stage(name) is None]
-        shown = environments.list_meant(chosen, walks) or in_production or without_stage or shown
+        by_default = in_production or without_stage or shown
+        shown = environments.list_meant(chosen, walks) or by_default
         applications = by_name.get(chosen) or environments.common({name: by_name[name] for name in shown})
         if not applications:
             applications = environments.common(by_name)

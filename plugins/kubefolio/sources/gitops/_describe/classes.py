@@ -216,7 +216,8 @@ class Classes:
         controllers: set[Connection] = set()
         for declarer, controller in declarations:
             runners = self._find_runners(kind, controller)
-            is_own = not controller or declarer in runners or (kind != "StorageClass" and not runners)
+            is_unknown_proxy = kind != "StorageClass" and not runners
+            is_own = not controller or declarer in runners or is_unknown_proxy
             found = {declarer} if declarer and is_own else runners
             if not found and name == DEFAULT_CLASS:
                 return set()  # another default may win

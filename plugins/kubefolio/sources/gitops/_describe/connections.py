@@ -76,8 +76,8 @@ def _is_shared_store(offer: Offer, declarer: DeclaredApplication) -> bool:
     if declarer.listed is not True:
         return bool(offer.store)
     is_part = is_component(declarer.name.rpartition("-")[2]) and not is_store(declarer.name)
-    runs_program = bool(declarer.charts)
-    return bool(offer.store) and is_part and runs_program and not offer.store_name.startswith(declarer.name)
+    is_part_of_program = is_part and bool(declarer.charts)
+    return bool(offer.store) and is_part_of_program and not offer.store_name.startswith(declarer.name)
 
 
 def _narrow(route: Route, service: tuple[str, str]) -> Route:

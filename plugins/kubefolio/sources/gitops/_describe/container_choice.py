@@ -72,7 +72,8 @@ def _is_client(container: Container, name: str) -> bool:
     is_for_chores = image in _CHORE_TOOLS or _CHORE.search(image)
     software = find_known(image)
     is_other = is_store(image) or (software and software is not find_known(name))
-    return bool(container.is_job and _CHORE.search(name) and is_other and not is_for_chores)
+    is_chore = container.is_job and _CHORE.search(name)
+    return bool(is_chore and is_other and not is_for_chores)
 
 
 def _narrow(containers: list[Container], names: Sequence[str]) -> list[Container]:

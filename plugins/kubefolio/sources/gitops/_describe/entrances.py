@@ -127,9 +127,12 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
     options = {"type": "LoadBalancer"} | mapping(dotted(proxy, "provider.kubernetes.envoyService"))
     usual_name = f"envoy-{owner.name}" if is_class else f"envoy-{place.namespace}-{owner.name}"
     service = _parse_service(options, place._replace(name=string(options.get("name")) or usual_name))
-    if service and is_class:
+    if service is None:
+        return
+    has_address = service.external_addresses or service.requested_addresses or service.on_tailnet
+    if is_class:
         yield replace(service, labels=((text(MERGED_CLASS), text(owner.name)),))
-    elif service and (service.external_addresses or service.requested_addresses or service.on_tailnet):
+    elif has_address:
         yield replace(service, owner=Owner(text("Gateway"), text(owner.name)))
 
 

@@ -48,8 +48,10 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
     whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), beside)
     groups, rest = _recall_groups(node, build, whole, delivery)
     own = next((group for group in groups if group.is_unit), None)
-    if own and whole.role != "app" and (len(own.former_names) > 1 or not any(map(is_workload, own.objects))):
-        whole = _with_origin(whole, own)
+    if own and whole.role != "app":
+        is_plain_workload = len(own.former_names) <= 1 and any(map(is_workload, own.objects))
+        if not is_plain_workload:
+            whole = _with_origin(whole, own)
     others = [group for group in groups if group is not own]
     if not others:
         yield replace(whole, listed=own is not None or _is_application(node, whole))
@@ -90,7 +92,8 @@ def _is_unread_app_of_apps(application: DeclaredApplication) -> bool:
     is_beside_itself = bool(application.namespace) and application.namespace == application.own_namespace
     has_own_namespace = application.namespace == application.name  # Argo CD can watch any namespace
     is_unread = any(reason.startswith((OTHER_REPOSITORY, NO_PATH)) for reason in application.unknown)
-    return is_named_so and is_beside_itself and is_unread and not has_own_namespace
+    deploys_to_argo_cd = is_beside_itself and not has_own_namespace
+    return is_named_so and deploys_to_argo_cd and is_unread
 
 
 def _recall_groups(
@@ -120,7 +123,8 @@ def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:
     """Return whether unrendered charts or bases bring no software, only Applications or CRDs, like `argocd-apps`."""
     for chart in charts:
         is_local = any(local.name == chart.name for local in node.build.local_charts)
-        if chart.release and node.children and (chart.name in _CARRIERS or is_local):
+        may_only_carry = chart.name in _CARRIERS or is_local
+        if chart.release and node.children and may_only_carry:
             return True
         is_software = is_product(chart.name, ()) and not _DEFINITIONS.search(f"{chart.file} {chart.name}")
         if not chart.release and not is_software:
@@ -183,7 +187,8 @@ def _installs_software(node: Node, application: DeclaredApplication) -> bool:
         return True
     declares_its_parent = any(f"{child.kind}/{child.name}" == node.parent for child in node.children)
     has_namesake = any(child.name == application.name for child in node.children)
-    return (declares_its_parent or is_remote(application)) and is_product(application.name, ()) and not has_namesake
+    may_install = declares_its_parent or is_remote(application)
+    return may_install and is_product(application.name, ()) and not has_namesake
 
 
 def _declare_part(group: Group, node: Node, unit: DeclaredApplication, delivery: Delivery) -> DeclaredApplication:

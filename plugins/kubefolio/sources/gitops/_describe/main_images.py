@@ -148,7 +148,8 @@ def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[
 def _list_sole_job(build: Build, name: str) -> list[Container]:
     """Return an application's CronJob containers if it runs nothing else, and their one image is no general tool."""
     jobs = list_containers(build.objects, frozenset({"CronJob"}))
-    if len({job.image for job in jobs}) != 1 or build.unrendered or build.unknown or is_product(name, ()):
+    has_unread_parts = build.unrendered or build.unknown
+    if len({job.image for job in jobs}) != 1 or has_unread_parts or is_product(name, ()):
         return []
     image = parse_image(jobs[0].image)
     is_tool = image.name in RUNTIMES or is_store(image.name) or find_known(image.name)
@@ -182,7 +183,8 @@ def find_release_tag(name: str, main: MainImages, build: Build, sources: Sequenc
     is_all = len(bases) == len(build.unrendered) == 1 and not has_lasting_workloads(build)
     is_in_git = not any(chart.version for chart in build.charts)
     are_values_read = set(build.unknown) <= {OTHER_REPOSITORY}
-    if is_all and is_in_git and are_values_read and bases[0].images and is_similar_name(bases[0].name, name):
+    source_decides = is_all and is_in_git and are_values_read
+    if source_decides and bases[0].images and is_similar_name(bases[0].name, name):
         return Untrusted(bases[0].images[0].tag)
     return main.tag
 

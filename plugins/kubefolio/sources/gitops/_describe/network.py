@@ -97,7 +97,8 @@ def _find_route_kind(obj: Obj) -> Kind | None:
         return None
     fits_any_group = "." not in obj.group  # the old `extensions`, or left to a chart's template
     for kind in integrations.KINDS:
-        if kind.fact is Route and kind.name == obj.kind and (fits_any_group or obj.group in kind.groups):
+        is_same_route_kind = kind.fact is Route and kind.name == obj.kind
+        if is_same_route_kind and (fits_any_group or obj.group in kind.groups):
             return kind
     return None
 

@@ -172,7 +172,8 @@ class _Reader:
             build = self._delivery.helm.render(folder, [given], Release(name, ""))
             build.objects = [_without_default_namespace(obj) for obj in build.objects]
             is_root = any(obj.is_delivery for obj in build.objects)
-            if not is_root and (build.objects or build.charts or build.unknown):
+            may_deploy = build.objects or build.charts or build.unknown
+            if may_deploy and not is_root:
                 application = declare_manifests(head, build, self._delivery)
                 yield _Unit(environment, [_without_example_routes(application, given)])
 

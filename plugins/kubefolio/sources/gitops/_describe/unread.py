@@ -205,10 +205,10 @@ def find_dead_ends(
     unrendered: list[str] = []
     for application in applications:
         is_step = application.listed is False and application.role != "app"
-        is_incomplete = any(reason.startswith(HIDING_OBJECTS) for reason in application.unknown)
+        is_incomplete_step = is_step and any(reason.startswith(HIDING_OBJECTS) for reason in application.unknown)
         if is_remote(application) and (is_step or OTHER_REPOSITORY in application.unknown):
             remote.append(application.file)
-        elif (is_step and is_incomplete) or _is_lost_root(application) or _may_hide_applications(application):
+        elif is_incomplete_step or _is_lost_root(application) or _may_hide_applications(application):
             unrendered.append(application.file)
     yield from _report("repository", remote)
     unrendered += (problem.file for problem in repo.problems if problem.message == NO_SYNC_PATH)

@@ -242,7 +242,8 @@ def _count_chart_claims(request: _Request, chart_name: str, *, is_part: bool) ->
     is_standalone = "standalone" in modes or (known.is_standalone and "replicaset" not in modes)
     description = " ".join((chart_name, *map(string, kinds), *request.path)).lower()
     is_stateful = "statefulSet" in modes or dotted(pod, "statefulSet.enabled") is True or _STATEFUL.search(description)
-    if "Deployment" in kinds or "deployment" in modes or is_standalone or not is_stateful:
+    is_deployment = "Deployment" in kinds or "deployment" in modes
+    if is_deployment or is_standalone or not is_stateful:
         return 1
     if is_part and known.drops_empty_parts and _read_pods(pod) == 0:
         return 0
@@ -373,10 +374,12 @@ def _find_requests(
         section = {f"disk{number}": disk for number, disk in enumerate(mappings(section.get("volumes")))}
     is_volume = _is_about_storage(path) or (bool(path) and _looks_like_volume(section))
     is_other_volume = is_volume and not _makes_claim(section)
-    if is_other_volume or (path and section.get("enabled") is False) or is_object(section):
+    is_switched_off = path and section.get("enabled") is False
+    if is_other_volume or is_switched_off or is_object(section):
         return
     replicas = _count_claims(section, replicas)
-    if _read_pods(section) is not None or (path and not is_volume and path[-1] not in _POD_PARTS):
+    is_component = path and not is_volume and path[-1] not in _POD_PARTS
+    if _read_pods(section) is not None or is_component:
         pod = section
     spec = _read_spec(section)
     if spec["storageClassName"] is None:
@@ -390,7 +393,8 @@ def _find_requests(
     for key, child in _list_children(section):
         inner += _find_requests(child, (*path, *key), replicas, pod, usual_class)
     yield from inner
-    if path and not inner and _asks_without_size(section, path) and not _has_existing_part(section):
+    is_innermost = path and not inner
+    if is_innermost and _asks_without_size(section, path) and not _has_existing_part(section):
         yield _Request(_name_path(path), spec, replicas, path, section, pod)
 
 
@@ -411,7 +415,8 @@ def _asks_without_size(volume: Body, path: tuple[str, ...]) -> bool:
     is_on = volume.get("enabled") is True
     if _CLAIM_KEY.fullmatch(path[-1]):
         return bool(is_on or _read_spec(volume)["storageClassName"] or volume.get("selector"))
-    is_volume = (is_on and path[-2:-1] == ("persistence",)) or (path[-1] == "storage" and "global" not in path)
+    is_persistence_entry = is_on and path[-2:-1] == ("persistence",)
+    is_volume = is_persistence_entry or (path[-1] == "storage" and "global" not in path)
     is_listed_claim = "persistentVolumeClaim" in path[-3:-1]
     return (is_volume or is_listed_claim) and _names_class(volume)
 

@@ -321,7 +321,9 @@ class OwnRepository:
         fixed = re.split(r"[*?\[{]", path, maxsplit=1)[0]
         fixed = fixed if fixed == path else fixed.rpartition("/")[0]
         target = join("", fixed)
-        return bool(target) and target is not None and (target in self.tree.folders or target in self.tree.files)
+        if not target:
+            return False
+        return target in self.tree.folders or target in self.tree.files
 
     def find_base(self, url: str) -> str | None:
         """Return `apps/web` for a remote base like `github.com/me/infra//apps/web`; None if it's another repository."""

@@ -133,7 +133,8 @@ def mask(value: Plain, seen: dict[int, Plain]) -> Plain:
     elif isinstance(value, dict):
         masked = seen[id(value)] = {}
         for key, item in value.items():
-            is_secret = isinstance(item, str) and item and SECRET_KEY.search(key) and "{{" not in item
+            is_text = isinstance(item, str) and item
+            is_secret = is_text and SECRET_KEY.search(key) and "{{" not in item
             masked[key] = NOT_KEPT if is_secret or key == _LAST_APPLIED else mask(item, seen)
     return seen.get(id(value), value)
 

@@ -107,7 +107,10 @@ class Remote(NamedTuple):
 def parse_remote(url: str, token: str = "") -> Remote:
     """Move credentials from an HTTP URL to a header, so that no process list shows them."""
     parts = urlsplit(url) if "://" in url else None
-    if parts is None or parts.scheme not in ("http", "https") or not (parts.username or token):
+    if parts is None:
+        return Remote(url, "")
+    has_credentials = parts.username or token
+    if parts.scheme not in ("http", "https") or not has_credentials:
         return Remote(url, "")
     pair = f"{unquote(parts.username or 'git')}:{token or unquote(parts.password or '')}"
     return Remote(strip_credentials(url), "Basic " + base64.b64encode(pair.encode()).decode())

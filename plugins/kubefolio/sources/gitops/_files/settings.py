@@ -44,4 +44,5 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
 def is_scp_like(url: str) -> bool:
     """Return whether a URL has Git's short SSH form, `user@host:path`."""
     head, colon, _ = url.partition(":")
-    return bool(colon) and "/" not in head and "\\" not in head and len(head) > 1
+    is_host = "/" not in head and "\\" not in head and len(head) > 1
+    return bool(colon) and is_host

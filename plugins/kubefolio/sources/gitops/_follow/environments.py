@@ -135,7 +135,8 @@ def of_chart(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]
     """Return the values for each environment of a chart that's installed by hand."""
     choices = parameters(repo, folder, render)
     files = list_values_files(repo, folder, set[str]().union(*choices.values()))
-    is_needed = len(files) > 1 or production(files) or (files and not _try_values(repo, folder, [], render).objects)
+    names_environments = len(files) > 1 or production(files)
+    is_needed = names_environments or (files and not _try_values(repo, folder, [], render).objects)
     values = {name: [body] for name, body in files.items()} if is_needed else {}
     for key, names in choices.items():
         for name in names:

@@ -175,7 +175,8 @@ class Flux:
             source = self.find(item, obj.namespace) or self._find_external_secret(item, obj.namespace)
             data = _read_variables(source) if source is not None else {}
             variables |= data
-            complete = complete and (bool(data) or (source is None and _may_be_absent(item)))
+            is_known = bool(data) or (source is None and _may_be_absent(item))
+            complete = complete and is_known
         variables |= {key: string(value) for key, value in mapping(post.get("substitute")).items()}
         filled = (substituted(item, variables, complete=complete) for item in build.objects)
         build.objects = [item for item in filled if item.name]  # an unset variable can leave it without one

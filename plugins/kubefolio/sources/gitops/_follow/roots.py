@@ -352,7 +352,8 @@ class Roots:
             return True
         is_other_cluster = _find_cluster_folder(obj.file) not in {"", *self._bootstrapped_clusters}
         is_needed = is_other_cluster or obj.name in self._awaited
-        if self.bootstraps and obj.group != ARGO and not own.places & self.bootstraps and not is_needed:
+        is_outside_bootstraps = self.bootstraps and not own.places & self.bootstraps
+        if is_outside_bootstraps and obj.group != ARGO and not is_needed:
             return True
         while folder:
             others = readers.get(folder, []) if folder not in own.paths else []

@@ -67,7 +67,9 @@ def _list_product_images(obj: Obj) -> set[str]:
     """Return a custom resource's versioned images, if both its kind and its API group name the same known software."""
     subject = name_subject(obj)
     software = subject and (find_known(obj.kind) or find_known(subject))
-    if not software or not software.images or obj.is_delivery or plain(software.id) not in plain(obj.group):
+    if not software or not software.images:
+        return set()
+    if obj.is_delivery or plain(software.id) not in plain(obj.group):
         return set()
     spend_on_values(obj.spec)
     written = [image for image in find_in_values(obj.spec) if image.tag]

@@ -89,7 +89,7 @@ _EMBEDDED_BY_CHART = {
     "argocd-apps": _read_argocd_apps,
     "argocd-app-of-app": _read_app_of_app,
 }
-"""A chart that makes Applications → what finds the manifests in its values. Some are templates, to be rendered."""
+"""For each chart that creates Applications, a function that finds their manifests in its values."""
 
 
 def whole(value: Plain) -> list[Body]:

@@ -116,13 +116,15 @@ def _with_filled_tag(section: Body, root: Body) -> Body:
 
 def _read_section(section: Body, path: tuple[str, ...]) -> ValueImage | None:
     is_about_image = bool(path) and path[-1].lower().endswith("image")
-    if not (is_about_image or "repository" in section or "image" in section or "imageTag" in section):
+    has_image_key = "repository" in section or "image" in section or "imageTag" in section
+    if not (is_about_image or has_image_key):
         return None
     parts = [string(section.get("repository")), string(section.get("image"))]
     if is_about_image:
         parts = [parts[0] or string(section.get("repo")), parts[1] or string(section.get("name"))]
     written = "/".join(filter(None, parts))
-    if "://" in written or not (written or is_about_image or "imageTag" in section):
+    names_image_or_tag = written or is_about_image or "imageTag" in section
+    if "://" in written or not names_image_or_tag:
         return None
     name, tag, digest = split_image(written)
     if own_tag := string(section.get("tag") or section.get("imageTag")):

@@ -424,7 +424,8 @@ def renamed(obj: Obj, spec: Body) -> Obj:
     """Apply a kustomization's namespace, prefix, suffix, annotations and labels."""
     metadata = dict(obj.metadata)
     only_if_unset = spec.get("unsetOnly") is True
-    if spec.get("namespace") and obj.kind not in CLUSTER_SCOPED and not (only_if_unset and obj.namespace):
+    keeps_namespace = only_if_unset and obj.namespace
+    if spec.get("namespace") and obj.kind not in CLUSTER_SCOPED and not keeps_namespace:
         metadata["namespace"] = string(spec["namespace"])
     if spec.get("namespace") and obj.kind == "Namespace" and not only_if_unset:
         metadata["name"] = string(spec["namespace"])

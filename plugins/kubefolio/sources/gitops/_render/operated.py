@@ -34,7 +34,8 @@ def read_own_pod(obj: Obj) -> Body:
     pod = mapping(dotted(obj.spec, "podTemplate.spec") or dotted(obj.spec, "template.spec"))
     images = [container.get("image") for container in mappings(pod.get("containers"))]
     is_lasting = pod.get("restartPolicy") in (None, "Always")
-    return pod if images and all(images) and is_lasting and not find_operator(obj) else {}
+    is_complete = images and all(images)
+    return pod if is_complete and is_lasting and not find_operator(obj) else {}
 
 
 def name_operated_image(obj: Obj) -> str:

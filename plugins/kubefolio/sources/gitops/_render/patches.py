@@ -112,7 +112,8 @@ def change(value: Plain, keys: list[str], operation: str, new: Plain) -> Plain:
     key, *rest = keys
     if isinstance(value, list):
         at = len(value) if key == "-" else int(key) if key.isdigit() else -1
-        if at < 0 or at > len(value) or (at == len(value) and (rest or operation != "add")):
+        is_appended = at == len(value) and not rest and operation == "add"
+        if not (0 <= at < len(value) or is_appended):
             raise PatchError("a JSON patch changes a list item that doesn't exist")
         items = list(value)
         if rest:
@@ -124,7 +125,8 @@ def change(value: Plain, keys: list[str], operation: str, new: Plain) -> Plain:
         else:
             items[at] = new
         return items
-    if not isinstance(value, dict) or (key not in value and (rest or operation == "remove")):
+    needs_key = rest or operation == "remove"
+    if not isinstance(value, dict) or (needs_key and key not in value):
         raise PatchError("a JSON patch changes a path that doesn't exist")
     if not rest and operation == "remove":
         return {k: v for k, v in value.items() if k != key}

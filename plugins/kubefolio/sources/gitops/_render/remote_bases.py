@@ -44,7 +44,8 @@ def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
     is_released = "/releases/download/" in url or is_product(project, ())
     software = find_known(project)
     is_other_version = software and "operator" in project and not has_operator_version(software)
-    if release and is_program and is_released and not is_other_version:
+    runs_tagged_version = is_program and is_released and not is_other_version
+    if release and runs_tagged_version:
         return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
     return UnrenderedChart(project, file=file, is_definitions=not is_program and bool(_DEFINITIONS.search(url)))
 

@@ -72,7 +72,8 @@ def _list_namesakes(chart: UnrenderedChart, names: Sequence[str]) -> list[Contai
         is_named = image.path[1:] in ((), ("image",)) and (is_among(name, names) or is_among(project + name, names))
         is_in_own_section = [key for key in image.path if key not in MAIN_SECTIONS] == [name]
         is_in_top_section = image.path[1:] == ("image",)
-        if is_named or ((is_in_own_section or is_in_top_section) and is_image_of(image.name, *upstream)):
+        is_in_main_place = is_in_own_section or is_in_top_section
+        if is_named or (is_in_main_place and is_image_of(image.name, *upstream)):
             namesakes.append(Container(image.reference))
     return namesakes
 

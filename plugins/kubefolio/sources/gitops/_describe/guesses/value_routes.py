@@ -95,7 +95,9 @@ def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifes
         if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
             continue
         is_on = section.get("enabled", section.get("create")) is True
-        is_route = _ROUTE_KEY.fullmatch(key) or "parentRefs" in section or (is_on and _name_gateway(section))
+        names_gateway = "parentRefs" in section or (is_on and _name_gateway(section))
+        is_route = _ROUTE_KEY.fullmatch(key) or names_gateway
+        lacks_hostnames = "hostnames" not in section and section.get("kind") not in _PORT_KINDS
         may_take_url = is_on or "parentRefs" in section
         hosts = _list_hosts(section) or strings([url_host] if may_take_url else [])
         if _INGRESS_KEY.fullmatch(key) and not (section.get("hostnames") and is_route):
@@ -103,7 +105,7 @@ def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifes
             yield from _list_ingresses(section, own_host, url_host if key == "ingress" else "", own_services)
         elif is_on and (route := _read_other_section(key, section, own_host)):
             yield route
-        elif is_route and hosts and "hostnames" not in section and section.get("kind") not in _PORT_KINDS:
+        elif is_route and hosts and lacks_hostnames:
             yield from _routes_in_values(section | {"hostnames": hosts})
         else:
             inner_host = _find_own_host(section) if section.keys() & {"ingress", "route"} else ""
@@ -162,9 +164,9 @@ def _read_class(ingress: Body) -> str:
 def _is_ingress_for(host: str, ingress: Body) -> bool:
     """Return whether `ingress` values with a class but no `enable` or `create` seem meant for the chart's `host`."""
     has_switch = bool(ingress.keys() & {"enable", "create"})
-    return (
-        bool(_read_class(ingress)) and not has_switch and "." in host and bool(_find_url_host(host.removeprefix("*.")))
-    )
+    if has_switch or not _read_class(ingress):
+        return False
+    return "." in host and bool(_find_url_host(host.removeprefix("*.")))
 
 
 def _as_section(list_key: str, entry: Body) -> Body:
@@ -268,7 +270,8 @@ def _infer_hosts(ingress: Body, own_host: str, url_host: str) -> list[str]:
     named = [string(host) for key, host in ingress.items() if _PART_HOST_KEY.fullmatch(key)]
     may_be_short = _read_class(ingress) == tailscale.CLASS
     for hosts in (certified, named, [url_host]):
-        if exact := [host for host in hosts if host and ("." in host or may_be_short) and "*" not in host]:
+        whole = (host for host in hosts if host and ("." in host or may_be_short))
+        if exact := [host for host in whole if "*" not in host]:
             return exact
     return []
 
