@@ -39,7 +39,7 @@ def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
     site.succeed("build", "--private")
     home = site.read("site/index.html")
     assert "One target&#46; Met&#46;" in home
-    assert "1 more is switched off" in home
+    assert "1 more is stopped" in home
 
 
 def test_a_target_that_is_missed_today_is_only_a_comment(tmp_path):

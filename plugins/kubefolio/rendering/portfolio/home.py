@@ -136,7 +136,7 @@ def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str
         total = world.measured["applications.total"].value if target.names[1] == "applications.active" else None
         off = total - whole if isinstance(total, int) and isinstance(whole, int) else 0
         if off and not rest:
-            return trn("{count} more is switched off", "{count} more are switched off", off), address
+            return trn("{count} more is stopped", "{count} more are stopped", off), address
     return trn("The one that isn't", "The {count} that aren't", rest) if rest else "", address
 
 
