@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator
-from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.cli._charts import offer_charts
@@ -12,7 +11,7 @@ from kubefolio.cli._own_options import describe_edit, list_origins, to_option
 from kubefolio.cli._questions import ask, ask_address, ask_sources
 from kubefolio.cli.exposure import ask_exposure, has_question
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding
+from kubefolio.cli.output import Finding, show
 from kubefolio.cli.site import OwnSite
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import (
@@ -56,10 +55,13 @@ def read_own_settings() -> Settings:
 
 
 def read_facts(sources: list[str]) -> FactSet:
-    """Return the facts of these sources, else of the site's; none if they can't be read, which `doctor` explains."""
-    with suppress(KubefolioError), override(sources=sources, edition="private"):
-        return OwnSite().edition.facts
-    return FactSet()
+    """Return the facts of these sources, else of the site's; none, after a warning, if they can't be read."""
+    try:
+        with override(sources=sources, edition="private"):
+            return OwnSite().edition.facts
+    except KubefolioError as error:
+        show([Finding("warning", str(error))], err=True)
+        return FactSet()
 
 
 def lacks_address(config: Path) -> bool:

@@ -148,6 +148,7 @@ class Content:
             {}, measured.measurements, language, self._frame, self._lay_out, self._adapt, frames_all=self.site.look
         )
         self.prose.keeps_tables = self.is_guest
+        self.prose.macros = lambda page, path: self.list_macros(lambda: page, lambda: path)
         self.prose.pasts = {cluster.name: cluster.past for cluster in self.edition.clusters}
         return measured
 
@@ -368,8 +369,10 @@ class Content:
                 text = str(front.get("description") or "")
                 url = f"{self.portfolio.site_url or '/'}{file.url.removeprefix('./')}"
                 entries.append(Entry(section, name, text, url))
+        feed_root = self.portfolio.site_url or ("/" if self.settings.address else "")  # an address that's left out
         with use_language(self.site.language):
-            return {LLMS: build_llms(self.portfolio, description, entries), FEED: build_feed(self.portfolio)}
+            feed = build_feed(dataclasses.replace(self.portfolio, site_url=feed_root))
+            return {LLMS: build_llms(self.portfolio, description, entries), FEED: feed}
 
     # --- for the macros of either engine
 

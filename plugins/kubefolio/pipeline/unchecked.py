@@ -42,6 +42,8 @@ def find_unchecked(site: Path, config_file: Path) -> Iterator[str]:
 
 
 def _advise(left: re.Match[str]) -> str:
+    if "portfolio" in (left["macro"] or ""):
+        return "Write it as a paragraph of its own, between empty lines"
     if left["macro"]:
         return "It needs the plugin 'macros', and 'render_macros: true' if that's off for this page"
     return (

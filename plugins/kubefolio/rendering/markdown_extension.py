@@ -31,6 +31,7 @@ from kubefolio.facts.history import History
 from kubefolio.measures import Measurement
 from kubefolio.measures._applications import explain_unknown
 from kubefolio.rendering._results import Results
+from kubefolio.rendering._typed_blocks import TypedBlocks
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.verdict import MY_WORD, render_caveat, render_claim, render_measure
 from kubefolio.rendering.mentions import Mention, replace_mentions
@@ -73,6 +74,8 @@ class Prose:
     """Whether tables stay as Markdown makes them, with inline styles."""
     pasts: Mapping[str, History] = field(default_factory=dict)
     """The history of each cluster, by its name."""
+    macros: Callable[[str, str], Mapping[str, object]] = lambda _page, _path: {}
+    """Returns the macros of a page, by its address and its path below docs/."""
 
     def replace_links(self, html: str, page: str) -> str:
         """Return HTML with its claims and measures as links to their evidence."""
@@ -236,8 +239,10 @@ class KubefolioExtension(Extension):
     def extendMarkdown(self, md: Markdown) -> None:  # noqa: N802  # Markdown's name
         if not (self._prose and self._prose.keeps_tables):
             md.treeprocessors.register(_AlignByClass(md), "kubefolio-align", 5)
-        if self._prose:
-            links = _Links(md, self._prose)
+        if prose := self._prose:
+            blocks = TypedBlocks(md, lambda: prose.macros(*find_page(md)[:2]), prose.errors)
+            md.treeprocessors.register(blocks, "kubefolio-blocks", 30)  # before quotes and emphasis are replaced
+            links = _Links(md, prose)
             md.treeprocessors.register(_MarkWholePage(md, links), "kubefolio-last", -10)
             md.postprocessors.register(links, "kubefolio-links", -10)
 

@@ -16,6 +16,7 @@ from kubefolio.core.files import package_path
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.urls import strip_credentials
+from kubefolio.pipeline._address import is_loopback as is_loopback  # noqa: PLC0414  # a released name
 from kubefolio.scaffold import cluster
 from kubefolio.scaffold.layout import find_application, find_values
 from kubefolio.scaffold.pipelines import keeps_cache, needs_history
@@ -85,12 +86,6 @@ def render_settings(
 
 def _to_yaml(value: object) -> str:
     return yaml.safe_dump(value, sort_keys=False).removesuffix("...\n").rstrip()
-
-
-def is_loopback(url: str) -> bool:
-    """Return whether a URL names this computer, as that of a port-forward does."""
-    host = urlsplit(url).hostname or ""
-    return host in ("localhost", "::1") or host.startswith("127.")
 
 
 def choose_prometheus(sources: SourcesSettings, facts: FactSet) -> str:

@@ -42,6 +42,7 @@ from kubefolio.engines.mkdocs.theme import (
     language_of,
     translate_templates,
 )
+from kubefolio.pipeline._address import choose_address
 from kubefolio.pipeline._empty_pages import EMPTY_META, find_empty_pages, prune_nav
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.rules import Problem, Severity
@@ -100,6 +101,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         """Read the facts, and tell Markdown and mkdocs-macros what pages can refer to."""
         with stop_on_error():
             self._begin(config)
+            config.site_url = config.site_url and choose_address(self.content, config.site_url)
             self._check_gate(config)
             self.content.check_data()
         config.nav = upgrade_nav(config.nav, Path(config.docs_dir), self.content.moved)
@@ -288,7 +290,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
 
     def on_post_template(self, output: str, /, *, template_name: str, config: MkDocsConfig) -> str:  # noqa: ARG002
         """Mark the 404 page too, and drop the sitemap of a site without a URL."""
-        if template_name == "sitemap.xml" and "<loc>" not in output and not self.content.is_guest:
+        keeps_sitemap = self.content.is_guest or self.content.settings.address
+        if template_name == "sitemap.xml" and "<loc>" not in output and not keeps_sitemap:
             return ""
         return self.content.mark(output) if template_name.endswith(".html") else output
 

@@ -11,6 +11,7 @@ from kubefolio.engines.zensical.configuration import write_configuration
 from kubefolio.engines.zensical.pages import write_docs
 from kubefolio.engines.zensical.source import Source, find_address, read_pages
 from kubefolio.engines.zensical.workspace import name_docs
+from kubefolio.pipeline._address import choose_address
 from kubefolio.pipeline._empty_pages import find_empty_pages, prune_nav
 from kubefolio.pipeline.content import Content, translate_titles
 from kubefolio.privacy.gate import parse_exempt
@@ -34,14 +35,14 @@ class Language:
         self.codes: tuple[str, ...] = main.codes if main else (self.code, *others)
         self.prefix = f"{self.code}/" if main else ""
         """Its folder in the whole site."""
-        site_url = str(self.config.get("site_url") or "")
-        self.url = f"{site_url.rstrip('/')}/{self.prefix}" if site_url else ""
 
         self.content: Content = content or Content()
         self.content.given = given.content if given else None
         exempt = parse_exempt(read_options(file, GATE_PLUGIN).get("exempt"), GATE_PLUGIN)
         site = file.parent / str(self.config.get("site_dir") or "site")
         self.content.begin(file, read_options(file), self.code, exempt, site, self.docs)
+        site_url = choose_address(self.content, str(self.config.get("site_url") or ""))
+        self.url = f"{site_url.rstrip('/')}/{self.prefix}" if site_url else ""
         self.content.check_data()
         extra = self.config.get("extra") or {}
         nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved)

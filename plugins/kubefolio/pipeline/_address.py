@@ -1,0 +1,36 @@
+"""The address that a built site gives as its own."""
+
+from __future__ import annotations
+
+import os
+from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
+
+from kubefolio.pipeline.rules import Problem, Severity
+
+if TYPE_CHECKING:
+    from kubefolio.pipeline.content import Content
+
+_UNKNOWN = (
+    "the site has no public address in 'site_url', so its sitemap is empty and links to it get no picture. "
+    "To set one: kubefolio init"
+)
+
+
+def is_loopback(url: str) -> bool:
+    """Return whether a URL names this computer, as that of a port-forward does."""
+    host = urlsplit(url).hostname or ""
+    return host in ("localhost", "::1") or host.startswith("127.")
+
+
+def choose_address(content: Content, site_url: str) -> str:
+    """Return `site_url`, or nothing if it would send visitors to their own computer.
+
+    The demo is for this computer, and so is a build whose SITE_URL asks for it.
+    """
+    is_asked_for = is_loopback(os.environ.get("SITE_URL", ""))
+    is_for_this_computer = content.policy.is_serving or content.site.is_private or content.edition.facts.example
+    if is_asked_for or is_for_this_computer or not is_loopback(site_url):
+        return site_url
+    content.report([Problem(Severity.ADVICE, _UNKNOWN)])
+    return ""
