@@ -33,7 +33,9 @@ def init(folder, engine, *arguments):
 
 
 def join(folder, engine, page):
-    SmallSite(folder).write("mkdocs.yml", "site_name: Ann\ntheme: material\nmarkdown_extensions: [admonition, fenced_code]")
+    SmallSite(folder).write(
+        "mkdocs.yml", "site_name: Ann\ntheme: material\nmarkdown_extensions: [admonition, fenced_code]"
+    )
     SmallSite(folder).write("docs/index.md", page)
     return init(folder, engine)
 
