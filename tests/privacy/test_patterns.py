@@ -81,6 +81,7 @@ def test_an_address_is_private_unless_everybody_has_it(private, harmless):
         (f"--password {RANDOM}", f"a password {RANDOM}"),
         (f"Bearer {RANDOM}", f"token {RANDOM}"),
         ("ftp://me:hunter@box", "ftp://me:$SECRET@box"),
+        ("http://me:a/b@c", "http://font.io\0\0h\0t\0:\0/\0/\0@d"),
         ("ftp://me:$ecr3t@box.acme.dev", "ftp://me:$SECRET@box.acme.dev"),
         ("ftp://me:a&lt;b&gt;c@box", "ftp://me:&lt;password&gt;@box"),
         ("ftp://me:hunter@box.acme.dev", "ftp://me:DB_PASSWORD@box.acme.dev"),

@@ -1,6 +1,6 @@
 """Parts of patterns that tell `user:password@` in a URL from `host:port/path@`, when nobody escaped the password."""
 
-USER = r"(?!git@)[^\s:/?#,\"'<>\[]{0,128}"
+USER = r"(?!git@)[^\0-\x20:/?#,\"'<>\[]{0,128}"
 """It can be an email address. `git@host:path` has no password."""
 
 _BASE64 = r"(?=[a-z0-9+/]*[A-Z])[A-Za-z0-9+/]{16,}={0,2}@"
