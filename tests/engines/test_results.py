@@ -33,7 +33,7 @@ PAGE = """# Results
 def write_site(folder, engine, page):
     site = SmallSite(folder, engine)
     site.configure_small(look=False, prefix="cluster/")
-    site.write("docs/work/results.md", page)
+    site.write("docs/talks/results.md", page)
     return site
 
 
@@ -43,7 +43,7 @@ def test_each_row_shows_todays_value_and_verdict_and_a_missed_one_stops_nothing(
 
     site.succeed("build")
 
-    page = BeautifulSoup(site.read("site/work/results/index.html"), "html.parser")
+    page = BeautifulSoup(site.read("site/talks/results/index.html"), "html.parser")
     rows = page.select(".kf-results tbody tr")
     assert [row.select_one(".kf-state").text for row in rows] == ["Met", "Missed", "Can't tell", "My word"]
     assert [row.b.text for row in rows[::3]] == ["5", "~25s"]
@@ -64,7 +64,7 @@ def test_each_row_shows_todays_value_and_verdict_and_a_missed_one_stops_nothing(
 def test_check_names_the_line_of_a_missed_row(tmp_path):
     output = write_site(tmp_path, "mkdocs", PAGE).succeed("check")
 
-    assert 'docs/work/results.md:6: "Lead time"' in output
+    assert 'docs/talks/results.md:6: "Lead time"' in output
     assert "expected less than 30 s" in output
 
 
@@ -79,7 +79,7 @@ def test_a_row_that_does_not_fit_its_measure_stops_the_build_with_its_line(tmp_p
     outcome = write_site(tmp_path, "mkdocs", PAGE.replace(*wrong)).run("build")
 
     assert outcome.code
-    assert f"docs/work/results.md:6: {message}" in outcome.output
+    assert f"docs/talks/results.md:6: {message}" in outcome.output
 
 
 def test_only_days_with_a_value_are_drawn_and_counted():

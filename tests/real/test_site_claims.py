@@ -59,11 +59,14 @@ class Shown(HTMLParser):
             self._open = None
 
 
+def list_pages(site: Path) -> list[Path]:
+    """Return the pages of a site in one language."""
+    return [page for page in sorted(site.rglob("*.html")) if not page.is_relative_to(site / SPANISH)]
+
+
 def measures_of(site: Path) -> Iterator[tuple[str, str, str, str]]:
     """Yield page, definition, value and text of the measures on a site's pages in one language."""
-    for page in sorted(site.rglob("*.html")):
-        if page.is_relative_to(site / SPANISH):
-            continue
+    for page in list_pages(site):
         shown = Shown()
         shown.feed(page.read_text("utf-8"))
         for definition, value, text in shown.found:
@@ -138,12 +141,13 @@ def told_to_machines(site: Path) -> Iterator[tuple[str, str, dict[str, str]]]:
 
 
 def test_evidence_json_matches_the_pages(site: Path) -> None:
-    shown = {measure_named(definition): (value, text) for _, definition, value, text in measures_of(site)}
+    shown = {(definition, value, text) for page, definition, value, text in measures_of(site) if "evidence" in page}
     claims = json.loads((site / "evidence.json").read_text("utf-8"))["claims"]
     compared = [one for one in claims if one["verdict"] in ("holds", "fails")]
     assert len(compared) >= 7
     for claim in compared:
-        assert shown[claim["measure"]] == (str(claim["observed"]), claim["observed_text"]), claim["id"]
+        values = {(value, text) for title, value, text in shown if title.startswith(claim["definition"][:450])}
+        assert (str(claim["observed"]), claim["observed_text"]) in values, claim["id"]
 
 
 def test_every_claim_links_to_its_evidence(site: Path) -> None:
@@ -152,7 +156,7 @@ def test_every_claim_links_to_its_evidence(site: Path) -> None:
         folder = folder_of(site, language)
         evidence = html.unescape((folder / "evidence/index.html").read_text("utf-8"))
         rows = set(re.findall(r'id="claim-([^"]+)"', evidence))
-        pages = {page: html.unescape(page.read_text("utf-8")) for page in folder.rglob("*.html")}
+        pages = {page: html.unescape(page.read_text("utf-8")) for page in list_pages(folder)}
         links = [(page, name) for page, text in pages.items() for name in re.findall(r'#claim-([^"]+)"', text)]
         assert len(links) > 20
         missing += [(page, name) for page, name in links if name not in rows]

@@ -62,9 +62,17 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
     application = attempt(lambda: _find_application(facts, name))
     if isinstance(application, Missing):
         return replace(measure, id=f"{measure.id}@{_NAMELESS}", compute=compute)
-    title = measure.title if isinstance(measure.title, Message) else Message(measure.title)
-    title = Message("{title} ({application})", title=title, application=application.name)
-    return replace(measure, id=f"{measure.id}@{name}", title=title, compute=compute, adds_up=False)
+    title = Message("{title} ({application})", title=_as_message(measure.title), application=application.name)
+    definition = Message(
+        "Only for {application}. {definition}", application=application.name, definition=_as_message(measure.definition)
+    )
+    return replace(
+        measure, id=f"{measure.id}@{name}", title=title, definition=definition, compute=compute, adds_up=False
+    )
+
+
+def _as_message(text: str) -> Message:
+    return text if isinstance(text, Message) else Message(text)
 
 
 def explain_unknown(name: str, measured: Collection[str]) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from markupsafe import Markup
 
@@ -39,7 +39,6 @@ class Row:
     """In the owner's words."""
     state: State | None
     """None if the value is a claim or a measure without a verdict here."""
-    qualifier: str = ""
     reason: str = ""
     """Why we can't tell."""
     days: Days | None = None
@@ -89,7 +88,9 @@ class Results:
         title = tr_known(taken.measure.title)
         if title.casefold() != strip_markup(cells[0]).casefold():  # the owner's may say more than is measured
             notes.insert(0, encode(title))
-        number = printable(replace(taken, qualifier=""))
+        number = printable(taken)
+        if qualifier := encode(taken.qualifier):
+            number = number.replace(fill("{}</data>", qualifier), fill("<small>{}</small></data>", qualifier))
         link = fill('<a class="kf-fact" href="{}">{}</a>', evidence_of(verdict.claim.id, self.page), number)
         cluster = taken.measure.id.rpartition("/")[0]
         return Row(
@@ -98,7 +99,6 @@ class Results:
             value=Markup(self.adapt(link, self.page)),  # noqa: S704  # it was HTML before
             target=target,
             state=state_of_verdict(verdict.outcome),
-            qualifier=taken.qualifier,
             reason=tr_known(verdict.reason),
             days=read_days(verdict, self.pasts.get(cluster, ())),
         )
