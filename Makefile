@@ -1,7 +1,7 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: engines help serve manual guide build quick mutations test test-nightly servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test pin-images lock newest audit sbom
+.PHONY: engines help serve manual guide build quick mutations test test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test pin-images lock newest audit sbom
 
 PYTHON ?= python3
 BIN := .venv/bin
@@ -11,6 +11,9 @@ COMPILE := $(BIN)/uv pip compile --quiet --universal --generate-hashes --no-head
 PIP_WHEEL = $(shell $(PYTHON) -c 'import ensurepip, pathlib, sysconfig; \
   print(max(pathlib.Path(sysconfig.get_config_var("WHEEL_PKG_DIR") or ensurepip.__path__[0]).rglob("pip-*.whl")))')
 ADDRESS ?= 127.0.0.1:8000
+PYTEST := $(BIN)/python -m pytest --maxprocesses 4 --dist loadgroup --no-loadscope-reorder
+# The markers of the tests that `make test` leaves to `make test-servers`.
+WITH_SERVERS := real and not main_job
 
 # Banners of the theme about other projects.
 export NO_MKDOCS_2_WARNING := 1
@@ -21,7 +24,7 @@ export UV_SYSTEM_CERTS := 1
 unexport PYTHONDONTWRITEBYTECODE
 
 help: ## list the commands
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 # Your own cluster: make serve CONTEXT=homelab GITOPS=https://… SNAPSHOT=… PROMETHEUS=http://…
 serve: OWN := $(strip $(CONTEXT) $(GITOPS) $(SNAPSHOT))
@@ -39,14 +42,18 @@ build: .venv/site ## build the site into site/, strictly
 	$(BIN)/kubefolio build
 
 quick: .venv/test ## run the short tests that need no server, browser or other process
-	$(BIN)/python -m pytest -p tests.quick -W ignore::ResourceWarning -rfE -n auto --maxprocesses 4 --dist loadgroup --no-loadscope-reorder
+	$(PYTEST) -n logical -p tests.quick -W ignore::ResourceWarning -rfE
 
 SEED ?= 1
 mutations: .venv/test ## see how many of 40 random mistakes the quick tests notice (SEED=2: others)
 	$(BIN)/python -m tests.mutations $(SEED)
 
-test: .venv/test servers ## run the tests, on real servers where they are there
-	$(BIN)/python -m pytest -n auto --maxprocesses 4 --dist loadgroup --no-loadscope-reorder
+test: .venv/test basic-servers ## run the tests that need no server, and the main job on a real control plane
+	$(PYTEST) -n logical -m 'not nightly and not ($(WITH_SERVERS))'
+
+# Twice as many workers as cores: these tests wait for their servers.
+test-servers: .venv/test servers ## run the other tests: on Kubernetes, Argo CD, Traefik, Prometheus, nginx and Chromium
+	$(PYTEST) -n $$((2 * $$(getconf _NPROCESSORS_ONLN))) -m 'not nightly and ($(WITH_SERVERS))'
 
 test-nightly: .venv/test servers ## run the tests of load, timing and pixels, on a machine that does nothing else
 	$(BIN)/python -m pytest -m nightly
@@ -54,6 +61,10 @@ test-nightly: .venv/test servers ## run the tests of load, timing and pixels, on
 servers: .venv/test ## get all servers that the tests run, or say which are missing
 	@tests/real/install-servers
 	@$(MAKE) --silent programs
+
+basic-servers: .venv/test ## get only the servers and programs of make test
+	@tests/real/install-servers --basic
+	@$(BIN)/python -m tests.real.servers.pinned --basic
 
 programs: .venv/test ## download Kubernetes, Helm, Argo CD, Traefik and the other pinned programs into ~/.cache/kubefolio-tests
 	@$(BIN)/python -m tests.real.servers.pinned

@@ -3,7 +3,6 @@
 Only a slow test needs a marker. Any other is skipped at the moment when it would start a program or use a socket.
 """
 
-import os
 import sys
 from pathlib import Path
 
@@ -24,12 +23,6 @@ def _skip_at_way_out(event, _arguments):
 def pytest_configure(config):
     sys.addaudithook(_skip_at_way_out)
     config.option.markexpr = "not (real or slow or nightly or comparison)"
-
-
-@pytest.hookimpl(tryfirst=True, optionalhook=True)
-def pytest_xdist_auto_num_workers():
-    """Start one worker for each core, since nothing waits."""
-    return os.cpu_count()
 
 
 def pytest_ignore_collect(collection_path):

@@ -1,4 +1,4 @@
-# Every pull request and every commit on main: the checks, the tests and a strict build, without any credentials.
+# Every pull request and every commit on main: the checks, a strict build, make test and make test-servers, without credentials.
 name: test
 on:
   pull_request:

@@ -148,6 +148,7 @@ def release(control_plane, installed, tmp_path):
     return Release(control_plane, computer, tmp_path / NAME)
 
 
+@pytest.mark.main_job
 def test_a_site_goes_online_and_stays_there_with_bad_news(release, tmp_path):
     claim = {"id": "nodes", "says": "Exactly three nodes", "measure": "nodes.total", "expect": "== 3"}
     (release.site / "claims.yml").write_text(yaml.safe_dump([claim]))

@@ -30,6 +30,8 @@ class Package:
     file: str
     sha256: str
     programs: tuple[str, ...]
+    is_basic: bool = True
+    """Whether `make test` needs it."""
 
     def folder(self, cache: Path = CACHE) -> Path:
         """Return the folder of its programs, which exists only when they are complete."""
@@ -66,16 +68,19 @@ PACKAGES = (
         "argocd-cli-3.4.3-ha770c72_0.conda",
         "168a21319ac98dd1275f133484d08936e771acf57e2de4f2eea80fae611d4fe4",
         ("argocd",),
+        is_basic=False,
     ),
     Package(
         "traefik-3.7.1-h1266ff2_0.conda",
         "3b807f754028a8c3df7e3f3abc88c441b33dc6d85601ec14faaca91b106a448a",
         ("traefik",),
+        is_basic=False,
     ),
     Package(
         "flux-2.8.8-hfc2019e_0.conda",
         "12cb961cfdf5d6b0db0c5472780fcb8c97df02be05c31da5e52c8fc766b88e5b",
         ("flux",),
+        is_basic=False,
     ),
 )
 
@@ -123,8 +128,8 @@ def _keep_programs(package: Package, source: Path, target: Path) -> None:
 
 
 def main() -> None:
-    """Download what the cache lacks. Only with `CI=true` is a failed download an error."""
-    packages = list_packages()
+    """Download what the cache lacks (`--basic`: for `make test`). Only with `CI=true` is a failure an error."""
+    packages = [package for package in list_packages() if package.is_basic or "--basic" not in sys.argv]
     if not packages:
         sys.stderr.write("No programs are pinned for this system: tests use $KUBEBUILDER_ASSETS and the PATH.\n")
     for package in packages:
