@@ -18,6 +18,7 @@ from benchmarks.dependencies import measure_dependencies
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving
 from benchmarks.table import Report
+from benchmarks.traffic import measure_traffic
 from benchmarks.trying import measure_trying
 from benchmarks.uptime import measure_uptime
 from benchmarks.visitor import measure_filter, measure_visits
@@ -60,6 +61,7 @@ def measure_all(report: Report, folder: Path, sizes: tuple[int, ...], rounds: in
     hold_building(report, built)
     measure_publishing(report, _new(folder, "example"), rounds)
     if LARGE in built:
+        measure_traffic(report, _new(folder, "traffic"), rounds)
         measure_dependencies(report, _new(folder, "dependencies"), rounds)
         measure_visits(report, built[sizes[0]], built[LARGE])
         measure_filter(report, built[sizes[-1]])

@@ -25,7 +25,7 @@ class Line:
     aim: float
     measured: float
     unit: str
-    """%, s, ms, MB or kB."""
+    """%, s, ms, MB, kB or queries."""
 
     @property
     def held(self) -> bool:
@@ -35,7 +35,7 @@ class Line:
     @property
     def row(self) -> str:
         """Return the row of the table."""
-        digits = 0 if self.unit == "MB" else 1
+        digits = 0 if self.unit in ("MB", "queries") else 1
         word = "met" if self.held else "**missed**"
         return f"| {self.what} | {self.aim:g} {self.unit} | {self.measured:.{digits}f} {self.unit} | {word} |"
 

@@ -12,9 +12,12 @@ from msgspec.structs import replace
 from benchmarks.table import Line, Report, share
 from examples.homelab.world.names import number
 from kubefolio.config.settings import Settings
-from kubefolio.facts.base import Untrusted
+from kubefolio.facts._traffic import TRAFFIC, Served, Tally, Traffic
+from kubefolio.facts._traffic_history import record_traffic
+from kubefolio.facts.base import Origin, Reading, Untrusted
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import State, Values, add_state, encode_lines
+from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import HostUptime, Span, Timeline, Uptime, combine, overlay, time_of
 from kubefolio.facts.uptime_history import record_uptime
 from kubefolio.measures.availability import OBJECTIVES
@@ -33,6 +36,7 @@ RETENTION_DAYS = 10
 """The default of kube-prometheus-stack."""
 SAMPLES_AIM_PERCENT = 20
 HISTORY_AIM_KB = 2000
+WITH_TRAFFIC_AIM_KB = 2500
 
 
 def measure_uptime(report: Report, folder: Path) -> None:
@@ -46,6 +50,7 @@ def measure_uptime(report: Report, folder: Path) -> None:
             first,
         ),
         Line(f"A year of history for {APPLICATIONS} applications", HISTORY_AIM_KB, len(write_year()) / 1000, "kB"),
+        Line("The same with the traffic of each", WITH_TRAFFIC_AIM_KB, len(write_year(has_traffic=True)) / 1000, "kB"),
     )
 
 
@@ -76,7 +81,7 @@ def _count_samples(folder: Path) -> list[int]:
     return counts
 
 
-def write_year() -> bytes:
+def write_year(*, has_traffic: bool = False) -> bytes:
     """Return the example's history after a year: collected daily, and hourly in the two weeks that keep each hour.
 
     Every application is probed, and fails once a week. Every measure that isn't a whole number changes each time.
@@ -95,10 +100,24 @@ def write_year() -> bytes:
             if isinstance(value, float):
                 measures[name] = round(value + number(f"{name} {now}", 10**5) / 10**6, 6)
         down: Values = {uptime.until.date().isoformat(): now % 7}
-        state = replace(example, at=uptime.until, measures=measures, down=down, uptime=recorded)
+        traffic = (last.traffic or {}) | _invent_traffic(now, last) if has_traffic else None
+        state = replace(example, at=uptime.until, measures=measures, down=down, uptime=recorded, traffic=traffic)
         lines = add_state(lines, last, state)
         last = state
     return encode_lines(lines)
+
+
+def _invent_traffic(now: int, last: State) -> Values:
+    """Return the history's entries for yesterday, on which each application had up to a million requests."""
+    day = time_of(now - DAY).date()
+    served = []
+    for application in range(APPLICATIONS):
+        requests = number(f"{application} {day}", 10**6)
+        tally = Tally(day, requests, requests // 500, requests, requests * 0.0423)
+        served.append(Served((), f"{application:010x}", (tally,)))
+    traffic = Traffic(("Traefik",), ((day, DAY),), tuple(served), "0123456789")
+    result = replace(Query(TRAFFIC, "").answered(()), traffic=traffic)
+    return record_traffic(Reading((result,), Origin("prometheus", "")), last) or {}
 
 
 def _invent_uptime(now: int) -> Uptime:

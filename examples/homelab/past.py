@@ -14,8 +14,11 @@ from typing import TypeVar
 from examples.homelab.world.names import NOW, number
 from kubefolio.facts.history import State, Values, add_state, encode_lines
 from kubefolio.measures import CATALOGUE
+from kubefolio.model.zones import locate
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.states import take_state
+from kubefolio.privacy._traffic import withhold_traffic
+from kubefolio.privacy.decisions import EVERYTHING
 
 HISTORY = Path(__file__).parent / "history.jsonl"
 
@@ -68,9 +71,8 @@ T = TypeVar("T")
 
 def list_lines() -> list[State]:
     """Return the lines of the history, oldest first; the last is the snapshot's."""
-    now = take_state(
-        read_example(), replace(CATALOGUE, mentioned=tuple(RESULTS)), last=State(NOW, backups=EARLIER_BACKUPS)
-    )
+    facts = withhold_traffic(locate(read_example()), EVERYTHING)
+    now = take_state(facts, replace(CATALOGUE, mentioned=tuple(RESULTS)), last=State(NOW, backups=EARLIER_BACKUPS))
     if now is None:
         raise ValueError("the snapshot of the example has nothing to take")
     lines, last = list[State](), State(NOW)

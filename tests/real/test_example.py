@@ -24,5 +24,5 @@ def test_committed_example_only_lacks_newer_resources() -> None:
 def causes_in(facts: FactSet) -> set[str]:
     """Return why facts are missing."""
     assert facts.example
-    assert {result.id for result in facts.queries.known if not result.known} <= NOT_SCRAPED
+    assert {result.id for result in facts.queries.known if not (result.known or result.traffic)} <= NOT_SCRAPED
     return {reading.value.cause for _, reading in readings(facts) if isinstance(reading.value, Missing)}

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import types
 from collections.abc import Callable, Iterator
-from datetime import datetime
+from datetime import date, datetime
 from functools import cache
 from operator import call
 from typing import Any, Literal, NewType, Union, get_args, get_origin, get_type_hints
@@ -45,7 +45,8 @@ def _compile(kind: Any) -> _Fill:
     if origin is tuple:
         parts = [_compile(one) for one in arguments if one is not Ellipsis]
         return lambda text: tuple(part(text) for part in parts)
-    value = arguments[0] if origin is Literal else {bool: True, int: 1, float: 0.5, datetime: NOW}[kind]
+    plain = {bool: True, int: 1, float: 0.5, date: NOW.date(), datetime: NOW}
+    value = arguments[0] if origin is Literal else plain[kind]
     return lambda _: value
 
 

@@ -73,7 +73,7 @@
   name: Envoy Gateway
   images: [envoyproxy/gateway]
   series: envoy_server_uptime or envoy_cluster_upstream_rq_total
-  gives: requests, response times and errors
+  gives: requests and response times
   advice: >-
     Add a PodMonitor for the pods with app.kubernetes.io/name: envoy, with port: metrics and path: /stats/prometheus.
     Traffic counts from the next midnight UTC

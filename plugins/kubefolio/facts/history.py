@@ -55,10 +55,12 @@ class State(msgspec.Struct, frozen=True, omit_defaults=True):
     """Each application with a former name, as `gitea (workloads)`: `stated` by the owner, or `found`."""
     backups: Values | None = None
     """Each day's backups, and the last restore: see `facts._backup_history`."""
+    traffic: Values | None = None
+    """Each whole day's requests: see `facts._traffic_history`."""
 
 
 GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))
-GROWING_GROUPS = ("down", "uptime", "backups")
+GROWING_GROUPS = ("down", "uptime", "backups", "traffic")
 """Groups that never lose a key: the metrics server forgets days, we don't."""
 VERSION_GROUPS = ("versions", "revisions")
 """Groups whose values can contain a private name."""

@@ -26,6 +26,14 @@ class Target(msgspec.Struct, frozen=True, omit_defaults=True):
     """Its number or name."""
 
 
+class Branch(msgspec.Struct, frozen=True):
+    """A rule as it's written in its route, which a gateway counts requests by."""
+
+    key: Private[str]
+    """Its position; in an IngressRoute, the hash of its matchers."""
+    backends: Public[tuple[Backend, ...]]
+
+
 class RouteRule(msgspec.Struct, frozen=True, omit_defaults=True):
     """A part of a route with hosts, Services or middlewares of its own."""
 
@@ -48,6 +56,8 @@ class RouteRule(msgspec.Struct, frozen=True, omit_defaults=True):
     """Whether it asks for a TLS router of Traefik. An Ingress's `spec.tls` doesn't."""
     is_understood: Public[bool] = True
     """False if it has parts that aren't read and may turn requests away."""
+    branches: Private[tuple[Branch, ...]] = ()
+    """Of an IngressRoute, an HTTPRoute or a GRPCRoute."""
 
 
 class TunnelRule(msgspec.Struct, frozen=True, omit_defaults=True):

@@ -18,6 +18,7 @@ from datetime import UTC, datetime
 
 import msgspec
 
+from kubefolio.facts._traffic import NO_TRAFFIC, Traffic
 from kubefolio.facts.base import Reading
 from kubefolio.facts.history import State, Values
 from kubefolio.facts.merge import seen
@@ -53,6 +54,9 @@ class Memory:
     values: Values = field(default_factory=dict)
     fingerprint: Callable[[str], str] = lambda _: ""
     """Returns what stands for a private text; empty without an alias key."""
+    traffic: Traffic = NO_TRAFFIC
+    traffic_options: str = ""
+    """The options that decide which requests are kept. When they change, all days are asked for again."""
 
     def method_of(self, objective: str) -> str:
         """Return the fingerprint of how an objective was measured last."""

@@ -10,6 +10,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, ListenerSet, Route
 from kubefolio.facts.routing import ParentRef, SecurityPolicy, TargetSelector
+from kubefolio.integrations._envoy_metrics import describe_metrics
 from kubefolio.integrations._shared.addresses import classify_clients
 from kubefolio.integrations._shared.base import Integration
 from kubefolio.integrations._shared.common import ConditionWire, Kind, SelectorWire, selector
@@ -308,4 +309,5 @@ INTEGRATION = Integration(
         ),
     ),
     list_guards=list_guards,
+    describe_metrics=describe_metrics,
 )

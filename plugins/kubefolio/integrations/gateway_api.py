@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.network import GatewayListener
-from kubefolio.facts.routing import ParentRef, RouteRule
+from kubefolio.facts.routing import Branch, ParentRef, RouteRule
 from kubefolio.integrations import external_dns
 from kubefolio.integrations._shared.addresses import split_list
 from kubefolio.integrations._shared.base import Integration
@@ -139,12 +139,16 @@ def _read_rules(
     """Return the rules of a route, joined unless their hosts or Traefik's middlewares make them differ."""
     permitted = _read_backends(namespace, rules, statuses)
     joined = defaultdict[tuple[tuple[Text, ...], tuple[Text, ...]], list[TargetWire]](list)
-    for rule in rules or ():
-        joined[_list_matched_hosts(hosts, rule), _name_middlewares(namespace, rule)] += rule.backend_refs or ()
+    branches = defaultdict[object, list[Branch]](list)
+    for position, rule in enumerate(rules or ()):
+        key = _list_matched_hosts(hosts, rule), _name_middlewares(namespace, rule)
+        joined[key] += rule.backend_refs or ()
+        branches[key].append(Branch(str(position), backends(namespace, list(rule.backend_refs or ()))))
     read = []
     for (matched, middlewares), references in joined.items():
         own = tuple(backend for backend in backends(namespace, [*references]) if backend in permitted)
-        read.append(RouteRule(matched, own, middlewares, targets=read_targets(namespace, references)))
+        targets = read_targets(namespace, references)
+        read.append(RouteRule(matched, own, middlewares, targets=targets, branches=(*branches[matched, middlewares],)))
     return tuple(read)
 
 

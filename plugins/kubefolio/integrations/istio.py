@@ -12,6 +12,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.security import PeerAuthentication
 from kubefolio.facts.selector import Selector
 from kubefolio.facts.workloads import Pod, Workload
+from kubefolio.integrations._istio_metrics import describe_metrics
 from kubefolio.integrations._shared.base import Integration
 from kubefolio.integrations._shared.common import Kind, length
 from kubefolio.integrations._shared.decode import Wire, convert, pairs
@@ -175,6 +176,7 @@ INTEGRATION = Integration(
     name="Istio",
     understood=("Which pods are in the mesh and whether they require mutual TLS."),
     list_memberships=_list_memberships,
+    describe_metrics=describe_metrics,
     kinds=(
         Kind(
             "peer_authentications",

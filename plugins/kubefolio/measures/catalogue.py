@@ -16,6 +16,7 @@ from kubefolio.measures import (
     _databases,
     _recovery,
     _shipped,
+    _traffic,
     backups,
     cluster,
     crowdsec,
@@ -93,7 +94,7 @@ class Catalogue:
     def _list_replaceable(self, past: History = NO_HISTORY) -> list[Measure]:
         """Return our measures that give way to an owner's with the same id. All new ones do: sites may have the id."""
         recovery = _recovery.build_measures(past) if past else _recovery.MEASURES
-        ours = (*map(self._ask, _shipped.MEASURES), *_databases.MEASURES, *recovery)
+        ours = (*map(self._ask, _shipped.MEASURES), *_databases.MEASURES, *recovery, *_traffic.MEASURES)
         taken = {measure.id for measure in self.own_measures}
         return [measure for measure in ours if measure.id not in taken]
 

@@ -8,7 +8,7 @@ import difflib
 import types
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from functools import cache
 from typing import Any, Literal, NewType, Union, get_args, get_origin, get_type_hints
 
@@ -208,5 +208,5 @@ def _example(kind: Any) -> Any:  # noqa: ANN401  # any type of a fact's field
     if isinstance(kind, type) and issubclass(kind, msgspec.Struct):
         hints = get_type_hints(kind)
         return kind(**{name: _example(hints[name]) for name in kind.__struct_fields__})
-    plain = {bool: True, int: 1, float: 1.0, datetime: datetime(2026, 1, 1, tzinfo=UTC)}
+    plain = {bool: True, int: 1, float: 1.0, date: date(2026, 1, 1), datetime: datetime(2026, 1, 1, tzinfo=UTC)}
     return "text" if kind is str or isinstance(kind, NewType) else plain[kind]

@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 
 from kubefolio.core.errors import SettingsError, SnapshotError, SourceError
+from kubefolio.facts._traffic import TRAFFIC
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
@@ -18,6 +19,7 @@ from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.pipeline.callbacks import Warn
 from kubefolio.pipeline.losses import is_other_cluster
 from kubefolio.sources.gitops._files import git
+from kubefolio.sources.prometheus._traffic import lacks_routes
 
 
 def read_untracked(path: Path) -> FactSet:
@@ -57,7 +59,8 @@ def read_fallback(path: Path, live: FactSet) -> FactSet | None:
 
 def fall_back(live: FactSet, snapshot: FactSet, warn: Warn) -> FactSet:
     """Replace failed live readings by the snapshot's. Resources that are now forbidden or absent stay Missing."""
-    replacements = {"queries": _fall_back_on_answers(live.queries, snapshot.queries, warn)}
+    answers = _fall_back_on_answers(live.queries, snapshot.queries, warn, adds_traffic=lacks_routes(live))
+    replacements = {"queries": answers}
     for name, reading in readings(live):
         if is_failure(reading.value):
             replacements[name] = stand_in(getattr(snapshot, name), reading.value) or reading
@@ -76,7 +79,7 @@ def stand_in(recorded: Reading[Any], missing: Missing) -> Reading[Any] | None:
 
 
 def _fall_back_on_answers(
-    live: Reading[QueryResult], recorded: Reading[QueryResult], warn: Warn
+    live: Reading[QueryResult], recorded: Reading[QueryResult], warn: Warn, *, adds_traffic: bool
 ) -> Reading[QueryResult]:
     """Return the live query results, with the snapshot's result for each query that failed."""
     known = {result.id: result for result in seen(recorded) if not isinstance(result.series, Missing)}
@@ -88,4 +91,6 @@ def _fall_back_on_answers(
             answers.append(msgspec.structs.replace(known[result.id], from_snapshot=True, detail=result.detail))
         else:
             answers.append(result)
+    if adds_traffic and TRAFFIC in known:  # it wasn't asked for
+        answers.append(msgspec.structs.replace(known[TRAFFIC], from_snapshot=True))
     return Reading(live.value if isinstance(live.value, Missing) else tuple(answers), live.origin)

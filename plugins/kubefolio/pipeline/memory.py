@@ -1,21 +1,25 @@
-"""Give a collection the uptime that the history has."""
+"""Give a collection the uptime and the traffic that the history has."""
 
 from __future__ import annotations
 
 import hmac
 
+from kubefolio.facts._traffic import NO_TRAFFIC
+from kubefolio.facts._traffic_history import recall_traffic
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.uptime_history import Memory
+from kubefolio.pipeline._traffic import read_kept_traffic
 from kubefolio.pipeline.callbacks import Warn
 from kubefolio.pipeline.edition import find_lasting_key
 from kubefolio.pipeline.history import is_other_history, read_history
 from kubefolio.pipeline.options import CollectingOptions
+from kubefolio.privacy.decisions import Decisions
 
 _FINGERPRINT_BYTES = 5
 
 
 def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> Memory:
-    """Return what the history knows of a cluster's uptime; nothing if it's the history of another one."""
+    """Return what the history knows of a cluster's uptime and traffic; nothing if it's the history of another one."""
     past = read_history(settings.history)
     is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
     values = past[-1].uptime if is_ours else None
@@ -26,4 +30,8 @@ def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> 
             return ""
         return hmac.digest(key, f"uptime {text}".encode(errors="replace"), "sha256")[:_FINGERPRINT_BYTES].hex()
 
-    return Memory(values or {}, fingerprint)
+    if settings.edition == "private":
+        return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster))
+    traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC
+    decisions = settings.public or Decisions()
+    return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {settings.exposure}")

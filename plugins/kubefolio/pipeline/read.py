@@ -24,6 +24,7 @@ from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
+from kubefolio.pipeline._traffic import keep_traffic
 from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
 from kubefolio.pipeline.edition import (
     Edition,
@@ -259,7 +260,7 @@ def collect(
 ) -> FactSet:
     """Read all live sources of a single cluster, as of `now`; a failed reading is Missing, with its reason."""
     recall = partial(recall_uptime, settings, warn) if settings.history else None
-    return read_sources(
+    facts = read_sources(
         settings.sources,
         catalogue,
         now,
@@ -269,6 +270,9 @@ def collect(
         splits=settings.applications.splits,
         exposure=settings.exposure,
     )
+    if recall and settings.edition == "private":
+        keep_traffic(settings, facts)
+    return facts
 
 
 def read_example() -> FactSet:

@@ -6,6 +6,7 @@ from collections import Counter
 from math import floor
 
 from kubefolio.facts._backup_history import record_backups
+from kubefolio.facts._traffic_history import record_traffic
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.history import History, State, Values
@@ -43,6 +44,7 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
         down=_list_downtime(world, catalogue),
         uptime=record_all_uptime(facts.queries, last),
         backups=record_backups(facts, last.backups if last else None) or None,
+        traffic=record_traffic(facts.queries, last),
     )
 
 

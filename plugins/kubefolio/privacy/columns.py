@@ -2,7 +2,7 @@
 
 import types
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import datetime
+from datetime import date, datetime
 from functools import cache
 from itertools import chain, groupby
 from operator import attrgetter, itemgetter
@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, NewType, Union, get_args, get_origin
 
 import msgspec
 
+from kubefolio.facts._traffic import Tally
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
@@ -18,7 +19,7 @@ from kubefolio.privacy.transform import Step, class_of, fields_of_type, unwrap
 
 LONGEST_PRIVATE = 16
 """Words of a private name that's found inside another text."""
-_WITHOUT_TEXT = frozenset({bool, int, float, datetime, datetime | None, Point})
+_WITHOUT_TEXT = frozenset({bool, int, float, date, datetime, datetime | None, Point, Tally})
 """Frequent types that aren't worth a look."""
 
 

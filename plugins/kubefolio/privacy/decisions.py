@@ -65,6 +65,8 @@ class Decisions(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Failed checks, missing backups and policies, what a node takes down, and advice, with their totals."""
     protections: tuple[_Protection, ...] = ()
     """Protections that stay public when the audit is hidden, whether they work or not."""
+    traffic: Literal["internet", "publish", "hide"] = "internet"
+    """Daily totals of requests: of what the internet reaches, of everything, or of nothing."""
 
     def __post_init__(self) -> None:
         """Refuse answers that contradict each other."""
@@ -101,7 +103,8 @@ def write_decisions(decisions: Decisions, folder: Path) -> None:
                 listed = yaml.safe_dump(names, default_flow_style=True, width=110).strip().replace("\n", "\n   ")
                 lines.append(f"  {name}: {listed}")
         lines.append(f"  others: {choice.others}")
-    answers = {name: getattr(decisions, name) for name in ("nodes", "objects", "commits", "readmes", "gaps", "audit")}
+    questions = ("nodes", "objects", "commits", "readmes", "traffic", "gaps", "audit")
+    answers = {name: getattr(decisions, name) for name in questions}
     lines += [f"{name}: {answer}" for name, answer in answers.items() if answer != "ask"]
     if decisions.audit == "hide" or decisions.protections:
         lines.append(f"protections: [{', '.join(decisions.protections)}]")
@@ -119,6 +122,7 @@ def write_decisions(decisions: Decisions, folder: Path) -> None:
 COMMENTS = {
     "names": "your applications, namespaces and images",
     "  hide": "still counted, never named",
+    "traffic": "daily totals of requests; or publish, or hide",
     "gaps": "which applications are open or have no backup",
     "audit": "failed checks, missing backups and policies, advice",
     "protections": "public even if they stop working",

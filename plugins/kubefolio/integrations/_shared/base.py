@@ -22,6 +22,7 @@ from kubefolio.integrations._shared.evidence import (
     StorageSystem,
 )
 from kubefolio.integrations._shared.git_routes import RouteInGit
+from kubefolio.integrations._shared.meters import RequestMetrics
 from kubefolio.integrations._shared.placement import DaemonGroup, VolumePlace, VolumeRelease
 from kubefolio.integrations._shared.running import Delivery, PodOwner
 from kubefolio.integrations._shared.safeguards import Membership, Safeguard, SafeguardKind
@@ -86,3 +87,5 @@ class Integration:
     list_relays: Callable[[FactSet], Iterable[tuple[Backend, Backend]]] = _no_evidence
     """What a route can name instead of a Service, each with a Service that it leads to."""
     list_guards: Callable[[FactSet, Attachment], Iterable[Guard]] = _no_evidence
+    describe_metrics: Callable[[FactSet], Iterable[RequestMetrics]] = _no_evidence
+    """How its gateways count requests; at most one."""

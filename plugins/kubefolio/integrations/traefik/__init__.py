@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.routing import RouteRule
+from kubefolio.facts.routing import Branch, RouteRule
 from kubefolio.integrations import external_dns
 from kubefolio.integrations._shared.addresses import classify_clients
 from kubefolio.integrations._shared.base import Integration
@@ -37,6 +37,7 @@ from kubefolio.integrations._shared.routes import (
 )
 from kubefolio.integrations.traefik import assumed, middlewares
 from kubefolio.integrations.traefik._chart import CHART
+from kubefolio.integrations.traefik._metrics import describe_metrics, hash_match
 from kubefolio.integrations.traefik.matchers import SYNTAXES, parse_match
 from kubefolio.integrations.traefik.routers import list_attachments, list_entrances
 
@@ -104,6 +105,7 @@ def _read_rules(
             crosses_namespaces=_crosses_namespaces(namespace, [*services, *(wire.middlewares or ())]),
             has_tls=tls is not None,
             is_understood=not parents and not any(service.middlewares for service in services),
+            branches=(Branch(hash_match(wire.match), _read_backends(namespace, [wire])),),
         )
         read += _split_by_match(rule, wire)
     return tuple(read)
@@ -282,5 +284,6 @@ INTEGRATION = Integration(
     list_attachments=list_attachments,
     list_relays=list_relays,
     list_guards=list_guards,
+    describe_metrics=describe_metrics,
     charts=(CHART,),
 )

@@ -17,6 +17,7 @@ from kubefolio.model.software import describe
 from kubefolio.rendering.components.condition import Condition
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import CHECKS, relative, team_page
+from kubefolio.rendering.pages._traffic import TrafficView, describe_traffic
 from kubefolio.rendering.pages.application.delivery import (
     RecentChange,
     list_changes,
@@ -111,6 +112,7 @@ class ApplicationView:
     uptime: str = ""
     readme: ReadmeView | None = None
     uses: Uses | None = None
+    traffic: TrafficView | None = None
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -143,6 +145,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         uptime=describe_uptime(world, application),
         readme=render_readme(world.facts, application),
         uses=describe_uses(world, application, address),
+        traffic=describe_traffic(world, application),
         grounds=tuple(_list_grounds(world, application)),
     )
     headline = f"{application.name} {condition.says}".strip()

@@ -13,6 +13,7 @@ from kubefolio.facts.factset import fields_of
 from kubefolio.measures.availability import Day, Objective, Outage, read_window
 from kubefolio.measures.availability.summaries import RecordedQueries
 from kubefolio.rendering.components.links import MEASURES, RELIABILITY, relative
+from kubefolio.rendering.pages._traffic import TrafficView, describe_traffic
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.measures.view import read_promql
 from kubefolio.rendering.pages.parts import Note
@@ -59,6 +60,7 @@ class ReliabilityView:
     methods: list[Method]
     measures: str
     """Link to the catalogue."""
+    traffic: TrafficView | None = None
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -93,6 +95,7 @@ def _build_view(world: World) -> ReliabilityView:
         charts=tuple(list_charts(world)),
         methods=[_describe_method(world, objective) for objective in windows],
         measures=relative(RELIABILITY, MEASURES),
+        traffic=describe_traffic(world),
     )
 
 

@@ -1,0 +1,113 @@
+"""What traffic adds to reading Prometheus, once the history has the earlier days: `python -m benchmarks.traffic`."""
+
+from __future__ import annotations
+
+import re
+import tempfile
+import time
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from statistics import median
+from typing import NamedTuple
+
+import urllib3
+
+from benchmarks.facts import read_objects
+from benchmarks.metrics import HOUR_S, write_samples
+from benchmarks.table import Line, Report, share
+from benchmarks.world import build_objects, name_of
+from kubefolio.facts._traffic import NO_TRAFFIC, Traffic
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.metrics import Query
+from kubefolio.facts.uptime_history import Memory
+from kubefolio.measures import QUERIES
+from kubefolio.pipeline.callbacks import ignore
+from kubefolio.sources import prometheus
+from tests.real.servers.prometheus import running_prometheus
+
+APPLICATIONS = 1000
+FEW = 30
+AIM_PERCENT = 10
+_DAYS = 8
+_ANSWERS = (("GET", 200), ("POST", 200), ("GET", 404))
+"""Each route has a series for each of these. Every tenth has server errors too."""
+
+
+class _Reading(NamedTuple):
+    cpu_s: float
+    """Of Prometheus and of kubefolio together."""
+    queries: float
+    traffic: Traffic
+
+
+def measure_traffic(report: Report, folder: Path, rounds: int) -> None:
+    """Add the lines about traffic."""
+    samples = write_samples(folder / "samples.om", APPLICATIONS)
+    now = datetime.now(UTC)
+    others = samples.read_text(encoding="utf-8")
+    samples.write_text("".join(_list_samples(int(now.timestamp()))) + others, encoding="utf-8")
+    with running_prometheus(folder / "prometheus", samples) as server:
+        yesterday = now - timedelta(days=1)
+        few = _build_cluster(FEW)
+        of_few = _read(server.url, now, (), few, _read(server.url, yesterday, (), few).traffic)
+        cluster = _build_cluster(APPLICATIONS)
+        known = _read(server.url, yesterday, (), cluster).traffic
+        without = median(_read(server.url, now, QUERIES, None).cpu_s for _ in range(rounds))
+        new_day = [_read(server.url, now, (), cluster, known) for _ in range(rounds)]
+        same_day = [_read(server.url, now, (), cluster, new_day[0].traffic) for _ in range(rounds)]
+    if len(same_day[0].traffic.served) != APPLICATIONS:
+        raise ValueError("not every application has traffic")
+    new_day_s = median(reading.cpu_s for reading in new_day)
+    same_day_s = median(reading.cpu_s for reading in same_day)
+    print(f"without {without:.2f} s, a new day {new_day_s:.2f} s, the same day {same_day_s:.2f} s")
+    what = f"Traffic of {APPLICATIONS:,} applications"
+    report.hold(
+        share(f"{what}, added to reading Prometheus on the same day: CPU", AIM_PERCENT, same_day_s, without),
+        share(f"{what}, added to reading Prometheus on a new day: CPU", AIM_PERCENT, new_day_s, without),
+        Line(f"{what}, for a new day, compared with {FEW}", of_few.queries, new_day[0].queries, "queries"),
+    )
+
+
+def _build_cluster(applications: int) -> FactSet:
+    return read_objects(item for number in range(applications) for item in build_objects(number))
+
+
+def _list_samples(now: int) -> Iterator[str]:
+    """Yield Traefik's samples. Its counters have as many as the other counters of the benchmark."""
+    start = now - _DAYS * 24 * HOUR_S
+    target = 'job="traefik",instance="10.0.0.1:9100"'
+    yield from (f"traefik_config_reloads_total{{{target}}} 1 {at}\n" for at in range(start, now, 240))
+    for metric in ("traefik_router_requests_total", "traefik_router_request_duration_seconds_sum"):
+        for number in range(APPLICATIONS):
+            service = f"{name_of(number)}-{name_of(number)}-http-80@kubernetesgateway"
+            for method, code in _ANSWERS if number % 10 else (*_ANSWERS, ("GET", 502)):
+                series = f'{metric}{{{target},service="{service}",protocol="http",method="{method}",code="{code}"}}'
+                yield from (f"{series} {at - start} {at}\n" for at in range(start, now, 2 * HOUR_S))
+
+
+def _read(
+    url: str, now: datetime, queries: tuple[Query, ...], cluster: FactSet | None, known: Traffic = NO_TRAFFIC
+) -> _Reading:
+    """Read Prometheus once. Without a cluster, no traffic is asked for."""
+    source = prometheus.PrometheusSettings(url=url, timeout_s=600)
+    cpu_before, queries_before = _count_work(url)
+    began = time.process_time()
+    fields = prometheus.read(source, queries, now, ignore, cluster=cluster, memory=Memory(traffic=known))
+    own_cpu_s = time.process_time() - began
+    cpu_after, queries_after = _count_work(url)
+    traffic = next((result.traffic for result in fields["queries"].known if result.traffic), known)
+    return _Reading(own_cpu_s + cpu_after - cpu_before, queries_after - queries_before, traffic)
+
+
+def _count_work(url: str) -> tuple[float, float]:
+    """Return the CPU seconds and the queries of a Prometheus so far."""
+    text = urllib3.request("GET", f"{url}/metrics", timeout=60).data.decode()
+    cpu_s = re.findall(r"^process_cpu_seconds_total (.+)", text, re.MULTILINE)
+    queries = re.findall(r'^prometheus_http_requests_total\{.*"/api/v1/query.*\} (.+)', text, re.MULTILINE)
+    return sum(map(float, cpu_s)), sum(map(float, queries))
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory(prefix="kubefolio-benchmarks-") as scratch:
+        measure_traffic(Report(), Path(scratch), rounds=3)
