@@ -2,7 +2,8 @@
 
 import pytest
 
-from kubefolio.claims._find_results import find_rows
+from kubefolio.claims._find_results import _MEASURES, find_rows
+from kubefolio.measures import MEASURES
 from tests.claims.test_suggest import answer
 from tests.engines.sites import SmallSite
 
@@ -31,6 +32,10 @@ def test_a_row_gets_the_measure_that_fits_its_title_and_its_page(page, title, me
     (row,) = find_rows(f"# {page}\n\n{HEAD}| {title} | < 1 | 2 |\n", "docs/a.md")
 
     assert (row.place.line, row.measure) == (5, measure)
+
+
+def test_every_offered_measure_exists():
+    assert {measure for _, _, measure in _MEASURES if measure} <= {measure.id for measure in MEASURES}
 
 
 def test_thresholds_and_settled_rows_are_left_alone():
