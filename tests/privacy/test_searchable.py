@@ -1,9 +1,12 @@
 """Passwords that nobody escaped, and commits that lead to a private repository."""
 
+from datetime import UTC, datetime
+
 import pytest
 from msgspec.structs import replace
 
 from kubefolio.facts.editions import Mark
+from kubefolio.facts.history import State, rename
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.facts.urls import strip_credentials, strip_credentials_in
 from kubefolio.facts.workloads import Tracking
@@ -60,6 +63,13 @@ def test_an_application_with_an_alias_has_no_commit_to_search_for(repository, ta
     facts = public(cluster(f"{repository}:{tag}"))
     assert COMMIT[:7].encode() not in encode_snapshot(facts)
     assert public(facts) == facts
+
+
+def test_the_history_keeps_no_commit_of_a_name_that_was_taken_back():
+    recall = redactor(cluster("ghcr.io/sam/zorg:2"), names=Choice(("shop",), alias=("zorg",))).recall
+    versions = {"zorg (zorg)": f"sha-{COMMIT}", "zorg": "1.4.0", "shop (shop)": "sha-1a2b3c4"}
+    line = rename(State(datetime(2026, 9, 1, tzinfo=UTC), versions=versions), recall)
+    assert sorted(line.versions.values()) == ["1.4.0", "sha-1a2b3c4"]
 
 
 def test_a_concealed_commit_is_no_version():

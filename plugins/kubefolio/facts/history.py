@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -15,6 +16,7 @@ from kubefolio.core.errors import SnapshotError
 from kubefolio.core.language import tr
 from kubefolio.core.text import decode, naming
 from kubefolio.core.versions import find_direction
+from kubefolio.facts._commit import COMMIT
 from kubefolio.facts.migrations.histories import is_whole_state, migrate_whole_state
 from kubefolio.facts.software import plain
 
@@ -66,6 +68,7 @@ VERSION_GROUPS = ("versions", "revisions")
 """Groups whose values can contain a private name."""
 NAMED_GROUPS = ("applications", "regrouped", *VERSION_GROUPS)
 """Groups whose keys can be private names."""
+_ALIAS = re.compile(r"\bname-[b-df-hj-np-tv-z2-9]{7}")
 
 
 def rename(line: State, show: Callable[[str], str]) -> State:
@@ -97,7 +100,9 @@ def _rename_group(values: Values, show: Callable[[str], str], *, has_versions: b
         if value is None:  # it isn't gone if the same line has it under its alias
             renamed.setdefault(public_name, None)
         elif has_versions and isinstance(value, str):
-            renamed[public_name] = show(value)
+            version = show(value)
+            if not (_ALIAS.search(public_name) and COMMIT.search(version)):  # recorded before it had the alias
+                renamed[public_name] = version
         else:
             renamed[public_name] = value
     return renamed

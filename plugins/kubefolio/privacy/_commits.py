@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Collection, Iterator
 
+from kubefolio.facts._commit import COMMIT
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import seen
@@ -11,16 +12,14 @@ from kubefolio.privacy.aliases import ALIAS, Aliases
 from kubefolio.privacy.names import WORKLOADS, Names
 
 _SHORT = 7
-_COMMIT = re.compile(r"(?<![0-9a-f])(?:(?=\d*[a-f])[0-9a-f]{7,64}|\d{7})(?![0-9A-Za-z])")
-"""A whole or a shortened commit. More than seven digits alone are a date or a counter."""
-_ALIAS_OR_COMMIT = re.compile(f"{ALIAS.pattern}|{_COMMIT.pattern}")
+_ALIAS_OR_COMMIT = re.compile(f"{ALIAS.pattern}|{COMMIT.pattern}")
 """The end of an alias can look like a commit."""
 
 
 def compile_concealer(shown: Collection[FactSet], names: Names, aliases: Aliases) -> Callable[[str], str]:
     """Return a function that replaces these commits in a text by aliases, however they're shortened."""
     tags = (ALIAS.sub("", tag) for tag in _list_private_tags(shown, names))
-    commits = {commit[:_SHORT] for tag in tags for commit in _COMMIT.findall(tag)}
+    commits = {commit[:_SHORT] for tag in tags for commit in COMMIT.findall(tag)}
 
     def conceal(match: re.Match[str]) -> str:
         commit = match[0][:_SHORT]
@@ -34,10 +33,10 @@ def _list_private_tags(shown: Collection[FactSet], names: Names) -> Iterator[str
     in_private_use = set()
     for application, image in _list_uses(shown):
         parsed = parse_image(image)
-        if _COMMIT.search(parsed.tag) and ALIAS.search(names.show(application)) and not our_software().of_image(image):
+        if COMMIT.search(parsed.tag) and ALIAS.search(names.show(application)) and not our_software().of_image(image):
             in_private_use.add(parsed.repository)
             yield parsed.tag
-    for parsed in map(parse_image, filter(_COMMIT.search, names.found["images"])):
+    for parsed in map(parse_image, filter(COMMIT.search, names.found["images"])):
         public_name = names.show_image(parsed.repository, parsed.registry).rpartition("/")[2]
         if parsed.repository in in_private_use or ALIAS.search(public_name):
             yield parsed.tag
