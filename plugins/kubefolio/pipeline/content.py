@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any, Generic, TypeVar, cast
+from typing import Any
 
 from markupsafe import Markup
 
@@ -58,31 +58,6 @@ NO_INDEX = '<head>\n<meta name="robots" content="noindex, nofollow">'
 BANNER = '<aside class="kf-demo"><div class="kf-in"><p><strong>{}</strong> {}</p></div></aside>'
 
 
-_T = TypeVar("_T")
-
-
-class _OfLastStep(Generic[_T]):
-    """An attribute of `Content` that stands for the field of this name in the last step's result that has it."""
-
-    def __set_name__(self, _owner: type, name: str) -> None:
-        self._name = name
-
-    def __get__(self, content: Content | None, _owner: type) -> _T:
-        if content is None:
-            return cast("_T", self)
-        for result in reversed(content.results):
-            if hasattr(result, self._name):
-                return cast("_T", getattr(result, self._name))
-        raise AttributeError(f"'{self._name}' isn't known at this step of the build")
-
-    def __set__(self, content: Content, value: _T) -> None:
-        change: dict[str, Any] = {self._name: value}
-        content.results = tuple(
-            dataclasses.replace(result, **change) if hasattr(result, self._name) else result
-            for result in content.results
-        )
-
-
 class Content:
     """Keeps the results of `steps` between an engine's events, and the facts between the builds of a preview.
 
@@ -92,13 +67,16 @@ class Content:
 
     results: tuple[Setup | MeasuredSite | WrittenSite, ...] = ()
     """Of the steps that this build has taken."""
-    config_file = _OfLastStep[Path]()
-    settings = _OfLastStep[Settings]()
-    profile = _OfLastStep[Profile]()
-    catalogue = _OfLastStep[Catalogue]()
-    site = _OfLastStep[Site]()
-    subject = _OfLastStep[Cluster]()
-    portfolio = _OfLastStep[Portfolio]()
+    config_file: Path = Path("mkdocs.yml")
+    settings: Settings
+    profile: Profile
+    catalogue: Catalogue
+    site: Site
+    """As the last step left it."""
+    subject: Cluster
+    """The cluster that the portfolio is about; set by `begin`."""
+    portfolio: Portfolio
+    """Set by `finish`."""
     edition: Edition
     prose: Prose
     made: tuple[File, ...] = ()
@@ -135,7 +113,7 @@ class Content:
         setup = steps.set_up(file, settings, language=language, places=self.places, exceptions=exceptions, look=look)
         if self.results and (settings.exposure, settings.public) != (self.settings.exposure, self.settings.public):
             self.expire()  # the facts have the owner's statements and aliases in them
-        self.results = (setup,)
+        self._keep(setup)
         if self.given:
             self.policy = self.given.policy
             self.edition = self.given.edition
@@ -143,7 +121,8 @@ class Content:
         elif not self._is_fresh():
             self.read()
         measured = steps.measure_site(setup, self.edition, self._read_at)
-        self.results = (measured,)
+        self._keep(measured)
+        self.subject = measured.subject
         self.prose = Prose(
             {}, measured.measurements, language, self._frame, self._lay_out, self._adapt, frames_all=self.site.look
         )
@@ -152,6 +131,14 @@ class Content:
         self.prose.pasts = {cluster.name: cluster.past for cluster in self.edition.clusters}
         return measured
 
+    def _keep(self, result: Setup | MeasuredSite) -> None:
+        self.results = (result,)
+        self.config_file = result.config_file
+        self.settings = result.settings
+        self.profile = result.profile
+        self.catalogue = result.catalogue
+        self.site = result.site
+
     @property
     def is_guest(self) -> bool:
         """Return whether our pages are one part of the owner's site, whose other files aren't ours to change."""
@@ -159,10 +146,18 @@ class Content:
 
     @property
     def measured(self) -> MeasuredSite:
-        """Return the result of `begin`."""
+        """Return the result of `begin`, with what later steps and hooks have changed since."""
         for result in self.results:
             if isinstance(result, MeasuredSite):
-                return result
+                return dataclasses.replace(
+                    result,
+                    config_file=self.config_file,
+                    settings=self.settings,
+                    profile=self.profile,
+                    catalogue=self.catalogue,
+                    site=self.site,
+                    subject=self.subject,
+                )
         raise AttributeError("the facts aren't known at this step of the build")
 
     def read(self) -> None:
@@ -221,6 +216,8 @@ class Content:
         pages = OwnPages(written, find_file, self.refer)
         result = steps.read_written(self.measured, pages, name, address)
         self.results = (self.measured, result)
+        self.site = result.site
+        self.portfolio = result.portfolio
         verdicts = check_claims(result.claims, self.measured.measurements)
         self.prose.verdicts = {verdict.claim.id: verdict for verdict in verdicts}
         self.report(Problem(Severity.ADVICE, text) for text in pages.list_broken())

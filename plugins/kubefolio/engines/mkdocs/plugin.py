@@ -76,7 +76,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     """Reads the sources once per build, and in `mkdocs serve` again after the `refresh` time."""
 
     def __init__(self) -> None:
-        self.content = Content()
+        self.content: Content = Content()
+        """The settings, the facts and the site of this build. Hooks read them here."""
         self.is_serving = False
         self._publishes = False
         self._has_written_menu = False
@@ -84,12 +85,6 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self._key = EnterKey()
         self._kept = KeptPages()
         self.other_plugins: dict[str, dict[str, Any]] = {}  # options of plugins in other languages, by language code
-
-    if not TYPE_CHECKING:
-
-        def __getattr__(self, name: str) -> object:
-            """Let hooks read `edition`, `site` and the rest of the content from the plugin."""
-            return getattr(vars(self).get("content"), name)
 
     def on_startup(self, *, command: Literal["build", "gh-deploy", "serve"], dirty: bool) -> None:  # noqa: ARG002
         """Store whether the site is served. MkDocs keeps plugins with this event, and so the facts, for rebuilds."""

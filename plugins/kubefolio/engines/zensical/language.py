@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from kubefolio.compat.addresses import upgrade_nav
 from kubefolio.config.mkdocs_yml import GATE_PLUGIN, LANGUAGES_PLUGIN, read_config, read_options
@@ -54,12 +54,6 @@ class Language:
         self.content.finish(list(self.written.values()), self.find_file, str(self.config.get("site_name")), self.url)
         self.empty = find_empty_pages(self.content, list(self.written.values()))
         self.nav = prune_nav(self.nav, self.empty)
-
-    if not TYPE_CHECKING:
-
-        def __getattr__(self, name: str) -> object:
-            """Let callers read `edition`, `site` and the rest of the content from the language."""
-            return getattr(vars(self).get("content"), name)
 
     def find_file(self, path: str) -> Source | None:
         """Return the generated or the owner's file at a path below docs/."""
