@@ -56,6 +56,7 @@ def test_a_table_can_be_only_the_owners_word():
     [
         (HEAD + "| Lag | 30 min | [1](result:a.b) | |", "3: Lag: the target '30 min' needs a direction. Write < 30"),
         (HEAD + "| Errors | 2% | [1](result:a.b) | |", "3: Errors: the target '2%' needs a direction"),
+        (HEAD + "| Disk | 80% | [1](result:a.b) | |", "3: Disk: the target '80%' needs a direction"),
         (HEAD + "| Tests | Monthly | [1](result:a.b) | |", "3: Tests: the target 'Monthly' can't be compared"),
         (HEAD + "| Tests | - | [1](result:a.b) | |", "3: Tests: it has no target"),
         (HEAD + "| Tests | < 1 | [1](result:) | |", "3: Tests: the link names no measure"),

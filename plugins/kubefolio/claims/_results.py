@@ -30,7 +30,7 @@ _MARKUP = re.compile(
 )
 _TARGET = re.compile(r"(target|goal|objective|benchmark|sl[oa]|objetivo|meta)s?\b", re.IGNORECASE)
 _STATUS = re.compile(r"status|state|met\??|estado|cumplido|", re.IGNORECASE)
-_HIGH_SHARE = re.compile(r"(100|[5-9]\d)(\.\d+)? ?%")
+_HIGH_SHARE = re.compile(r"(100|9\d)(\.\d+)? ?%")
 _COMPARISON = re.compile(r"[<>=!~]|in ?\[|contains ")
 _STATED = mark("Nothing measures this result.")
 
