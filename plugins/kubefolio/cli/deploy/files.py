@@ -82,7 +82,7 @@ def check_history(settings: Settings) -> Iterator[Finding]:
 def _check_committed_history(history: Path) -> Iterator[Finding]:
     root = run("git", "rev-parse", "--show-toplevel")
     if root and not history.resolve().is_relative_to(root):
-        text = f"{history} is outside the repository, so CI builds without it. Remove 'history' from mkdocs.yml"
+        text = f"{history} is outside the repository, so CI builds without it. Remove the option 'history'"
         yield Finding("warning", text, "History")
     elif run("git", "check-ignore", str(history)):
         name = os.path.relpath(history)

@@ -101,7 +101,7 @@ def _check_gitops(values: dict[str, Any], sources: SourcesSettings) -> Iterator[
         yield from _check_override("gitops", values, sources)
     elif not can_pod_read(sources.gitops.url):
         url = choose_gitops(sources) or "its HTTPS URL"
-        text = f"a pod can't read the GitOps repository as mkdocs.yml names it. Set gitops to {url}"
+        text = f"a pod can't read the GitOps repository as your site names it. Set gitops to {url}"
         yield Finding("error", text, file=find_values())
     elif read_section(values, "networkPolicy").get("cilium"):
         yield Finding("warning", "Cilium only allows the servers in this file. Set gitops", file=find_values())
@@ -124,7 +124,7 @@ def _check_override(name: str, values: dict[str, Any], sources: SourcesSettings)
     source = getattr(sources, name)
     dropped = [option for option in ONE_URL_ONLY[name] if getattr(source, option)]
     if dropped and values[name] != source.url:
-        text = f"{name} differs from mkdocs.yml, so the pod ignores {', '.join(dropped)}. Use this URL in both files"
+        text = f"{name} differs from your site's, so the pod ignores {', '.join(dropped)}. Use this URL in both files"
         yield Finding("warning", text, file=find_values())
 
 
