@@ -8,6 +8,7 @@ import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.cli.output import add_uvx
 from kubefolio.scaffold._missing import find_missing
 
 CLONE = str(Path(__file__).parents[2])
@@ -55,6 +56,7 @@ def test_with_uvx_no_command_asks_an_index_for_kubefolio(monkeypatch):
     monkeypatch.setattr(sys, "prefix", "/home/ann/.cache/uv/archive-v0/x7Rk")
     words = shlex.split(CliRunner().invoke(main, ["build"]).output.partition("To start one: ")[2])
     assert (words[:3], words[-2:]) == (["uvx", "--from", CLONE], ["kubefolio", "try"])
+    assert add_uvx("+ RUN kubefolio build") == "+ RUN kubefolio build"  # that runs elsewhere
 
 
 def test_the_package_of_an_unknown_plugin_is_not_guessed():

@@ -93,7 +93,7 @@ def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str
             yield f"{plugin} makes your menu. If your {file} lists all sections, add {options['prefix']} to it."
     stops = "From now on `zensical build` stops, because it would leave out the cluster's pages and the scan."
     if options.get("engine") == "zensical":
-        yield f"{stops}\nWherever you run it, install kubefolio and use: kubefolio build"
+        yield f"{stops}\nWherever you run it, install kubefolio and use `kubefolio build`."
     elif (folder / ZENSICAL_FILE).exists():
         yield f"{stops}\nUse: kubefolio build --engine zensical"
 

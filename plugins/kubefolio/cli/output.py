@@ -134,9 +134,10 @@ def shorten(names: Sequence[str], most: int) -> str:
 
 def add_uvx(text: str) -> str:
     """Return text in which our commands begin as this one was started, so that they can be copied."""
-    if "uvx --from" in text:  # it names its own packages
+    is_line_of_a_file = text.startswith(("+ ", "- "))
+    if is_line_of_a_file or "uvx --from" in text:  # which names its own packages
         return text
-    return re.sub(rf"kubefolio(?= (?:{COMMANDS})\b)", lambda _: shlex.join(name_program()), text)
+    return re.sub(rf"(?<!`)kubefolio(?= (?:{COMMANDS})\b)", lambda _: shlex.join(name_program()), text)
 
 
 def is_uvx() -> bool:
