@@ -107,7 +107,10 @@ class Application:
 
     @property
     def key(self) -> Key:
-        """Return the application's kind, namespace and name, which together are unique within an environment."""
+        """Return the application's kind, namespace and name, which together are unique within an environment.
+
+        Without its own Argo CD or Flux object, what deploys it stands for the kind, or else its place in Git.
+        """
         if self.gitops and not self.is_part:
             return identify(self.gitops)
         place = self.declared.place if self.declared else ""

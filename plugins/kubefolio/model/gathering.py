@@ -45,7 +45,8 @@ _OUTSIDE_TEMPLATE = ("kind", "name", "owner", "tracking", "desired", "ready", "p
 def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> list[Draft]:
     """Return the applications of a cluster, each with its objects.
 
-    If the cluster uses Argo CD or Flux, what was applied by hand and has no Service or PVC is left out.
+    What only deploys others, like a Kustomization without pods, is left out. If the cluster uses Argo CD or Flux,
+    so is what was applied by hand and has no Service or PVC.
     """
     grouping = _start(facts, declared)
     drafts = [draft for draft in grouping.collect() if not draft.is_step]

@@ -1,4 +1,7 @@
-"""Record which workloads were grouped into which application, since the public site can't group by aliases."""
+"""Record which workloads were grouped into which application.
+
+Grouping compares names, and redaction replaces them with aliases. So the public site reuses the recorded groups.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable

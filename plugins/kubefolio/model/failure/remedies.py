@@ -67,7 +67,7 @@ def add_replica(facts: FactSet, pod: Pod) -> Applied | None:
 
 
 def can_spread(facts: FactSet, replicas: Replicas) -> bool:
-    """Return whether a workload has several pods on one node, and no shared ReadWriteOnce volume keeps them there."""
+    """Return whether a ReplicaSet or StatefulSet has pods on one node that no shared ReadWriteOnce PVC keeps there."""
     first = replicas.pods[0]
     if len({pod.node for pod in replicas.pods}) == len(replicas.pods):
         return False

@@ -117,7 +117,10 @@ class RouteJudge:
         return way if way.zone in ("unknown", at_most.zone) else doubt(way, _MAY_SHARE)
 
     def _may_be_forwarded(self, entrance: Entrance) -> bool:
-        """Return whether a gateway is named `external` or `public`, and no tunnel or `exposure` entry explains that."""
+        """Return whether a router may forward a port to a gateway, as a name like `external` or `public` suggests.
+
+        False if a tunnel may explain the name, or if the owner has set `exposure.internet`.
+        """
         if self._statements.lists_internet or not _OUTWARD_NAME.search(entrance.name):
             return False
         return not self._wiring.tunnels.hidden and not self._wiring.has_tunnel(entrance)

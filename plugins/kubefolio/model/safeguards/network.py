@@ -117,7 +117,7 @@ def _denies_by_default(facts: FactSet, protection: Protection, application: Appl
 
 
 def judge_encryption(facts: FactSet, encrypted_connections: int) -> MeshCoverage | None:
-    """Return how many running pods require mutual TLS."""
+    """Return the verdict on the share of running pods that require mutual TLS; None if no pod is in a service mesh."""
     protection = Protection(facts)
     running = [pod for pod in seen(facts.pods) if pod.phase == "Running"]
     undecided = {(pod.namespace, pod.name) for pod in running if pod.proxy}
