@@ -14,7 +14,8 @@ GENERAL_CHARTS = frozenset({"app-template", "common", "base", "raw", "generic", 
 STORE_IMAGES = {image: store.id for store in STORES for image in store.images}
 """The catalogue doesn't list these: beside an application, they don't say what it is."""
 COMPANIONS = frozenset(
-    {*STORE_IMAGES, "pgbouncer", "rabbitmq", "exporter", "sidecar", "reloader", "backup"}
+    {image for image in STORE_IMAGES if "-" not in image}
+    | {"pgbouncer", "rabbitmq", "exporter", "sidecar", "reloader", "backup"}
     | {"init", "plugin", "gluetun", "oauth2", "rbac", "updater"}
 )
 """Words in the names of what usually runs beside an application."""
