@@ -2,7 +2,10 @@
 
 import pytest
 
-from kubefolio.integrations import INTEGRATIONS, Kind, other_forwarders
+from kubefolio.facts.network import Route
+from kubefolio.integrations import INTEGRATIONS, KINDS, Kind, other_forwarders
+from kubefolio.sources.gitops._describe.offers import is_plain_custom
+from kubefolio.sources.gitops._files.repository import Obj
 from tools.integrations import PAGE, render_page
 
 
@@ -20,6 +23,11 @@ def test_a_tool_whose_routes_are_read_is_not_among_the_unread_proxies():
     readers = {integration.name for integration in INTEGRATIONS if integration.kinds or integration.routes_in_git}
     unread = {forwarder.name for forwarder in other_forwarders.FORWARDERS}
     assert readers & unread == set(), "remove it from other_forwarders.py, or exposure stays unknown while it runs"
+
+
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind.fact is Route], ids=lambda kind: kind.field)
+def test_a_route_in_git_is_not_taken_for_a_client_or_a_server(kind):
+    assert not is_plain_custom(Obj({"apiVersion": kind.versions[0], "kind": kind.name}, "route.yaml", 1))
 
 
 def test_each_chart_is_described_once():

@@ -8,6 +8,7 @@ import yaml
 from benchmarks.facts import read_objects
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
+from kubefolio.integrations import KINDS
 from kubefolio.model.applications import applications
 from kubefolio.model.reach.suggestions import name_exactly
 from kubefolio.sources.gitops.reader import GitopsSettings, read
@@ -198,7 +199,8 @@ def test_other_kinds_of_routes_give_a_host_but_no_exposure(declare, manifest):
     known = declare(notes=program("web/notes", "notes:1"), wiki=[*program("web/wiki", "wiki:1"), manifest])
     assert list_hosts(known) == {"notes": "a", "wiki": ""}
     assert known[0].zone == "unknown"
-    assert known[0].exposure.setting == f'exposure: {{internet: ["{HOST}"]}}'
+    if manifest["kind"] not in {kind.name for kind in KINDS}:  # else its proxy is known, and is suggested instead
+        assert known[0].exposure.setting == f'exposure: {{internet: ["{HOST}"]}}'
 
 
 def test_the_owner_states_who_reaches_another_kind_of_route(declare):

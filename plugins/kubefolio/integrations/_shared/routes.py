@@ -64,11 +64,13 @@ def backends(namespace: str | None, found: list[NamedWire]) -> tuple[Backend, ..
     return tuple(sorted({Backend(Text(ref.namespace or namespace or ""), Text(ref.name)) for ref in found if ref.name}))
 
 
-def services(namespace: str | None, names: list[str], other: str | None) -> tuple[Backend, ...]:
+def services(namespace: str | None, names: list[str], other: str | None = None) -> tuple[Backend, ...]:
+    """Return the Services at a path through lists, and the one at a path without lists if there is such a path."""
     return tuple(sorted({Backend(Text(namespace or ""), Text(name)) for name in (*names, other) if name}))
 
 
 def either(first: str | None, second: str | None = None) -> tuple[Text, ...]:
+    """Return the first value that is set, as a tuple of one; empty if neither is."""
     chosen = first or second
     return (Text(chosen),) if chosen else ()
 

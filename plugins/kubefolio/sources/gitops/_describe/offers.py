@@ -6,6 +6,8 @@ from collections.abc import Iterator
 from kubefolio.facts._values import dotted, mapping, string, strings
 from kubefolio.facts.dependencies import Offer
 from kubefolio.facts.kinship import GENERAL_CHARTS, is_store
+from kubefolio.facts.network import Route
+from kubefolio.integrations import KINDS
 from kubefolio.sources.gitops._describe.classes import list_with_embedded
 from kubefolio.sources.gitops._describe.network import Place
 from kubefolio.sources.gitops._describe.other_routes import ROUTES_IN_GIT
@@ -15,6 +17,8 @@ from kubefolio.sources.gitops._render.operated import describes_program, find_op
 
 POSTGRES = "postgresql.cnpg.io"
 REFLECTOR = "reflector.v1.k8s.emberstack.com"
+_ROUTES = {*ROUTES_IN_GIT, *((group, kind.name) for kind in KINDS if kind.fact is Route for group in kind.groups)}
+"""Group and kind of every route that an integration reads."""
 _NO_CLIENT = re.compile(
     r"k8s\.io|istio|cilium|calico|traefik|nginx|cert-manager|fluxcd|kyverno|gatekeeper|apiextensions"
     r"|Probe|Scrape|Monitor|Check|Canary|Test|Chaos|Rule|Dashboard|Polic|Firewall|Route|Ingress|Gateway"
@@ -70,6 +74,6 @@ def _may_have_service(obj: Obj) -> bool:
 
 def is_plain_custom(obj: Obj) -> bool:
     """Return whether an object is a custom resource that isn't for GitOps, routing, policies or monitoring."""
-    is_route = (obj.group, obj.kind) in ROUTES_IN_GIT
+    is_route = (obj.group, obj.kind) in _ROUTES
     is_custom = "." in obj.group and not obj.is_delivery
     return is_custom and not is_route and not _NO_CLIENT.search(f"{obj.group}/{obj.kind}")
