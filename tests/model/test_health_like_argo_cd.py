@@ -57,6 +57,7 @@ def judge_fixture(file):
     if created := document["metadata"].get("creationTimestamp"):
         origin = replace(facts.pods.origin, observed_at=datetime.fromisoformat(created))
         facts = replace(facts, pods=replace(facts.pods, origin=origin))
+        facts = replace(facts, cron_jobs=replace(facts.cron_jobs, origin=origin))
     if document["kind"] == "Pod":
         return Health((judge_pod(facts.pods.known[0], facts),)).status
     if document["kind"] == "Kustomization":  # without workloads, it's no application

@@ -157,3 +157,11 @@ def test_helms_default_version_counts_for_the_remote_chart_of_known_software(cha
     source = {"repoURL": "https://charts.example.org", "chart": chart, "targetRevision": "0.28.0"}
     parts = [workload(image="acme/pinned@sha256:00", labels=labels(version="1.16.0"))]
     assert judge(argo_application(sources=[source]), *parts).version == version
+
+
+def test_a_mounted_image_is_listed_and_is_not_the_version():
+    site = workload(image="nginx:1.29.1")
+    site["spec"]["template"]["spec"]["volumes"] = [{"name": "pages", "image": {"reference": "acme/handbook:4.2.0"}}]
+    application = judge(site, pod(image="nginx:1.29.1"))
+    assert application.images == ("nginx:1.29.1", "acme/handbook:4.2.0")
+    assert application.version != "4.2.0"

@@ -216,6 +216,9 @@ MOVED_NAMES = {
     "gitops.roots": {
         "sources.gitops.folders": "RETIRED",
     },
+    "integrations.kubernetes.workloads": {
+        "integrations.kubernetes._statuses": "TerminatedWire WaitingWire",
+    },
     "integrations.traefik": {
         "integrations.traefik.assumed": "attach_ingress may_add_tls",
         "integrations.traefik.middlewares": "split_middlewares",

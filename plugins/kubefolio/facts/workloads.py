@@ -131,6 +131,10 @@ class Workload(Tracked, frozen=True):
     """Whether its pod template names a node, which bypasses the scheduler."""
     proxy: Private[Traefik | Cloudflared | None] = None
     """None for other software, and if it wasn't recorded."""
+    waits_since: Public[datetime | Missing | None] = NOT_RECORDED
+    """A CronJob's last success, else its creation. None for other kinds, and before its first run."""
+    mounted_images: AliasedImage[tuple[Untrusted, ...] | Missing] = NOT_RECORDED
+    """The images of its image volumes."""
 
     @property
     def all_containers(self) -> tuple[Container, ...]:
@@ -162,6 +166,9 @@ class Stop(msgspec.Struct, frozen=True):
     reason: Public[Untrusted]
     exit_code: Public[int]
     at: Public[datetime | None]
+    started_at: Public[datetime | Missing | None] = NOT_RECORDED
+    restarts: Public[int | Missing] = NOT_RECORDED
+    """How often the container has been restarted; 0 unless it's running again."""
 
 
 class Pod(Namespaced, frozen=True):

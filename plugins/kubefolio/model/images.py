@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.workloads import Pod, Workload
@@ -54,9 +55,11 @@ def _find_other_image(workload: Workload, position: int, pod: Pod) -> str:
 
 
 def list_side_images(draft: Draft) -> Iterator[str]:
-    """Yield the images of an application's sidecars and init containers, and of pods that operators run for it."""
+    """Yield the images of an application's sidecars, init containers and volumes, and of operators' pods."""
     for workload in draft.workloads:
         yield from (container.image for container in workload.all_containers[len(workload.containers) :])
+        if not isinstance(workload.mounted_images, Missing):
+            yield from workload.mounted_images
     for pod in draft.pods:
         if pod.tracking is not None and not pod.is_finished:
             yield from (image for image, _digest in pod.images)

@@ -10,6 +10,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations._shared.evidence import Reference
 from kubefolio.integrations._shared.running import HealthState, PodOwner
+from kubefolio.model._recurring import is_evicted_repeatedly, is_in_crash_loop, is_overdue
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
 
@@ -61,6 +62,7 @@ class PartHealth:
 def judge_replicas(owner: Workload | PodOwner, facts: FactSet) -> PartHealth:
     """Return the health of something that keeps a number of pods running, such as a Deployment."""
     pods = index_pods(facts).get((owner.kind, owner.namespace, owner.name), ())
+    keeps_being_evicted = is_evicted_repeatedly(pods, facts.pods.origin.observed_at)
     pods = tuple(pod for pod in pods if not pod.is_finished)
     ready = owner.ready
     if owner.progress == "unreported":
@@ -69,6 +71,8 @@ def judge_replicas(owner: Workload | PodOwner, facts: FactSet) -> PartHealth:
         pods = tuple(pod for pod in pods if pod.is_terminating is not True)
     worst = _find_worst(pods, facts)
     state = _choose_state(owner, ready, worst.state if worst else None, facts)
+    if keeps_being_evicted and _RANKS["evicted"] < _RANKS[state]:
+        state = "evicted"
     return PartHealth(state, Reference.to(owner.kind, owner), worst.pod if worst else None, ready, owner.desired)
 
 
@@ -123,7 +127,19 @@ def judge_job(job: Workload, facts: FactSet) -> PartHealth:
 def judge_cron_job(
     cron_job: Workload, jobs: Sequence[Workload], loose_pods: Sequence[Pod], facts: FactSet
 ) -> PartHealth:
-    """Return a CronJob's health, by its last run that ended or is stuck; by its pods if its Jobs weren't read."""
+    """Return a CronJob's health: by its last run, unless several schedules have passed without a success."""
+    last = _judge_last_run(cron_job, jobs, loose_pods, facts)
+    completed = [job for job in jobs if judge_job(job, facts).state == "completed"]
+    is_unexplained = last.state != "suspended" and _RANKS["overdue"] < last.rank[0]
+    if is_unexplained and is_overdue(cron_job, completed, facts.cron_jobs.origin.observed_at):
+        return PartHealth("overdue", last.subject)
+    return last
+
+
+def _judge_last_run(
+    cron_job: Workload, jobs: Sequence[Workload], loose_pods: Sequence[Pod], facts: FactSet
+) -> PartHealth:
+    """Return the health of a CronJob's last run that ended or is stuck; by its pods if its Jobs weren't read."""
     subject = Reference.to(cron_job.kind, cron_job)
     if cron_job.suspended is True:
         return PartHealth("suspended", subject)
@@ -157,6 +173,8 @@ def judge_pod(pod: Pod, facts: FactSet) -> PartHealth:
 def _find_pod_state(pod: Pod, facts: FactSet) -> HealthState:
     if pod.node in list_nodes_down(facts):  # what the pod reports is out of date
         return "node-down"
+    if pod.is_terminating is not True and is_in_crash_loop(pod, facts.pods.origin.observed_at):
+        return "crashing"
     if pod.ready:
         return "healthy"
     if pod.is_terminating is True:  # its successor comes next

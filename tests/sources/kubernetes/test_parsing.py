@@ -215,7 +215,7 @@ def test_pod_has_the_last_termination() -> None:
     app = {"name": "app", "restartCount": 4, "state": waiting, "lastState": ended(137, "OOMKilled", 9)}
     proxy = {"name": "proxy", "restartCount": 1, "state": {"running": {}}, "lastState": ended(1, "Error", 8)}
     fact = parse("pods", thing(status={"containerStatuses": [app, proxy]}))
-    assert fact.last_stop == Stop(U("app"), U("OOMKilled"), 137, datetime(2026, 11, 2, 9, tzinfo=UTC))
+    assert fact.last_stop == Stop(U("app"), U("OOMKilled"), 137, datetime(2026, 11, 2, 9, tzinfo=UTC), None, 0)
     assert parse("pods", thing(status={"containerStatuses": [{"name": "a", "state": {}}]})).last_stop is None
 
 

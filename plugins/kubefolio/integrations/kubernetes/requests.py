@@ -5,8 +5,9 @@ from decimal import Decimal
 import msgspec
 
 from kubefolio.facts.scheduling import Quantities
-from kubefolio.integrations._shared.common import Amounts, parse_amount
+from kubefolio.integrations._shared.common import Amounts, ConditionWire, find_condition, parse_amount
 from kubefolio.integrations._shared.decode import Conversion, Text, Wire, convert
+from kubefolio.integrations.kubernetes._statuses import ContainerStatusWire
 from kubefolio.integrations.kubernetes.pod_security import HandlerWire, LifecycleWire, SecurityWire
 
 
@@ -41,20 +42,45 @@ class InitContainerWire(Wire):
 def pod_request(resource: str, number: type[int | float]) -> Conversion:
     """Read the request for a resource: the pod's own, else that of its containers, plus the runtime's overhead."""
 
-    def read(
+    def read(  # noqa: PLR0917  # one for each path
         containers: list[Amounts],
         init_containers: list[InitContainerWire] | None,
         own: Amounts | None,
         overhead: Amounts | None,
+        conditions: list[ConditionWire] | None,
+        resize: str | None,
+        statuses: list[ContainerStatusWire] | None,
+        init_statuses: list[ContainerStatusWire] | None,
     ) -> int | float:
+        is_refused = "Infeasible" in (resize, find_condition(conditions, "PodResizePending").reason)
+        if is_refused and (granted := _index_granted(statuses)):
+            containers = list(granted.values())
+            init_containers = [_undo_resize(container, init_statuses) for container in init_containers or ()]
         request = parse_amount(own or {}, resource)
         if request is None:
             request = _find_peak(resource, containers, init_containers or [])
         return number(request + _amount(overhead, resource))
 
     return convert(
-        read, "spec.containers[].resources.requests", "spec.initContainers", "spec.resources.requests", "spec.overhead"
+        read,
+        "spec.containers[].resources.requests",
+        "spec.initContainers",
+        "spec.resources.requests",
+        "spec.overhead",
+        "status.conditions",
+        "status.resize",  # before Kubernetes 1.33
+        "status.containerStatuses",
+        "status.initContainerStatuses",
     )
+
+
+def _index_granted(statuses: list[ContainerStatusWire] | None) -> dict[str, Amounts]:
+    return {status.name: status.resources.requests or {} for status in statuses or () if status.resources}
+
+
+def _undo_resize(container: InitContainerWire, statuses: list[ContainerStatusWire] | None) -> InitContainerWire:
+    granted = _index_granted(statuses).get(container.name)
+    return container if granted is None else msgspec.structs.replace(container, resources=_RequestsWire(granted))
 
 
 def list_other_requests(containers: list[Amounts], init_containers: list[InitContainerWire]) -> Quantities:

@@ -36,6 +36,7 @@ from kubefolio.integrations._shared.decode import Conversion, Text, Wire, consta
 from kubefolio.integrations._shared.mentions import find_mentions
 from kubefolio.integrations.cloudflare_tunnel import read_cloudflared
 from kubefolio.integrations.kubernetes import progress, scheduling
+from kubefolio.integrations.kubernetes._statuses import ContainerStatusWire, StateWire
 from kubefolio.integrations.kubernetes.pod_security import (
     ConfinementWire,
     SecurityWire,
@@ -70,31 +71,6 @@ _INIT_STATUSES = "status.initContainerStatuses"
 ENFORCES = b'"--enable-network-policy=true"'
 CONTROLLERS = "kube-controller-manager"
 """It only writes revisions and numbers of pods, which aren't changes by a person."""
-
-
-class WaitingWire(Wire):
-    reason: str = ""
-
-
-class TerminatedWire(Wire):
-    reason: str = ""
-    exit_code: int = 0
-    finished_at: datetime | None = None
-
-
-class StateWire(Wire):
-    waiting: WaitingWire | None = None
-    terminated: TerminatedWire | None = None
-
-
-class ContainerStatusWire(Wire):
-    name: str = ""
-    image_id: str = msgspec.field(name="imageID", default="")
-    restart_count: int = 0
-    state: StateWire | None = None
-    last_state: StateWire | None = None
-
-
 Statuses = list[ContainerStatusWire]
 
 
@@ -162,9 +138,18 @@ def last_stop(statuses: Statuses | None, init_statuses: Statuses | None = None) 
 
 def _list_stops(statuses: Statuses | None) -> Iterator[Stop]:
     for status in statuses or ():
+        is_running = not (status.state and (status.state.waiting or status.state.terminated))
+        restarts = status.restart_count if is_running else 0
         for state in (status.last_state, status.state):
             if state and (ended := state.terminated):
-                yield Stop(Text(status.name), Text(ended.reason), ended.exit_code, ended.finished_at)
+                yield Stop(
+                    Text(status.name),
+                    Text(ended.reason),
+                    ended.exit_code,
+                    ended.finished_at,
+                    ended.started_at,
+                    restarts,
+                )
 
 
 def images(names: list[str], images: list[str], statuses: Statuses | None) -> tuple[tuple[Text, Text], ...]:
@@ -327,6 +312,14 @@ def _read_pod_resources(amounts: Amounts | None) -> Resources | None:
     return parse_resources(amounts) if amounts else None
 
 
+_UNLESS_GIVEN = {
+    "schedule": constant(""),
+    "template_from": constant(""),
+    "suspended": constant(value=False),
+    "waits_since": constant(None),
+}
+
+
 def workload_kind(field: str, names: str, *, template: str = "spec.template", **sources: str | Conversion) -> Kind:
     """Return a kind whose objects have a pod template."""
     return Kind(
@@ -353,8 +346,15 @@ def workload_kind(field: str, names: str, *, template: str = "spec.template", **
         scraped=is_true(SCRAPE.replace("metadata", f"{template}.metadata")),
         last_change=convert(last_change, "metadata.managedFields"),
         enforces_policies=convert(enforces_policies, f"{template}.spec.containers"),
-        **{"schedule": constant(""), "template_from": constant(""), "suspended": constant(value=False)} | sources,
+        mounted_images=f"{template}.spec.volumes[].image.reference",
+        **_UNLESS_GIVEN | sources,
     )
+
+
+def _find_start_of_wait(
+    succeeded_at: datetime | None, scheduled_at: datetime | None, created_at: datetime | None
+) -> datetime | None:
+    return succeeded_at or (created_at if scheduled_at else None)
 
 
 class LimitWire(Wire):
@@ -440,6 +440,9 @@ KINDS = (
         ready=constant(0),
         schedule="spec.schedule",
         progress=progress.OF_CRON_JOB,
+        waits_since=convert(
+            _find_start_of_wait, "status.lastSuccessfulTime", "status.lastScheduleTime", "metadata.creationTimestamp"
+        ),
         template="spec.jobTemplate.spec.template",
         suspended="spec.suspend",
     ),

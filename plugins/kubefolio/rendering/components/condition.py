@@ -26,6 +26,8 @@ _WORDS: Mapping[str, tuple[str, str]] = {
     "update-failed": (mark("Update failed"), mark("failed to update")),
     "unschedulable": (mark("Waiting for a node"), mark("is waiting for a node")),
     "run-failed": (mark("Last run failed"), mark("has a job that failed")),
+    "evicted": (mark("Evicted repeatedly"), mark("keeps being evicted")),
+    "overdue": (mark("Overdue"), mark("has a job that's overdue")),
     "updating": (mark("Updating"), mark("is updating")),
     "running": (mark("Job running"), mark("is running a job")),
     "stopped": (mark("Stopped"), mark("is stopped")),
@@ -101,6 +103,8 @@ def _explain(application: Application, part: PartHealth, now: datetime | None) -
         return trn("{count} restart since {day}", "{count} restarts since {day}", pod.restarts, day=since)
     if part.state == "run-failed":
         return tr("The last run of {name} failed", name=part.subject.name)
+    if part.state == "overdue":
+        return tr("{name} hasn't succeeded for several of its schedules", name=part.subject.name)
     if lacking := list_lacking(application):
         return lacking[0]
     if part.state == "update-failed":

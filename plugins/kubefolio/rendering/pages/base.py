@@ -22,10 +22,10 @@ from kubefolio.measures._audit import PublicMeasurements
 from kubefolio.measures.availability import Day, Objective, Outage, list_days, list_outages
 from kubefolio.measures.promql import read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
+from kubefolio.model._runs import index_pods_with_runs
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Dependencies, Dependency, find_dependencies
 from kubefolio.model.dependencies.start import find_wave
-from kubefolio.model.gathering import index_pods
 from kubefolio.model.ownership import Key
 from kubefolio.model.protection import Protection
 from kubefolio.model.stack import Recognised, recognise_stack
@@ -201,7 +201,7 @@ class World:
     @property
     def pods(self) -> Mapping[Key, tuple[Pod, ...]]:
         """The pods of each workload."""
-        return index_pods(self.facts)
+        return index_pods_with_runs(self.facts)
 
     def outages_of(self, objective: Objective) -> tuple[Outage, ...]:
         """Return the outages and the times without data, oldest first; empty if unknown."""

@@ -168,6 +168,8 @@ def _describe_node(world: World, node: str) -> str:
 def _suggest_command(pod: Pod, workload: Workload | None) -> str:
     if pod.is_finished:
         return format_command("kubectl logs -n {} {}", pod.namespace, pod.name)
+    if pod.ready and pod.restarts and pod.last_stop:  # between two crashes
+        return format_command("kubectl logs -n {} {} -c {} -p", pod.namespace, pod.name, pod.last_stop.container)
     if not pod.restarts or pod.reason not in POD_FAILURES:
         return format_command("kubectl describe pod -n {} {}", pod.namespace, pod.name)
     if pod.failing_container:
@@ -179,7 +181,7 @@ def _suggest_command(pod: Pod, workload: Workload | None) -> str:
 
 def _name_target(pod: Pod, workload: Workload | None) -> str:
     """Return a workload, whose name lasts, if kubectl would pick the failing pod of it."""
-    if workload and workload.kind != "Rollout" and not workload.ready:
+    if workload and workload.kind not in ("Rollout", "CronJob") and not workload.ready:
         return f"{workload.kind.lower()}/{workload.name}"
     return pod.name
 
