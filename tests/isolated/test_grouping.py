@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import applications
+from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.sources import kubernetes
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -205,3 +206,23 @@ def test_a_deleted_workload_only_affects_its_own_part(cluster, argocd):
     argocd.wait_for("media", lambda status: status["sync"]["status"] == "OutOfSync", "differs")
     states = {one.name: (one.sync, one.health) for one in applications(look(cluster))}
     assert (states["sonarr"], states["komga"]) == (("Synced", "Healthy"), ("OutOfSync", "Missing"))
+
+
+@pytest.mark.usefixtures("synced")
+def test_a_copy_and_a_leftover_are_not_managed_though_argo_cd_lists_them(cluster, git, argocd):
+    cluster.server.patch(f"{API}/applications/shop", {"spec": {"syncPolicy": None}})
+    original = cluster.server.get("/apis/apps/v1/namespaces/shop/deployments/frontend")
+    mark = {key: value for key, value in original["metadata"]["annotations"].items() if key.endswith("/tracking-id")}
+    cluster.apply([thing("apps/v1", "Deployment", "shop/trial", original["spec"] | {"replicas": 0}, annotations=mark)])
+    git.commit(services_of_one_product.__name__, {"shop/carts/all.yaml": None})
+    argocd.refresh("shop")
+
+    def lists_both(status):
+        listed = {item["name"]: item for item in status["resources"] if item["kind"] == "Deployment"}
+        return "status" not in listed["trial"] and listed["carts"]["requiresPruning"]
+
+    argocd.wait_for("shop", lists_both, "lists the copy and the leftover")
+    facts = look(cluster)
+    assert {workload.name for workload in find_managed_workloads(facts).unmanaged} == {"carts", "trial"}
+    assert ("Service", "carts") in {(orphan.kind, orphan.name) for orphan in list_orphans(facts)}
+    assert len(find_managed_workloads(public(facts, gaps="publish")).unmanaged) == 2

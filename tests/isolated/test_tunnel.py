@@ -164,6 +164,14 @@ def test_without_one_clear_answer_nothing_is_known(settings, facts, answers, bod
     assert (asked.urls, set(zones(asked.facts).values())) == ((), {"unknown"})
 
 
+def test_a_failure_in_a_mesh_names_the_likely_cause(settings, facts, answers):
+    answers.update(dict.fromkeys(answers, ""))
+    in_mesh = tuple(replace(pod, proxy="ambient") for pod in facts.pods.known)
+    meshed = replace(facts, pods=replace(facts.pods, value=in_mesh))
+    assert "make port 2000 PERMISSIVE" in ask_tunnels(meshed, settings).findings[0].text
+    assert "PERMISSIVE" not in ask_tunnels(facts, settings).findings[0].text
+
+
 @pytest.mark.usefixtures("answers")
 def test_the_proxy_of_its_service_is_enough(cluster, facts, tmp_path):
     kubeconfig = yaml.safe_load(cluster.server.kubeconfig.read_text())

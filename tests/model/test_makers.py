@@ -222,3 +222,30 @@ def test_a_namespace_of_the_distribution_does_not_cover_what_somebody_applied(me
 def test_a_workload_joins_the_neighbour_that_manages_it_unless_that_is_an_installer(maker, count):
     made = [deployment("default/web", labels=labels(managed_by=maker)), service("default/web")]
     assert len(applications(read_objects([*synced("tool", [deployment(f"default/{maker}")]), *made]))) == count
+
+
+@pytest.mark.parametrize(
+    ("listing", "tracked", "is_managed"),
+    [
+        ({"status": "Synced"}, "web", True),
+        ({"status": "OutOfSync"}, "original", True),
+        ({"status": "OutOfSync", "requiresPruning": True}, "web", False),
+        ({}, "original", False),
+        ({"hook": True, "requiresPruning": True}, "", True),
+        ({"status": "Unknown", "requiresPruning": True}, "web", True),
+    ],
+    ids=["synced", "adopted", "leftover", "copy", "hook", "Git can't be read"],
+)
+def test_argo_cd_lists_more_than_git_has(listing, tracked, is_managed):
+    marked = deployment(
+        "shop/web", annotations={"argocd.argoproj.io/tracking-id": f"shop:apps/Deployment:shop/{tracked}"}
+    )
+    application, _ = synced("shop", [marked])
+    application["status"]["resources"][0] |= listing
+    assert judge(application, marked) == ("not counted" if is_managed else "manual")
+
+
+def test_the_outposts_of_authentik_are_its_own_work():
+    marks = labels(managed_by="goauthentik.io") | {"goauthentik.io/outpost-uuid": "0a1b"}
+    server = synced("sso", [deployment("sso/server", "ghcr.io/goauthentik/server:2026.5.0")])
+    assert judge(*server, deployment("sso/ak-outpost-ldap", labels=marks)) == "not counted"

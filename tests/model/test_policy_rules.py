@@ -29,6 +29,9 @@ def cilium(*ingress, namespace="shop", status=None, **spec):
         ([cilium({"fromEndpoints": [{}]}, namespace="")], False),
         ([cilium(ALL | {"toPorts": [{"ports": [{"port": "80"}]}]})], True),
         ([cilium(ALL | {"toPorts": [{"ports": [{"port": "0", "protocol": "ANY"}]}]})], False),
+        ([cilium({"toPorts": [{"ports": [{"port": "0"}]}]})], False),
+        ([cilium({"toPorts": [{"ports": [{"port": "80"}]}]})], True),
+        ([cilium({"fromCIDR": ["10.0.0.0/24"], "toPorts": [{"ports": [{"port": "0"}]}]})], True),
         ([cilium(ALL), cilium(ingressDeny=[ALL], namespace="")], True),
         ([cilium(ALL, ingressDeny=[{"fromEntities": ["world"]}])], False),
         ([cilium({}, enableDefaultDeny={"ingress": False})], False),
@@ -105,3 +108,9 @@ def test_mutual_tls_is_required_only_if_all_running_workloads_require_it(others,
     own = [workload for workload in facts.deployments.known if workload.namespace == "shop"]
     assert Protection(facts).requires_encryption(own) is is_required
     assert not Protection(facts).requires_encryption([])
+
+
+@pytest.mark.parametrize(("peers", "is_open"), [({}, True), ({"toFQDNs": [{"matchName": "example.com"}]}, False)])
+def test_cilium_lets_everything_out_by_a_rule_with_every_port_and_no_peers(peers, is_open):
+    (policy,) = read_objects([cilium(egress=[peers | {"toPorts": [{"ports": [{"port": "0"}]}]}])]).cilium_policies.known
+    assert policy.rules[0].allows_all_egress == is_open

@@ -36,6 +36,8 @@ class ManagedObject(msgspec.Struct, frozen=True, omit_defaults=True):
     name: Name[Untrusted]
     status: Public[Untrusted] = Untrusted("")
     """Synced or OutOfSync; empty if that wasn't reported or recorded."""
+    doubt: Public[Literal["", "leftover", "uncompared"]] = ""
+    """Why Git may lack it: Argo CD would prune it, or it's no hook and has no status. Empty if that wasn't recorded."""
 
 
 class Deployed(msgspec.Struct, frozen=True):

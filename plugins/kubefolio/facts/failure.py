@@ -45,7 +45,7 @@ class Step(msgspec.Struct, frozen=True, omit_defaults=True):
     before: Public[Toll]
     after: Public[Toll]
     keeps: Public[tuple[str, ...]] = ()
-    """What's no longer interrupted: `control-plane`, `dns`, `tunnel`, `gateway` or `database`."""
+    """What's no longer interrupted: `control-plane`, `dns`, `tunnel`, `gateway`, `database` or `address`."""
 
 
 class Holdout(Namespaced, frozen=True):

@@ -74,6 +74,8 @@ class Service(Tracked, frozen=True):
     dns_names: AliasedHost[tuple[Untrusted, ...]] = ()
     """The hosts that annotations ask for, if it has a load balancer or node ports."""
     tailnet_name: AliasedHost[Untrusted] = Untrusted("")
+    needs_lease: Public[bool | Missing | None] = NOT_RECORDED
+    """Whether its address is only announced while a Lease is renewed, as by Cilium on a LAN; None if it may be."""
 
     def selects(self, workload: Workload) -> bool:
         """Return whether a workload's pod template has all labels of its selector."""

@@ -81,6 +81,8 @@ class LonghornVolume(Namespaced, frozen=True):
     size_bytes: Public[int | Missing] = NOT_RECORDED
     backup_target: Name[Untrusted] = Untrusted("")
     """Empty if it wasn't recorded, and before Longhorn 1.8, which had only one."""
+    is_confined: Public[bool | Missing] = NOT_RECORDED
+    """Whether it's `strict-local`, or only for nodes or disks with certain tags."""
 
 
 class LonghornReplica(Namespaced, frozen=True):
@@ -88,6 +90,15 @@ class LonghornReplica(Namespaced, frozen=True):
     node: AliasedNode[Untrusted]
     healthy: Public[bool]
     state: Public[Untrusted | Missing] = NOT_RECORDED
+
+
+class DiskRoom(msgspec.Struct, frozen=True):
+    """What Longhorn would give to new replicas on one disk, with its default settings."""
+
+    writable_bytes: Public[int]
+    """Free space, less the quarter of the disk that has to stay free."""
+    unpromised_bytes: Public[int]
+    """Its size, less the reserve and the sizes of its replicas."""
 
 
 class LonghornNode(msgspec.Struct, frozen=True):
@@ -100,6 +111,8 @@ class LonghornNode(msgspec.Struct, frozen=True):
     available_bytes: Public[int]
     scheduled_bytes: Public[int]
     disks: Public[int | Missing] = NOT_RECORDED
+    room: Public[tuple[DiskRoom, ...] | Missing] = NOT_RECORDED
+    """On each disk that accepts replicas."""
 
 
 class LonghornJob(Namespaced, frozen=True):

@@ -17,6 +17,7 @@ from kubefolio.facts.delivery import (
     ApplicationSource,
     Deployed,
     GitopsApplication,
+    ManagedObject,
     SyncResult,
     parse_wave,
 )
@@ -88,6 +89,30 @@ class DeployedWire(Wire):
 class ObjectWire(Wire):
     kind: str = ""
     name: str = ""
+
+
+class _ResourceWire(Wire):
+    group: str | None = None
+    kind: str | None = None
+    namespace: str | None = None
+    name: str | None = None
+    status: str | None = None
+    hook: bool | None = None
+    requires_pruning: bool | None = None
+
+
+def _read_objects(resources: list[_ResourceWire] | None) -> tuple[ManagedObject, ...]:
+    return tuple(map(_read_object, resources or ()))
+
+
+def _read_object(resource: _ResourceWire) -> ManagedObject:
+    """Return a listed object. Argo CD also wants to prune hooks, and everything when it can't read Git."""
+    texts = (resource.group, resource.kind, resource.namespace, resource.name, resource.status)
+    group, kind, namespace, name, status = (Text(text or "") for text in texts)
+    child = ManagedObject(group, kind, namespace, name, status)
+    if resource.requires_pruning and status == "OutOfSync":
+        return msgspec.structs.replace(child, doubt="leftover")
+    return child if status or resource.hook else msgspec.structs.replace(child, doubt="uncompared")
 
 
 def cluster(name: str | None, server: str | None) -> Text:
@@ -326,7 +351,7 @@ INTEGRATION = Integration(
             ),
             images="status.summary.images[]",
             owner=convert(generator, "metadata.ownerReferences"),
-            objects="status.resources",
+            objects=convert(_read_objects, "status.resources"),
             history=convert(history, "status.history"),
             deployed_at=convert(_find_last_deployment, "status.history", _PHASE, "status.operationState.finishedAt"),
             last_sync=convert(_read_last_sync, _PHASE, "status.conditions[].type"),

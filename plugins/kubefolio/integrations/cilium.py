@@ -1,4 +1,4 @@
-"""Cilium's network policies."""
+"""Cilium's network policies, and the addresses that it announces."""
 
 from collections.abc import Sequence
 from itertools import chain
@@ -9,7 +9,7 @@ from kubefolio.facts.security import CiliumRule
 from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.integrations._shared.base import Integration
 from kubefolio.integrations._shared.charts import ChartClass, KnownChart
-from kubefolio.integrations._shared.common import Kind, SelectorWire, condition, selector
+from kubefolio.integrations._shared.common import ConditionWire, Kind, SelectorWire, condition, selector
 from kubefolio.integrations._shared.decode import Text, Wire, convert
 from kubefolio.integrations.istio import HBONE_PORT
 
@@ -65,6 +65,12 @@ class CiliumIngressWire(CiliumRuleWire):
 class CiliumEgressWire(CiliumRuleWire):
     entities: list[str] | None = msgspec.field(name="toEntities", default=None)
     endpoints: list[SelectorWire] | None = msgspec.field(name="toEndpoints", default=None)
+    ranges: list[msgspec.Raw] | None = msgspec.field(name="toCIDR", default=None)
+    range_sets: list[msgspec.Raw] | None = msgspec.field(name="toCIDRSet", default=None)
+    hosts: list[msgspec.Raw] | None = msgspec.field(name="toFQDNs", default=None)
+    to_services: list[msgspec.Raw] | None = None
+    to_nodes: list[msgspec.Raw] | None = None
+    to_groups: list[msgspec.Raw] | None = None
 
 
 class DenyWire(Wire):
@@ -121,18 +127,23 @@ def _allows_mesh(rule: CiliumIngressWire, namespace: str) -> bool:
     ports = chain.from_iterable(entry.ports or () for entry in rule.to_ports or ())
     if not any(port.covers(HBONE_PORT) for port in ports):
         return False
-    sources = (rule.entities, rule.endpoints, rule.ranges, rule.range_sets, rule.from_nodes, rule.from_groups)
-    if all(source is None for source in sources):
+    if _is_for_everybody(rule):
         return True
     has_every_pod = any(_selects_every_pod(endpoints, namespace) for endpoints in rule.endpoints or ())
     return has_every_pod or not {"all", "cluster"}.isdisjoint(rule.entities or ())
+
+
+def _is_for_everybody(rule: CiliumRuleWire) -> bool:
+    """Return whether a rule has ports and no peers. One with neither matches nothing."""
+    peers = (getattr(rule, name) for name in rule.__struct_fields__ if name not in CiliumRuleWire.__struct_fields__)
+    return bool(rule.to_ports) and all(kind is None for kind in peers)
 
 
 def _find_peers(rules: Sequence[CiliumIngressWire | CiliumEgressWire] | None, namespace: str) -> set[str]:
     """Return the entities that rules cover on every port; all pods count as `cluster`."""
     entities: set[str] = set()
     for rule in filter(_has_every_port, rules or ()):
-        entities.update(rule.entities or ())
+        entities.update(["all"] if _is_for_everybody(rule) else rule.entities or ())
         if any(_selects_every_pod(endpoints, namespace) for endpoints in rule.endpoints or ()):
             entities.add("cluster")
     if {"cluster", "world"} <= entities:
@@ -169,6 +180,15 @@ def _own_labels(label_selector: Selector) -> Selector:
     )
 
 
+def _needs_lease(balancer_class: str | None, conditions: list[ConditionWire] | None) -> bool | None:
+    """Return whether Cilium announces a Service's address by ARP. Without a class, it may also use BGP."""
+    if balancer_class:
+        return balancer_class == "io.cilium/l2-announcer"
+    is_from_cilium = any("cilium" in entry.type and entry.status == "True" for entry in conditions or ())
+    return None if is_from_cilium else False
+
+
+NEEDS_LEASE = convert(_needs_lease, "spec.loadBalancerClass", "status.conditions")
 CILIUM = {"rules": convert(cilium_rules, "spec", "specs", "metadata.namespace"), "valid": condition("Valid")}
 
 INTEGRATION = Integration(

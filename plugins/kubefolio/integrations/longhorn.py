@@ -12,14 +12,16 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import NOT_STATED
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.storage import LonghornJob, LonghornVolume
+from kubefolio.facts.storage import DiskRoom, LonghornJob, LonghornVolume
 from kubefolio.integrations._shared.base import Integration
 from kubefolio.integrations._shared.charts import DEFAULT_CLASS, KnownChart, Release
 from kubefolio.integrations._shared.common import (
     LABELS,
+    ConditionWire,
     Kind,
     condition,
     default,
+    find_condition,
     length,
     moment,
 )
@@ -53,9 +55,33 @@ class DiskWire(Wire):
     storage_maximum: int = 0
     storage_available: int = 0
     storage_scheduled: int = 0
+    conditions: list[ConditionWire] | None = None
 
 
 Disks = dict[str, DiskWire]
+
+
+class _DiskSpecWire(Wire):
+    allow_scheduling: bool = True
+    eviction_requested: bool = False
+    storage_reserved: int = 0
+
+
+def _read_room(
+    specs: dict[str, _DiskSpecWire] | None, disks: Disks | None, conditions: list[ConditionWire] | None
+) -> tuple[DiskRoom, ...]:
+    rooms = []
+    for name, disk in sorted((disks or {}).items()):
+        spec = (specs or {}).get(name, _DiskSpecWire())
+        states = (find_condition(of_either, "Schedulable").status for of_either in (conditions, disk.conditions))
+        if spec.allow_scheduling and not spec.eviction_requested and "False" not in states:
+            writable = disk.storage_available - disk.storage_maximum // 4
+            rooms.append(DiskRoom(writable, disk.storage_maximum - spec.storage_reserved - disk.storage_scheduled))
+    return tuple(rooms)
+
+
+def _is_confined(locality: str | None, node_tags: list[str] | None, disk_tags: list[str] | None) -> bool:
+    return locality == "strict-local" or bool(node_tags or disk_tags)
 
 
 def total(field: str) -> Conversion:
@@ -213,6 +239,7 @@ INTEGRATION = Integration(
             backup_target="spec.backupTargetName",
             robustness="status.robustness",
             size_bytes=convert(_parse_size, "spec.size"),
+            is_confined=convert(_is_confined, "spec.dataLocality", "spec.nodeSelector", "spec.diskSelector"),
         ),
         Kind(
             "longhorn_replicas",
@@ -236,6 +263,7 @@ INTEGRATION = Integration(
             available_bytes=total("storage_available"),
             scheduled_bytes=total("storage_scheduled"),
             disks=length("status.diskStatus", dict[str, DiskWire]),
+            room=convert(_read_room, "spec.disks", "status.diskStatus", "status.conditions"),
         ),
         Kind(
             "longhorn_jobs",

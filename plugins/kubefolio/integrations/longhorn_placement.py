@@ -1,13 +1,15 @@
 """Longhorn: where the data of a volume are, and what it does about a lost node."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
+from operator import itemgetter
 
 from msgspec.structs import replace
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.storage import LonghornNode, LonghornSetting
+from kubefolio.facts.storage import DiskRoom, LonghornNode, LonghornSetting
 from kubefolio.integrations._shared.common import Kind
 from kubefolio.integrations._shared.decode import Text, convert
 from kubefolio.integrations._shared.placement import VolumePlace, VolumeRelease
@@ -66,20 +68,23 @@ def release_all(facts: FactSet) -> FactSet:
 
 
 def add_replicas(facts: FactSet, volumes: Collection[str]) -> FactSet:
-    """Return the facts as they'd be with another replica of each volume, on a second node with disk space for it."""
+    """Return the facts as they'd be with another replica of each volume for which Longhorn would find a second node."""
     nodes = {node.name: node for node in seen(facts.longhorn_nodes)}
     sizes = {volume.name: volume.capacity_bytes for volume in seen(facts.volumes)}
+    written = {volume.name: volume.written_bytes for volume in seen(facts.longhorn_volumes)}
+    confined = {volume.name for volume in seen(facts.longhorn_volumes) if volume.is_confined is True}
     replicas = list(seen(facts.longhorn_replicas))
     originals = {replica.volume: replica for replica in replicas if replica.healthy and replica.volume in volumes}
     holders = {place.volume: place.replica_nodes for place in list_volume_places(facts)}
     for volume, original in originals.items():
         size = sizes.get(volume)
-        usable = [node for node in nodes.values() if node.ready is True and node.schedulable]
-        node = max((node for node in usable if node.name not in holders[volume]), key=_measure_free, default=None)
-        if node and isinstance(size, int) and size <= _measure_free(node):
-            nodes[node.name] = replace(
-                node, available_bytes=node.available_bytes - size, scheduled_bytes=node.scheduled_bytes + size
-            )
+        if volume in confined or not isinstance(size, int):
+            continue
+        data = written.get(volume)
+        needed = DiskRoom(data if isinstance(data, int) else size, size)
+        others = [node for node in nodes.values() if node.name not in holders[volume]]
+        if node := _take_room(others, needed):
+            nodes[node.name] = node
             replicas.append(replace(original, node=node.name))
     return replace(
         facts,
@@ -88,5 +93,22 @@ def add_replicas(facts: FactSet, volumes: Collection[str]) -> FactSet:
     )
 
 
-def _measure_free(node: LonghornNode) -> int:
-    return min(node.available_bytes, node.capacity_bytes - node.scheduled_bytes)
+def _take_room(nodes: Iterable[LonghornNode], needed: DiskRoom) -> LonghornNode | None:
+    """Return the node with the roomiest disk that fits a replica, as it would be afterwards."""
+    fitting = []
+    for node in nodes:
+        disks = _list_room(node) if node.ready is True and node.schedulable else ()
+        for position, disk in enumerate(disks):
+            writable = disk.writable_bytes - needed.writable_bytes
+            left = DiskRoom(writable, disk.unpromised_bytes - needed.unpromised_bytes)
+            if left.writable_bytes >= 0 and left.unpromised_bytes >= 0:
+                after = replace(node, room=(*disks[:position], left, *disks[position + 1 :]))
+                fitting.append((left.unpromised_bytes, after))
+    return max(fitting, key=itemgetter(0))[1] if fitting else None
+
+
+def _list_room(node: LonghornNode) -> tuple[DiskRoom, ...]:
+    if isinstance(node.room, Missing):  # older snapshots only have a node's totals
+        free = min(node.available_bytes, node.capacity_bytes - node.scheduled_bytes)
+        return (DiskRoom(free, free),)
+    return node.room

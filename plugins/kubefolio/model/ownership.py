@@ -54,6 +54,8 @@ class Register:
 
     def __init__(self, delivered: Iterable[GitopsApplication]) -> None:
         self.listed: dict[Key, GitopsApplication] = {}
+        self._doubts: dict[Key, str] = {}
+        """Why Git may lack each listed object; empty if any application lists it without a doubt."""
         self._by_mark: dict[tuple[str, str], GitopsApplication] = {}
         self._destinations: set[str] = set()
         """Namespaces that get unknown custom resources, or a release whose objects aren't listed."""
@@ -65,7 +67,12 @@ class Register:
 
     def _add(self, application: GitopsApplication) -> None:
         for child in application.objects:
-            self.listed[child.kind, child.namespace, child.name] = application
+            key = (child.kind, child.namespace, child.name)
+            if not child.doubt or key not in self.listed:
+                self.listed[key] = application
+                self._doubts[key] = child.doubt
+            if child.doubt == "leftover":
+                continue
             if (child.group, child.kind) == ("helm.cattle.io", "HelmChart"):
                 self._charts.add(child.name)
             is_custom = "." in child.group and not child.group.endswith(".k8s.io")
@@ -93,10 +100,12 @@ class Register:
     def find_manager(self, kind: str, item: Tracked) -> GitopsApplication | None:
         """Return the Argo CD or Flux object that manages an object.
 
-        Flux's labels don't count if its inventory disagrees.
+        Flux's labels don't count if its inventory disagrees. Argo CD also lists leftovers, and copies of its objects.
         """
         owner = self.owner_of(kind, item)
-        if owner is None:
+        doubt = self._doubts.get((kind, item.namespace, item.name))
+        is_copy = doubt == "uncompared" and item.tracking.argocd_id and not self._find_by_tracking_id(kind, item)
+        if owner is None or is_copy or doubt == "leftover":
             return None
         has_inventory = owner.kind == "Kustomization" and owner.objects and owner.last_sync == "succeeded"
         is_left_out = has_inventory and not item.owner and (kind, item.namespace, item.name) not in self.listed
@@ -113,7 +122,8 @@ class Register:
         """
         if not item.owner or item.tracking.made_by or item.namespace in self._destinations:
             return True
-        return any((item.owner.kind, namespace, item.owner.name) in self.listed for namespace in (item.namespace, ""))
+        owners = ((item.owner.kind, namespace, item.owner.name) for namespace in (item.namespace, ""))
+        return any(owner in self.listed and self._doubts[owner] != "leftover" for owner in owners)
 
     def _find_by_tracking_id(self, kind: str, item: Tracked) -> GitopsApplication | None:
         """Return the Application that an Argo CD tracking ID names: `<app>:<group>/<kind>:<namespace>/<name>`."""

@@ -19,6 +19,7 @@ from tests.privacy import public, redactor
 from tests.real.random_clusters import GPU
 from tests.rendering.pages.test_failure import read
 
+GIB = 2**30
 ONE_SERVER = node("attic", labels=WITH_ETCD) + node("cellar")
 
 
@@ -26,9 +27,13 @@ def list_changes(*parts):
     return [(step.remedy.kind, *step.remedy.nodes) for step in advise(cluster(*parts)).steps]
 
 
-def disk(name, size):
-    disks = {"diskStatus": {"main": {"storageMaximum": size, "storageAvailable": size}}}
-    return [thing("longhorn.io/v1beta2", "Node", f"longhorn-system/{name}", status=conditions("Ready", "True") | disks)]
+def disk(name, size, *, spec=(), count=1, **status):
+    """Return a Longhorn node whose disks each have room for `size`, beside their reserve."""
+    names = [f"disk-{number}" for number in range(count)]
+    specs = dict.fromkeys(names, {"allowScheduling": True, "storageReserved": size} | dict(spec))
+    statuses = dict.fromkeys(names, {"storageMaximum": 2 * size, "storageAvailable": 2 * size} | status)
+    status = conditions("Ready", "True") | {"diskStatus": statuses}
+    return [thing("longhorn.io/v1beta2", "Node", f"longhorn-system/{name}", {"disks": specs}, status=status)]
 
 
 def homelab():
@@ -65,6 +70,27 @@ def test_advice_is_only_public_with_the_other_weak_points():
 @pytest.mark.parametrize(("size", "changes"), [(2**30, [("volume-replica",), ("release",)]), (2**29, [])])
 def test_changes_that_only_help_together_are_advised_together(size, changes):
     assert list_changes(NODES, disk("shed", size), stored_app("web", "attic", LONGHORN, replicas=["attic"])) == changes
+
+
+@pytest.mark.parametrize(
+    ("disks", "volume", "written", "is_advised"),
+    [
+        (disk("shed", GIB), {}, GIB, True),
+        (disk("shed", GIB, storageScheduled=1), {}, GIB, False),
+        (disk("shed", GIB, storageAvailable=GIB), {}, GIB, False),
+        (disk("shed", GIB, storageAvailable=GIB), {}, GIB // 4, True),
+        (disk("shed", GIB // 2, count=4), {}, GIB, False),
+        (disk("shed", GIB, spec={"allowScheduling": False}), {}, GIB, False),
+        (disk("shed", GIB, spec={"evictionRequested": True}), {}, GIB, False),
+        (disk("shed", GIB, **conditions("Schedulable", "False")), {}, GIB, False),
+        (disk("shed", GIB), {"dataLocality": "strict-local"}, GIB, False),
+        (disk("shed", GIB), {"diskSelector": ["ssd"]}, GIB, False),
+    ],
+)
+def test_a_volume_replica_is_only_advised_if_longhorn_would_place_it(disks, volume, written, is_advised):
+    own = thing("longhorn.io/v1beta2", "Volume", "longhorn-system/web", volume, status={"actualSize": written})
+    changes = list_changes(NODES, disks, [own], stored_app("web", "attic", LONGHORN, replicas=["attic"]))
+    assert (("volume-replica",) in changes) == is_advised
 
 
 def test_room_is_the_least_that_suffices():

@@ -15,10 +15,10 @@ from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from tests.model.failure.objects import app, cluster, coredns, node, part_of, served, stored_app
-from tests.model.failure.test_forecast import measure
+from tests.model.failure.test_forecast import WITH_ETCD, measure
 from tests.model.manifests import thing
 from tests.model.reach import HOME, PUBLIC, gateway, listener, route
-from tests.model.running import owned_by
+from tests.model.running import conditions, owned_by
 from tests.privacy import public, redactor
 from tests.real.random_clusters import HOST
 from tests.rendering.pages.test_failure import read
@@ -185,3 +185,22 @@ def test_what_all_affected_applications_lack_is_said_once():
     text = read(cluster(NODES, coredns("attic", **PINNED), app("web", "cellar"), app("wiki", "cellar")))
     assert "Each needs DNS." in text
     assert "(needs DNS)" not in text
+
+
+@pytest.mark.parametrize(
+    ("spec", "status", "outcome"),
+    [
+        ({"loadBalancerClass": "io.cilium/l2-announcer"}, {}, "affected"),
+        ({}, conditions("cilium.io/IPAMRequestSatisfied", "True"), "unknown"),
+        ({"loadBalancerClass": "io.cilium/bgp-control-plane"}, {}, "runs"),
+        ({}, {}, "runs"),
+    ],
+)
+def test_an_address_that_cilium_announces_needs_the_control_plane(spec, status, outcome):
+    *objects, door = served("media", "cellar", "shed")
+    door["spec"] |= spec | {"type": "LoadBalancer"}
+    door["status"] = status | {"loadBalancer": {"ingress": [{"ip": "192.168.10.80"}]}}
+    facts = cluster(node("attic", labels=WITH_ETCD), NODES[1:], objects, [door], app("clock", "cellar"))
+    assert judge(facts) == {"media": outcome, "clock": "runs"}
+    assert sorted(judge(public(facts)).values()) == sorted([outcome, "runs"])
+    assert not forecast_failures(facts).nodes["shed"].providers

@@ -10,6 +10,7 @@ _MAKERS = {
     "velero.io/repo-name": "velero/velero",
     "gateway.envoyproxy.io/owning-gateway-name": "envoyproxy/gateway",
     "gateway.envoyproxy.io/owning-gatewayclass": "envoyproxy/gateway",
+    "goauthentik.io/outpost-uuid": "goauthentik/server",
     "tailscale.com/parent-resource": "tailscale/k8s-operator",
     "upgrade.cattle.io/plan": "rancher/system-upgrade-controller",
     "addon.kops.k8s.io/name": DISTRIBUTION,

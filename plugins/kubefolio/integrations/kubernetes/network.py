@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.network import ServicePort
 from kubefolio.facts.routing import RouteRule
-from kubefolio.integrations import aws_load_balancer, external_dns, ingress_nginx, tailscale, traefik
+from kubefolio.integrations import aws_load_balancer, cilium, external_dns, ingress_nginx, tailscale, traefik
 from kubefolio.integrations._shared.addresses import classify_clients, split_list
 from kubefolio.integrations._shared.common import LABELS, SCRAPE, Kind, default, is_true
 from kubefolio.integrations._shared.decode import Text, Wire, constant, convert
@@ -271,6 +271,7 @@ KINDS = (
             AWS.format("security-groups"),
         ),
         on_tailnet=tailscale.ON_TAILNET,
+        needs_lease=cilium.NEEDS_LEASE,
         ways=constant(()),
         dns_names=external_dns.SERVICE_NAMES,
         tailnet_name=f"metadata.annotations[{tailscale.HOSTNAME}]",

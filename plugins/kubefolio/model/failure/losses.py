@@ -227,6 +227,8 @@ def _follow_needs(loss: Loss, needs: Needs, at_risk: ApplicationBits) -> None:
 
 
 def _judge_provider(provider: Provider, loss: Loss) -> Outcome:
+    if provider.kind == "address" and loss.stops_control_plane is not False:
+        return "down" if loss.stops_control_plane and provider.is_certain else "unknown"
     outcomes = {judge_fate(loss.workloads[key]) if key in loss.workloads else "runs" for key in provider.workloads}
     if outcomes == {"down"} and provider.is_certain:
         return "down"

@@ -32,7 +32,8 @@ ApplicationBits = int
 class Provider:
     """The workloads behind a shared dependency: cluster DNS, a tunnel, a gateway or a database."""
 
-    kind: Literal["dns", "tunnel", "gateway", "database"]
+    kind: Literal["dns", "tunnel", "gateway", "database", "address"]
+    """An `address` is announced for as long as the control plane runs, and has no workloads."""
     workloads: tuple[Key, ...]
     """The workloads that provide the service. Which of several handles a given request isn't known."""
     is_certain: bool = True
@@ -102,6 +103,12 @@ class _Providers:
         self._dns = Provider("dns", tuple(resolvers))
         tunnels = _TUNNELS.find(facts)
         self._tunnels = tuple(key for key in replicas if key in tunnels)
+        self._leased = {
+            ("Service", service.namespace, service.name): service.needs_lease is True
+            for service in seen(facts.services)
+            if service.needs_lease in (True, None)
+        }
+        """The Services whose address may need the control plane, and whether that's certain."""
 
     def list_needed(self, application: Application, edges: Iterable[Dependency]) -> Iterator[Needed]:
         """Yield the DNS, tunnels, gateways and applications that an application needs. Storage is judged elsewhere."""
@@ -110,6 +117,7 @@ class _Providers:
             yield self._dns
         ways = [way for way in application.ways if way.zone != "inside" and not way.is_entrance]
         yield from filter(None, map(self._find_tunnel, ways))
+        yield from filter(None, map(self._find_address, ways))
         gateways = [self._find_gateway(way) for way in ways if way.through in _PROXIES]
         yield from filter(None, gateways)
         for edge in edges:
@@ -134,6 +142,13 @@ class _Providers:
         if way.zone == "internet" and has_own_address:
             return None
         return Provider("tunnel", self._tunnels, is_certain=False)
+
+    def _find_address(self, way: Way) -> Provider | None:
+        """Return the announced address at which a network path begins, unless a tunnel is known to bypass it."""
+        first = (way.hops[0].kind, way.hops[0].namespace, way.hops[0].name) if way.hops else None
+        if first not in self._leased or way.through in ("nodes", "tailnet"):
+            return None
+        return Provider("address", (), is_certain=self._leased[first] and not self._find_tunnel(way))
 
     def _find_connectors(self, hop: Hop) -> tuple[Key, ...]:
         beside = [key for key in self._tunnels if key[1] == hop.namespace]

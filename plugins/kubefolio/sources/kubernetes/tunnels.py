@@ -26,6 +26,10 @@ _SAMPLES_PER_REPLICA = 8
 """A Service picks a pod for each connection. This many miss one of two replicas once in 30,000 times."""
 _MAX_SAMPLES = 64
 _SAMPLING_S = 30
+_OUTSIDE_MESH = (
+    "It's in a mesh, and the API server isn't. If mutual TLS is STRICT, make port {port} PERMISSIVE "
+    "with portLevelMtls in a PeerAuthentication, or state what the tunnel opens under exposure.internet"
+)
 _Rules = tuple[TunnelRule, ...]
 
 
@@ -104,7 +108,10 @@ def ask(facts: FactSet, connector: Connector, api: Connection | None) -> Answer:
         told = {_parse(body, connector) for body in bodies}
     except FetchError as error:
         is_forbidden = api and error.status == HTTPStatus.FORBIDDEN
-        return Answer(connector, None, "you may not get pods/proxy there" if is_forbidden else error.reason)
+        problem = "you may not get pods/proxy there" if is_forbidden else error.reason
+        if api and not is_forbidden and _is_in_mesh(facts, connector.workload):
+            problem += f". {_OUTSIDE_MESH.format(port=connector.settings.metrics_port)}"
+        return Answer(connector, None, problem)
     except UNREADABLE:
         return Answer(connector, None, "the answer isn't cloudflared's")
     if len(told) > 1:
@@ -134,6 +141,12 @@ def _list_pods(facts: FactSet, workload: Workload) -> Iterator[str]:
         owner = pod.owner.name.rpartition("-")[0] if pod.owner.kind == "ReplicaSet" else pod.owner.name
         if owner == workload.name and pod.is_terminating is not True:
             yield pod.name
+
+
+def _is_in_mesh(facts: FactSet, workload: Workload) -> bool:
+    names = set(_list_pods(facts, workload))
+    own = (pod for pod in seen(facts.pods) if pod.namespace == workload.namespace and pod.name in names)
+    return any(pod.proxy in ("ambient", "istio-proxy") for pod in own)
 
 
 def _fetch_directly(connector: Connector) -> list[bytes]:

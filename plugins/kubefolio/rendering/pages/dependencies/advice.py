@@ -61,6 +61,7 @@ _KEPT = {
     "tunnel": mark("the tunnel stays open"),
     "gateway": mark("the gateway stays up"),
     "database": mark("the database stays up"),
+    "address": mark("addresses are still announced"),
 }
 
 

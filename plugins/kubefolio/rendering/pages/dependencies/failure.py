@@ -29,6 +29,7 @@ _NEEDS = {
     "tunnel": mark("needs the tunnel"),
     "gateway": mark("needs its gateway"),
     "database": mark("needs its database"),
+    "address": mark("needs its address to be announced"),
 }
 _INTERRUPTIONS: dict[tuple[str, Outcome], str] = {
     ("dns", "down"): mark("DNS stays down: names no longer resolve."),
@@ -36,6 +37,8 @@ _INTERRUPTIONS: dict[tuple[str, Outcome], str] = {
     ("dns", "moves"): mark("Names don't resolve until DNS has moved."),
     ("tunnel", "down"): mark("The tunnel stays down: the way from the internet closes."),
     ("tunnel", "moves"): mark("The way from the internet closes until the tunnel has moved."),
+    ("address", "down"): mark("Cilium stops announcing addresses, since it can't renew its leases."),
+    ("address", "unknown"): mark("Cilium may stop announcing addresses, since it can't renew its leases."),
     ("gateway", "moves"): mark("Routes don't answer until their gateway has moved."),
 }
 
