@@ -48,13 +48,14 @@ def expect(name):
 
 
 def judge_fixture(file):
-    """Return the health of an object just after it was created: fixtures don't say when they were taken."""
+    """Return the health of an object just after it was created or last ran: fixtures don't say when they were taken."""
     document = json.loads(json.dumps(yaml.safe_load(file.read_text()), default=datetime.isoformat))
     document["metadata"]["namespace"] = "shop"
     if (document.get("status") or {}).get("conditions") == {}:  # no server would return this
         del document["status"]["conditions"]
     facts = read_objects([document])
-    if created := document["metadata"].get("creationTimestamp"):
+    last_run = (document.get("status") or {}).get("lastScheduleTime")
+    if created := last_run or document["metadata"].get("creationTimestamp"):
         origin = replace(facts.pods.origin, observed_at=datetime.fromisoformat(created))
         facts = replace(facts, pods=replace(facts.pods, origin=origin))
         facts = replace(facts, cron_jobs=replace(facts.cron_jobs, origin=origin))

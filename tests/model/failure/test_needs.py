@@ -202,5 +202,6 @@ def test_an_address_that_cilium_announces_needs_the_control_plane(spec, status, 
     door["status"] = status | {"loadBalancer": {"ingress": [{"ip": "192.168.10.80"}]}}
     facts = cluster(node("attic", labels=WITH_ETCD), NODES[1:], objects, [door], app("clock", "cellar"))
     assert judge(facts) == {"media": outcome, "clock": "runs"}
-    assert sorted(judge(public(facts)).values()) == sorted([outcome, "runs"])
+    (lost,) = (loss for loss in forecast_failures(public(facts)).nodes.values() if loss.stops_control_plane)
+    assert lost.count_toll(2) == forecast_failures(facts).nodes["attic"].count_toll(2)
     assert not forecast_failures(facts).nodes["shed"].providers
