@@ -19,7 +19,7 @@ class Access:
 
 
 def find_access(zone: str, application: Application | None) -> Access:
-    """Return an application's zone with its hosts; only the zone for None, as the history keeps no hosts."""
+    """Return who can reach an application, and at which hosts; just `zone` if `application` is None (a past day)."""
     if application is None:
         return Access(zone)
     ways = [way for way in application.ways if way.through]

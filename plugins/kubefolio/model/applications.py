@@ -96,7 +96,7 @@ class Application:
 
     @property
     def may_have_more(self) -> bool:
-        """Return whether the application isn't seen running, and unrendered charts may add PVCs, routes or images."""
+        """Return whether PVCs, routes or images may be missing: it isn't seen running and has unrendered charts."""
         is_rendered = all(declared.application.is_rendered is True for declared in self.declarations)
         return not (self.is_local or is_rendered)
 
@@ -159,7 +159,7 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
 
 
 def list_copies(known: Iterable[Application]) -> Iterator[tuple[Application, str]]:
-    """Yield each application once per environment, with the suffix for its name in the history, like ` (prod)`."""
+    """Yield (application, suffix) for each environment of each application; the suffix is like ` (prod)` or empty."""
     for application in known:
         for environment in application.environments or ("",):
             yield application, f" ({environment})" if environment else ""

@@ -86,9 +86,9 @@ class Backups:
         return Shown(False, _gather_evidence(self._copies.get((claim.namespace, claim.name), [])))
 
     def judge_off_cluster(self, claim: VolumeClaim) -> Verdict[bool]:
-        """Return whether a PVC has a backup outside the cluster.
+        """Return the verdict on whether a PVC has a backup outside the cluster.
 
-        The `backups` option only counts where no object tells.
+        The owner's `backups` option is only used if no backup is seen to be stored outside.
         """
         copies = self.copies_of(claim)
         if outside := [copy for copy in copies if copy.destination == "outside"]:

@@ -27,7 +27,7 @@ class Declared:
 
     @property
     def is_part(self) -> bool:
-        """Return whether the application is plain manifests, without an Application or HelmRelease just for it."""
+        """Return whether the application is plain manifests that have no Application or HelmRelease of their own."""
         return self.application.role == "manifests"
 
     @property
@@ -102,7 +102,7 @@ def _list_folders(unit: DeclaredApplication | GitopsApplication) -> set[str]:
 
 
 def _keep_common(copies: Sequence[Declared]) -> list[Declared]:
-    """Merge an application's per-environment copies, dropping versions that differ; nothing if their files differ."""
+    """Return a list of one application with what all its per-environment copies agree on; [] if their files differ."""
     first = copies[0].application
     others = [copy.application for copy in copies[1:]]
     if any(other.file != first.file for other in others):
@@ -145,7 +145,7 @@ def list_unread(facts: FactSet) -> tuple[Unread, ...]:
 
 
 def check_unread(facts: FactSet, count: int) -> None:
-    """Mark a count of Git's applications as partial if parts of Git weren't read; raise NotReadError if it's 0."""
+    """If parts of Git weren't read, flag the result being computed as partial; raise NotReadError if `count` is 0."""
     origin = facts.declared_applications.origin
     if not facts.declared_applications.known:
         for application_set in seen(facts.declared_application_sets):

@@ -30,7 +30,7 @@ def list_declared_backups(facts: FactSet, application: Application) -> list[Decl
 
 
 def name_backup_tool(backup: DeclaredBackup) -> str:
-    """Return the name of a backup's tool. Only the generic label for an export job is translated."""
+    """Return the name to show for a backup's tool: a product's name as it is, or "an export job", translated."""
     return tr(EXPORT_JOB) if backup.tool == EXPORT_JOB else backup.tool
 
 
@@ -66,7 +66,7 @@ class _Plan:
     def find_coverage(
         self, application: Application, declared: DeclaredApplication
     ) -> dict[DeclaredBackup, list[VolumeClaim]]:
-        """Return an application's backups, each with the PVCs that it covers; with none if Git doesn't show the PVC."""
+        """Map each backup of an application to the PVCs that it covers; to [] for a dump, or if Git lacks the PVC."""
         coverage: dict[DeclaredBackup, list[VolumeClaim]] = {}
         for part in application.declarations:
             coverage.update(self._list_own(part.application, application.claims))
@@ -96,7 +96,7 @@ class _Plan:
     def _list_naming(
         self, declared: DeclaredApplication, claims: Sequence[VolumeClaim]
     ) -> Iterator[tuple[DeclaredBackup, list[VolumeClaim]]]:
-        """Yield each backup that names a PVC or database of an application, whoever declares it, with the PVCs."""
+        """Yield (backup, PVCs) for each backup in an application's namespaces that names its PVC or database."""
         home = declared.runs_in or declared.namespace
         for namespace in sorted({home, *(claim.namespace for claim in claims)} - {""}):
             for backup in self._by_namespace[namespace]:

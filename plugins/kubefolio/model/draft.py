@@ -81,7 +81,7 @@ class Draft:
         return Draft(name, namespace, self.deployed_by, self.gitops, former=former, is_part=True)
 
     def make_declared_part(self, declared: Declared) -> "Draft":
-        """Return a new, empty application for the share of this one's objects that Git groups as `declared`."""
+        """Return a new, empty application to split off from this one, named after its declaration in Git."""
         part = Draft(declared.application.name, declared.application.namespace, self.deployed_by, self.gitops)
         part.declare(declared)
         return part

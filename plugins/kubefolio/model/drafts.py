@@ -29,7 +29,7 @@ def list_drafts(facts: FactSet) -> list[Draft]:
 
 
 def _hide_heir(draft: Draft) -> None:
-    """Prefix an application's name with the alias of a hidden application that it took objects from, to hide it too."""
+    """Hide an application that took over objects from a hidden one, by putting the hidden alias before its name."""
     name = draft.stated_name or draft.name
     hidden = [former for _, former in draft.former if has_hidden_alias(former)]
     if hidden and not has_hidden_alias(f"{draft.namespace}/{name}"):
@@ -55,7 +55,7 @@ def _correct(drafts: list[Draft], corrections: Sequence[Correction]) -> list[Dra
 
 
 def _list_copies(namesakes: Sequence[Draft]) -> list[Draft]:
-    """Return one application per environment, the first, from applications with the same namespace and name."""
+    """Of applications with the same namespace and name, keep only the first in each environment."""
     copies: dict[tuple[str, ...], Draft] = {}
     for draft in namesakes:
         copies.setdefault(draft.environments, draft)
@@ -63,7 +63,7 @@ def _list_copies(namesakes: Sequence[Draft]) -> list[Draft]:
 
 
 def _pair(copies: Sequence[Draft], others: Sequence[Draft]) -> list[tuple[Draft, Draft]]:
-    """Return the pairs of applications to merge: the pairs that share an environment, or all if none does."""
+    """Pair applications from two lists for merging: those that share an environment, or every pair if none does."""
     pairs = list(product(copies, others))
     return [(draft, other) for draft, other in pairs if set(draft.environments) & set(other.environments)] or pairs
 

@@ -121,7 +121,7 @@ def _is_same_chart(wanted: str, observed: str) -> bool:
 
 
 def _compare_images(wanted: dict[str, set[str]], draft: Draft) -> Iterator[Mismatch]:
-    """Yield the images that run with a tag that isn't wanted. Images that only one side names are ignored."""
+    """Yield a `Mismatch` for each running image whose tag isn't among the `wanted` tags for that image's name."""
     in_pods = [running.image for running in draft.images]
     in_templates = [running.asked for running in draft.images]
     observed = _index_versions(in_pods + in_templates)

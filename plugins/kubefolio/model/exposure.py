@@ -107,6 +107,6 @@ def _list_deciding_fields() -> Iterator[str]:
 
 
 def is_only_entrance(ways: Sequence[Way]) -> bool:
-    """Return whether an application is only as exposed as it is because it's the gateway for other applications."""
+    """Return whether an application would be less exposed without the paths where it's the gateway for other ones."""
     own = widest(way for way in ways if not way.is_entrance)
     return own.zone != widest(ways).zone

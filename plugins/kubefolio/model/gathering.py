@@ -101,14 +101,20 @@ def _fill_templates(workloads: Sequence[Workload]) -> Iterable[Workload]:
 
 
 def _list_presumed(namespace: str, neighbours: Sequence[Draft]) -> list[tuple[str, str]]:
-    """Return former names for an unlabelled workload: the only application in its namespace, or the namespace."""
+    """Return (namespace, name) of applications that an unlabelled workload may have been listed under before.
+
+    That's the only application in its namespace or, if there's none, one named after the namespace.
+    """
     if len(neighbours) == 1:
         return [(neighbours[0].namespace, neighbours[0].name), *neighbours[0].former]
     return [] if neighbours or namespace == "default" else [(namespace, namespace)]
 
 
 def _list_absorbed(group: Group) -> list[tuple[str, str]]:
-    """Return former names for a group's workloads: `web` and `db`, but not `web-worker`, whose name contains `web`."""
+    """Return (namespace, name) of a group's workloads that could be applications by themselves, as former names.
+
+    For the workloads `web`, `web-worker` and `db`, these are `web` and `db`.
+    """
     if group.name == group.namespace or group.joins or len(group.members) == 1:
         return []
     names = {member.name for member in group.members}

@@ -30,7 +30,7 @@ class GroupRecord:
         return (MemberKey(*key), False) in self._by_member
 
     def recall(self, keys: Iterable[Key], *, stated: bool = False) -> list[Group]:
-        """Return the recorded groups of these objects: by the grouping rules, or if `stated`, by `mkdocs.yml`."""
+        """Return the snapshot's groups for these objects: those made by the rules, or by `mkdocs.yml` if `stated`."""
         members = defaultdict[Group, list[MemberKey]](list)
         for key in keys:
             if heading := self._by_member.get((MemberKey(*key), stated)):
@@ -38,7 +38,7 @@ class GroupRecord:
         return [replace(heading, members=tuple(keys)) for heading, keys in members.items()]
 
     def use(self, groups: Iterable[Group]) -> list[Group]:
-        """Record and return these groups, except empty ones and any that stays in its Application or Kustomization."""
+        """Record and return the non-empty groups that form an application apart from their Argo CD or Flux object."""
         changing = [group for group in groups if group.members and not group.is_unit]
         self.used += changing
         return changing

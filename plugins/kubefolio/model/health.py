@@ -143,7 +143,7 @@ def _list_current_jobs(draft: Draft) -> list[Workload]:
 
 
 def _ask_controller(delivery: Delivery, *, has_parts: bool) -> Iterator[PartHealth]:
-    """Yield the health that a GitOps controller reports, unless it adds nothing to what the workloads show."""
+    """Yield the health that Argo CD or Flux reports, unless it adds nothing to the workloads', like `healthy`."""
     is_about_delivery = delivery.application.last_sync == "no-source" or delivery.state == "starting"
     adds_nothing = delivery.state == "healthy" or (is_about_delivery and not delivery.watches_health)
     if delivery.state and not (has_parts and adds_nothing):

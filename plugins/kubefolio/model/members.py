@@ -55,7 +55,7 @@ class Members:
         return key in self._hosts
 
     def list_applied(self, unit: GitopsApplication) -> Iterator[Key]:
-        """Yield what has pods in an Application's or Kustomization's inventory, apart from Flux's controllers."""
+        """Yield the keys of the workloads and other pod owners that an Argo CD or Flux object applies, but not Flux."""
         for child in unit.objects:
             key = (child.kind, child.namespace, child.name)
             is_flux = key in self._workloads and self._workloads[key].tracking.part_of == "flux"
@@ -86,7 +86,7 @@ class Members:
 
 
 def describe_application(draft: Draft, namespace: str) -> Member:
-    """Describe an existing application to the grouping rules, so that workloads in a namespace can join it."""
+    """Return an application as a `Member`, the input of the grouping rules, so that other workloads can join it."""
     sources = draft.gitops.sources if draft.gitops and not draft.is_part else ()
     return Member(
         MemberKey("", namespace, draft.name),

@@ -38,7 +38,7 @@ class Meshes:
         self._facts = facts
 
     def encryption(self, workload: Workload) -> Encryption:
-        """Return a workload's mesh: by the proxies of its pods, else by labels."""
+        """Return a workload's service mesh and mutual TLS mode, judged by its pods' proxies, else by labels."""
         if workload.host_network:
             return Encryption("")
         running = list_running_pods(self._facts, workload)

@@ -31,7 +31,7 @@ _KNOWN_KINDS = frozenset((group, kind.name) for kind in KINDS for group in kind.
 
 @dataclass(frozen=True)
 class Ownership:
-    """Which workloads GitOps controllers manage."""
+    """The cluster's workloads in three lists: managed by Argo CD or Flux, unmanaged, and undecided."""
 
     owned: tuple[tuple[Workload, str], ...]
     """The workloads that a GitOps controller manages, each with its Application or Flux object as `kind/name`."""
@@ -116,10 +116,7 @@ class Register:
         return item.tracking.helm_release.partition("/")[2] in self._charts
 
     def may_have_owner_of(self, item: Tracked) -> bool:
-        """Return whether an operator's object may stem from a custom resource in Git.
-
-        Only its direct owner is known.
-        """
+        """Return whether an object that an operator created may trace back to a custom resource in Git."""
         if not item.owner or item.tracking.made_by or item.namespace in self._destinations:
             return True
         owners = ((item.owner.kind, namespace, item.owner.name) for namespace in (item.namespace, ""))
@@ -135,7 +132,7 @@ class Register:
 
 @once
 def index_deliveries(facts: FactSet) -> Mapping[Key, Delivery]:
-    """Return what the GitOps controllers know about each of their applications."""
+    """Return the status of each Argo CD Application and Flux object, by its kind, namespace and name."""
     deliveries = {}
     for integration in INTEGRATIONS:
         for delivery in integration.list_deliveries(facts):
@@ -174,9 +171,9 @@ def find_managed_workloads(facts: FactSet) -> Ownership:
 
 
 def _list_made_by(wanted: Maker, facts: FactSet) -> Iterator[Key]:
-    """Yield the workloads outside Git whose creator is `wanted`.
+    """Yield the workloads that GitOps doesn't manage and whose creator is `wanted`, such as `operator`.
 
-    An operator counts as `unknown` unless Git drives it.
+    An operator's workload has the creator `unknown` if it can't trace back to a custom resource in Git.
     """
     workloads = known_workloads(facts)
     register = _build_register(facts)

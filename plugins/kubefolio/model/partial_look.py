@@ -20,7 +20,7 @@ _LONG_RUNNING = {kind.name: kind.field for kind in KINDS if kind.field in WORKLO
 
 
 def qualify(verdict: Shown[T] | NotKnown, draft: Draft, facts: FactSet) -> Shown[T] | NotKnown:
-    """Return a version or sync verdict with the reason, if any, why some pods or workloads weren't read."""
+    """Return a version or sync verdict, with `unread` set to the reason if some pods or workloads weren't read."""
     inputs = pick(facts, ("pods", *WORKLOAD_FIELDS, *APPLICATION_FIELDS))
     gap = find_gap(*inputs, namespace=draft.namespace, tolerate=_TOLERATED)
     if gap is None or isinstance(verdict, NotKnown):
@@ -29,7 +29,10 @@ def qualify(verdict: Shown[T] | NotKnown, draft: Draft, facts: FactSet) -> Shown
 
 
 def qualify_version(verdict: Shown[Version] | NotKnown, draft: Draft, facts: FactSet) -> Shown[Version] | NotKnown:
-    """Return the version, or NotKnown if a kind of the application's workloads wasn't read: it could be a cache's."""
+    """Return the version verdict, or NotKnown if the application has workloads of a kind that wasn't read.
+
+    If only its StatefulSet was read and not its Deployment, the version found could be that of its Redis.
+    """
     kinds = {child.kind for child in draft.gitops.objects} if draft.gitops else set()
     fields = tuple(field for kind, field in _LONG_RUNNING.items() if kind in kinds)
     if draft.images and (gap := find_gap(*pick(facts, fields), namespace=draft.namespace, tolerate=_TOLERATED)):

@@ -60,7 +60,7 @@ class Policy:
         return True if known == self.selector else None
 
     def allows(self, direction: Direction) -> bool:
-        """Return whether the policy allows all traffic in a direction; for Ingress, all from the cluster is enough."""
+        """Return whether the policy allows all traffic in a direction. Ingress from the whole cluster counts as all."""
         return direction in self.opens or (direction == "Ingress" and self.opens_cluster)
 
 
@@ -191,7 +191,7 @@ def _index_ordered(facts: FactSet) -> Mapping[str, list[OrderedPolicy]]:
 
 
 def _accepts_tunnels(facts: FactSet, workload: Workload) -> bool:
-    """Return whether a workload's pods listen on the tunnel port of Istio's ambient mesh, as sidecars then do too."""
+    """Return whether the cluster has Istio's ambient mesh and a workload's pods are meshed, so accept its tunnels."""
     if not _has_ambient_mesh(facts):
         return False
     return any(pod.proxy in ("ambient", "istio-proxy") for pod in list_running_pods(facts, workload))

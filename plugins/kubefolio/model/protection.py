@@ -73,7 +73,7 @@ class Protection:
         return tuple(budget for budget in budgets if budget.has_selector and budget.selector.selects(labels))
 
     def defaults(self, namespace: str, kind: Literal["requests", "limits"]) -> frozenset[str]:
-        """Return the resources for which a namespace has a default in a LimitRange."""
+        """Return the resources, such as `cpu`, for which a namespace's LimitRanges set default requests or limits."""
         resources: set[str] = set()
         for limit_range in self._list("limit_ranges", namespace):
             resources.update(limit_range.default_requests if kind == "requests" else limit_range.default_limits)

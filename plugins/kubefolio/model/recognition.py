@@ -65,7 +65,7 @@ def _list_accessories(
 ) -> list[int]:
     """Return the indexes of applications that only configure software, like `cilium-config` beside `cilium`.
 
-    Such an application runs nothing, and either has a local chart or shares its software with one that does run.
+    Such an application runs no pods. It has a chart, or another application runs the same software.
     """
     idle = [position for position, draft in enumerate(drafts) if _runs_nothing(draft)]
     others = [(draft, software) for draft, software in zip(drafts, found, strict=True) if not _runs_nothing(draft)]
@@ -135,7 +135,7 @@ def _list_main_programs(draft: Draft) -> set[str]:
 
 
 def _serves_own_program(chart: str, draft: Draft) -> bool:
-    """Return whether a chart, such as `oauth2-proxy`, only helps another program in the application's manifests."""
+    """Return whether a chart is just a helper, like `oauth2-proxy`, beside a main image in the same application."""
     if not is_companion(chart, draft.name):
         return False
     its_own = (is_companion(name) or is_similar_name(name, chart) for name in _list_main_programs(draft))
@@ -157,7 +157,7 @@ def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Sof
 
 
 def _awaits_its_program(draft: Draft) -> bool:
-    """Return whether an application only shows database images, like `postgres`, but should run a program too."""
+    """Return whether an application's main program seems to be missing, as when `shop` only runs `postgres`."""
     running = {parse_image(image).name for image in list_telling_images(draft)}
     declared = _list_main_programs(draft)
     is_meant = not declared.isdisjoint(STORE_IMAGES) or is_companion(draft.name) or bool(draft.version_image)
@@ -174,7 +174,7 @@ def _awaits_its_program(draft: Draft) -> bool:
 
 
 def _lacks_workload(draft: Draft) -> bool:
-    """Return whether a Deployment or the like in the GitOps inventory is absent, other than a helper such as Redis."""
+    """Return whether Argo CD or Flux lists a workload that wasn't found in the cluster; helpers like Redis aside."""
     if draft.gitops is None or draft.is_part or draft.is_divided:
         return False
     listed = {child.name for child in draft.gitops.objects if child.group == "apps"}

@@ -16,7 +16,7 @@ _MODULES = (ownership, makers, argocd, cni, istio, exposure, edges, losses, need
 
 
 def list_roles(facts: FactSet) -> tuple[RoleHolders, ...]:
-    """Return which objects have each role, such as `dns` or `tunnel`. Roles that can't be determined are left out."""
+    """Return each role, such as `dns` or `tunnel`, with the objects that have it; not roles whose inputs are unread."""
     roles = []
     for module in _MODULES:
         for recogniser in module.RECOGNISERS:

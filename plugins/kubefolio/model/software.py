@@ -144,10 +144,10 @@ class SoftwareCatalogue:
     def find(
         self, name: str, charts: Iterable[str], images: Sequence[str], prefix: str = "", *, is_ordered: bool = False
     ) -> Software | None:
-        """Return an application's software: what its charts and images install. Its name chooses among several.
+        """Return the software that an application's charts and images install; of several, the one in its name.
 
-        The name alone, like `grafana`, is enough if nothing contradicts it. `prefix` is a start, like `home-`, that
-        many names share. `is_ordered` says that the images are in the order of their containers, not of the alphabet.
+        The name alone, like `grafana`, is enough if nothing contradicts it. It's also tried without `prefix`, like
+        `home-`. `is_ordered` says that the images are in container order, not sorted.
         """
         if self.is_stated(name):
             return self.by_name[plain(name)]
@@ -186,7 +186,7 @@ class SoftwareCatalogue:
         return self.by_name.get(plain(name)) or self.by_name.get(plain(_PACKAGING.sub("", name)))
 
     def _of_chart(self, chart: str, name: str) -> Software | None:
-        """Return a chart's software, also with a word of the application's name: `gateway` in `istio-ingress`."""
+        """Return a chart's software, also trying its name after a word of the application's: `istio` + `gateway`."""
         with_maker = (self.by_name.get(plain(word + chart)) for word in name.split("-") if word in self.by_name)
         return self._of_package(chart) or next(filter(None, with_maker), None)
 
@@ -205,10 +205,7 @@ class SoftwareCatalogue:
         return software if any(self.by_name.get(plain(run)) is software for run in list_runs(name)) else None
 
     def _identify_all(self, images: Sequence[str], name: str) -> dict[str, Software | None]:
-        """Return the software of each image.
-
-        If there's only one program, like `envoy`, its name alone may identify it.
-        """
+        """Map each image to its software, or None. If all have one name, like `envoy`, any publisher's image counts."""
         of_images = {image: self._identify(image, name) for image in images}
         programs = {parse_image(image).name for image in images}
         if len(programs) > 1 or programs <= RUNTIMES:
@@ -226,7 +223,7 @@ class SoftwareCatalogue:
         return software if is_published or (software.group != "people" and not software.images) else None
 
     def may_run(self, image: str, software: Software | None, name: str) -> bool:
-        """Return whether an image may be an application's main program, unlike another product or an exporter."""
+        """Return whether an image could be the main program of `software`; False for another product or an exporter."""
         if other := self._identify(image, name):
             return software is not None and _is_kind_of(software, other)
         image_name = parse_image(image).name
@@ -259,7 +256,7 @@ class SoftwareCatalogue:
 
 
 def _is_telling_chart(chart: str, images: Sequence[str]) -> bool:
-    """Return whether a chart's name identifies the software. `app-template` never does, `nginx` not with images."""
+    """Return whether a chart's name identifies software: never `app-template`, and `nginx` only if there's no image."""
     is_ambiguous = chart in RUNTIMES or chart == _DATABASE_CHART or _EVERYDAY.fullmatch(plain(chart))
     return plain(chart) not in GENERAL and not (is_ambiguous and images)
 

@@ -12,9 +12,9 @@ from kubefolio.facts.storage import VolumeClaim
 
 
 def state_backups(facts: FactSet, stated: StatedBackups) -> FactSet:
-    """Return the facts with the PVCs marked that the `backups` option names. Call it before names are redacted.
+    """Return the facts with a mark on each PVC that the `backups` option names. Call it before names are redacted.
 
-    A public snapshot keeps its marks while the option has entries, since its aliases can't be matched again.
+    In a public snapshot, the option can't match the PVCs' aliases, so earlier marks stay unless the option is empty.
     """
     if isinstance(facts.volume_claims.value, Missing):
         return facts

@@ -51,7 +51,7 @@ class Units:
                 self._divide(unit)
 
     def list_drafts(self) -> list[Draft]:
-        """Return each Argo CD or Flux object that may run something, and each part split off, as an application."""
+        """Return the applications: one per Argo CD or Flux object that may run pods, plus those split off from them."""
         return [*self._parts, *filter(self._may_run, self._wholes.values())]
 
     def find(self, unit: GitopsApplication, key: Key) -> Draft | None:
@@ -166,7 +166,7 @@ class _Division:
         self._by_name.setdefault(key[1:], draft)
 
     def settle(self, key: Key, instance: str) -> bool:
-        """Assign an object to the application that has its name or Helm release in Git; return whether one has."""
+        """Assign an object to the application in Git named like it or its Helm release; return whether there is one."""
         _, namespace, name = key
         draft = self._in_git.get((namespace, name)) or self._in_git.get((namespace, instance))
         if draft:
@@ -174,7 +174,7 @@ class _Division:
         return draft is not None
 
     def find(self, key: Key) -> Draft | None:
-        """Return an object's application: as assigned, else the one in its name, else its namespace's only one."""
+        """Return an object's application: as assigned, else `shop` for `shop-db`, else its namespace's only one."""
         _, namespace, name = key
         if key in self.kept:
             return None

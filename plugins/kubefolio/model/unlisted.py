@@ -62,10 +62,10 @@ class _Package(NamedTuple):
 
 
 def name_unlisted(drafts: Mapping[int, Draft], facts: FactSet) -> dict[int, Software]:
-    """Return the software of each application that installs a third party's chart or image, under the same keys.
+    """Name each application's software after the third-party chart or image it installs; keyed like `drafts`.
 
-    An account doesn't count as a third party if it resembles the GitOps repository's. Unless it's a known publisher,
-    neither does one with several unknown programs, or one named like the application's namespace.
+    The publisher isn't a third party if its name resembles the GitOps repository's account. Nor is an unknown publisher
+    that has different images in several applications, or is named like the namespace.
     """
     owners = _list_own_accounts(facts)
     if not owners:
@@ -194,8 +194,8 @@ def _is_new_name(package: str) -> bool:
 def _is_public(image: Image, name: str, *, has_own_account: bool) -> bool:
     """Return whether an image looks like a third party's release, such as `ghcr.io/acme/tool:1.2`.
 
-    It needs a known publisher or a version tag. Outside ghcr.io, the site's owner may have any account, so with just a
-    version tag, the account must resemble the product unless the owner's account is known.
+    A known publisher is enough. Any other needs a version tag and one of: the registry is ghcr.io, the account is named
+    like the software, or the site's owner is known to have an account (`has_own_account`).
     """
     account = _name_account(image)
     if not account or image.registry not in _OPEN_REGISTRIES or ALIASED.search(account):

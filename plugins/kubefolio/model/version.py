@@ -164,7 +164,7 @@ def judge_version(draft: Draft, software: Software | None, catalogue: SoftwareCa
 
 
 def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
-    """Return an application's version: its main image's tag, else what labels or Flux say, else a tag like `main`."""
+    """Return an application's version: its main image's tag, else from labels or Flux. Tags like `main` come last."""
     if stated := _find_stated_image(draft):
         return parse_image(stated).tag
     if declared := _find_sole_declaration(draft):
@@ -212,7 +212,7 @@ def _is_version(tag: str) -> bool:
 
 
 def _find_main_images(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> list[str]:
-    """Return the images that give an application's version: by the catalogue, a similar name, or as the only one."""
+    """Return an application's main images: those in the catalogue, else those named like it, else its only image."""
     images = [image for image in list_images(draft) if "-plugin" not in image or "plugin" in draft.name]
     listed = [image for image in images if catalogue.is_image_of(image, software)]
     # The software is known here, so a name such as `pilot` needs no maker.

@@ -187,7 +187,7 @@ def _find_pod_state(pod: Pod, facts: FactSet) -> HealthState:
 
 
 def _find_worst(pods: Sequence[Pod], facts: FactSet) -> PartHealth | None:
-    """Return the worst of the pods that aren't healthy."""
+    """Return the health of the pod that's in the worst state; None if all are healthy."""
     troubled = [judge_pod(pod, facts) for pod in pods if _find_pod_state(pod, facts) != "healthy"]
     return min(troubled, key=lambda part: part.rank, default=None)
 

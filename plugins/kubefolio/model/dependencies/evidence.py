@@ -75,7 +75,7 @@ class Evidence:
         return next(iter(owners)) if len(owners) == 1 else None
 
     def _find_beside(self, user: Application, *key: str) -> Application | None:
-        """Return the application that has a key; of several, the one whose file in Git is nearest to that of `user`."""
+        """Return the application that owns a key like `("host", host)`; of several, the nearest to `user` in Git."""
         if only := self._find(*key):
             return only
         nearest = list_nearest(_find_file(user), {owner: _find_file(owner) for owner in self._owners.get(key, ())})

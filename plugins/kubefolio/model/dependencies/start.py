@@ -80,7 +80,10 @@ class _Units:
         return appliers
 
     def list_awaited(self, application: Application) -> list[Application]:
-        """Return the applications that Flux waits for first. `dependsOn` is followed through empty Kustomizations."""
+        """Return the applications that this one waits for by `dependsOn`.
+
+        If it depends on a Kustomization that deploys no application, that Kustomization's `dependsOn` counts instead.
+        """
         waiting = self._list_appliers(application)
         visited = set(waiting)
         awaited: set[Application] = set()

@@ -147,7 +147,7 @@ def _explain(prospect: Prospect, pod: Pod) -> str:
 
 
 def _weigh_workloads(prospect: Prospect) -> Counter[Key]:
-    """Return the workloads that a node failure may stop or interrupt, each weighted by the applications at stake."""
+    """Score each workload that a node failure may stop or interrupt, by how many applications that would affect."""
     needs = prospect.needs
     stakes = Counter[Key]()
     for loss in prospect.losses.values():

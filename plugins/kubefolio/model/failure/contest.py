@@ -16,7 +16,7 @@ _FEW_NODES = 16
 
 @dataclass(slots=True)
 class Replacement:
-    """A new pod for one lost with its node, and where it may go: `suitable`, then `permitted`, then `candidates`."""
+    """A new pod for one that was lost with its node, with its requests and the nodes that could take it."""
 
     pod: Pod
     alike: Sequence[Pod]
@@ -94,7 +94,7 @@ class Contest:
         return closed
 
     def _add_demands(self, nodes: NodeSet) -> Demand:
-        """Return the requests of all pods that may go to one of these nodes."""
+        """Return the summed resource requests of all competing pods that may go to one of these nodes."""
         if nodes not in self._totals:
             total = Counter[str]()
             for wanted, demand in self._demands.items():
@@ -125,5 +125,5 @@ class Contest:
 
 
 def _widen(candidates: NodeSet, replacement: Replacement) -> NodeSet:
-    """Return up to 16 candidate nodes as they are; for more, all nodes that suit the pod, so pods share cached sums."""
+    """Return `candidates` if they're 16 nodes or fewer; else all nodes that suit the pod, a set that caches better."""
     return candidates if candidates.bit_count() <= _FEW_NODES else replacement.suitable

@@ -30,7 +30,10 @@ class StorageDaemons:
             yield from ready
 
     def list_needed(self, nodes: Collection[str]) -> Iterator[Pod]:
-        """Yield the storage daemons on these nodes whose loss leaves some peers running, but fewer than needed."""
+        """Yield the storage daemons on these nodes whose loss leaves too few, as losing 2 of 3 Ceph monitors does.
+
+        A group that would lose all its daemons is skipped.
+        """
         for group, ready in self.groups:
             lost = [pod for pod in ready if pod.node in nodes]
             if 0 < len(ready) - len(lost) < group.needed:

@@ -261,7 +261,7 @@ class Cluster:
         return self._unless_deleted(pod, "stateful") if pod.owner.kind == "StatefulSet" else None
 
     def _unless_deleted(self, pod: Pod, reason: Reason) -> Reason | None:
-        """Return `reason` if a lost pod is never force-deleted, None if it is, and `release` if that isn't known."""
+        """Return why a lost pod stays down: `reason`; None if it's force-deleted; `release` if that isn't known."""
         is_deleted = self._is_force_deleted(pod)
         if is_deleted is None:
             return "release"

@@ -102,7 +102,7 @@ class Loss:
         return "unknown" if self.doubtful & bit else None
 
     def count_toll(self, running: int) -> Toll:
-        """Return how many applications this failure stops, affects through a dependency, may stop, or moves."""
+        """Count the applications that this failure stops, affects through a dependency, may stop, and moves."""
         if self.recorded:
             return self.recorded
         # Thousands may share their storage, and `doubtful` counts them at once.
@@ -127,7 +127,7 @@ class Loss:
         }
 
     def trace_affected(self, users: Mapping[Application, Iterable[Application]]) -> dict[Application, Application]:
-        """Return each application that depends, even indirectly, on one that stays down, with its direct dependency."""
+        """Map each application that needs a stopped one, even indirectly, to the next application on that chain."""
         pending = deque(application for application in self.fates if self.judge(application) == "down")
         affected: dict[Application, Application] = {}
         while pending:
@@ -248,7 +248,10 @@ def _count_survivors(losses: Iterable[Loss], needs: Needs) -> int:
 
 
 def _add_recorded(forecast: Forecast, recorded: RecordedForecast) -> Forecast:
-    """Use the counts stored before redaction where they're worse, since public facts lack some dependencies."""
+    """Return the forecast with the counts of failed applications saved before redaction, where those are worse.
+
+    Redaction removes some dependencies, so a forecast from public facts can be too optimistic.
+    """
     running = len(forecast.running)
     if recorded.running != running:  # the owner has regrouped applications since
         return forecast

@@ -68,7 +68,7 @@ class Needs:
             self.users |= dict.fromkeys(circle, reached)
 
     def gather(self, members: Iterable[Needed]) -> ApplicationBits:
-        """Return a bit set of the applications among these members; providers such as DNS are skipped."""
+        """Return these applications as a bit set, one bit each; members like DNS are skipped."""
         return unite(1 << self.positions[member] for member in members if isinstance(member, Application))
 
 

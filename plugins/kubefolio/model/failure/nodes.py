@@ -22,7 +22,7 @@ _CORDON = NodeTaint(Untrusted("node.kubernetes.io/unschedulable"), Untrusted("")
 
 
 def unite(sets: Iterable[NodeSet]) -> NodeSet:
-    """Return the nodes that are in any of these sets."""
+    """Return the union of these sets of nodes."""
     return reduce(or_, sets, 0)
 
 

@@ -31,7 +31,7 @@ class Packing:
         return bool(teams)
 
     def _list_fillers(self, position: int, placed: tuple[int, ...]) -> Iterator[tuple[int, ...]]:
-        """Yield each set of competing pods, extending `placed`, that leaves too little room on one node."""
+        """Yield each combination of competing pods that leaves no room for this pod on the node at `position`."""
         if not self._fits(self.demand, position, placed):
             yield placed
             return

@@ -40,7 +40,7 @@ def release_volumes(facts: FactSet) -> Applied:
 
 
 def replicate_volumes(facts: FactSet, users: dict[str, Pod]) -> Applied | None:
-    """Simulate one more replica, on another node, for each Longhorn volume; `users` has a pod for each volume."""
+    """Simulate one more replica of each Longhorn volume in `users`, which maps volumes to pods that mount them."""
     changed = longhorn_placement.add_replicas(facts, users)
     places = longhorn_placement.list_volume_places(changed)
     helped = [users[place.volume] for place in places if place.volume in users and len(place.replica_nodes) > 1]
@@ -150,7 +150,7 @@ def add_members(facts: FactSet) -> Applied | None:
 
 
 def add_room(facts: FactSet, lost: Node, stranded: Sequence[Pod]) -> Applied | None:
-    """Simulate adding to one node the fewest GiB and cores that let the most pods of a lost node be rescheduled."""
+    """Simulate enlarging one node by the least memory and CPU that fit the most `stranded` pods of the `lost` node."""
     scheduler = index_cluster(facts).scheduler
     alive = scheduler.nodes.ready & ~scheduler.nodes.named([lost.name])
     rescheduling = Rescheduling(scheduler, alive, [], scheduler.pods_by_node[lost.name])

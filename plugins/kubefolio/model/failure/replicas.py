@@ -82,7 +82,7 @@ def _count_needed(facts: FactSet, key: Key, pods: list[Pod], members: int) -> Re
 
 
 def recognise_by_pods(role: Role, has_role: Callable[[Pod], bool]) -> Recogniser:
-    """Return a `Recogniser` that gives a role, such as `dns`, to each workload with a pod that passes `has_role`."""
+    """Return a `Recogniser` that finds the workloads with a role like `dns`, by testing their pods with `has_role`."""
     return Recogniser(role, lambda facts: map(_name_workload, filter(has_role, seen(facts.pods))))
 
 

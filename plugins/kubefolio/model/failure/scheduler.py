@@ -104,7 +104,7 @@ class Rescheduling:
         return len(self.victims) > _MAX_VICTIMS
 
     def place(self, replacement: Replacement) -> Fate:
-        """Return whether replacement pods find a node, or why not. For a Deployment, one pod is enough."""
+        """Return a replacement pod's outcome: `moves` if it surely gets a node, else the obstacle, such as `room`."""
         if not is_modelled(replacement):
             return Fate("constraint")
         if self._finds_node(replacement, is_one_enough=True) or self._wins_node(replacement):
@@ -151,7 +151,7 @@ class Rescheduling:
                 self._changing.update(parties)
 
     def _hold_contest(self) -> Contest:
-        """Return the pods that compete for nodes, each with all it may get, also by affinity to a pod that moves."""
+        """Return the `Contest` among all pods that need a node, including nodes opened by affinity to moved pods."""
         while True:
             self._rivals = [self._widen(replacement) for replacement in self._arriving]
             contest = Contest(self._scheduler.nodes, self._scheduler.room, self._rivals)
@@ -252,7 +252,7 @@ class Rescheduling:
 
 
 def _count_siblings(pods: Sequence[Pod]) -> int:
-    """Return the fewest pods that any one ReplicaSet has among these pods; 1 for other owners, like a StatefulSet."""
+    """Group these pods by ReplicaSet and return the smallest group's size; 1 if the owner is no ReplicaSet."""
     if pods[0].owner is None or pods[0].owner.kind != "ReplicaSet":
         return 1
     return min(Counter((pod.namespace, pod.owner) for pod in pods).values())

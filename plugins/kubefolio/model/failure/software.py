@@ -46,7 +46,7 @@ def is_tunnel(pod: Pod) -> bool:
 
 
 def find_quorum_rule(pod: Pod) -> Literal["majority", "consensus"] | None:
-    """Return `majority` if a pod's software stops without most of its members, and `consensus` if it may."""
+    """Return `majority` if a pod's software needs a quorum (etcd), `consensus` if it may (Kafka), else None."""
     if _runs(pod, _WITH_QUORUM):
         return "majority"
     return "consensus" if _runs(pod, _MAYBE_WITH_QUORUM) else None

@@ -35,7 +35,10 @@ def widest(ways: Iterable[Way]) -> Way:
 
 
 def _rank(way: Way) -> tuple[int, bool]:
-    """Return a sort key for network paths: most exposed first; evidence first for the internet, else stated first."""
+    """Return a sort key that puts the most exposed network path first.
+
+    On a tie, a path from the `exposure` option comes last if the zone is `internet`, and first in other zones.
+    """
     comes_later = way.is_stated if way.zone == "internet" else not way.is_stated
     return _PRECEDENCE.index(way.zone), comes_later
 

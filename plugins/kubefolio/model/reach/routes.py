@@ -39,7 +39,7 @@ _STATED_OPEN = Way("internet", is_stated=True)
 
 
 def is_conjectured(way: Way) -> bool:
-    """Return whether a network path's hops are only a guess, or the `exposure` option calls the path private."""
+    """Return whether a network path is unproven: its hops are a guess, or it's private by the `exposure` option."""
     return way.reason in (UNCLEAR_TARGET, UNCLEAR_HOST, _MAY_MATCH) or (way.is_stated and way.zone == "network")
 
 
@@ -148,7 +148,10 @@ class RouteJudge:
     # --- the owner's word
 
     def _state(self, way: Way, attachment: Attachment, host: str, names: list[str], guards: Sequence[Guard]) -> Way:
-        """Apply the `exposure` option to a route's path. Its exact host overrides allow lists; other entries don't."""
+        """Return a route's network path as the `exposure` option changes it.
+
+        An entry for the exact host always decides. With a broader one, like `gateway/public`, IP allow lists apply.
+        """
         statement = self._statements.find(names, host, self._shared.list_names(attachment))
         if statement and _is_exact(host) and statement.entry.lower() == host.lower():
             return statement.apply(way)
@@ -172,7 +175,7 @@ class RouteJudge:
         return self._guard_port(way, entrance, guards)
 
     def _by_stated_hosts(self, attachment: Attachment, host: str, *, is_closed: bool) -> Iterator[Way]:
-        """Yield the paths to a rule with a wildcard or no host, from matching hosts in `exposure.internet`."""
+        """Yield the network paths by which hosts in `exposure.internet` may reach a rule with a wildcard or no host."""
         is_empty_rule = not (host or attachment.rule.backends)
         if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or is_empty_rule:
             return
@@ -230,9 +233,9 @@ class RouteJudge:
         return any(self._wiring.leads_to(rule, other) for other in named)  # any controller fits one without a class
 
     def _is_sure_match(self, rule: TunnelRule, attachment: Attachment, host: str) -> bool:
-        """Return whether a route surely gets requests from a tunnel's rule.
+        """Return whether a route surely gets the requests that a tunnel's rule forwards.
 
-        A wildcard route may lose to an exact one.
+        A route for `*.example.com` doesn't get `a.example.com` if another route on its port has that host.
         """
         asked = rule.host_header or rule.host
         if attachment.rule.has_host_pattern:
@@ -255,7 +258,10 @@ def _is_exact(host: str) -> bool:
 
 
 def _guard_tunnel(way: Way, guards: Iterable[Guard]) -> Way:
-    """Make a public path through a tunnel or proxy unknown if it has an allow list, which may only see the proxy."""
+    """Return a path through a tunnel, with `internet` changed to `unknown` if it has an IP allow list.
+
+    The list may see the tunnel's address instead of the client's. A guard that wasn't read has the same effect.
+    """
     for guard in guards:
         reason = guard.unread if guard.clients == "any" else ALLOW_LIST
         if reason and way.zone == "internet":

@@ -42,7 +42,7 @@ def _find_pods(entrance: Entrance) -> object:
 
 
 def _may_go_to(vague: Entrance, other: Entrance) -> bool:
-    """Return whether routes for `vague` may be served by `other`, as an Ingress without a class may by any class."""
+    """Return whether the gateway `other` may serve routes meant for `vague`, such as Ingresses that name no class."""
     if vague.kind == "class" and not vague.class_name:
         return not vague.addresses and (other.kind == "class" or other.product == "traefik")
     if vague.kind != "entrypoint" or other.kind not in ("class", "gateway") or other.product not in ("", "traefik"):
@@ -98,7 +98,7 @@ class SharedPorts:
         return set().union(*(self._names.get(port, ()) for port in list_ports(attachment)))
 
     def list_neighbours(self, entrance: Entrance) -> list[Entrance]:
-        """Return the gateways and classes that may be served by the same controller as this one, without proof."""
+        """Return the gateways and ingress classes that may, but aren't known to, share this one's controller."""
         key = _identify(entrance)
         if key not in self._neighbours:
             self._neighbours[key] = [other for other in self._entrances.values() if self._may_be_same(entrance, other)]

@@ -60,7 +60,7 @@ class Statements:
 
     @property
     def settles_tunnels(self) -> bool:
-        """Return whether `exposure.internet` is set and usable: empty, or with at least one entry that matched."""
+        """Return whether `exposure.internet` can be taken as all that's public: it's `[]`, or an entry has matched."""
         if self._internet is None:
             return False
         return not self._internet or not self._matched.isdisjoint(self._internet)
@@ -68,7 +68,7 @@ class Statements:
     def find(self, names: Collection[str], host: str = "", shared: Collection[str] = ()) -> Statement | None:
         """Return the most specific `exposure` entry that matches: a host, a host pattern, a gateway, or `*`.
 
-        `shared` are names for only some of a path's ports. They match under `internet`, but not under `network`.
+        `shared` names gateways that serve only some of the route's ports. They can make it public, but not private.
         """
         found = [statement for statement in self._patterns if matches_host(statement.entry, host)]
         found += filter(None, map(self._by_name.get, (host.lower(), *names, EVERYTHING)))

@@ -73,7 +73,7 @@ def _list_public_hosts(located: FactSet) -> set[str]:
 
 @once
 def _list_closed_by_omission(located: FactSet) -> list[str]:
-    """Return `exposure` entries for possibly public routes, which would count as private if `internet` omitted them."""
+    """Return entries to suggest for `exposure.internet`: for routes that a tunnel or port forward may make public."""
     ways = _list_route_ways(located)
     tunnelled = list(filter(_is_behind_tunnel, ways))
     entries = set(chain.from_iterable(map(name_exactly, tunnelled)))

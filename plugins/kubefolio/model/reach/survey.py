@@ -111,7 +111,7 @@ class Survey:
         return replace(node, way=self._settle(self._node_way))
 
     def _settle(self, way: Way) -> Way:
-        """Make a non-public path unknown while a tunnel's rules are unreadable, unless `exposure` settles it."""
+        """Mark a non-public path `unknown` if a tunnel's rules weren't read, unless `exposure` says what's public."""
         if not self.tunnels.hidden or way.is_stated or way.zone == "internet":
             return way
         if self.tunnels.lacks_answer or not self.statements.settles_tunnels:

@@ -44,7 +44,11 @@ def judge_coverage(
     has_effect: bool = True,
     at: datetime | None = None,
 ) -> Coverage:
-    """Return the verdict for `covered` of `total` objects. `works` needs a seen effect, `absent` nothing unknown."""
+    """Return the verdict on a protection, such as backups, that covers `covered` of `total` objects.
+
+    The state is `works` (all covered) or `partly` (some) if it was seen to have an effect. Otherwise it's `written`
+    (only configured), `unknown` or `absent`.
+    """
     state: Found
     if has_effect and covered == total:
         state = "works"

@@ -11,7 +11,7 @@ from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
 
 
 def judge_safeguards(facts: FactSet, kind: SafeguardKind) -> Coverage | None:
-    """Return how many objects of a kind, such as certificates or ExternalSecrets, work, and the next renewal."""
+    """Return the verdict on how many certificates, ExternalSecrets or the like work; None if there's none of `kind`."""
     safeguards: list[Safeguard] = []
     for integration in INTEGRATIONS:
         if field := integration.safeguard_fields.get(kind):
@@ -32,7 +32,7 @@ def list_declared_secrets(facts: FactSet) -> list[DeclaredDocument]:
 
 
 def judge_encrypted_files(facts: FactSet) -> Coverage | None:
-    """Return how many secrets are encrypted in a repository that uses SOPS, sealed ones included."""
+    """Return the verdict on the share of secrets that SOPS or Sealed Secrets encrypt; None if SOPS isn't used."""
     problems = seen(facts.document_problems)
     encrypted = {(problem.file, problem.line) for problem in problems if problem.kind_of_problem == "encrypted"}
     secrets = list_declared_secrets(facts)
@@ -44,7 +44,7 @@ def judge_encrypted_files(facts: FactSet) -> Coverage | None:
 
 
 def judge_sealed_secrets(facts: FactSet) -> Coverage | None:
-    """Return how many SealedSecrets were decrypted; at best `partly` if Git also has ordinary Secrets."""
+    """Return the verdict on how many SealedSecrets were decrypted; at best `partly` if Git has other Secrets too."""
     coverage = judge_safeguards(facts, "sealed-secret")
     if coverage and coverage.state == "works" and list_declared_secrets(facts):
         return replace(coverage, state="partly")
@@ -52,7 +52,10 @@ def judge_sealed_secrets(facts: FactSet) -> Coverage | None:
 
 
 def judge_decryption(facts: FactSet) -> Coverage | None:
-    """Return how many Kustomizations with decryption were applied; only `written` if Git has Secret manifests."""
+    """Return the verdict on how many Flux Kustomizations with `decryption` were applied; None if there's none.
+
+    If Git has Secret manifests, the state is `written`: configured, but not seen to work.
+    """
     coverage = judge_safeguards(facts, "decryption")
     if coverage and list_declared_secrets(facts):
         return replace(coverage, state="written")

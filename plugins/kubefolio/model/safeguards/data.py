@@ -16,7 +16,7 @@ _MIN_MEMBERS = 3
 
 
 def judge_replicas(storage: Storage, claims: Iterable[VolumeClaim]) -> Coverage | None:
-    """Return how many volumes have all their replicas. Volumes of storage that doesn't report this count as unknown."""
+    """Return the verdict on the share of volumes that have all their replicas; None if no storage reports replicas."""
     volumes = storage.redundancy
     if not volumes:
         return None
@@ -36,7 +36,7 @@ def judge_replicas(storage: Storage, claims: Iterable[VolumeClaim]) -> Coverage 
 
 
 def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | None:
-    """Return how many of these volumes have a completed backup, and when the last one was."""
+    """Return the verdict on the share of these volumes that have a completed backup; None without volumes."""
     if not volumes:
         return None
     doubts = [volume.backed_up.reason for volume in volumes if isinstance(volume.backed_up, NotKnown)]
@@ -61,7 +61,7 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
 
 
 def judge_restores(storage: Storage) -> Coverage | None:
-    """Return when a backup was last restored. `unknown` counts the tools whose restores aren't read.
+    """Return the verdict on whether a backup was ever restored, with the latest time; None without backups.
 
     The state is `partly` if no restore is known to have brought back the data of a volume.
     """

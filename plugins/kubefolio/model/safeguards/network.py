@@ -45,7 +45,7 @@ class MeshCoverage:
 
 
 def judge_ways_in(facts: FactSet, outcomes: Mapping[Application, str]) -> TlsCoverage | None:
-    """Return how many exposed applications are only reached through TLS, from the outcomes of the check `route`."""
+    """Return the verdict on the share of exposed applications that use TLS, given each one's `route` check result."""
     if not {"pass", "fail"} & {*outcomes.values()}:
         known(*pick(facts, _ROUTERS))  # raises if it only seems that nothing is exposed
         return None
@@ -58,7 +58,7 @@ def judge_ways_in(facts: FactSet, outcomes: Mapping[Application, str]) -> TlsCov
 
 
 def _judge_tls(application: Application, outcome: str) -> str:
-    """Return `pass`, `fail`, or why an application's TLS isn't known; empty if it's unexposed or only a gateway."""
+    """Return an application's TLS result: `pass`, `fail`, a reason for neither like `host-ports`, or "" to skip it."""
     if outcome == "fail":
         return outcome
     if application.zone == "inside":
@@ -75,14 +75,14 @@ def _judge_tls(application: Application, outcome: str) -> str:
 
 
 def judge_blocking(counts: Sequence[int], *, is_installed: bool) -> Coverage | None:
-    """Return whether CrowdSec has blocked attackers, given the values of its counters that could be read."""
+    """Return the verdict on CrowdSec: `works` if it has blocked anything, else `written`; None if it's absent."""
     if not counts and not is_installed:
         return None
     return Coverage("works" if any(counts) else "written", tools=("CrowdSec",))
 
 
 def judge_default_deny(facts: FactSet, refused_packets: int) -> Coverage | None:
-    """Return how many applications deny traffic by default."""
+    """Return the verdict on the share of applications whose network policies deny ingress by default."""
     protection = Protection(facts)
     answers = [
         attempt(partial(_denies_by_default, facts, protection, application))
