@@ -245,7 +245,7 @@ def _fill_paths(code: str, job: _Job) -> str:
 
 
 def _list_copied(job: _Job, paths: set[str]) -> Iterator[str]:
-    """Yield the name of each of a job's PVCs that the copied `paths` cover whole, and "" for each covered in part."""
+    """Yield the name of each PVC that a job copies whole, given the `paths` it backs up; "" for one copied in part."""
     parents = {str(parent) for path in paths for parent in PurePosixPath(path).parents}
     for claim, mount in job.mounts:
         folder = posixpath.normpath(string(mount.get("mountPath")))

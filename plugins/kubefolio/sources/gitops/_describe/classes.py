@@ -30,7 +30,7 @@ _DEFAULT_UNLESS = {"longhorn": "persistence.defaultClass"}
 
 
 def list_with_embedded(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
-    """Yield the manifests, also those in the values of charts that weren't rendered, each with its namespace."""
+    """Yield (object, namespace) for each manifest, and each one embedded in the values of an unrendered chart."""
     for obj in build.objects:
         yield obj, place.of(obj).namespace
     for chart in build.unrendered:
@@ -40,7 +40,7 @@ def list_with_embedded(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
 
 
 def list_classes(build: Build, place: Place) -> Iterator[DeclaredClass]:
-    """Yield the classes and Gateways in manifests, and those that charts create."""
+    """Yield the ingress, Gateway and storage classes and the Gateways that manifests or unrendered charts declare."""
     for obj, namespace in list_with_embedded(build, place):
         yield from _read_object(obj, namespace)
     for chart in build.unrendered:
@@ -105,7 +105,7 @@ def _list_software(application: DeclaredApplication) -> set[str]:
 
 
 def _list_driver_names(application: DeclaredApplication) -> set[str]:
-    """Return the names that a provisioner may have for an application: its charts', or `nfs` for `csi-driver-nfs`."""
+    """Return the names by which a storage provisioner may refer to an application: `nfs` for `csi-driver-nfs`."""
     charts = {chart.name.rpartition("/")[2] for chart in application.charts}
     drivers = filter(_DRIVER_WORDS.search, (*charts, application.name))
     return charts | {_DRIVER_WORDS.sub("", name) for name in drivers}
@@ -122,10 +122,7 @@ class Classes:
         self._with_own_class: set[tuple[ClassKind, Connection | None]] = set()
 
     def add(self, application: DeclaredApplication, target: Connection | None) -> None:
-        """Index the classes that an application declares and the software that it runs.
-
-        `target` is None if it's unlisted.
-        """
+        """Index an application's classes and software under `target`, which is None if the site doesn't list it."""
         runs_nothing = application.is_rendered and not application.images
         for declared in application.classes:
             is_own = runs_nothing and declared.controller == _NO_PROVISIONER
@@ -156,7 +153,10 @@ class Classes:
                 yield self._common_controller
 
     def list_unserved(self, route: Route, user: Connection) -> Iterator[str]:
-        """Yield the classes of the Gateways that `user` declares for its route, if their controller isn't in Git."""
+        """Yield the class, like `cilium`, of each Gateway that `user` declares for a route, if Git has no controller.
+
+        Only classes named after known software count.
+        """
         for gateway in route.parents:
             for declarer, name in self._declared.get(("Gateway", gateway), ()):
                 is_known = self._find_controllers("GatewayClass", name) or self._find_runners("GatewayClass", name)
@@ -186,7 +186,7 @@ class Classes:
         )
 
     def list_proxies(self, namespace: str, service: str) -> Collection[Connection]:
-        """Return the applications that serve the Gateway which a Service like `cilium-gateway-web` was created for."""
+        """Return the applications that control the Gateway behind a Service: Gateway `web` for `cilium-gateway-web`."""
         name = service.removeprefix("cilium-gateway-").removesuffix("-istio")
         declarations = self._declared.get(("Gateway", f"{namespace}/{name}"), ())
         return set().union(*(self._find_controllers("GatewayClass", class_name) for _, class_name in declarations))

@@ -72,7 +72,10 @@ def _abbreviates(word: str, kind: str) -> bool:
 
 
 def _is_shared_store(offer: Offer, declarer: DeclaredApplication) -> bool:
-    """Return whether a database or cache is shared: declared by no application, or by a part like `shop-worker`."""
+    """Return whether a database or cache doesn't belong to the application that declares it, so others may share it.
+
+    That holds if the declarer isn't listed on the site, or is only a component of a program, like `shop-worker`.
+    """
     if declarer.listed is not True:
         return bool(offer.store)
     is_part = is_component(declarer.name.rpartition("-")[2]) and not is_store(declarer.name)
@@ -81,7 +84,7 @@ def _is_shared_store(offer: Offer, declarer: DeclaredApplication) -> bool:
 
 
 def _narrow(route: Route, service: tuple[str, str]) -> Route:
-    """Return a route without the rules that lead only to other Services."""
+    """Return a route with only the rules that lead to this Service or have no backend."""
     rules = (rule for rule in route.rules if not rule.backends or Backend(*map(text, service)) in rule.backends)
     return replace(route, rules=tuple(rules))
 
@@ -190,7 +193,7 @@ class _Directory:
                             self._names_by_host[host].add(target.name)
 
     def add_mentions(self, declarer: DeclaredApplication) -> None:
-        """Assign addresses meant for other software, like a Grafana data source, to the application that runs it."""
+        """Credit addresses to the application that calls them: a GrafanaDatasource's URL goes to Grafana."""
         for mention in declarer.mentions:
             callers = set(self._classes.list_runners(mention.caller) if mention.caller else ())
             callers = callers & {_as_target(declarer)} or callers
@@ -198,7 +201,7 @@ class _Directory:
                 self._mentions[callers.pop()].append(mention)
 
     def add_tunnels(self, declarer: DeclaredApplication) -> None:
-        """Index the Services that a tunnel forwards to directly, and their hosts unless a route has the same host."""
+        """Index each Service that a tunnel forwards to, and its host, under the application that has the Service."""
         for tunnel in (declarer.network or DeclaredNetwork()).tunnels:
             for rule in tunnel.rules:
                 if rule.service and (target := self._find_behind_tunnel(rule.service.namespace, rule.service.service)):
@@ -219,7 +222,7 @@ class _Directory:
         return traefiks if len(traefiks) == 1 else ()
 
     def _find_servers(self, service: tuple[str, str], declarer: DeclaredApplication) -> Collection[Connection]:
-        """Return the applications that have a route's backend Service, else the release that it's named after."""
+        """Return the applications that declare a Service; if none does, the Helm release that it's named after."""
         own = {_as_target(declarer)} if declarer.listed is True else set()
         if targets := {replace(target, store="") for target in self._services[service]}:
             return targets & own or targets
@@ -275,7 +278,7 @@ class _Directory:
             yield from _choose(self._find(mention, application), mention.rule, application)
 
     def _look_up(self, name: str, user: DeclaredApplication) -> set[Mention]:
-        """Return the addresses behind a middleware's or policy's name, by the definition nearest to `user`."""
+        """Return the addresses that a named middleware or policy calls; of namesakes, the nearest to `user` in Git."""
         definitions = self._definitions[name]
         own = (user.file, _as_target(user))
         nearest = [own] if own in definitions else list_nearest(user.file, {key: key[0] for key in definitions})
@@ -344,7 +347,7 @@ class _Directory:
 
 
 def _choose(targets: Collection[Connection], rule: Rule, user: DeclaredApplication) -> Iterator[Connection]:
-    """Yield a dependency if there's exactly one candidate. An application only depends on itself for a Gateway."""
+    """Yield `user`'s dependency on the target if there's exactly one. Only a Gateway can make it depend on itself."""
     if len(targets) == 1:
         (target,) = targets
         is_own = (target.namespace, target.name) == (user.runs_in or user.namespace, user.name)

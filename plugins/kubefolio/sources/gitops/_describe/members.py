@@ -111,7 +111,7 @@ class Members:
             self.by_key[key] = replace(self.by_key[key], hosts=frozenset(hosts[key]), uses=uses)
 
     def list_served(self, obj: Obj) -> Iterator[tuple[tuple[str, str], Sequence[str]]]:
-        """Yield each Service that a route leads to, with its hosts; nothing for another object."""
+        """Yield ((namespace, Service), hosts) for each backend of a route; nothing if the object isn't a route."""
         if obj.kind in network.KINDS:
             for route in network.routes([obj], (), network.Place("", self.find_namespace(obj))):
                 yield from route.list_served()

@@ -37,7 +37,7 @@ class Place(NamedTuple):
         return RELEASE.sub(lambda match: self.name if match[1] == "Name" else self.namespace, template)
 
     def of(self, obj: Obj) -> Self:
-        """Return this release's name with an object's namespace, if the object sets one."""
+        """Return a copy of this `Place` with the object's namespace, if the object sets one."""
         return self._replace(namespace=self.fill(obj.namespace) or self.namespace)
 
     def of_chart(self, chart: UnrenderedChart) -> Self:

@@ -125,7 +125,7 @@ def claims(
 
 
 def list_unrendered(asked_for: Iterable[VolumeClaim], rendered: Sequence[VolumeClaim]) -> Iterator[VolumeClaim]:
-    """Yield the PVCs guessed from values that no rendered PVC accounts for, matching by size and then name."""
+    """Yield the PVCs guessed from Helm values that weren't rendered: each rendered PVC cancels a guess of its size."""
     sizes = Counter(claim.requested_bytes for claim in rendered)
     endings = {claim.name.rpartition("-")[2] for claim in rendered}
     for claim in sorted(asked_for, key=lambda claim: claim.name.rpartition("-")[2] not in endings):
@@ -279,7 +279,7 @@ def _list_of_object(obj: Obj) -> Iterator[tuple[str, Body]]:
 
 
 def _find_namer(obj: Obj) -> Namer:
-    """Return `operator` if the names of an object's PVCs are guessed; empty if they're written or known by a rule."""
+    """Return a PVC's `named_by` for the object that asks for it: `operator` if the name is our guess, else ""."""
     is_written = obj.kind in ("PersistentVolumeClaim", "StatefulSet") or obj.group in _KUBEVIRT
     is_monitor = obj.group == "monitoring.coreos.com" and obj.kind in _MONITORS
     has_known_rule = is_monitor or (obj.kind in ("Cluster", "Grafana") and find_operator(obj))

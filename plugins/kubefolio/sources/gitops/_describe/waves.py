@@ -17,10 +17,10 @@ PHASES = ("PreSync", "Sync", "PostSync", "SyncFail", "PostDelete")
 def steps(
     applications: Sequence[DeclaredApplication], rolling: Mapping[str, Mapping[str, int]]
 ) -> tuple[WaveStep, ...]:
-    """Return the steps in which each app-of-apps, ApplicationSet or Kustomization deploys its applications.
+    """Return the ordered steps in which each app-of-apps, ApplicationSet or Kustomization deploys its applications.
 
-    Argo CD orders the resources of one Application by phase and wave. It orders an ApplicationSet's Applications
-    only with a RollingSync (`rolling`: step by name, for each set). Flux orders by dependencies.
+    Argo CD orders by sync phase and wave, and Flux by `dependsOn`. An ApplicationSet needs a RollingSync: `rolling`
+    maps each set to the step of each of its Applications.
     """
     known: dict[Identity, DeclaredApplication]
     known = {(a.kind, f"{a.own_namespace}/{a.name}"): a for a in applications if a.engine == "flux"}

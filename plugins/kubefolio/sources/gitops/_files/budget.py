@@ -74,7 +74,7 @@ def limited_to(limit: int) -> Iterator[Budget]:
 
 
 def take_assured(results: Iterator[_Result]) -> list[_Result]:
-    """Collect an iterator's results until it ends or has used one application's guaranteed work; drop the rest."""
+    """Return an iterator's items as a list, cut short without an error if making them exceeds `ASSURED_WORK`."""
     taken: list[_Result] = []
     with suppress(LimitError), limited_to(ASSURED_WORK):
         taken.extend(results)
@@ -90,7 +90,7 @@ class SharedWork:
 
     @contextmanager
     def for_application(self) -> Iterator[None]:
-        """Limit the work in a `with` block to one application's guarantee plus the pool, and charge the pool."""
+        """Limit a `with` block to one application's work budget. What it uses beyond `ASSURED_WORK` drains the pool."""
         with limited_to(min(MAX_APPLICATION_WORK, ASSURED_WORK + self.left)) as budget:
             yield
         matching = int(round(budget.matching_s, 2) * _WORK_PER_SECOND)  # ordinary patterns cost nothing

@@ -58,7 +58,7 @@ def chart_name(source: Body, own: OwnRepository) -> str:
 
 
 def _may_change_images(plugin: Body, filled: set[str]) -> bool:
-    """Return whether an Argo CD plugin gets settings that may change images, unlike `AVP_…` or filled variables."""
+    """Return whether an Argo CD plugin has a setting that may change images: any but `AVP_…` and those in `filled`."""
     settings = [*mappings(plugin.get("env")), *mappings(plugin.get("parameters"))]
     names = (string(setting.get("name")) for setting in settings)
     return not all(_FOR_SECRETS.match(name) or f"ARGOCD_ENV_{name}" in filled for name in names)

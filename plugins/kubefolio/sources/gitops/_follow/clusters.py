@@ -106,7 +106,7 @@ def _list_generators(parent: Body) -> Iterator[Body]:
 
 
 def list_needed(spec: Body) -> set[str]:
-    """Return the parameters that an ApplicationSet uses for anything but the destination cluster, such as `name`."""
+    """Return the generator parameters that an ApplicationSet uses outside `destination.name` and `.server`."""
     spend_on_values(spec)
     rest = merged(spec, {"template": {"spec": {"destination": {"name": "", "server": ""}}}})
     needed = set(_PARAMETER.findall(" ".join(_ACTION.findall(str(rest)))))

@@ -54,7 +54,7 @@ def labelled(starts: Sequence[Start]) -> list[Start]:
 
 
 def _find_clusters(starts: Sequence[Start]) -> list[tuple[str, str]]:
-    """Return parent and name of an environment's cluster folders, like `prod/east` and `prod/west`.
+    """Return (parent, name) of the folders that are clusters within an environment, like `prod/east`, `prod/west`.
 
     Folders count as clusters if they define the same root object with different specs.
     """
@@ -73,7 +73,7 @@ def _find_clusters(starts: Sequence[Start]) -> list[tuple[str, str]]:
 
 
 def _assign(start: Start, clusters: Sequence[tuple[str, str]]) -> list[Start]:
-    """Return a root object under its cluster's name, like `prod-east`; a copy for each cluster if it's in none."""
+    """Set a root object's environment to its cluster, like `prod-east`; one outside their folders is copied to each."""
     if not clusters:
         return [start]
     own = [name for parent, name in segments(start.place) if (parent, name) in clusters]
@@ -88,7 +88,7 @@ def list_meant(name: str, known: Collection[str]) -> list[str]:
 
 
 def _find_homes(starts: Sequence[Start]) -> set[str]:
-    """Return the folders whose entries must be environments, as each defines the same root object differently."""
+    """Return folders like `clusters` whose entries are environments, since each defines one root object differently."""
     roots: dict[str, dict[str, dict[tuple[str, ...], Body]]] = defaultdict(lambda: defaultdict(dict))
     for start in starts:
         for parent, name in segments(start.place):
@@ -132,7 +132,7 @@ def segments(path: str) -> list[tuple[str, str]]:
 
 
 def of_chart(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]) -> dict[str, list[Body]]:
-    """Return the values for each environment of a chart that's installed by hand."""
+    """Return the layers of Helm values by environment for a hand-installed chart: `values-prod.yaml` for `prod`."""
     choices = parameters(repo, folder, render)
     files = list_values_files(repo, folder, set[str]().union(*choices.values()))
     names_environments = len(files) > 1 or production(files)
@@ -174,7 +174,10 @@ def list_values_files(repo: Repo, folder: str, known: Container[str] = ()) -> di
 
 
 def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]) -> dict[str, set[str]]:
-    """Return the chart's values that select files, with their choices: `env` in `values-{{ .Values.env }}.yaml`."""
+    """Map each value that a chart puts into file paths to its choices, as found in the repository.
+
+    For `values-{{ .Values.env }}.yaml` with a file for `dev` and for `prod`, that's `{"env": {"dev", "prod"}}`.
+    """
     own = repo.value(posixpath.join(folder, "values.yaml"))
     templates = "".join(repo.text(path) for path in repo.tree.under(posixpath.join(folder, "templates")))
     current = {key: dotted(own, key) for key in sorted(set(PARAMETER.findall(templates)))}
@@ -213,7 +216,7 @@ def common(found: Mapping[str, Sequence[DeclaredApplication]]) -> list[DeclaredA
 
 
 def select(shown: Iterable[DeclaredApplication], own: Iterable[DeclaredApplication]) -> list[DeclaredApplication]:
-    """Return the applications in `shown`, merged across environments, that one environment has in `own`."""
+    """Return those of the merged applications in `shown` that have a copy in `own`, the list of one environment."""
     identities = set(map(_identify_across_stages, own))
     return [application for application in shown if _identify_across_stages(application) in identities]
 
@@ -225,10 +228,10 @@ def _identify_across_stages(application: DeclaredApplication) -> tuple[object, .
 
 
 def group_alike(copies: Iterable[DeclaredApplication], *, is_shared: bool) -> list[list[DeclaredApplication]]:
-    """Group an application's copies in several clusters that are equal, so that each group is listed once.
+    """Group the equal copies of an application in several clusters, so that each group is listed once.
 
-    A copy with volumes stays alone, as each cluster has separate data. That doesn't apply if `is_shared`: the root
-    object is in no cluster's folder, so Git doesn't say that every cluster runs the application.
+    A copy with volumes stays alone, since each cluster has its own data, unless `is_shared` says that all copies come
+    from one root object outside the clusters' folders.
     """
     groups: list[list[DeclaredApplication]] = []
     for copy in copies:
@@ -283,7 +286,7 @@ def versions(
 
 
 def choose(found: Iterable[ApplicationVersions], names: Sequence[str]) -> tuple[ApplicationVersions, ...]:
-    """Return the table of versions with only these environments, in this order."""
+    """Return each application's versions in only the environments `names`, in that order."""
     chosen = []
     for application in found:
         cells = {str(cell.environment): cell for cell in application.versions}
@@ -318,7 +321,7 @@ def without_stage(name: str) -> str:
 
 
 def _list_versions(row: Mapping[str, DeclaredApplication]) -> tuple[EnvironmentVersion, ...]:
-    """Return an application's version per environment: its chart's if a tag is unknown or only the chart differs."""
+    """Return an application's image tag in each environment; chart versions if a tag is unknown or only they differ."""
     own = set(map(_find_own_version, row.values()))
     charts = {application.charts[:1] for application in row.values()}
     compares_charts = "" in own or (len(own) == 1 and len(charts) > 1)
@@ -386,7 +389,7 @@ def find_lines(repo: Repo, wanted: set[str]) -> dict[str, list[Line]]:
 
 
 def source_line(name: str, one: EnvironmentVersion, lines: Iterable[Line]) -> Line | None:
-    """Return the one line in the repository that best fits an application's name and environment; None on a tie."""
+    """Return the one of `lines` whose path and text best match an application's name and environment; None on a tie."""
     ranked: dict[tuple[bool, ...], list[Line]] = defaultdict(list)
     for line in lines:
         *folders, file = posixpath.splitext(line[0])[0].split("/")

@@ -123,7 +123,7 @@ class Flux:
         return join(root or "", path.lstrip("/"))
 
     def artifact_root(self, name: str, url: str, wanted: str = "") -> str | None:
-        """Return the folder that an OCI artifact was built from: the one that has most paths applied from it.
+        """Return the folder that an OCI artifact was built from: the one holding most paths that Flux applies from it.
 
         A URL that ends in the repository's name and a folder, like `oci://ghcr.io/me/infra/deploy`, comes first.
         """
@@ -310,7 +310,7 @@ def _may_be_absent(reference: Body) -> bool:
 
 
 def _list_edits(obj: Obj) -> Body:
-    """Return what a Flux Kustomization writes into the kustomization of its folder."""
+    """Return a Flux Kustomization's overrides, like `patches` and `targetNamespace`, as kustomization.yaml fields."""
     metadata = mapping(obj.spec.get("commonMetadata"))
     return {
         **{key: obj.spec.get(key) for key in ("components", "images", "namePrefix", "nameSuffix")},

@@ -41,7 +41,7 @@ def list_synced(repo: Repo, kustomize: Kustomize | None = None) -> list[Obj]:
 
 
 def _fill_path(path: str, repo: Repo, kustomize: Kustomize) -> Build:
-    """Return, as `Build.paths`, what a path like `clusters/${NAME}` becomes with each set of variables in Git."""
+    """Return a `Build` whose `paths` are `clusters/${NAME}` or the like, filled in with each value found in Git."""
     paths = set()
     for obj in _list_current_objects(repo, kustomize):
         data = obj.body.get("data") if obj.kind == "ConfigMap" else dotted(obj.spec, "postBuild.substitute")

@@ -47,7 +47,7 @@ def without_repeats(nodes: Sequence[Node], delivery: Delivery) -> Iterator[Node]
 def _leave_to(children: Sequence[Node], node: Node) -> Node:
     """Return a rendered Application or Kustomization without the manifests that these children also apply.
 
-    Its own manifest is dropped too, unless it's an app-of-apps that runs nothing.
+    If it applies its own manifest, that's dropped too, except for an Argo CD app-of-apps without workloads.
     """
     unit = node.obj
     runs_something = node.build.unrendered or any(map(_is_program, node.build.objects))

@@ -46,7 +46,7 @@ def _render(template: str, data: Body, *, is_strict: bool = False) -> str:
 
 
 def _render_objects(template: Plain, data: Body, *, is_strict: bool = False) -> list[Body]:
-    """Render a text or a mapping that a chart passes to `tpl`."""
+    """Return the Kubernetes objects that a template in Helm values renders to, as if the chart passed it to `tpl`."""
     printed = _render(template if isinstance(template, str) else to_yaml(template), data, is_strict=is_strict)
     bodies = (documents.parse(document.text) for document in documents.split(printed))
     return [documents.cut(body) for body in bodies if documents.is_object(body)]

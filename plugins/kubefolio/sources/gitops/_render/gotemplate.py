@@ -246,7 +246,7 @@ class Run:
         self.out.append(text)
 
     def fields(self, value: Plain, names: Sequence[str]) -> Plain:
-        """Look up a chain of fields like `.a.b`. As in Go, a missing `a` is an error there, but not in `(.a).b`."""
+        """Return the value of `.a.b` for the names `a`, `b`. As in Go, a missing `a` fails, except in `(.a).b`."""
         spend(len(names))
         if (value is None or value is NO_VALUE) and not self.missing_is_error:
             return NO_VALUE
@@ -265,7 +265,7 @@ class Reader:
         self.defined: dict[str, Body] = {}
 
     def nodes(self) -> tuple[Body, tuple[Token, ...]]:
-        """Parse up to the matching `end` or `else`; return the nodes and that action's tokens."""
+        """Compile a template up to the next `end` or `else`; return the compiled parts and that action's tokens."""
         parsed: list[Value] = []
         closer: tuple[Token, ...] = ()
         for piece in self.pieces:
@@ -372,7 +372,7 @@ def parse_pipe(tokens: Sequence[Token]) -> Pipe:
 
 
 def commands(tokens: Sequence[Token], position: int) -> tuple[Value, int]:
-    """Parse a pipeline up to a closing parenthesis or the end."""
+    """Compile a pipeline like `.a | upper` up to a `)` or the last token; return it and the position where it ends."""
     pipeline_words: list[list[Word]] = [[]]
     word: Word
     while position < len(tokens) and not (tokens[position].kind == "sign" and tokens[position].text == ")"):

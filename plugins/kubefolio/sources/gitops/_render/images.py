@@ -197,9 +197,9 @@ def apply_rules(build: Build, rules: list[Body], fields: list[Body]) -> None:
 
 
 def _name_main_image(chart: UnrenderedChart, rules: list[Body]) -> UnrenderedChart:
-    """Guess an unrendered chart's main image from kustomize's `images`: `acme/notes` for the chart `notes`.
+    """Return an unrendered chart with its main image guessed from kustomize's `images`: `acme/notes` for `notes`.
 
-    If a rule may change an image that the values don't name, tags without an image name are dropped.
+    If a rule retags an image that the values don't name, the values' bare tags are dropped, as it may override them.
     """
     spend(len(rules) + len(chart.images))
     named = tuple(image for image in chart.images if image.name)

@@ -122,7 +122,7 @@ class Kustomize:
         return build
 
     def apply_overrides(self, folder: str, file: str, spec: Body, build: Build) -> Build:
-        """Apply the overrides of an Application or a Flux Kustomization."""
+        """Return a build with the overrides of an Application or Flux Kustomization, like `images`, applied."""
         return self.transform(folder, file, spec, self.add_components(folder, file, spec, build, (folder,)))
 
     def resource(self, folder: str, file: str, entry: str, stack: tuple[str, ...]) -> Build:
@@ -359,7 +359,7 @@ def _add_generated(build: Build, generated: Obj, item: Body, spec: Body) -> None
 
 
 def _find_own_target(patch: Obj, objects: list[Obj]) -> Body:
-    """Return a target selector for the object that a patch names, with the namespace only if an object has it."""
+    """Return a `target` for a patch that has none: its kind and name, and its namespace if an object there matches."""
     if not patch.name or not patch.kind:
         return {}
     target = patches.literal({"name": patch.name, "kind": patch.kind, "group": patch.group})
@@ -376,7 +376,7 @@ def _add_outline(build: Build, patch: Obj) -> None:
 
 
 def _note_unrendered_patch(build: Build, patch: Plain) -> None:
-    """Record what a patch does to an unrendered base or chart: keep its `env` or data, and distrust changed images."""
+    """Record a patch to an unrendered chart or base: save its `env` or ConfigMap data; forget images if it sets one."""
     if _changes_container_image(patch):
         forget_unrendered_images(build)
     settings = [section["env"] for section in nested(patch) if "env" in section]
@@ -399,7 +399,7 @@ def _changes_container_image(patch: Plain) -> bool:
 
 
 def apply(obj: Obj, patch: Plain) -> Obj | None:
-    """Apply a patch; None if it deletes the object."""
+    """Return an object with a JSON patch (a list) or a strategic merge patch applied; None if the patch deletes it."""
     if isinstance(patch, list):
         body = patches.apply_json(obj.body, patch)
         return obj.with_body(body) if is_object(body) else obj

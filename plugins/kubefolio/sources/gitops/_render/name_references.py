@@ -37,7 +37,7 @@ def list_references(configuration: Body) -> Iterator[tuple[str, Body]]:
 
 
 def follow_renamed(build: Build) -> list[Obj]:
-    """Return the objects with the present names of the ConfigMaps and Secrets that they refer to."""
+    """Return a build's objects with references to ConfigMaps and Secrets updated to the names kustomize gave them."""
     holders = [obj for obj in build.objects if obj.kind in HOLDERS]
     names: _Names = defaultdict(set)
     for holder in holders:

@@ -60,7 +60,7 @@ def name_written_image(obj: Obj) -> str:
 
 
 def expand_database_charts(build: Build) -> Build:
-    """Return a build with manifests in place of each chart whose values tell them, like CloudNativePG's `cluster`."""
+    """Return a build with charts like CloudNativePG's `cluster` replaced by the objects that their values imply."""
     objects = list(build.objects)
     others = []
     for chart in build.unrendered:

@@ -226,7 +226,7 @@ def look_up(value: Plain, keys: Sequence[str]) -> Plain:
 
 
 def put(value: Plain, keys: Sequence[str], new: Plain, options: Body) -> Plain:
-    """Return a copy with `new` at the path `keys`, or in one `delimiter` part there, as `replacements` do."""
+    """Return a copy of `value` with `new` at the path `keys`; with a `delimiter` option, only one part is replaced."""
     spend_on_top_level(value)
     if keys and isinstance(value, list):
         return [put(item, keys[1:], new, options) if is_item(item, at, keys[0]) else item

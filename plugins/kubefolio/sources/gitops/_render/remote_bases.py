@@ -86,14 +86,14 @@ def describe_source(source: DeclaredSource) -> UnrenderedChart:
 
 
 def with_remote_sources(build: Build, sources: Sequence[DeclaredSource]) -> Build:
-    """Return a build with its sources in other repositories added as remote bases, if nothing else in it runs."""
+    """Return a build with its sources in other repositories as unrendered bases, if it has no workload or chart."""
     if OTHER_REPOSITORY not in build.unknown or build.unrendered or has_lasting_workloads(build):
         return build
     return replace(build, unrendered=list(map(describe_source, sources)))
 
 
 def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
-    """Return the catalogue IDs of software that an application installs only from elsewhere, as by a remote base.
+    """Return the catalogue IDs of what an application installs by remote bases, an umbrella chart or a Subscription.
 
     A base counts if it's a release, like cert-manager's `v1.16.0`, or if it's named like the application.
     """

@@ -339,7 +339,7 @@ def words(text: str) -> list[str]:
 
 
 def numbered(parts: list[str]) -> dict[str, str]:
-    """Return parts as `_0`, `_1` …, like sprig's split."""
+    """Return a list as a map with the keys `_0`, `_1` and so on, as sprig's `split` does."""
     return {f"_{at}": part for at, part in enumerate(parts)}
 
 

@@ -8,7 +8,7 @@ NEUTRAL = frozenset({"ReplicaCountTransformer", "HashTransformer", "SortOrderTra
 
 
 def as_kustomization(transformer: Obj) -> Body | None:
-    """Return the fields that do what a built-in transformer does; None for a plugin, which we never run."""
+    """Convert a built-in transformer, like ImageTagTransformer, to kustomization fields; None for a plugin."""
     body = transformer.body
     if body.get("apiVersion") != "builtin":
         return None

@@ -27,7 +27,7 @@ def forget_tags(build: Build, certain: Body | None = None) -> None:
 
 
 def forget_versions(build: Build, revision: str) -> None:
-    """Remove a build's versions because its pinned revision couldn't be read, and mark its Argo CD and Flux objects."""
+    """Clear a build's image tags and chart versions, as its pinned revision wasn't read, and record that reason."""
     forget_tags(build)
     build.charts = [chart(remote.name, "", remote.repository) for remote in build.charts]
     build.local_charts = [chart(local.name, "", "") for local in build.local_charts]

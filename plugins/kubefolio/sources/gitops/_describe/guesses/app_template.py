@@ -74,7 +74,7 @@ def _name_unknown(key: str, full_name: str) -> str:
 
 
 def _name_older_routes(routes: dict[str, Body], full_name: str, version: str) -> dict[str, str]:
-    """Return the route names by key for app-template before 4.0; a stand-in where Helm picks the primary at random."""
+    """Map each route's key to its rendered name in app-template before 4.0; to a stand-in if the name is random."""
     marked = {key for key, route in routes.items() if route.get("primary")}
     by_chance = set[str]()
     if _WITH_PRIMARY_ROUTE.match(version):

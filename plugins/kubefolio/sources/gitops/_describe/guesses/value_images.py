@@ -64,7 +64,7 @@ def _list_main_containers(chart: UnrenderedChart, names: Sequence[str]) -> Itera
 
 
 def _list_namesakes(chart: UnrenderedChart, names: Sequence[str]) -> list[Container]:
-    """Return the images in values that the catalogue lists for the software, or named so: `shop/api` for `shop-api`."""
+    """Return the images in a chart's values that match `names`: by the catalogue, or as `shop/api` does `shop-api`."""
     upstream = [image for name in names for image in list_upstream_images(name)]
     namesakes = []
     for image in _list_used_images(chart):

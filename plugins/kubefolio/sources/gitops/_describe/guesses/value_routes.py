@@ -238,7 +238,7 @@ def _list_ingresses(section: Body, own_host: str, url_host: str, own_services: B
 
 
 def _divide_by_service(ingress: Body, hosts: Sequence[str], own_services: Body) -> Iterator[RouteManifest]:
-    """Yield one Ingress for the hosts that lead to the chart's Services, and one for paths that name other Services."""
+    """Yield up to two Ingresses for `ingress` values: one to the chart's own Services, and one to other Services."""
     rules: list[Body] = []
     own_hosts = list(hosts)
     for entry in mappings(ingress.get("hosts")):
