@@ -3,6 +3,7 @@
 import msgspec
 
 from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
+from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.editions import AliasedHost, Name, Private, Public
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.selector import Selector
@@ -108,6 +109,8 @@ class Middleware(msgspec.Struct, frozen=True):
     redirects_to_https: Private[bool | None] = None
     crosses_namespaces: Private[bool | None] = None
     """Whether its chain needs Traefik's `allowCrossNamespace`."""
+    mentions: Private[tuple[Mention, ...]] = ()
+    """The host that its `forwardAuth` asks. Empty once its source has looked it up."""
 
 
 class TargetSelector(msgspec.Struct, frozen=True):

@@ -311,3 +311,23 @@ def test_an_issuer_is_found_by_the_address_that_its_operator_gives_it(tmp_path):
 def test_a_host_under_its_own_name_is_no_call_to_another_instance(read):
     second = application("test/keycloak", KEYCLOAK_URL="https://id.example.com")
     assert edges(read([manifest("v1", "Namespace", "test"), *second], KEYCLOAK)) == set()
+
+
+@pytest.mark.parametrize("named", ["sign-in", "protected"])
+@pytest.mark.parametrize(
+    ("host", "expected"),
+    [("keycloak.auth.svc.cluster.local", SIGN_IN), ("id.example.com", SIGN_IN), ("sso.elsewhere.example", set())],
+)
+def test_an_application_uses_what_the_forward_auth_of_its_route_asks(read, named, host, expected):
+    version = "traefik.io/v1alpha1"
+    rule = {"match": "Host(`wiki.example.com`)", "middlewares": [{"name": named}], "services": [{"name": "wiki"}]}
+    guarded = [
+        *application("shop/wiki"),
+        manifest(version, "IngressRoute", "shop/wiki", spec={"routes": [rule]}),
+        manifest(version, "Middleware", "shop/protected", spec={"chain": {"middlewares": [{"name": "sign-in"}]}}),
+        manifest(version, "Middleware", "shop/sign-in", spec={"forwardAuth": {"address": f"https://{host}/check"}}),
+    ]
+    facts = read(guarded, KEYCLOAK, application("shop/redis"))
+    assert {edge for edge in edges(facts) if edge[2] == "sign-in"} == expected
+    assert b"elsewhere.example" not in encode_snapshot(facts)
+    assert not [edge for edge in edges(public(facts)) if edge[2] == "sign-in"]

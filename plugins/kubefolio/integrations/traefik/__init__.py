@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 import msgspec
 from msgspec.structs import replace
 
+from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -24,6 +25,7 @@ from kubefolio.integrations._shared.entrances import (
     Attachment,
     Guard,
 )
+from kubefolio.integrations._shared.mentions import list_url_hosts
 from kubefolio.integrations._shared.routes import (
     BASIC_AUTH,
     NAMESPACE,
@@ -162,6 +164,11 @@ def _read_sign_in(
     return BASIC_AUTH if basic or digest else name_external_auth(address)
 
 
+def _read_mentions(address: str | None) -> tuple[Mention, ...]:
+    """Return the host of a `forwardAuth`. A bare name is in Traefik's namespace, which a middleware doesn't tell."""
+    return tuple(Mention("guard", "", host) for host in list_url_hosts(address or "")[:1])
+
+
 def _read_clients(
     ranges: list[str] | None, older_name: list[str] | None, depth: int | None = None, older_depth: int | None = None
 ) -> Clients:
@@ -266,6 +273,7 @@ INTEGRATION = Integration(
             plugins=convert(_name_plugins, "spec.plugin"),
             redirects_to_https=convert(lambda scheme: scheme == "https", "spec.redirectScheme.scheme", types=[str]),
             crosses_namespaces=convert(_crosses_namespaces, NAMESPACE, "spec.chain.middlewares"),
+            mentions=convert(_read_mentions, "spec.forwardAuth.address"),
         ),
         Kind(
             "tcp_middlewares",
@@ -276,6 +284,7 @@ INTEGRATION = Integration(
             labels=LABELS,
             plugins=constant(()),
             redirects_to_https=constant(None),
+            mentions=constant(()),
             crosses_namespaces=constant(None),
         ),
     ),

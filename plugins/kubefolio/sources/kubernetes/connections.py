@@ -1,7 +1,7 @@
 """Look up the names in pod specs among the cluster's Services, and forget all others."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from msgspec.structs import replace
@@ -11,9 +11,11 @@ from kubefolio.facts.dependencies import Connection, Mention, Store
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Service
+from kubefolio.facts.routing import Middleware
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations._shared.entrances import list_rules
 from kubefolio.integrations._shared.mentions import list_services_meant
+from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
 
 _STORES: Mapping[str, Store] = {"Cluster": "database", "Pooler": "database", "Dragonfly": "cache"}
 """By the kind of a Service's owner."""
@@ -26,6 +28,9 @@ def connect_workloads(readings: Mapping[str, Reading[Any]]) -> dict[str, Reading
     for field in WORKLOAD_FIELDS:
         if workloads := seen(readings[field]):
             connected[field] = replace(readings[field], value=tuple(map(directory.connect, workloads)))
+    if middlewares := seen(readings["middlewares"]):
+        looked_up = tuple(replace(middleware, mentions=()) for middleware in middlewares)
+        connected["middlewares"] = replace(readings["middlewares"], value=looked_up)
     return connected
 
 
@@ -36,17 +41,33 @@ class _Directory:
         self._listed = readings["services"].value
         self._services = {(service.namespace, service.name): service for service in seen(readings["services"])}
         self._by_host = defaultdict[str, set[Backend]](set)
+        self._guards = defaultdict[str, dict[str, set[Mention]]](dict)
+        """What the middlewares in front of each Service ask, by the Service's namespace and name."""
+        middlewares = index_middlewares(seen(readings["middlewares"]))
         for route in seen(*(readings[field] for field in ROUTE_FIELDS)):
             for rule in list_rules(route):
                 for host in rule.hosts:
                     self._by_host[host].update(rule.backends)
+                if route.kind != "IngressRouteTCP":  # its middlewares are of another kind
+                    self._add_guards(rule.backends, follow_chains(rule.middlewares, middlewares).values())
+
+    def _add_guards(self, backends: Iterable[Backend], chain: Iterable[Middleware | None]) -> None:
+        if asked := {mention for middleware in filter(None, chain) for mention in middleware.mentions}:
+            for backend in backends:
+                self._guards[backend.namespace].setdefault(backend.service, set()).update(asked)
+
+    def _list_guards(self, workload: Workload) -> Iterator[Mention]:
+        for name, asked in self._guards[workload.namespace].items():
+            service = self._services.get((workload.namespace, name))
+            if service and service.selects(workload):
+                yield from asked
 
     def connect(self, workload: Workload) -> Workload:
-        """Return a workload with the Services that it names."""
+        """Return a workload with the Services that it names, and those that approve its requests."""
         if isinstance(self._listed, Missing):
             return replace(workload, mentions=(), connections=self._listed)
         connections = set()
-        for mention in workload.mentions:
+        for mention in (*workload.mentions, *self._list_guards(workload)):
             if service := next(self._find(mention), None):
                 store = _STORES.get(service.owner.kind, "") if service.owner else ""
                 connections.add(Connection(service.namespace, service.name, mention.rule, store))
@@ -55,6 +76,6 @@ class _Directory:
     def _find(self, mention: Mention) -> Iterator[Service]:
         places = list_services_meant(mention)
         backends = self._by_host.get(mention.name, set())
-        if mention.rule in ("issuer", "endpoint") and len(backends) == 1:
+        if mention.rule in ("issuer", "endpoint", "guard") and len(backends) == 1:
             places += [(backend.namespace, backend.service) for backend in backends]
         return (self._services[place] for place in places if place in self._services)

@@ -5,9 +5,12 @@ from collections.abc import Iterable, Sequence
 from itertools import filterfalse
 from typing import Any, NamedTuple, Self
 
+from msgspec.structs import replace
+
 from kubefolio import integrations
 from kubefolio.facts._values import Body, mapping, mappings, string, text
 from kubefolio.facts.network import Backend, Route
+from kubefolio.facts.routing import Middleware
 from kubefolio.integrations import Kind, cloudflare_tunnel
 from kubefolio.integrations._shared.manifest import parse_manifest
 from kubefolio.sources.gitops._describe import other_routes
@@ -48,7 +51,8 @@ class Place(NamedTuple):
 def parse_declared(kind: Kind, metadata: Body, spec: Body, place: Place) -> Any:  # noqa: ANN401
     """Parse a manifest's metadata and spec into a fact such as a `Route`, with `{{ .Release.… }}` filled in."""
     manifest = {"metadata": {**metadata, "namespace": place.namespace}, "spec": spec}
-    return parse_manifest(kind, manifest, lambda value: text(place.fill(value)))
+    fact = parse_manifest(kind, manifest, lambda value: text(place.fill(value)))
+    return replace(fact, mentions=()) if isinstance(fact, Middleware) else fact  # `guards` reads those
 
 
 def parse_object(kind: Kind, obj: Obj, place: Place) -> Any:  # noqa: ANN401
