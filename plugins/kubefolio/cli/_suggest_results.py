@@ -71,6 +71,9 @@ def ask_about_rows(rows: Sequence[TypedRow], site: OwnSite) -> list[TypedRow]:
             accepted.append(replace(row, measure=name))
     if accepted:
         click.echo("  The other rows of that table will be shown as your word.", err=True)
+    elif rows and not any(row.measure for row in rows):
+        hint = f"{rows[0].place}: no measure fits this table. To mark it as your word, write {rows[0].link}"
+        click.echo(f"\n  {plain(hint)}", err=True)
     return accepted
 
 
