@@ -48,7 +48,8 @@ def path_of(package: str) -> Path:
 
 def test_every_measure_is_on_the_page_that_documents_them() -> None:
     text = seen(tree("healthy")["measures/index.md"]).text
-    here = [measure for measure in MEASURES if measure.id not in ("argocd.version", "flux.version")]  # neither runs
+    absent = ("argocd.version", "flux.version", "traffic.")  # neither runs, and no gateway is scraped
+    here = [measure for measure in MEASURES if not measure.id.startswith(absent)]
     assert [measure.id for measure in here if measure.id not in text] == []
     assert [measure.id for measure in here if measure.definition[:200] not in text] == []
 

@@ -22,6 +22,9 @@ from kubefolio.pipeline.history import write_history
 from kubefolio.pipeline.memory import recall_uptime
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
+from kubefolio.rendering.pages import application, reliability
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.templating import render_template
 from kubefolio.sources import prometheus
 from tests.model.manifests import deployment, thing
 from tests.real.monitoring import DAY, END, HOUR, NOW, running_front
@@ -175,6 +178,17 @@ def test_envoy_gateway_has_requests_and_times_but_no_errors(server):
     assert measure(facts, "requests@api").text == "11,500 in the 4 days observed"
     assert measure(facts, "response_time@api").value == pytest.approx(0.025, rel=0.001)
     assert isinstance(measure(facts, "success_rate@api").value, Missing)
+
+
+def test_pages_show_the_figures_and_say_which_one_is_not_measured(server):
+    world = World(collect(server.url, cluster="envoy"))
+    pages = {page.address: page for page in (*reliability.build_pages(world), *application.build_pages(world))}
+    with_traffic = {address: page for address, page in pages.items() if page.view.traffic}
+    assert set(with_traffic) == {"reliability/", "applications/api/"}
+    page = with_traffic["applications/api/"]
+    html = render_template(page.template, page.view)
+    for text in ("as Envoy Gateway counted", "11,500", "in the 4 days observed", "25\u00a0ms", "miss the errors"):
+        assert text in html
 
 
 def test_of_istio_only_the_gateways_count(server):

@@ -2,10 +2,10 @@
 
     "method":      fingerprint of the options that decide which requests are kept
     "gateways":    "Envoy Gateway, Traefik"
-    "2026-11-08":  "1440; 0a1b2c3d4e 5210 3 5180 212.4; 5f6a7b8c9d 80 - 80 1.9"
+    "2026-11-08":  "1440; 0a1b2c3d4e 5210 3 30 212.4; 5f6a7b8c9d 80 - 0 1.9"
 
 A day begins with its observed minutes. Then come, for each fingerprint of Services: requests, server errors or `-`,
-requests with a response time, and the seconds that those took.
+requests without a response time, and the seconds that the others took.
 """
 
 import re
@@ -20,7 +20,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 
 _MINUTES = re.compile(r"[0-9]{1,4}")
-_TALLY = re.compile(r"([0-9a-f]+) ([0-9]{1,15}) ([0-9]{1,15}|-) ([0-9]{1,15}) ([0-9]{1,15}(?:\.[0-9]+)?)")
+_TALLY = re.compile(r"([0-9a-f]+) ([0-9]{1,15}) ([0-9]{1,15}|-) (-?[0-9]{1,15}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]{2})?)")
 
 
 def recall_traffic(last: State) -> Traffic:
@@ -63,8 +63,8 @@ def _format_day(minutes: int, tallies: Mapping[str, Tally]) -> str:
     parts = [str(minutes)]
     for fingerprint, tally in sorted(tallies.items()):
         errors = "-" if tally.errors is None else tally.errors
-        seconds = f"{tally.seconds:.3f}".rstrip("0").rstrip(".")
-        parts.append(f"{fingerprint} {tally.requests} {errors} {tally.timed} {seconds}")
+        seconds = f"{tally.seconds:.5g}"
+        parts.append(f"{fingerprint} {tally.requests} {errors} {tally.requests - tally.timed} {seconds}")
     return "; ".join(parts)
 
 
@@ -76,7 +76,7 @@ def _parse_day(values: Values, day: date) -> tuple[int, dict[str, Tally]]:
         match = _TALLY.fullmatch(part)
         if not match:
             return 0, {}
-        fingerprint, requests, errors, timed, seconds = match.groups()
+        fingerprint, requests, errors, untimed, seconds = match.groups()
         known_errors = None if errors == "-" else int(errors)
-        tallies[fingerprint] = Tally(day, int(requests), known_errors, int(timed), float(seconds))
+        tallies[fingerprint] = Tally(day, int(requests), known_errors, int(requests) - int(untimed), float(seconds))
     return (int(minutes), tallies) if _MINUTES.fullmatch(minutes) else (0, {})
