@@ -93,6 +93,12 @@ def test_what_was_skipped_is_named_and_can_be_answered_later(site):
         assert Path(path).read_text("utf-8").count("# stays") == before.count("# stays")
 
 
+def test_the_site_in_this_folder_answers_nothing_for_a_new_one():
+    write({"mkdocs.yml": "plugins: [kubefolio: {exposure: {internet: ['*.example.com', '*.example.org']}}]"})
+    run("init", "../mine", "--name", "Ann", answers=["../my home.json", "2", ""])
+    assert load_settings(Path("../mine/mkdocs.yml")).exposure.internet == (HOST,)
+
+
 def test_without_a_terminal_one_line_names_the_open_questions():
     write(SITES["block"])
     said = run("init", "--from", "../my home.json", "--address", "lab.example.org")

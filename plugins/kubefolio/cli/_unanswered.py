@@ -41,7 +41,7 @@ def complete_site(address: str, *, asks: bool) -> list[Finding]:
             changes.append(_save_option(("sources", kind), source))
         if origins:
             changes.append(_save_option(("snapshot",), origins["snapshot"]))
-    if asks and _lacks_exposure() and (stated := ask_exposure(read_facts([]), ask)):
+    if asks and _lacks_exposure() and (stated := ask_exposure(read_facts(), ask)):
         changes.append(_save_option(("exposure",), to_option(stated)))
     if asks and not address and lacks_address(CONFIG):
         address = ask_address()
@@ -54,10 +54,10 @@ def read_own_settings() -> Settings:
         return load_settings(CONFIG)
 
 
-def read_facts(sources: list[str]) -> FactSet:
-    """Return the facts of these sources, else of the site's; none, after a warning, if they can't be read."""
+def read_facts() -> FactSet:
+    """Return the facts of the site's sources; none, after a warning, if they can't be read."""
     try:
-        with override(sources=sources, edition="private"):
+        with override(edition="private"):
             return OwnSite().edition.facts
     except KubefolioError as error:
         show([Finding("warning", str(error))], err=True)

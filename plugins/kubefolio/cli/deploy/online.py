@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import socket
 from collections.abc import Iterator
 from datetime import UTC, datetime
@@ -31,7 +32,7 @@ from kubefolio.sources.http import Connection, FetchError, Limits
 def find_pages_url(remote: str) -> str:
     """Return the URL from mkdocs.yml, else the one of GitHub Pages; empty without either."""
     url = str(read_config(CONFIG).get("site_url") or "")
-    if url and not is_loopback(url):
+    if url and (os.environ.get("SITE_URL") or not is_loopback(url)):
         return f"{url.rstrip('/')}/"
     if urlsplit(remote).hostname != "github.com":
         return ""
