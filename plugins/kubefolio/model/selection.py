@@ -16,8 +16,10 @@ _ADDED_LABELS = frozenset(chain.from_iterable(integration.added_pod_labels for i
 
 def selects(service: Service, workload: Workload) -> bool:
     """Return whether a Service selects the pods of a workload."""
+    if service.namespace != workload.namespace:
+        return False
     labels = _list_template_labels(service)
-    return bool(labels) and service.namespace == workload.namespace and set(labels) <= set(workload.labels)
+    return bool(labels) and set(labels) <= set(workload.labels)
 
 
 def _list_template_labels(service: Service) -> list[tuple[str, str]]:

@@ -162,7 +162,7 @@ class Content:
 
     def read(self) -> None:
         """Read the facts."""
-        if self.made:
+        if self.made and self.policy.is_serving:
             gc.collect()  # a preview runs for hours, and nothing else frees the facts of earlier builds
         now = datetime.now(UTC)
         self.edition = read_site(

@@ -95,7 +95,7 @@ def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
 }}
 """
     css = _BREAKPOINT.sub(_query_column, css)
-    return _join("css", "guest") + _REM.sub(r"calc(\1 * var(--kf-rem))", css)
+    return _join("css", "guest") + _REM.sub(lambda length: f"calc({length[1]} * var(--kf-rem))", css)
 
 
 def _follow_theme(tokens: str) -> str:

@@ -10,6 +10,7 @@ from typing import Any
 from jinja2 import FileSystemLoader, StrictUndefined
 from jinja2.bccache import Bucket, BytecodeCache
 from jinja2.sandbox import ImmutableSandboxedEnvironment
+from msgspec import Struct
 
 from kubefolio.core.cache import read_cached, write_cached
 from kubefolio.core.files import cache_folder
@@ -37,6 +38,12 @@ class _Environment(ImmutableSandboxedEnvironment):
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
         """Return a copy for a template: Jinja's live view is slow to read, and each rendering and import reads it."""
         return {**self.globals, **(d or {})}
+
+    def is_safe_attribute(self, obj: object, attr: str, value: object) -> bool:
+        """Give Jinja's answer, without asking whether a view or a fact is a function, a frame or a mutable list."""
+        if hasattr(type(obj), "__dataclass_fields__") or isinstance(obj, (tuple, Struct)):
+            return not attr.startswith("_")
+        return super().is_safe_attribute(obj, attr, value)
 
 
 @cache

@@ -105,8 +105,9 @@ class SharedPorts:
         return self._neighbours[key]
 
     def _may_be_same(self, first: Entrance, second: Entrance) -> bool:
-        is_either_known = any(entrance.is_exact or entrance.zone for entrance in (first, second))
-        if is_either_known:
+        is_first_known = first.is_exact or first.zone
+        is_second_known = second.is_exact or second.zone
+        if is_first_known or is_second_known:
             return False
         if first.product == second.product and first.product in self._unread_products:
             return True
