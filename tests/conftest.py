@@ -9,6 +9,7 @@ from pathlib import Path
 
 import hypothesis
 import pytest
+from mkdocs.config.defaults import MkDocsConfig
 
 from kubefolio.core.files import cache_folder
 from tests.comparisons import CASES
@@ -46,6 +47,12 @@ def pytest_collection_finish() -> None:
     """Collect garbage as seldom as the command does, and never look at the modules and tests again."""
     gc.freeze()
     gc.set_threshold(100_000, 50, 100)
+
+
+def pytest_runtest_logfinish() -> None:
+    """Drop the plugins that MkDocs keeps between builds, and free a test's garbage while that's cheap."""
+    MkDocsConfig.plugins.plugin_cache.clear()
+    gc.collect(1)
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Callable
 from datetime import timedelta
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -42,6 +43,7 @@ CLAIMS = """\
 
 Drift = Callable[[FactSet], FactSet]
 replace = msgspec.structs.replace
+example = cache(read_example)
 
 
 def with_items(facts: FactSet, field: str, items: tuple[Any, ...]) -> FactSet:
@@ -189,16 +191,16 @@ def check(facts: FactSet) -> dict[str, Verdict]:
 
 
 def test_all_claims_hold_before_the_drift() -> None:
-    assert {name: one.outcome for name, one in check(read_example()).items()} == dict.fromkeys(DRIFTS, "holds")
+    assert {name: one.outcome for name, one in check(example()).items()} == dict.fromkeys(DRIFTS, "holds")
 
 
 @pytest.mark.parametrize(("claim", "number"), EVERY_DRIFT)
 def test_each_drift_fails_its_claim(claim: str, number: int) -> None:
-    assert check(DRIFTS[claim][number](read_example()))[claim].outcome == "fails"
+    assert check(DRIFTS[claim][number](example()))[claim].outcome == "fails"
 
 
 def everything_drifted() -> FactSet:
-    facts = read_example()
+    facts = example()
     for name in ("nodes", "applications", "kubernetes", "api", "probes", "restarts"):
         facts = DRIFTS[name][0](facts)
     return facts
@@ -207,7 +209,7 @@ def everything_drifted() -> FactSet:
 @pytest.mark.parametrize("field", [name for name, _ in readings(FactSet())])
 @pytest.mark.slow
 def test_unreadable_resource_never_fails_a_claim(field: str) -> None:
-    facts = read_example()
+    facts = example()
     gone = Reading(Missing("it did not answer"), getattr(facts, field).origin)
     outcomes = {name: one.outcome for name, one in check(replace(facts, **{field: gone})).items()}
     assert "fails" not in outcomes.values(), outcomes
@@ -241,7 +243,7 @@ def test_query_result_with_a_warning_never_fails_a_claim() -> None:
 
 @pytest.mark.parametrize(("days", "outcome"), [(12.0, "cannot-tell"), (29.6, "cannot-tell"), (29.8, "holds")])
 def test_without_bounds_a_window_longer_than_the_data_is_undecidable(days: float, outcome: str) -> None:
-    measured = measure_all(read_example())
+    measured = measure_all(example())
     name = "api.availability.30d"
     short = {
         name: dataclasses.replace(measured[name], covered=timedelta(days=days), bounds=None),
@@ -265,7 +267,7 @@ def test_without_bounds_a_window_longer_than_the_data_is_undecidable(days: float
 )
 def test_twelve_days_only_decide_what_the_other_days_cannot_change(share: float, expect: str, outcome: str) -> None:
     ledger = parse_ledger(f"- {{id: a, says: b, measure: api.availability.30d, expect: '{expect}'}}", "claims.yml")
-    (verdict,) = check_claims(ledger, measure_all(uptime("api", share, days=12)(read_example())))
+    (verdict,) = check_claims(ledger, measure_all(uptime("api", share, days=12)(example())))
     assert verdict.outcome == outcome
     assert ("between 40% and 100%" in verdict.reason) is (outcome == "cannot-tell")
 

@@ -7,7 +7,7 @@ from functools import cache
 from kubefolio.facts.factset import FactSet
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
-from tests.scenarios import scenario
+from tests.scenarios import BUILDERS, scenario
 
 KEY = b"a key for the tests, and for them alone"
 
@@ -26,3 +26,9 @@ def public(facts: FactSet, listed: tuple[str, ...] = (), **made: object) -> Fact
 def edition(name: str) -> FactSet:
     """Return the public edition of a scenario's facts, redacted once."""
     return public(scenario(name))
+
+
+@cache
+def second_edition(name: str) -> FactSet:
+    """Return the same from facts that are built anew, to see whether the result depends on more than the facts."""
+    return public(BUILDERS[name]())

@@ -20,7 +20,7 @@ from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.transform import WITHHELD, Transform
-from tests.privacy import KEY, edition, public, redactor
+from tests.privacy import KEY, edition, public, redactor, second_edition
 from tests.scenarios import BUILDERS, SHARES_HOSTILE, scenario
 from tests.scenarios.objects import U, application, found, node, pod
 from tests.scenarios.typewalk import fact_types, fill
@@ -50,7 +50,7 @@ def test_redacting_twice_changes_nothing(name: str) -> None:
 @pytest.mark.parametrize("name", BUILDERS)
 @pytest.mark.slow
 def test_same_facts_and_key_give_the_same_edition(name: str) -> None:
-    assert encode_snapshot(public(BUILDERS[name]())) == encode_snapshot(edition(name))
+    assert encode_snapshot(second_edition(name)) == encode_snapshot(edition(name))
 
 
 def test_private_facts_are_freed_without_the_garbage_collector() -> None:

@@ -17,7 +17,7 @@ from kubefolio.rendering.look import STYLESHEET
 from kubefolio.rendering.pages import PAGES
 from kubefolio.rendering.pages.base import World
 from tests.model.manifests import read_world
-from tests.privacy import public
+from tests.privacy import second_edition
 from tests.rendering.pages.rendered import body, measured_numbers, pages, private_files, seen, tree
 from tests.rendering.single_cluster import render
 from tests.scenarios import BUILDERS, LEDGER, SHARES_HOSTILE, SITE, scenario, without
@@ -108,7 +108,7 @@ def test_paths_are_safe_and_unique(world: str) -> None:
 @is_for_each_world
 @pytest.mark.slow
 def test_same_facts_give_the_same_bytes(world: str) -> None:
-    again = render(public(BUILDERS[world]()), SITE, LEDGER)
+    again = render(second_edition(world), SITE, LEDGER)
     assert {file.path: file.content for file in again} == tree(world)
 
 
