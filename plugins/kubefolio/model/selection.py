@@ -23,7 +23,7 @@ def selects(service: Service, workload: Workload) -> bool:
 
 
 def _list_template_labels(service: Service) -> list[tuple[str, str]]:
-    """Return the part of a Service's selector that a pod template can match."""
+    """Return a Service's selector without the labels that pods only get once they're created, which templates lack."""
     return [(key, value) for key, value in service.selector if key not in _ADDED_LABELS]
 
 
