@@ -2,6 +2,7 @@
 
 import json
 from datetime import timedelta
+from html import unescape
 
 import pytest
 from msgspec.structs import replace
@@ -186,7 +187,7 @@ def test_pages_show_the_figures_and_say_which_one_is_not_measured(server):
     with_traffic = {address: page for address, page in pages.items() if page.view.traffic}
     assert set(with_traffic) == {"reliability/", "applications/api/"}
     page = with_traffic["applications/api/"]
-    html = render_template(page.template, page.view)
+    html = unescape(render_template(page.template, page.view))
     for text in ("as Envoy Gateway counted", "11,500", "in the 4 days observed", "25\u00a0ms", "miss the errors"):
         assert text in html
 
