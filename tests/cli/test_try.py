@@ -198,3 +198,9 @@ def test_a_strict_build_of_a_repository_without_applications_warns_and_passes(fo
     result = CliRunner().invoke(main, ["build", "--strict"])
     assert result.exit_code == 0
     assert "found no applications in the repository. Not read: what's deployed with Jsonnet" in result.output
+
+
+def test_a_dump_beyond_the_limit_names_it_and_the_flag_that_raises_it(folder: Path) -> None:
+    (folder / "dump.json").write_bytes(msgspec.json.encode(deployment("shop/shop")))
+    result = CliRunner().invoke(main, ["try", "dump.json", "--max-work", "1000"])
+    assert re.search("more than 1,000 units of work.*--max-work", result.output)

@@ -3,6 +3,7 @@
 import os
 import shutil
 import socket
+import sys
 from typing import NamedTuple
 
 import pytest
@@ -48,6 +49,13 @@ spec:
   chartRef: {{kind: OCIRepository, name: web}}
   postRenderers: [{{kustomize: {{images: [{{name: acme/web, newTag: 5.0.0}}]}}}}]
 """
+SLOW_HELM = f"""#!{sys.executable}
+import pathlib, sys, time
+pathlib.Path("web.tgz").touch()
+while "endless" in sys.argv or ("slow" in sys.argv and time.process_time() < 1.2):
+    pass
+"""
+"""Takes a known CPU time on any machine, which no real chart does."""
 
 
 class Servers(NamedTuple):
@@ -151,6 +159,17 @@ def test_all_charts_share_one_time_limit_and_the_next_run_goes_on(servers, tmp_p
         files |= of_chart(name, servers.http)
     declared, warnings = read_applications(tmp_path, files, pull_charts=True)
     assert (warnings, declared["a"].unknown, declared["fine"].unknown) == ([], (), ())
+
+
+def test_a_slow_chart_gets_all_the_time_in_the_end_even_beside_one_that_never_ends(tmp_path, monkeypatch):
+    program = write(tmp_path, {"bin/helm": SLOW_HELM}) / "bin/helm"
+    program.chmod(0o755)
+    monkeypatch.setenv("PATH", str(program.parent), prepend=os.pathsep)
+    files = of_chart("endless", "https://charts.example.org") | of_chart("slow", "https://charts.example.org")
+    for _ in range(3):
+        declared, warnings = read_applications(tmp_path, files, pull_charts=True, max_render_s=2.9)
+    assert (declared["endless"].is_rendered, declared["slow"].is_rendered) == (False, True)
+    assert ["Helm needs more than 2.9 s" in warning for warning in warnings] == [True]
 
 
 def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(tmp_path):

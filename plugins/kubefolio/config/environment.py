@@ -25,6 +25,7 @@ ONE_URL_ONLY = {
     "prometheus": ("token_file", "token_env", "username", "password_file", "password_env", "tenant"),
 }
 """Options that only apply to one URL: another repository has other folders, and no other server may get a password."""
+_SOURCE_OVERRIDES = (("gitops", "pull_charts"), ("gitops", "max_work"), ("kubernetes", "max_work"))
 _ONLY_ONE = {
     "kubernetes": "clusters",
     "gitops": "GitOps repositories",
@@ -76,9 +77,10 @@ def apply_overrides(options: Mapping[str, Any], overrides: Overrides) -> dict[st
     if "dump" in given:
         cluster = _replace_source("kubernetes", expand("kubernetes", sources.get("kubernetes")), "-")
         sources["kubernetes"] = cluster | {"dump": given["dump"]}
-    repository = expand("gitops", sources.get("gitops"))
-    if overrides.get("pull_charts") and isinstance(repository, dict):
-        sources["gitops"] = repository | {"pull_charts": overrides["pull_charts"]}
+    for kind, option in _SOURCE_OVERRIDES:
+        source = expand(kind, sources.get(kind))
+        if overrides.get(option) and isinstance(source, dict):
+            sources[kind] = source | {option: overrides.get(option)}
     return {**merged, "sources": sources}
 
 

@@ -22,7 +22,13 @@ CONFIG_VARIABLE = "KUBEFOLIO_CONFIG"
 """Carries the name of a file other than `mkdocs.yml` to the process that uses it."""
 OVERRIDES = {"edition": EDITION, "engine": ENGINE, "history": "KUBEFOLIO_HISTORY"}
 """Option of the plugin → environment variable that overrides it."""
-_VARIABLES = {**OVERRIDES, "sources": FROM, "prometheus": PROMETHEUS, "pull_charts": PULL_CHARTS}
+_VARIABLES = {
+    **OVERRIDES,
+    "sources": FROM,
+    "prometheus": PROMETHEUS,
+    "pull_charts": PULL_CHARTS,
+    "max_work": "KUBEFOLIO_MAX_WORK",
+}
 
 
 class Overrides(TypedDict, total=False):
@@ -32,6 +38,8 @@ class Overrides(TypedDict, total=False):
     """Each as `--from` takes it."""
     prometheus: str
     pull_charts: bool | str
+    max_work: int | str
+    """Of a dump and of a repository."""
     edition: str
     engine: str
     history: str

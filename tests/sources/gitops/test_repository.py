@@ -251,3 +251,15 @@ def test_a_pause_between_two_files_is_no_time_out(repository: GitFolder, monkeyp
         time.sleep(0.1)
     assert blobs.read(repository.git("rev-parse", "HEAD:a")) == b"text"
     blobs.close()
+
+
+@pytest.mark.parametrize(
+    ("depth", "expected"), [(1, {"notes": [], "wiki": []}), (2, {"notes": [], "wiki": ["Update"]})]
+)
+def test_a_shallow_clone_does_not_know_what_its_oldest_commit_changed(repository, tmp_path, depth, expected):
+    repository.commit({"apps/notes.yaml": application("notes", of_chart("notes"))}, "Add notes")
+    repository.commit({"apps/wiki.yaml": application("wiki", of_chart("wiki"))}, "Add wiki")
+    repository.commit({"apps/wiki.yaml": application("wiki", of_chart("wiki", "1.1.0"))}, "Update")
+    repository.git("clone", "--quiet", f"--depth={depth}", repository.root.as_uri(), str(tmp_path / "shallow"))
+    histories = read(GitopsSettings(url=str(tmp_path / "shallow")), None).history.applications
+    assert {history.name: [commit.subject for commit in history.last] for history in histories} == expected

@@ -109,7 +109,7 @@ def read(
                 break
         if repo.work.has_run_out:
             problem = f"rendering takes more than {settings.max_work} units of work, so some applications are left out"
-            warn(SourceProblem("gitops", "chart", f"{problem}. Raise sources.gitops.max_work"))
+            warn(SourceProblem("gitops", "chart", f"{problem}. Raise sources.gitops.max_work (for try: --max-work)"))
         documents = tuple(
             DeclaredDocument(
                 Untrusted(obj.file),

@@ -49,7 +49,7 @@ class KubernetesSettings(RequestSettings, frozen=True, forbid_unknown_fields=Tru
     """Path of the kubeconfig. None: `$KUBECONFIG`, then `~/.kube/config`."""
     dump: Text | None = None
     """File or folder with the output of `kubectl get -o yaml` or `-o json`, to read in place of a cluster."""
-    max_work: Count = 20_000_000
+    max_work: Count = 100_000_000
     """Limit for reading a dump. A million takes about a second on a slow machine."""
     fallback_namespaces: tuple[Annotated[str, msgspec.Meta(pattern=NAMESPACE_PATTERN, examples=["team-a"])], ...] = ()
     """Where to list the kinds that you may not list in the whole cluster. Empty: the namespaces that can be found."""

@@ -75,12 +75,15 @@ class Allowance:
         self._work += amount * _WORK.get(unit, 0)
         if unit in _LIMITS and self._used[unit] > _LIMITS[unit]:
             step = "Save it as JSON without logs, events and ReplicaSets, or read the cluster itself"
-            raise DumpTooLargeError(f"kubernetes: the dump has more than {_LIMITS[unit]:,} {unit}. {step}", UNREADABLE)
+            problem = f"the dump has more than {_LIMITS[unit]:,} {unit}, a limit that no option raises"
+            raise DumpTooLargeError(f"kubernetes: {problem}. {step}", problem)
         if self._work > self._max_work:
             cause = max(_WORK, key=lambda name: self._used[name] * _WORK[name])
-            problem = f"the dump takes more than {self._max_work:,} units of work, mostly for its {cause}"
-            step = "Raise sources.kubernetes.max_work in mkdocs.yml, save fewer namespaces, or read the cluster itself"
-            raise DumpTooLargeError(f"kubernetes: {problem}. {step}", UNREADABLE)
+            problem = f"the dump takes more than {self._max_work:,} units of work"
+            option = "sources.kubernetes.max_work"
+            step = f"Raise {option} (for try: --max-work), save fewer namespaces, or read the cluster itself"
+            detail = f"kubernetes: {problem}, mostly for its {cause}. {step}"
+            raise DumpTooLargeError(detail, f"{problem} ({option})")
 
     def spend_on_object(self, field: str, text: bytes) -> None:
         """Count an object before it's parsed, by its field of the FactSet and its JSON."""

@@ -99,7 +99,7 @@ def commit_tree(repository: Path, commit: str, blobs: git.Blobs) -> Tree:
     by_mode: dict[str, dict[str, str]] = {"": {}, LINK: {}, SUBMODULE: {}}
     if listing.count(b"\0") > MAX_ENTRIES:
         detail = f"gitops: the commit has more than {MAX_ENTRIES} files. Choose a smaller repository"
-        raise SourceError(detail, f"{NOT_READ}: it has too many files")
+        raise SourceError(detail, f"{NOT_READ}: it has more than {MAX_ENTRIES} files")
     for entry in filter(None, listing.split(b"\0")):
         head, _, name = entry.partition(b"\t")
         mode, _, blob = head.decode().split()
@@ -139,7 +139,7 @@ def folder_tree(root: Path, names: Iterable[str] | None) -> Tree:
             files[path] = ""
         if len(files) > MAX_ENTRIES:
             detail = f"gitops: the folder has more than {MAX_ENTRIES} files. Choose a smaller one"
-            raise SourceError(detail, f"{NOT_READ}: it has too many files")
+            raise SourceError(detail, f"{NOT_READ}: it has more than {MAX_ENTRIES} files")
     return Tree(files, links, read)
 
 

@@ -209,12 +209,12 @@ def watch(process: subprocess.Popen[bytes], folder: Path, timeout_s: float, max_
     deadline = time.monotonic() + timeout_s
     while True:
         running = process.poll() is None
-        why = f"took longer than {timeout_s:g} s" if running and time.monotonic() > deadline else ""
+        why = f"took longer than {timeout_s:g} s (timeout_s)" if running and time.monotonic() > deadline else ""
         size = 0
         for entry in folder.glob("objects/*/*"):
             with contextlib.suppress(OSError):  # a temporary one may be gone by now
                 size += entry.stat().st_size
-        why = f"would take more than {max_bytes} bytes" if size > max_bytes else why
+        why = f"would take more than {max_bytes} bytes (max_bytes)" if size > max_bytes else why
         if why:
             kill_tree(process)
         if why or not running:

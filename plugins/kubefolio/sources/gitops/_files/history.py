@@ -15,7 +15,7 @@ from kubefolio.sources.gitops._files import git
 
 FIELD = "\x1f"
 RECORD = "\x1e"
-FORMAT = f"--format={RECORD}%H{FIELD}%ct{FIELD}%s{FIELD}"
+FORMAT = f"--format={RECORD}%H{FIELD}%P{FIELD}%ct{FIELD}%s{FIELD}"
 MAX_SUBJECT = 200
 LAST_COMMITS = 5
 
@@ -23,6 +23,7 @@ LAST_COMMITS = 5
 class Change(NamedTuple):
     commit: Commit
     paths: tuple[str, ...]
+    has_parent: bool = True
 
 
 def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplication]) -> History:
@@ -34,12 +35,14 @@ def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplic
     touched: list[list[Commit]] = [[] for _ in applications]
     known: dict[str, frozenset[int]] = {}
     times = []
+    is_shallow = git.run(store, ["rev-parse", "--is-shallow-repository"]).strip() == b"true"
     for change in read_log(store, commit):
         times.append(change.commit.committed_at)
+        if is_shallow and not change.has_parent:
+            continue  # it only seems to add every file
         for index in {index for path in change.paths for index in owners_of(path, owners, known)}:
             touched[index].append(change.commit)
     histories = map(_summarise, applications, touched)
-    is_shallow = git.run(store, ["rev-parse", "--is-shallow-repository"]).strip() == b"true"
     return History(
         applications=tuple(sorted(histories, key=lambda item: (item.namespace, item.name, item.kind))),
         commits=len(times),
@@ -74,13 +77,12 @@ def read_log(store: Path, commit: str) -> Iterator[Change]:
     options = ["--name-only", "--no-renames", "-z", f"--max-count={git.MAX_COMMITS}"]
     printed = git.run(store, ["log", FORMAT, *options, commit, "--"])
     for record in printed.decode(errors="replace").split(RECORD)[1:]:
-        commit_id, seconds, subject, rest = record.split(FIELD, 3)
+        commit_id, parents, seconds, subject, rest = record.split(FIELD, 4)
         with suppress(ValueError, OverflowError, OSError):  # a time that can't be
             at = datetime.fromtimestamp(int(seconds), UTC)
             paths = tuple(path for path in rest.strip("\0\n").split("\0") if path)
-            yield Change(
-                Commit(Untrusted(commit_id), at, Untrusted(strip_credentials_in(subject)[:MAX_SUBJECT])), paths
-            )
+            shown_subject = Untrusted(strip_credentials_in(subject)[:MAX_SUBJECT])
+            yield Change(Commit(Untrusted(commit_id), at, shown_subject), paths, has_parent=bool(parents))
 
 
 def owners_of(path: str, owners: dict[str, set[int]], known: dict[str, frozenset[int]]) -> frozenset[int]:

@@ -43,6 +43,8 @@ _RENDER_BYTES = 800_000_000
 _BYTES_PER_UNIT = 4
 """How many bytes of a cached chart's manifests cost one unit of work, so that the cache can't fill the memory."""
 _SHORTEST_RUN_S = 0.5
+_SHARES = 3
+"""At first, a chart gets a third of the time that's left, so that a slow one leaves enough to the others."""
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
 REPOSITORY = re.compile(r"(https?|oci)://[\w.:-]+(/[\w./~%+@-]*)?")
@@ -110,26 +112,31 @@ class Manifest(msgspec.Struct, array_like=True):
 class _SharedTime:
     """The time left for pulling all charts, or for rendering them, and the option that raises that limit."""
 
-    left_s: float
+    limit_s: float
     option: str
     clock: Callable[[], float]
+    _used_s: float = 0.0
     _since_s: float = 0.0
+    _shares: int = _SHARES
 
     @contextmanager
-    def running(self) -> Iterator[None]:
+    def running(self, shares: int = _SHARES) -> Iterator[None]:
+        """Count the time of the block, in which each chart gets one of so many shares of what's left."""
+        self._shares = shares
         self._since_s = self.clock()
         yield
-        self.left_s -= self.clock() - self._since_s
+        self._used_s += self.clock() - self._since_s
 
     def find_share_s(self) -> float:
-        """Return the seconds for the next chart: a third of what's left, so that a slow chart can't use it all."""
-        share_s = (self.left_s - (self.clock() - self._since_s)) / 3
+        """Return the seconds for the next chart: its share of what's left."""
+        share_s = (self.limit_s - self._used_s - (self.clock() - self._since_s)) / self._shares
         if share_s < _SHORTEST_RUN_S:
             raise _OutOfTimeError(self.describe())
         return share_s
 
     def describe(self) -> str:
-        return f"Helm ran out of time, so some charts are left to the next run. Raise sources.gitops.{self.option}"
+        problem = f"Helm needs more than {self.limit_s:g} s, so some charts are left to the next run"
+        return f"{problem}. Raise sources.gitops.{self.option}"
 
 
 class _OutOfTimeError(Exception):
@@ -184,11 +191,23 @@ class RemoteCharts:
             return False
         with self._pulling.running(), ThreadPoolExecutor(MAX_PARALLEL) as pool:
             warnings = list(pool.map(self._pull, archives))
-        with self._rendering.running():
-            warnings += map(self._render, wanted, wanted.values())
+        warnings += self._render_in_turns(wanted)
         for warning in sorted(set(warnings) - {""}):
             self._warn(SourceProblem("gitops", "chart", warning))
         return bool(wanted)
+
+    def _render_in_turns(self, wanted: dict[Path, Request]) -> list[str]:
+        """Render charts and return the warnings. Slow ones come last, and each gets all the time that's left.
+
+        The one that has waited longest begins, so a chart that never ends can't keep another from its turn.
+        """
+        with self._rendering.running():
+            warnings = {file: self._render(file, wanted[file]) for file in wanted if not _find_slow_attempt(file)}
+        out_of_time = self._rendering.describe()
+        left = [file for file in wanted if warnings.get(file, out_of_time) == out_of_time]
+        with self._rendering.running(shares=1):
+            warnings |= {file: self._render(file, wanted[file]) for file in sorted(left, key=_find_slow_attempt)}
+        return list(warnings.values())
 
     def _locate(self, key: Archive | Request, suffix: str) -> Path:
         digest = hashlib.sha256(msgspec.json.encode((CACHE_FORMAT, key), order="sorted")).hexdigest()
@@ -218,11 +237,17 @@ class RemoteCharts:
             return ""
         self._failures[file] = "Helm couldn't render its chart"  # only read if there's no such file
         try:
+            self._rendering.find_share_s()
+        except _OutOfTimeError as error:
+            return str(error)  # it wasn't tried, so it keeps its place
+        try:
             with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
                 self._write_inputs(request, Path(folder))
                 printed = self._run(_list_template_arguments(request), Path(folder), self._rendering, _RENDER_BYTES)
             write_whole(file, msgspec.msgpack.encode(_parse_manifests(printed, self._rendering)))
         except _OutOfTimeError as error:
+            with suppress(OSError):
+                file.with_suffix(".slow").touch()
             return str(error)
         except (HelmError, OSError, documents.YamlError) as error:
             return f"can't render the release {request.name!r}: {error}"
@@ -251,6 +276,13 @@ class RemoteCharts:
                 raise HelmError("a file's name leads out of the chart")
             target.parent.mkdir(parents=True, exist_ok=True)
             target.write_bytes(content)
+
+
+def _find_slow_attempt(file: Path) -> float:
+    """Return when rendering into a file of the cache last ran out of time; 0 if it never did."""
+    with suppress(OSError):
+        return file.with_suffix(".slow").stat().st_mtime
+    return 0
 
 
 def _list_pull_arguments(archive: Archive) -> list[str]:

@@ -375,7 +375,7 @@ class Repo:
             count += 1
             if count > self.settings.max_files:
                 detail = f"gitops: more than {self.settings.max_files} YAML and JSON files. Set 'path' or 'max_files'"
-                raise SourceError(detail, f"{NOT_READ}: it has too many files")
+                raise SourceError(detail, f"{NOT_READ}: it has more than {self.settings.max_files} files (max_files)")
             if path.endswith(YAML) or self.contains_object(path):
                 yield path
 

@@ -5,8 +5,8 @@
 3. A patch, an object without a source or with placeholders, and everything in a folder that's named as retired, an
    example or a catalogue isn't a root.
 4. If a deployed source reads an object's folder but skips the object, the object is retired, unless it leads to that
-   source. So is what a kustomization comments out, or doesn't list beside others of its kind or most folders like its
-   own, and what's in a folder `backup` beside that of an app-of-apps, unless something there is about backups.
+   source. So is what a kustomization comments out, or doesn't list beside other Argo CD or Flux objects or most
+   folders like its own, and what's in a folder `backup` beside that of an app-of-apps, unless that's about backups.
 5. Flux needs a Kustomization to apply a HelmRelease, so a HelmRelease is only a root if none applies a folder of this
    repository. If `flux bootstrap` or Flux Operator created one, nothing else of Flux is a root, except in another
    cluster's folder, or what that one depends on.
