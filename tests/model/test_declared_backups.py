@@ -22,6 +22,7 @@ AWS = [{"provider": "aws"}]
 def shop(storage="longhorn", pod=None, mode="ReadWriteOnce", **metadata):
     """Return a Deployment, and the claim `orders` that it mounts as `data`."""
     workload = deployment("shop/shop")
+    workload["spec"]["selector"] = {"matchLabels": {}}
     workload["spec"]["template"]["metadata"] = pod or {}
     workload["spec"]["template"]["spec"]["volumes"] = [
         {"name": "data", "persistentVolumeClaim": {"claimName": "orders"}}
@@ -32,6 +33,7 @@ def shop(storage="longhorn", pod=None, mode="ReadWriteOnce", **metadata):
 
 def stateful_shop(pod):
     workload = deployment("shop/shop") | {"kind": "StatefulSet"}
+    workload["spec"]["selector"] = {"matchLabels": {}}
     workload["spec"]["template"]["metadata"] = pod
     workload["spec"] |= {"replicas": 2, "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": {}}]}
     return [workload]
@@ -213,7 +215,8 @@ def test_a_backup_belongs_to_the_claim_that_it_names_whoever_declares_it(namespa
 
 def job(command, **spec):
     """Return a CronJob that mounts two scripts."""
-    pod = {"containers": [{"name": "job", "command": ["sh", "-c", command]}], "volumes": [{"configMap": {"name": "a"}}]}
+    container = {"name": "job", "image": "busybox", "command": ["sh", "-c", command]}
+    pod = {"containers": [container], "volumes": [{"configMap": {"name": "a"}}]}
     scripts = {"data": {"save.sh": "mysqldump orders > /a", "tidy.sh": "# after mysqldump ran\nrm /a"}}
     return [
         thing(
@@ -293,7 +296,7 @@ def test_a_cron_job_is_a_backup_if_it_runs_a_dump(objects, tools, tmp_path):
 def test_a_job_of_another_unit_covers_a_claim_if_it_copies_all_of_it(name, command, mount, count, tmp_path):
     mounts = [{"name": "source", "mountPath": "/data", **mount}]
     pod = {
-        "containers": [{"name": "job", "command": ["sh", "-c", command], "volumeMounts": mounts}],
+        "containers": [{"name": "job", "image": "busybox", "command": ["sh", "-c", command], "volumeMounts": mounts}],
         "volumes": [{"name": "source", "persistentVolumeClaim": {"claimName": "orders"}}],
     }
     copier = thing("batch/v1", "CronJob", f"shop/{name}", {"jobTemplate": {"spec": {"template": {"spec": pod}}}})
@@ -423,7 +426,7 @@ def test_a_job_on_its_own_dumps_the_sqlite_file_of_the_program_that_shares_its_c
 )
 def test_a_backup_does_not_tell_the_software_behind_an_alias(word, container, tmp_path):
     export = job("")[0]
-    export["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"] = [{"name": "job", **container}]
+    export["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"] = [{"image": "busybox"} | container]
     saved = encode_snapshot(public(read_repository(tmp_path, [*shop(), export]), software="alias"))
     assert word.encode() not in saved.lower()
     assert draw(decode_snapshot(saved)).copy.note == "A backup is declared: an export job"
@@ -457,7 +460,7 @@ def test_a_longhorn_volume_chooses_its_jobs_by_its_own_labels(handle, chosen, gr
 
 def job_with(**container):
     cron_job = job("")[0]
-    cron_job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"] = [container]
+    cron_job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"] = [{"image": "busybox"} | container]
     return cron_job
 
 

@@ -22,6 +22,9 @@ CHART = {
     "Chart.yaml": "apiVersion: v2\nname: web\nversion: 7.1.0\nappVersion: 2.0.0",
     "templates/web.yaml": DEPLOYMENT.replace("nginx:1.25", "acme/web:{{ .Values.pin | default .Chart.AppVersion }}"),
     "templates/cache.yaml": DEPLOYMENT.replace("web", "cache").replace("nginx:1.25", "redis:8.2.1"),
+    "templates/more.yaml": "{{ range .Values.parts }}\n---\n"
+    + DEPLOYMENT.replace("name: web", "name: web-{{ . }}").replace("nginx:1.25", "acme/web:0.{{ . }}.0")
+    + "{{ end }}",
     "templates/rest.yaml": """\
 {{ if .Values.slow }}{{ range until 99999 }}{{ range until 99999 }}{{ end }}{{ end }}{{ end }}
 {{ if .Values.broken }}{{ fail "broken on purpose" }}{{ end }}
@@ -146,6 +149,28 @@ def test_a_chart_that_fails_costs_only_its_own_details(servers, tmp_path):
     assert declared["broken"].main_tag == "3.0.0"
     assert "can't pull the chart web 9.9.9" in warnings[0]
     assert "broken on purpose" in warnings[1]
+
+
+def test_rendering_keeps_what_the_values_tell_unless_it_refutes_that(servers, tmp_path):
+    files = {
+        **of_chart(
+            "web", servers.http, values="{pin: 3.0.0, image: {tag: 3.0.0}, parts: [1], url: 'http://db.data.svc'}"
+        ),
+        **of_chart("ignored", servers.http, values="{image: {tag: 9.0.0}}"),
+        "apps/db.yaml": application("db", in_folder("db"), namespace="data"),
+        "db/all.yaml": DEPLOYMENT + "---\n{apiVersion: v1, kind: Service, metadata: {name: db}}",
+    }
+    declared, _ = read_applications(tmp_path, files, pull_charts=True)
+    web = declared["web"]
+    assert (web.is_rendered, web.main_tag, web.has_guessed_version) == (True, "3.0.0", False)
+    assert [connection.name for connection in web.connections] == ["db"]
+    assert (declared["ignored"].main_tag, declared["ignored"].main_images) == ("", ("acme/web:2.0.0",))
+
+
+def test_a_chart_that_renders_to_too_much_still_has_what_its_values_tell(servers, tmp_path):
+    files = of_chart("web", servers.http, values=f"{{image: {{tag: 3.0.0}}, parts: {list(range(1000))}}}")
+    declared, _ = read_applications(tmp_path, files, pull_charts=True, max_work=1)
+    assert (declared["web"].main_tag, declared["web"].has_guessed_version) == ("3.0.0", True)
 
 
 def test_all_charts_share_one_time_limit_and_the_next_run_goes_on(servers, tmp_path):

@@ -64,6 +64,8 @@ class Way(msgspec.Struct, frozen=True, omit_defaults=True):
     """Whether it ends at a gateway's own port, rather than at something behind it."""
     is_rejected: Public[bool] = False
     """Whether a mistake in its route closes it."""
+    is_guess: Public[bool] = False
+    """Whether one of its hops is only known from the values of a chart that wasn't rendered."""
 
 
 class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):

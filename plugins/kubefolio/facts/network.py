@@ -6,7 +6,7 @@ import msgspec
 
 from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
 from kubefolio.facts.editions import AliasedHost, Name, Private, PrivateAddress, Public
-from kubefolio.facts.exposure import ZONES, Backend, Clients, Way, Zone
+from kubefolio.facts.exposure import ZONES, Backend, Clients, Hop, Way, Zone
 from kubefolio.facts.routing import (
     DnsEndpoint,
     Middleware,
@@ -221,6 +221,8 @@ class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):
     tcp_middlewares: Private[tuple[Middleware, ...]] = ()
     forwarders: Private[tuple[DeclaredForwarder, ...]] = ()
     traefiks: Private[tuple[DeclaredTraefik, ...]] = ()
+    guessed: Private[tuple[Hop, ...]] = ()
+    """The routes, Services and tunnels that are only known from the values of charts that weren't rendered."""
 
 
 class NetworkPolicy(Tracked, frozen=True):

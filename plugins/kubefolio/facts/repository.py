@@ -33,10 +33,14 @@ repository; not-read: content of another repository; not-found: named but not th
 unsupported: a feature we do not evaluate."""
 
 
-UnreadKind = Literal["tool", "values", "repository", "generator", "clusters", "unrendered", "unreached", "environment"]
+UnreadKind = Literal[
+    "tool", "values", "repository", "generator", "clusters", "unrendered", "unreached", "environment",
+    "limit", "invalid", "route",
+]  # fmt: skip
 """tool: files of a tool that isn't read; values: Helm values without a chart; repository: manifests of another one;
 generator: needs more than Git; unrendered: a missing path or a failed template; unreached: no root leads there;
-environment: clusters other than production, which aren't shown; clusters: a generator of Argo CD's clusters."""
+environment: clusters other than production, which aren't shown; clusters: a generator of Argo CD's clusters;
+limit: more than we read; invalid: the API server would refuse it; route: it leads to no application that was found."""
 
 
 class Unread(msgspec.Struct, frozen=True):
@@ -46,6 +50,7 @@ class Unread(msgspec.Struct, frozen=True):
     places: Name[tuple[Untrusted, ...]]
     """Files, folders or environments."""
     tool: Public[str] = ""
+    """Its name, or the limit."""
 
 
 class Readme(msgspec.Struct, frozen=True):
@@ -184,6 +189,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """The numbers of the shown environments that deploy it alike. Its files are those of the first."""
     is_shared: Public[bool] = False
     """True if its root is in no environment's folder, so Git doesn't say which of them run it."""
+    has_guessed_version: Public[bool | Missing] = NOT_RECORDED
+    """Whether its main images or tag are only known from the values of a chart that wasn't rendered."""
 
     @property
     def cluster(self) -> object:

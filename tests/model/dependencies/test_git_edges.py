@@ -207,9 +207,8 @@ def test_a_config_map_belongs_to_the_application_that_mounts_it(tmp_path):
 
 def test_sign_in_says_more_than_the_providers_database(tmp_path):
     wiki = application("shop/wiki", OIDC_ISSUER="http://login.data", DB_HOST="main-rw.data")
-    assert edges(read_repository(tmp_path, wiki, [*application("data/login"), postgres()])) == {
-        ("wiki", "login", "sign-in")
-    }
+    login = application("data/login", DB_HOST="main-rw")
+    assert edges(read_repository(tmp_path, wiki, [*login, postgres()])) == {("wiki", "login", "sign-in")}
 
 
 def postgres(**spec):

@@ -10,6 +10,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, Partial, Reading
+from kubefolio.facts.delivery import ManagedObject
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Change
 from kubefolio.pipeline.read import read_example
@@ -72,8 +73,12 @@ def test_sync_waves_of_generated_applications_are_not_enforced() -> None:
 
 
 def test_child_applications_are_created_in_order() -> None:
-    own = (msgspec.structs.replace(one, owner=U("")) for one in EXAMPLE.argocd_applications.known)
+    own = [msgspec.structs.replace(one, owner=U("")) for one in EXAMPLE.argocd_applications.known]
     facts = msgspec.structs.replace(EXAMPLE, argocd_applications=found(*own), application_sets=found())
+    assert "none syncs these together." in show(facts)
+    children = tuple(ManagedObject(U("argoproj.io"), U("Application"), one.namespace, one.name) for one in own)
+    root = msgspec.structs.replace(own[0], name=U("all"), objects=children, images=())
+    facts = msgspec.structs.replace(facts, argocd_applications=found(root, *own))
     assert "Argo CD creates them in this order." in show(facts)
 
 

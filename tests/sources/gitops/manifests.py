@@ -7,7 +7,7 @@ DEPLOYMENT = """\
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
-spec: {template: {spec: {containers: [{name: web, image: "nginx:1.25"}]}}}
+spec: {selector: {matchLabels: {}}, template: {spec: {containers: [{name: web, image: "nginx:1.25"}]}}}
 """
 HELM_REPOSITORY = """\
 apiVersion: source.toolkit.fluxcd.io/v1

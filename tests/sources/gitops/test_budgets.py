@@ -14,7 +14,7 @@ from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder
 
 HEAD = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\n"
-WORKLOAD = HEAD + "spec: {template: {spec: {containers: [{name: web, image: 'nginx:1.27'}]}}}\n"
+WORKLOAD = HEAD + "spec: {selector: {matchLabels: {}}, template: {spec: {containers: [{image: 'nginx:1.27'}]}}}\n"
 GOOD = {
     "apps/good.yaml": application("good", in_folder("good")),
     "apps/big.yaml": application("big", in_folder("big")),

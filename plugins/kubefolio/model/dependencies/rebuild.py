@@ -12,10 +12,11 @@ from kubefolio.model.applications import Application, applications
 from kubefolio.model.backups import find_backups
 from kubefolio.model.declared_backups import list_declared_backups
 from kubefolio.model.dependencies import find_dependencies
+from kubefolio.model.dependencies._waves import index_main_waves
 from kubefolio.model.dependencies.edges import Kind, software_id
 from kubefolio.model.dependencies.graph import list_components
 from kubefolio.model.dependencies.roles import CONTROLLERS, FOUNDATION
-from kubefolio.model.dependencies.start import find_wave, index_awaited
+from kubefolio.model.dependencies.start import index_awaited
 
 SecretKeeper = Literal["sealed-secrets", "sops", "external-secrets"]
 _NEEDED_TO_START: tuple[Kind, ...] = ("storage", "database", "cache")
@@ -42,7 +43,7 @@ def list_stages(facts: FactSet) -> list[Stage]:
         del needs[application]
     needs = {user: targets.difference(foundation) for user, targets in needs.items()}
 
-    ranks = _rank(needs)
+    ranks = _rank(needs, index_main_waves(facts))
     needed = set[Application]().union(*needs.values())
     last_of_wave = dict(sorted(ranks.values()))
     last_of_wave[0] = max(1, last_of_wave.get(0, 0))  # where the owner set no wave, the platform goes first
@@ -67,11 +68,13 @@ def _add_backup_tools(facts: FactSet, needs: Mapping[Application, set[Applicatio
         targets.update(by_software[tool] for tool in tools if tool in by_software)
 
 
-def _rank(needs: Mapping[Application, Collection[Application]]) -> dict[Application, _Rank]:
+def _rank(
+    needs: Mapping[Application, Collection[Application]], waves: Mapping[Application, int]
+) -> dict[Application, _Rank]:
     """Return the earliest sync wave and position at which each application can start; a cycle shares one."""
     ranks: dict[Application, _Rank] = {}
     for component in list_components(needs):
-        earliest = [(find_wave(member), 0) for member in component]
+        earliest = [(waves.get(member, 0), 0) for member in component]
         for member in component:
             before = (ranks[need] for need in needs[member] if need in ranks)
             earliest.extend((wave, position + 1) for wave, position in before)

@@ -1,14 +1,14 @@
 """Find the network paths into a cluster from Git alone, by treating the declared objects as a live cluster."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import reduce
 from typing import Any
 
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing, Partial, Reading, Untrusted, collect_origins
-from kubefolio.facts.exposure import Backend, Way
+from kubefolio.facts.exposure import Backend, Hop, Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import DeclaredNetwork, Route, Service
@@ -122,6 +122,7 @@ def _locate_in_cluster(facts: FactSet, survey: Survey) -> Iterator[DeclaredAppli
         replace(application, routes=tuple(map(survey.locate_route, application.routes)))
         for application in seen(facts.declared_applications)
     ]
+    guessed = {hop for application in applications for hop in (application.network or DeclaredNetwork()).guessed}
     by_backend = defaultdict[Backend, list[Way]](list)
     for application in applications:
         for way in _list_route_ways(application):
@@ -134,7 +135,13 @@ def _locate_in_cluster(facts: FactSet, survey: Survey) -> Iterator[DeclaredAppli
             ways += survey.locate_service(service).ways
             ways += by_backend[place_of(service)]
         own = set(_list_route_ways(application))
-        yield replace(application, ways=tuple(way for way in dict.fromkeys(ways) if way not in own))
+        others = _mark_guesses((way for way in dict.fromkeys(ways) if way not in own), guessed)
+        routes = tuple(replace(route, ways=_mark_guesses(route.ways, guessed)) for route in application.routes)
+        yield replace(application, ways=others, routes=routes)
+
+
+def _mark_guesses(ways: Iterable[Way], guessed: set[Hop]) -> tuple[Way, ...]:
+    return tuple(replace(way, is_guess=not guessed.isdisjoint(way.hops)) for way in ways)
 
 
 def _list_route_ways(application: DeclaredApplication) -> Iterator[Way]:

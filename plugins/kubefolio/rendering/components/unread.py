@@ -24,6 +24,9 @@ _SENTENCES: dict[UnreadKind, str] = {
         "Most of this repository seems not to be deployed{places}. "
         "If it is, set sources.gitops.path to the folder that's applied first."
     ),
+    "limit": mark("Not read: what exceeds a limit of kubefolio{places}: {tool}."),
+    "invalid": mark("Not listed: objects that the API server would refuse{places}."),
+    "route": mark("Some routes lead to no application that was found{places}."),
     "environment": mark("Not shown: the other clusters{places}. Set sources.gitops.environment to choose one."),
 }
 

@@ -25,7 +25,7 @@ from kubefolio.measures.standard.score import Score, Scorecard
 from kubefolio.model._runs import index_pods_with_runs
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import Dependencies, Dependency, find_dependencies
-from kubefolio.model.dependencies.start import find_wave
+from kubefolio.model.dependencies._waves import index_main_waves
 from kubefolio.model.ownership import Key
 from kubefolio.model.protection import Protection
 from kubefolio.model.stack import Recognised, recognise_stack
@@ -176,11 +176,11 @@ class World:
 
     @cached_property
     def by_wave(self) -> Mapping[int, list[Application]]:
-        """Argo CD's applications by sync wave."""
+        """Argo CD's applications by sync wave, as far as one parent orders them."""
         waves: dict[int, list[Application]] = {}
         for application in self._visible:
-            if application.deployed_by == "Argo CD":
-                waves.setdefault(find_wave(application), []).append(application)
+            if (wave := index_main_waves(self.facts).get(application)) is not None:
+                waves.setdefault(wave, []).append(application)
         return waves
 
     @cached_property

@@ -34,7 +34,14 @@ from kubefolio.sources.gitops._describe.declaration import application_set, decl
 from kubefolio.sources.gitops._describe.inventory import list_applications
 from kubefolio.sources.gitops._describe.readmes import add_readmes
 from kubefolio.sources.gitops._describe.standalone import read_standalone
-from kubefolio.sources.gitops._describe.unread import GITOPS_SETS, find_dead_ends, find_other_tools, find_unreached
+from kubefolio.sources.gitops._describe.unread import (
+    GITOPS_SETS,
+    find_dead_ends,
+    find_invalid,
+    find_other_tools,
+    find_stray_routes,
+    find_unreached,
+)
 from kubefolio.sources.gitops._describe.waves import rolling_sync, steps
 from kubefolio.sources.gitops._files import checkout
 from kubefolio.sources.gitops._files.checkout import OwnRepository
@@ -186,6 +193,9 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     has_generators = any(part.kind in ("generator", "clusters") or part.tool == GITOPS_SETS for part in dead_ends)
     if has_generators or any(NO_JSONNET in node.build.unknown for node in nodes):
         unread = []  # generators and Jsonnet may well lead there
+    dead_ends += find_invalid(repo)
+    if not (unread or dead_ends):  # else those explain them
+        dead_ends += find_stray_routes(applications)
     if choice.left_out:
         unread.append(Unread("environment", tuple(map(text, choice.left_out))))
     return GitopsFacts(

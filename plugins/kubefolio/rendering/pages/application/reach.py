@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from kubefolio.core.language import tr, tr_known
+from kubefolio.model._guesses import has_guessed_exposure
 from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.verdict import Shown
@@ -30,6 +31,8 @@ def explain_exposure(world: World, application: Application) -> Iterator[Grounds
 
 
 def _write_note(world: World, application: Application) -> str:
+    if has_guessed_exposure(application):
+        return tr("A guess from the values of a chart that wasn't rendered.")
     if is_only_entrance(application.ways):
         return tr("It is a gateway for other applications.")
     if application.zone == "network":

@@ -10,8 +10,9 @@ from markupsafe import Markup
 from kubefolio.core.language import mark, tr
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency
+from kubefolio.model.dependencies._waves import NO_PARENT, find_main_parent, index_main_waves
 from kubefolio.model.dependencies.edges import Reason
-from kubefolio.model.dependencies.start import find_wave, index_awaited
+from kubefolio.model.dependencies.start import index_awaited
 from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.components.links import DEPENDENCIES, relative
 from kubefolio.rendering.pages.base import World
@@ -89,9 +90,9 @@ def _describe_start(world: World, application: Application, page: str) -> Markup
     awaited = [other for other in index_awaited(world.facts)[application] if other not in world.hidden]
     if awaited:
         return sentence("Starts after {names}.", names=link_some(world, awaited, page, MAX_AWAITED))
-    if application.deployed_by != "Argo CD":
+    wave = index_main_waves(world.facts).get(application)
+    if wave is None or find_main_parent(world.facts) == NO_PARENT:
         return Markup()
-    wave = find_wave(application)
     if wave not in world.wave_sentences:  # links are the same from the page of any application
         world.wave_sentences[wave] = _describe_wave(world, wave, page)
     return world.wave_sentences[wave]

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.image import parse_image
+from kubefolio.model._guesses import has_guessed_version
 from kubefolio.model.applications import Application
 from kubefolio.model.drift import Comparison
 from kubefolio.model.health import Health
@@ -18,6 +19,12 @@ from kubefolio.rendering.pages.base import World
 def explain_running(world: World, application: Application) -> Iterator[Grounds]:
     """Yield what the verdicts on a running application rest on."""
     if not world.has_cluster:
+        if has_guessed_version(application):
+            yield Grounds(
+                tr("Version"),
+                tr("Probably {version}", version=application.version),
+                tr("A guess from the values of a chart that wasn't rendered."),
+            )
         return
     health = application.health_verdict
     note = _describe_look(health.value) if isinstance(health, Shown) else ""

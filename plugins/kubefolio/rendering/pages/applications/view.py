@@ -11,6 +11,7 @@ from typing import NamedTuple
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
+from kubefolio.model._guesses import count_guesses
 from kubefolio.model.applications import Application
 from kubefolio.rendering.components.links import APPLICATIONS, relative, team_page
 from kubefolio.rendering.pages.applications.rows import Filter, Row, build_row, list_filters
@@ -58,6 +59,8 @@ class ListView:
     unknown: int = 0
     """Number of applications whose health isn't known."""
     unread_notice: str = ""
+    guesses: int = 0
+    """The number of applications whose version or exposure is a guess."""
 
 
 def list_addresses(world: World) -> list[str]:
@@ -102,6 +105,7 @@ def _build_page(
         filters=tuple(list_filters(world.site, rows)),
         teams=teams,
         unread_notice=world.unread_notice,
+        guesses=count_guesses(world.conditions),
     )
     description = tr("What runs, whether it's healthy, which version, and who can reach it.")
     return Page(address, "applications/page.md.j2", title, description, view, NEEDS)

@@ -11,7 +11,7 @@ from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
-from kubefolio.model.dependencies.start import find_wave
+from kubefolio.model.dependencies._waves import NO_PARENT, find_main_parent, index_main_waves
 from kubefolio.model.drift import list_generators
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
@@ -62,7 +62,7 @@ def describe_start_order(world: World) -> StartOrder | None:
         steps.update(dict.fromkeys(step.applications, step.position))
     chips = defaultdict(list)
     for application in applications:
-        chips[_find_step(application, steps)].append(_build_chip(world, application))
+        chips[_find_step(world, application, steps)].append(_build_chip(world, application))
     if len(chips) <= 1:
         return None
     room = MAX_ON_FLOOR if len(applications) <= MAX_CHIPS else MAX_ON_LOW_FLOOR
@@ -71,19 +71,19 @@ def describe_start_order(world: World) -> StartOrder | None:
 
 
 def _list_ordered(world: World) -> list[Application]:
-    """Return the applications of the controller that has the most; there's no order across controllers."""
+    """Return the applications of the controller that has the most; there's no order across controllers or parents."""
     by_controller = defaultdict(list)
     for application in world.conditions:
-        if application.deployed_by in ("Argo CD", "Flux"):
+        if application.deployed_by == "Flux" or application in index_main_waves(world.facts):
             by_controller[application.deployed_by].append(application)
     return max(by_controller.values(), key=len, default=[])
 
 
-def _find_step(application: Application, steps: Mapping[str, int]) -> int:
+def _find_step(world: World, application: Application, steps: Mapping[str, int]) -> int:
     """Return an application's sync wave, or its position in Flux's dependencies."""
     if application.deployed_by == "Flux":
         return steps.get(application.name, 0)
-    return find_wave(application)
+    return index_main_waves(world.facts)[application]
 
 
 def _build_wave(world: World, number: int, chips: list[Chip], room: int) -> Wave:
@@ -122,6 +122,9 @@ def _explain_order(world: World, applications: Sequence[Application]) -> Note:
         text = sentence("It waits until everything that an application depends on is ready.")
         return Note(sentence("Flux enforces this order."), text)
     generators = [name for name in map(_name_generator, applications) if name]
+    if not generators and find_main_parent(world.facts) == NO_PARENT:
+        text = sentence("A sync wave only orders what one Application syncs, and none syncs these together.")
+        return Note(sentence("Argo CD doesn't enforce this order."), text)
     if not generators:
         text = sentence(
             "Whether it waits until each one is healthy depends on the health check for Applications in argocd-cm, "

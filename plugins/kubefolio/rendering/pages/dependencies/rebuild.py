@@ -13,8 +13,8 @@ from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.model.applications import Application
 from kubefolio.model.declared_backups import list_declared_backups, name_backup_tool
+from kubefolio.model.dependencies._waves import index_main_waves
 from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_circles, list_secret_keepers, list_stages
-from kubefolio.model.dependencies.start import find_wave
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.components.encode import format_span
 from kubefolio.rendering.components.links import DEPENDENCIES
@@ -148,7 +148,7 @@ def _number_namesakes(steps: Sequence[RebuildStep]) -> Iterator[RebuildStep]:
 
 def _name_stage(world: World, members: Sequence[Application]) -> str:
     """Return the name of its sync wave, else what most of its applications are for."""
-    waves = set(map(find_wave, members))
+    waves = {index_main_waves(world.facts).get(member, 0) for member in members}
     if len(waves) == 1 and len(world.by_wave) > 1:
         wave = waves.pop()
         if name := dict(world.site.waves).get(wave):

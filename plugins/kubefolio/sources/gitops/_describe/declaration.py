@@ -11,13 +11,19 @@ from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, DeclaredSource
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
+from kubefolio.integrations._shared.entrances import hop
 from kubefolio.integrations.argocd import name_generators
 from kubefolio.sources.gitops._describe import network, storage, volumes
 from kubefolio.sources.gitops._describe.classes import list_classes
 from kubefolio.sources.gitops._describe.entrances import read_network
 from kubefolio.sources.gitops._describe.guesses.value_routes import read_route_values
 from kubefolio.sources.gitops._describe.keda import follow_interceptor
-from kubefolio.sources.gitops._describe.main_images import find_main_images, find_release_tag, has_only_jobs
+from kubefolio.sources.gitops._describe.main_images import (
+    confirm_guessed_tag,
+    find_main_images,
+    find_release_tag,
+    has_only_jobs,
+)
 from kubefolio.sources.gitops._describe.mentions import (
     SettingsUse,
     list_copied,
@@ -33,7 +39,7 @@ from kubefolio.sources.gitops._files.repository import FLUX_SOURCE, Build, Obj
 from kubefolio.sources.gitops._follow import flux
 from kubefolio.sources.gitops._follow.argocd import chart_name, sources_of
 from kubefolio.sources.gitops._follow.delivery import ARGO_KINDS, Delivery, Node, name_destination
-from kubefolio.sources.gitops._render.images import of_build
+from kubefolio.sources.gitops._render.images import of_build, of_objects
 from kubefolio.sources.gitops._render.operated import expand_database_charts
 from kubefolio.sources.gitops._render.remote_bases import list_remote_software, with_remote_sources
 
@@ -78,16 +84,18 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
 def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[SettingsUse]]:
     spec = obj.spec
     is_rendered = not (build.unrendered or build.unknown)
+    written_images = of_objects(build.objects)
+    has_unrendered_chart = any(chart.release for chart in build.unrendered)
     build = expand_database_charts(build)
     images = of_build(build)
     installed = with_remote_sources(build, specific["sources"])
-    main = find_main_images(obj.name, installed)
+    main = confirm_guessed_tag(obj.name, find_main_images(obj.name, installed), installed)
     variables = flux.UNKNOWN.findall(str([obj.name, spec.get("destination"), spec.get("targetNamespace")]))
     said = [f"a variable is set outside of the repository: {name}" for name in sorted({*variables})]
     place = network.Place(flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"])
     runs_in = find_home(build, place.namespace)
     home = place._replace(namespace=runs_in or place.namespace)
-    routes = network.routes(build.objects, (), place)
+    routes = written_routes = network.routes(build.objects, (), place)
     claims = rendered = volumes.claims(build.objects, (), place)
     written = {(claim.namespace, claim.name) for claim in claims}
     for chart in build.unrendered:
@@ -98,6 +106,8 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         if not chart.alias and any(local.name == chart.name for local in build.local_charts):  # partly rendered
             asked_for = tuple(volumes.list_unrendered(asked_for, rendered))
         claims += tuple(claim for claim in asked_for if (claim.namespace, claim.name) not in written)
+    guessed = {hop(route.kind, route) for route in routes} - {hop(route.kind, route) for route in written_routes}
+    declared_network = read_network(build.objects, build.values, place)
     routes = follow_interceptor(routes, build.objects, place)
     mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
     makers = (item for item in build.objects if item.kind != "PersistentVolumeClaim")
@@ -112,6 +122,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         images=tuple(sorted(images)),
         main_images=main.images,
         main_tag=find_release_tag(obj.name, main, build, specific["sources"]),
+        has_guessed_version=has_unrendered_chart and any(main) and written_images.isdisjoint(main.images),
         remote_software=list_remote_software(obj.name, installed),
         has_only_jobs=is_rendered and has_only_jobs(obj.name, build.objects),
         routes=tuple(dict.fromkeys(routes)),
@@ -125,7 +136,9 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         mounts=tuple(sorted(text(place.fill(name)) for name in mounts)),
         is_rendered=is_rendered,
         tunnel=network.tunnel(images, build.objects, build.values, place),
-        network=read_network(build.objects, build.values, place),
+        network=msgspec.structs.replace(
+            declared_network, guessed=(*declared_network.guessed, *sorted(guessed, key=str))
+        ),
         sync_wave=parse_wave(string(obj.annotations.get(WAVE))),
         unknown=tuple(map(Untrusted, dict.fromkeys([*build.unknown, *said]))),
         file=Untrusted(obj.file),

@@ -2,16 +2,18 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from msgspec.structs import replace
 
 from kubefolio.facts._values import Body, dotted, mapping, nested, string, text
+from kubefolio.facts.exposure import Hop
 from kubefolio.facts.network import DeclaredForwarder, DeclaredNetwork, DeclaredTraefik, Service
 from kubefolio.facts.routing import TunnelConfiguration
 from kubefolio.facts.workloads import Owner
 from kubefolio.integrations import FORWARDERS, KINDS, cloudflare_tunnel, external_dns, tailscale
+from kubefolio.integrations._shared.entrances import hop
 from kubefolio.integrations.listeners import MERGED_CLASS
 from kubefolio.integrations.traefik.instances import INGRESS_CONTROLLER
 from kubefolio.sources.gitops._describe.network import Place, parse_declared, parse_object
@@ -43,17 +45,26 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
             facts["tunnels"] += _find_tunnels(mapping(obj.body.get("data")), place.of(obj))
     has_rendered_services = any(service.type != "ClusterIP" for service in facts["services"])
     has_rendered_tunnel = bool(facts["tunnels"])
+    written = set(_list_hops(facts))
     for chart_values in values:
         if not has_rendered_services:
             facts["services"] += _find_services(chart_values, place)
         if not has_rendered_tunnel:
             facts["tunnels"] += _find_tunnels(chart_values, place)
+    facts["guessed"] = sorted(set(_list_hops(facts)) - written, key=str)
     for obj in filter(describes_program, objects):
         facts["services"] += _find_services(obj.spec, place.of(obj)._replace(name=obj.name))
     facts["traefiks"] += _find_traefiks(values, place) or _find_traefik_classes(objects)
     if values and not facts["forwarders"] and all(map(_is_scaled_to_zero, values)):
         facts["forwarders"].append(DeclaredForwarder("", text(place.namespace), has_replicas=False))
     return DeclaredNetwork(**{field: tuple(dict.fromkeys(declared)) for field, declared in facts.items()})
+
+
+def _list_hops(facts: Mapping[str, list[Any]]) -> Iterator[Hop]:
+    """Yield the Services and tunnels as network paths name them."""
+    yield from (hop("Service", service) for service in facts["services"])
+    for forwarder in cloudflare_tunnel.INTEGRATION.forwarders:
+        yield from (hop(forwarder.name, tunnel) for tunnel in facts["tunnels"])
 
 
 def _with_own_hosts(obj: Obj, objects: Sequence[Obj]) -> Obj:

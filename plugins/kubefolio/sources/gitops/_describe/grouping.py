@@ -14,9 +14,10 @@ from msgspec.structs import replace
 from kubefolio.facts._values import dotted, nested, string
 from kubefolio.facts.grouping import members as rules
 from kubefolio.facts.grouping.corrections import Split, list_split_parts
-from kubefolio.facts.grouping.rules import group_synced, split_off
+from kubefolio.facts.grouping.rules import split_off
 from kubefolio.facts.kinship import is_collection, is_companion, is_store, list_prefixes, name_folder
 from kubefolio.facts.software import find_known
+from kubefolio.sources.gitops._describe._shared_stores import Services, group_apart
 from kubefolio.sources.gitops._describe.members import Members
 from kubefolio.sources.gitops._describe.volumes import list_mounts
 from kubefolio.sources.gitops._files.folders import list_parents
@@ -90,14 +91,18 @@ def number_division(groups: Sequence[Group], rest: Sequence[Obj], build: Build) 
 
 
 def divide(
-    objects: Sequence[Obj], name: str = "", splits: tuple[Split, ...] = (), charts: Sequence[UnrenderedChart] = ()
+    objects: Sequence[Obj],
+    name: str = "",
+    splits: tuple[Split, ...] = (),
+    charts: Sequence[UnrenderedChart] = (),
+    shared_stores: Services = (),
 ) -> tuple[list[Group], list[Obj]]:
     """Return the applications among manifests that are applied by hand, and the objects that belong to none.
 
     An application that has a folder to itself is named after that folder.
     """
     members = Members(Build(list(objects), unrendered=list(charts)), "")
-    found = group_synced(list(members.by_key.values()), name, is_step=True)
+    found = group_apart(list(members.by_key.values()), members, shared_stores, name, is_step=True)
     own_folders = _name_own_folders(found, members)
     for position, group in enumerate(found):
         folders = {own_folders.get(key) for key in group.members}

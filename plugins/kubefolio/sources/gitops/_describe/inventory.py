@@ -10,10 +10,10 @@ from msgspec.structs import replace
 from kubefolio.facts._values import mapping, string, text
 from kubefolio.facts.grouping import members as rules
 from kubefolio.facts.grouping.corrections import Split
-from kubefolio.facts.grouping.rules import group_synced
 from kubefolio.facts.kinship import is_collection, is_product, name_folder
 from kubefolio.facts.repository import Chart, DeclaredApplication, DeclaredSource
 from kubefolio.facts.software import find_known
+from kubefolio.sources.gitops._describe._shared_stores import Services, find_shared_stores, group_apart
 from kubefolio.sources.gitops._describe.declaration import declared
 from kubefolio.sources.gitops._describe.grouping import Division, Group, distribute, number_division
 from kubefolio.sources.gitops._describe.members import Members, is_workload
@@ -30,15 +30,24 @@ _DEFINITIONS = re.compile(r"\bcrds?\b|-api$")
 
 def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[DeclaredApplication, ...]:
     """Return one environment's applications, and the unlisted Argo CD and Flux objects that only deploy others."""
+    applications = _divide_all(nodes, delivery, ())
+    if shared_stores := find_shared_stores(applications):
+        return _divide_all(nodes, delivery, shared_stores)
+    return applications
+
+
+def _divide_all(nodes: Sequence[Node], delivery: Delivery, shared_stores: Services) -> tuple[DeclaredApplication, ...]:
     companions: dict[bytes, Group] = {}
     applications: list[DeclaredApplication] = []
     for node in without_repeats(nodes, delivery):
         if node.obj.kind != "ApplicationSet":
-            applications += _divide(node, companions, delivery)
+            applications += _divide(node, companions, delivery, shared_stores)
     return tuple(applications)
 
 
-def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> Iterator[DeclaredApplication]:
+def _divide(
+    node: Node, companions: dict[bytes, Group], delivery: Delivery, shared_stores: Services
+) -> Iterator[DeclaredApplication]:
     """Yield an Application, Kustomization or HelmRelease as an application, then the applications split off from it.
 
     Objects that belong with a child release, such as its database, are put into `companions` for that release.
@@ -46,7 +55,7 @@ def _divide(node: Node, companions: dict[bytes, Group], delivery: Delivery) -> I
     beside = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
     build = dataclasses.replace(node.build, objects=node.build.objects + beside.objects)
     whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), beside)
-    groups, rest = _recall_groups(node, build, whole, delivery)
+    groups, rest = _recall_groups(node, build, whole, delivery, shared_stores)
     own = next((group for group in groups if group.is_unit), None)
     if own and whole.role != "app":
         is_plain_workload = len(own.former_names) <= 1 and any(map(is_workload, own.objects))
@@ -97,15 +106,19 @@ def _is_unread_app_of_apps(application: DeclaredApplication) -> bool:
 
 
 def _recall_groups(
-    node: Node, build: Build, whole: DeclaredApplication, delivery: Delivery
+    node: Node, build: Build, whole: DeclaredApplication, delivery: Delivery, shared_stores: Services
 ) -> tuple[list[Group], list[Obj]]:
     """Return the applications among rendered objects, and the objects that belong to none. The result is cached."""
     contents = dataclasses.replace(node, build=build.without_paths())
-    groups, rest = delivery.repo.cache.results.recall(_find_groups, contents, whole, delivery.repo.splits)
+    groups, rest = delivery.repo.cache.results.recall(
+        _find_groups, contents, whole, delivery.repo.splits, shared_stores
+    )
     return [group.fill(build) for group in groups], [build.objects[position] for position in rest]
 
 
-def _find_groups(node: Node, whole: DeclaredApplication, splits: tuple[Split, ...]) -> Division:
+def _find_groups(
+    node: Node, whole: DeclaredApplication, splits: tuple[Split, ...], shared_stores: Services
+) -> Division:
     members = Members(node.build, whole.namespace)
     charts = [source for source in whole.sources if source.chart]
     is_release = whole.kind == "HelmRelease" or (whole.role == "app" and len(charts) == 1)
@@ -115,7 +128,7 @@ def _find_groups(node: Node, whole: DeclaredApplication, splits: tuple[Split, ..
         running = [
             member for key, member in members.by_key.items() if not _is_carrier(members.charts.get(key, ()), node)
         ]
-        found = group_synced(running, whole.name, is_step=whole.role != "app")
+        found = group_apart(running, members, shared_stores, whole.name, is_step=whole.role != "app")
     return number_division(*distribute(found, members, whole.name, splits), node.build)
 
 
@@ -173,6 +186,7 @@ def _narrow(build: Build, group: Group) -> Build:
         local_charts=list(filter(is_own, build.local_charts)),
         values=[chart.values for chart in group.charts],
         unrendered=group.charts,
+        rendered=[chart for chart in build.rendered if chart.release == group.name],
         paths=paths,
         unknown=build.unknown if group.is_unit else [],
     )

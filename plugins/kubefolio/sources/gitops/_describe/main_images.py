@@ -2,6 +2,7 @@
 
 import posixpath
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
@@ -44,7 +45,7 @@ from kubefolio.sources.gitops._render.containers import (
     list_operated_containers,
     name_subject,
 )
-from kubefolio.sources.gitops._render.images import read_image
+from kubefolio.sources.gitops._render.images import of_objects, read_image
 from kubefolio.sources.gitops._render.operated import (
     describes_program,
     find_operator,
@@ -86,6 +87,21 @@ def find_main_images(name: str, build: Build) -> MainImages:
             return MainImages(stores)
         containers = []
     return _choose(containers, names) if containers else _find_in_values(own_charts, names)
+
+
+def confirm_guessed_tag(name: str, main: MainImages, build: Build) -> MainImages:
+    """Return the main images with the tag that the values of a rendered chart suggest, if a container has it.
+
+    A chart may run several images, of which only its values tell the main one.
+    """
+    if main.tag or not build.rendered:
+        return main
+    guess = find_main_images(name, replace(build, objects=[], unrendered=build.rendered))
+    guessed_tags = {guess.tag, *(parse_image(image).tag for image in guess.images)} - {""}
+    running_tags = {parse_image(image).tag for image in main.images or of_objects(build.objects)}
+    if len(guessed_tags) == 1 and guessed_tags <= running_tags:
+        return main._replace(tag=Untrusted(guessed_tags.pop()))
+    return main
 
 
 def _list_sole_stores(containers: Sequence[Container]) -> tuple[Untrusted, ...]:

@@ -73,6 +73,9 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
         mentions.update(find_mentions(_prepare([values, *chart.patched], release), release.namespace))
         if not routes:
             mentions.update(_list_ingress_classes(mapping(values.get("ingress"))))
+    for chart in build.rendered:  # it may write its settings into a Secret, which isn't kept
+        release = place.of_chart(chart)
+        mentions.update(find_mentions(_prepare([chart.values], release), release.namespace))
     return tuple(sorted(mentions))
 
 

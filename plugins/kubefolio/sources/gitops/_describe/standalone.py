@@ -14,11 +14,13 @@ from kubefolio.facts.dependencies import ClassKind
 from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.stages import production, promotion
+from kubefolio.sources.gitops._describe._shared_stores import find_shared_stores
 from kubefolio.sources.gitops._describe.grouping import divide
 from kubefolio.sources.gitops._describe.inventory import declare_group, declare_manifests
 from kubefolio.sources.gitops._files.folders import find_own_folder, is_retired_path, is_within, list_parents
 from kubefolio.sources.gitops._files.repository import Build, Obj
 from kubefolio.sources.gitops._follow import environments
+from kubefolio.sources.gitops._follow._validity import without_invalid
 from kubefolio.sources.gitops._follow.delivery import Delivery
 from kubefolio.sources.gitops._follow.k3s import install_helm_charts
 from kubefolio.sources.gitops._follow.roots import PLACEHOLDER
@@ -109,9 +111,12 @@ class _Reader:
         return self._builds.keys().isdisjoint(list_parents(obj.file))
 
     def _divide(self, objects: Sequence[Obj]) -> list[DeclaredApplication]:
-        build = install_helm_charts(Build(list(objects)), self._delivery.helm)
+        build = install_helm_charts(Build(without_invalid(objects, self._repo)), self._delivery.helm)
         groups, rest = divide(build.objects, splits=self._repo.splits, charts=build.unrendered)
         applications = [declare_group(group, self._delivery, build) for group in groups if group.release is None]
+        if shared_stores := find_shared_stores(applications):
+            groups, rest = divide(build.objects, "", self._repo.splits, build.unrendered, shared_stores)
+            applications = [declare_group(group, self._delivery, build) for group in groups if group.release is None]
         if not applications:
             rest = [obj for obj in rest if obj.kind in get_args(ClassKind)]  # other folders use these
         if rest:

@@ -2,12 +2,15 @@
 
 import posixpath
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
 from kubefolio.facts._values import text
 from kubefolio.facts.base import Missing
+from kubefolio.facts.dependencies import SIGN_IN_PROXIES
+from kubefolio.facts.network import Backend, DeclaredNetwork
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, Unread, UnreadKind
 from kubefolio.facts.software import plain
 from kubefolio.sources.gitops._describe.members import is_workload
@@ -30,6 +33,7 @@ from kubefolio.sources.gitops._files.repository import (
     Repo,
 )
 from kubefolio.sources.gitops._files.submodules import list_submodules
+from kubefolio.sources.gitops._follow._validity import INVALID
 from kubefolio.sources.gitops._follow.applicationset import NEEDS_CLUSTERS
 from kubefolio.sources.gitops._follow.delivery import Node
 from kubefolio.sources.gitops._follow.flux_instances import NO_SYNC_PATH
@@ -43,6 +47,8 @@ _UNIT = re.compile(
     r"^(kind: (Application|ApplicationSet|HelmRelease)\b|apiVersion: kustomize\.toolkit\.)", re.MULTILINE
 )
 _MIN_UNREACHED = 3
+_END_OF_LIMIT = re.compile(r"[.,:] ")
+"""Where a problem goes on from the limit to its consequence, or to names."""
 
 
 class _Tool(NamedTuple):
@@ -189,7 +195,8 @@ def _list_broken_units(repo: Repo, applications: Sequence[DeclaredApplication]) 
     broken = {
         problem.file
         for problem in repo.problems
-        if problem.kind_of_problem == "broken" or problem.message.startswith(NOT_RENDERED)
+        if (problem.kind_of_problem == "broken" and not problem.message.startswith(INVALID))
+        or problem.message.startswith(NOT_RENDERED)
     }
     wanted = {file for file in broken if _is_wanted(file, top) and not is_trial_path(file)}
     reached = {path for application in applications for path in application.paths}
@@ -217,10 +224,55 @@ def find_dead_ends(
     undecided = {item: item.children for item in sets if item.deployed is True and isinstance(item.children, Missing)}
     of_clusters = [item for item, why in undecided.items() if why.missing.startswith(NEEDS_CLUSTERS)]
     yield from _report("clusters", (item.file for item in of_clusters))
-    generators = [item.file for item in undecided if item not in of_clusters]
+    at_limit = list(_find_limits(repo, applications, sets))
+    yield from at_limit
+    limited_files = {file for part in at_limit for file in part.places}
+    generators = [item.file for item in undecided if item not in of_clusters and item.file not in limited_files]
     resource_sets = (problem.file for problem in repo.problems if problem.message.startswith(NO_INPUTS))
     generators += [file for file in resource_sets if not is_retired_path(file)]
     yield from _report("generator", generators)
+
+
+def _find_limits(
+    repo: Repo, applications: Sequence[DeclaredApplication], sets: Sequence[DeclaredApplicationSet]
+) -> Iterator[Unread]:
+    """Yield each limit at which reading stopped, with the files. An application that's listed anyway doesn't count."""
+    listed = {path for application in applications if application.listed is True for path in application.paths}
+    listed -= {application_set.file for application_set in sets}
+    top = _find_top(repo)
+    files = defaultdict[str, list[str]](list)
+    for problem in sorted(repo.problems):
+        is_in_application = not listed.isdisjoint((problem.file, posixpath.dirname(problem.file)))
+        if problem.kind_of_problem == "limit" and _is_wanted(problem.file, top) and not is_in_application:
+            files[_END_OF_LIMIT.split(problem.message)[0]].append(problem.file)
+    for limit in files:
+        yield from _report("limit", files[limit], limit)
+
+
+def find_invalid(repo: Repo) -> Iterator[Unread]:
+    """Yield the files of objects that the API server would refuse: an older version of them may still run."""
+    files = (problem.file for problem in repo.problems if problem.message.startswith(INVALID))
+    yield from _report("invalid", (file for file in files if _is_wanted(file, "") and not is_trial_path(file)))
+
+
+def find_stray_routes(applications: Sequence[DeclaredApplication]) -> Iterator[Unread]:
+    """Yield the files of routes that lead to no application that was found, so that one is probably missing."""
+    served = {backend for application in applications for backend in application.backends}
+    for application in applications:
+        services = (application.network or DeclaredNetwork()).services
+        served.update(Backend(service.namespace, service.name) for service in services if not service.selector)
+    files = []
+    for declarer in applications:
+        for route in declarer.routes:
+            unserved = [backend for backend in route.backends if backend not in served and _may_be_workload(backend)]
+            if any(not (declarer.is_application and declarer.may_serve(route, each.namespace)) for each in unserved):
+                files.append(declarer.file)
+    yield from _report("route", files)
+
+
+def _may_be_workload(backend: Backend) -> bool:
+    """Return whether a backend is neither one of Traefik's own, like `api@internal`, nor a sign-in proxy."""
+    return "@" not in backend.service and not backend.service.startswith(tuple(SIGN_IN_PROXIES))
 
 
 def find_unreached(repo: Repo, written: Sequence[Obj], nodes: Sequence[Node]) -> Iterator[Unread]:

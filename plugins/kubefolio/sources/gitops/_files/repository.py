@@ -171,6 +171,8 @@ class Build:
     """Field specs for where kustomize's `images` apply besides containers; overlays inherit them."""
     field_specs: list[tuple[str, Body]] = field(default_factory=list)
     """Field specs for kustomize's other options, each with the option's name or, in a name reference, the kind."""
+    rendered: list[UnrenderedChart] = field(default_factory=list)
+    """The remote charts that Helm rendered, as their values describe them."""
 
     def without_paths(self) -> Build:
         """Return a copy without `paths` to use as a cache key, since a set's order differs between runs."""
@@ -296,7 +298,16 @@ class Repo:
                 message = f"{AT_LIMIT} ({excess})"
                 self.problem(file, line, "limit", message)
                 build = Build(unknown=[message])
-        return build
+            else:
+                return build
+        charts = self.remote_charts
+        if charts is None:
+            return build
+        self.remote_charts = None  # the values still tell what they did before Helm rendered the charts
+        try:
+            return self.build_within_budget(file, line, render)
+        finally:
+            self.remote_charts = charts
 
     def problem(self, file: str, line: int, kind: ProblemKind, message: str) -> None:
         self.problems.add(DocumentProblem(Untrusted(file), line, kind, Untrusted(message)))

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from kubefolio.facts._values import Body, dotted, mapping, mappings, string, strings
+from kubefolio.facts.repository import ProblemKind
 from kubefolio.sources.gitops._files import documents, globs
 from kubefolio.sources.gitops._files.budget import (
     spend,
@@ -37,6 +38,7 @@ NEEDS_CLUSTERS = "its clusters generator"
 MAX_FLAT = 5_000
 MAX_CHILDREN = 5_000
 MAX_NESTING = 4
+_TOO_MANY = f"a generator gives more than {MAX_CHILDREN} sets of parameters"
 
 
 class UndecidableError(Exception):
@@ -120,7 +122,8 @@ class Generator:
                 except UndecidableError as error:
                     reasons[str(error)] = None
         for text in reasons:
-            self.repo.problem(self.obj.file, self.obj.line, "undecidable", f"{text}: ApplicationSet {self.obj.name}")
+            kind: ProblemKind = "limit" if text == _TOO_MANY else "undecidable"
+            self.repo.problem(self.obj.file, self.obj.line, kind, f"{text}: ApplicationSet {self.obj.name}")
         return list(by_name.values()), "; ".join(text.partition(": ")[0] for text in reasons)  # names come after it
 
     def application(self, template: Body, params: Params) -> Obj:
@@ -174,7 +177,7 @@ class Generator:
             raise UndecidableError("it has an unknown generator")
         generated = makers[kind](mapping(generator.get(kind)), depth)
         if len(generated) > MAX_CHILDREN:
-            raise UndecidableError(f"a generator gives more than {MAX_CHILDREN} sets of parameters")
+            raise UndecidableError(_TOO_MANY)
         return [item for item in generated if selected(mapping(generator.get("selector")), item.values)]
 
     def list_params(self, generator: Body, _: int) -> list[Params]:
@@ -260,7 +263,7 @@ class Generator:
                     raise UndecidableError(why)
                 combined.append(Params(merged(second.values, first.values), second.file or first.file))
                 if len(combined) > MAX_CHILDREN:
-                    raise UndecidableError(f"a matrix gives more than {MAX_CHILDREN} sets of parameters")
+                    raise UndecidableError(_TOO_MANY)
         if not combined and kind_of(inner[1]) in LIVE:
             self.params(inner[1], depth + 1)  # nothing was combined with it, and still Git can't decide it
         return combined

@@ -4,7 +4,7 @@ import hashlib
 from collections import ChainMap, deque
 from collections.abc import Container, Iterable, Mapping
 from copy import copy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from itertools import pairwise
 
@@ -18,6 +18,7 @@ from kubefolio.sources.gitops._files.checkout import OwnRepository, join
 from kubefolio.sources.gitops._files.folders import HOMES, is_retired_path
 from kubefolio.sources.gitops._files.repository import FLUX_SOURCE, HOLDERS, Build, Obj, Repo
 from kubefolio.sources.gitops._follow import applicationset, flux
+from kubefolio.sources.gitops._follow._validity import without_invalid
 from kubefolio.sources.gitops._follow.argocd import ArgoCD
 from kubefolio.sources.gitops._follow.clusters import OWN_CLUSTER, Cluster, list_clusters, selects_clusters
 from kubefolio.sources.gitops._follow.environments import SHARED
@@ -197,6 +198,8 @@ class Delivery:
         missing = "; ".join(build.unknown)
         if revision := string(obj.annotations.get(UNREAD_REVISION)):
             forget_versions(build, revision)
+        if not build.unknown:  # what wasn't read may complete them
+            build = replace(build, objects=without_invalid(build.objects, self.repo))
         if obj.kind == "ApplicationSet":
             return Node(obj, Build(), build.objects, missing)
         return Node(obj, build, deliveries(build.objects))
@@ -243,7 +246,7 @@ class Delivery:
 
         Flux retries until a referenced object exists, so an object that was rendered too early is rendered again.
         """
-        roots = list(roots)
+        roots = without_invalid(roots, self.repo)
         self.start_from(roots)
         nodes = self._walk_once(roots)
         for _ in range(_MAX_WALKS - 1):
@@ -285,6 +288,9 @@ class Delivery:
             if name_destination(obj) in ("", IN_CLUSTER):  # another cluster has its own Argo CD
                 self._clusters += list_clusters(node.build)
             queue.extend((child, f"{obj.kind}/{obj.name}") for child in node.children)
+        if unvisited := queue or postponed:
+            obj, _ = unvisited[0]
+            self.repo.problem(obj.file, obj.line, "limit", f"more than {MAX_NODES} applications. The rest is left out")
         return list(seen.values())
 
 

@@ -178,13 +178,13 @@ class Helm:
         """Return a remote chart's manifests if Helm has rendered them, else a build with just chart and values."""
         build = Build(charts=[archive.chart])
         manifests = self._find_rendered({"": archive}, {}, values.known, release, build)
+        name = posixpath.basename(archive.chart.name)
+        self._add_unrendered(build, name, values.known, version=archive.chart.version)
+        _set_release(build, release, place[0])
         if manifests is None:
-            name = posixpath.basename(archive.chart.name)
-            self._add_unrendered(build, name, values.known, version=archive.chart.version)
-            _set_release(build, release, place[0])
             build.objects = embedded_objects(name, build.values, *place)
         else:
-            build.objects = [Obj(manifest.body, *place) for manifest in manifests]
+            build = _as_rendered(build, [Obj(manifest.body, *place) for manifest in manifests])
         if values.certain is not None:
             forget_tags(build, values.certain)
         return build
@@ -217,7 +217,8 @@ class Helm:
         if build.charts and self.repo.remote_charts:
             objects = self._render_by_helm(folder, Values.of(values).known, release, build)
             if objects is not None:
-                return Build(objects, build.charts, paths=build.paths, local_charts=build.local_charts)
+                _set_release(build, release, posixpath.join(folder, "values.yaml"))
+                return _as_rendered(build, objects)
         printed = Build()
         library = Library(self.parsed)
         for dependency in build.charts:
@@ -449,6 +450,11 @@ def _set_release(build: Build, release: Release, file: str) -> None:
     build.unrendered = [
         replace(chart, release=release.name, namespace=release.namespace, file=file) for chart in build.unrendered
     ]
+
+
+def _as_rendered(build: Build, objects: list[Obj]) -> Build:
+    """Return a build with the objects that Helm rendered in place of the guesses from its values."""
+    return Build(objects, build.charts, paths=build.paths, local_charts=build.local_charts, rendered=build.unrendered)
 
 
 def _with_parts(chart: Chart, context: Body) -> Iterator[tuple[Chart, Body]]:
