@@ -71,7 +71,7 @@ def _add_backup_tools(facts: FactSet, needs: Mapping[Application, set[Applicatio
 def _rank(
     needs: Mapping[Application, Collection[Application]], waves: Mapping[Application, int]
 ) -> dict[Application, _Rank]:
-    """Return the earliest sync wave and position at which each application can start; a cycle shares one."""
+    """Map each application to its earliest start, (sync wave, step in the wave); those in a cycle start together."""
     ranks: dict[Application, _Rank] = {}
     for component in list_components(needs):
         earliest = [(waves.get(member, 0), 0) for member in component]

@@ -86,7 +86,7 @@ def _identify(application: DeclaredApplication) -> tuple[str, str]:
 
 
 def locate_applications(facts: FactSet, survey: Survey) -> Iterator[DeclaredApplication]:
-    """Yield Git's applications with their network paths, judged per cluster. `survey` covers all clusters together."""
+    """Yield each application in Git with its network paths, traced separately in each cluster that it's deployed to."""
     members = group_by_cluster(facts)
     if len(members) == 1:
         yield from _locate_in_cluster(facts, survey)

@@ -156,7 +156,7 @@ def _read_deployed(repo: Repo, files: list[str], opened: checkout.Checkout) -> G
 
 
 class Walk(NamedTuple):
-    """What one environment deploys."""
+    """The rendered Argo CD and Flux objects of one environment, with the applications and ApplicationSets in them."""
 
     nodes: list[Node]
     applications: tuple[DeclaredApplication, ...]
@@ -237,7 +237,7 @@ def _may_be_applied_by_hand(repo: Repo, nodes: list[Node]) -> bool:
 
 
 def _add_standalone(walks: dict[str, Walk], standalone: dict[str, list[DeclaredApplication]]) -> dict[str, Walk]:
-    """Return each environment's applications plus the hand-applied ones; the empty name stands for all environments."""
+    """Return each environment's `Walk` with the hand-applied applications added; those under "" are the fallback."""
     joined = {}
     for name in sorted({*walks, *standalone} - {""}, key=promotion) or [""]:
         walk = walks.get(name) or walks.get("") or Walk([], (), ())
@@ -343,7 +343,11 @@ def _list_steps(applications: Iterable[DeclaredApplication], walks: Iterable[Wal
 
 
 def follow_environments(delivery: Delivery, starts: list[Start]) -> dict[str, Walk]:
-    """Return what each environment deploys; empty if they share no object, so that one cluster may run them all."""
+    """Return what each environment deploys, by name; empty if the repository seems to describe just one cluster.
+
+    That's so with fewer than two environments. Unless the `environment` option picks one, it's also so if no two
+    environments define the same Argo CD or Flux object.
+    """
     names = sorted({start.environment for start in starts} - {""}, key=promotion)
     if len(names) < 2:  # noqa: PLR2004 - one environment is no choice
         return {}

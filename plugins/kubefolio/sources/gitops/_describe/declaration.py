@@ -50,7 +50,7 @@ _KEPT_WITH_FLUX = frozenset({FLUX_SOURCE, "image.toolkit.fluxcd.io", "notificati
 
 
 def find_home(build: Build, destination: str) -> str:
-    """Return the namespace of most manifests if none is in the `destination` namespace; else, or if unclear, ""."""
+    """Return the namespace that an application really uses, if its manifests override `destination`; else ""."""
     of_charts = [chart.namespace for chart in build.unrendered if chart.namespace == destination]
     has_workloads = any(obj.kind in WORKLOADS for obj in build.objects)
     placed = (obj for obj in build.objects if not (has_workloads and obj.group in _KEPT_WITH_FLUX))

@@ -68,7 +68,7 @@ def _list_hops(facts: Mapping[str, list[Any]]) -> Iterator[Hop]:
 
 
 def _with_own_hosts(obj: Obj, objects: Sequence[Obj]) -> Obj:
-    """Return a Service with its hostname annotations normalised, or removed if it selects no application's pods."""
+    """Return a Service with its hostname annotations under external-dns's key; without them if it selects no pods."""
     if obj.kind != "Service":
         return obj
     selector = mapping(obj.spec.get("selector"))

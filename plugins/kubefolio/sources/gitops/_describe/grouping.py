@@ -134,7 +134,7 @@ def distribute(
 def _list_other_names(
     group: rules.Group, members: Members, own_folders: Mapping[rules.MemberKey, str]
 ) -> Iterator[str]:
-    """Yield a group's former names: its workloads' folder names, and their names as separate applications."""
+    """Yield the names that a group's workloads would have as separate applications: their folders' or their own."""
     are_stores = not group.joins and all(members.by_key[key].is_store for key in group.members)
     for key in group.members:
         if key in own_folders:

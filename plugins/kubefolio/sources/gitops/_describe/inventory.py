@@ -148,7 +148,7 @@ def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:
 
 
 def _is_installed_apart(bases: Sequence[UnrenderedChart], node: Node) -> bool:
-    """Return whether a versioned remote base has a folder named after it, like `keda/`, with no Applications."""
+    """Return whether a versioned remote base is in a folder named after it, like `keda/`, that has no Applications."""
     for base in bases:
         folder = posixpath.dirname(base.file)
         is_own_folder = find_known(name_folder(folder)) is find_known(base.name)
@@ -236,7 +236,7 @@ def declare_group(
 def declare_manifests(
     head: Obj, build: Build, delivery: Delivery, *, listed: bool = True, unit: Obj | None = None
 ) -> DeclaredApplication:
-    """Return an application for plain manifests without an Argo CD or Flux object; `head` gives name and file."""
+    """Return an application for manifests that have no Argo CD or Flux object, with the name and file of `head`."""
     destination = {"namespace": head.namespace}
     stand_in = head.with_body({"kind": "Application", "metadata": head.metadata, "spec": {"destination": destination}})
     return replace(

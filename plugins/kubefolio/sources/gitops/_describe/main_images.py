@@ -125,9 +125,10 @@ def _may_run_more(name: str, build: Build) -> bool:
 
 
 def _list_lasting_containers(name: str, build: Build) -> list[Container]:
-    """Return an application's long-running containers. Beside workloads, an operator's count if the name has them.
+    """Return an application's long-running containers, including those that operators run for it.
 
-    For example, a CloudNativePG Cluster beside a Deployment counts in `shop-postgresql`, but not in `shop`.
+    If it has workloads too, an operator's image must match its name: PostgreSQL counts in `shop-postgresql`, not in
+    `shop`.
     """
     containers = list_containers(build.objects, LONG_RUNNING)
     operated = list_operated_containers(build.objects)
@@ -153,7 +154,7 @@ def _has_similar_image(containers: Sequence[Container], names: Sequence[str]) ->
 
 
 def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[str]) -> list[Container]:
-    """Return the job containers whose image is named like the application, else `containers`, else its only CronJob."""
+    """Return the job containers with an image named like the application, else `containers`, else its one CronJob's."""
     is_own = is_own_image if containers else is_similar_image
     upstream = () if containers else list_upstream_images(names[0])
     jobs = list_containers(build.objects, SHORT_LIVED)
@@ -192,7 +193,7 @@ def _choose(containers: list[Container], names: Sequence[str]) -> MainImages:
 
 
 def find_release_tag(name: str, main: MainImages, build: Build, sources: Sequence[DeclaredSource]) -> Untrusted:
-    """Return an application's main tag; if none is set, the release tag of the upstream repository it deploys."""
+    """Return `main.tag`; if no tag is set, the Git tag at which the application deploys its upstream repository."""
     if main.tag or any(parse_image(image).tag or parse_image(image).digest for image in main.images):
         return main.tag
     bases = [describe_source(source) for source in sources if source.path or not source.ref]
@@ -213,7 +214,7 @@ def has_only_jobs(name: str, objects: Sequence[Obj]) -> bool:
 
 
 def _list_products_run_by_others(name: str, objects: Sequence[Obj]) -> set[str]:
-    """Return the software in an application's name that a child release or a resource like Neo4jCluster runs."""
+    """Return the products in an application's name that it delegates, like `neo4j` to a Neo4jCluster or HelmRelease."""
     products = {plain(run) for run in list_runs(name) if is_product(run, ())}
     subjects = {plain(obj.name.partition("-")[0]) if obj.is_delivery else name_subject(obj) for obj in objects}
     return products & subjects
@@ -231,13 +232,16 @@ def _name_own_charts(name: str, build: Build) -> set[str]:
 
 
 def _may_serve_objects(chart: str, build: Build) -> bool:
-    """Return whether a chart named like a helper, such as `redis`, has other objects beside it that it may serve."""
+    """Return whether a chart like `redis` may just support a program among the application's other manifests."""
     may_run = any(obj.kind in LONG_RUNNING or obj.is_delivery or describes_program(obj) for obj in build.objects)
     return may_run or bool(build.objects and is_store(chart))
 
 
 def _name_own_bases(name: str, build: Build) -> set[str]:
-    """Return the versioned remote bases whose software is in the application's name, if nothing else runs."""
+    """Return the names of versioned remote bases that install what the application is named after, like `keda`.
+
+    Empty if the application has a chart or a long-running workload.
+    """
     if has_lasting_workloads(build) or build.charts:
         return set()
     named = set(filter(None, map(find_known, list_runs(name))))

@@ -125,7 +125,10 @@ def _list_ingress_classes(ingress: Body) -> Iterator[Mention]:
 
 
 def _list_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
-    """Yield the server in which an object asks for a database, user or bucket, or whose Secret the object copies."""
+    """Yield a reference to each server that an object uses, like the PostgreSQL Cluster that a Database is created in.
+
+    A Secret that's copied from another counts as using the server in the original's name.
+    """
     if obj.kind == "Secret":
         for mark in _COPY_MARKS:
             origin, _, name = string(obj.annotations.get(mark)).rpartition("/")
@@ -177,7 +180,10 @@ class SettingsUse(NamedTuple):
 
 
 def list_settings_uses(build: Build, place: Place) -> Iterator[SettingsUse]:
-    """Yield the ConfigMaps and Secrets that an application's pods use: single keys, or objects declared elsewhere."""
+    """Yield each use of a ConfigMap or Secret by an application's pods.
+
+    If the application declares that object itself, only uses of single keys are yielded.
+    """
     own = {(obj.kind, place.of(obj).namespace, obj.name) for obj in build.objects}
     sources = [(obj.spec, place.of(obj)) for obj in build.objects if obj.kind in POD_PARENTS]
     sources += [(chart.values, place.of_chart(chart)) for chart in build.unrendered]
@@ -240,7 +246,10 @@ def _name_settings(holder: Obj) -> str:
 
 
 def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
-    """Yield the Services that are named by or in Secrets which ExternalSecrets copy from another namespace."""
+    """Yield the Services that the names or contents of Secrets point to, if copied from another namespace.
+
+    For example, an ExternalSecret that copies `postgres-app` from the namespace `db` suggests a database there.
+    """
     copied_whole = set[tuple[str, str]]()
     for obj in build.objects:
         if obj.kind == "ExternalSecret" and (namespace := _find_origin(obj, place, deployed)):
@@ -282,7 +291,10 @@ def _read_settings(obj: Obj) -> Plain:
 
 
 def _prepare(settings: Plain, place: Place) -> Plain:
-    """Return settings with `{{ .Release.Name }}` filled in, and with embedded files parsed if parts may be off."""
+    """Return settings with `{{ .Release.Name }}` filled in.
+
+    An embedded config file is parsed if it has parts to skip, like `enabled: false` or a list of probe targets.
+    """
     if isinstance(settings, dict):
         return {key: _prepare(value, place) for key, value in settings.items()}
     if isinstance(settings, list):

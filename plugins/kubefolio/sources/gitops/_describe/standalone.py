@@ -38,7 +38,7 @@ class _Unit(NamedTuple):
 
 
 def read_standalone(delivery: Delivery, written: Sequence[Obj], top: str) -> dict[str, list[DeclaredApplication]]:
-    """Return the hand-applied applications below `top`, by environment; under "" if there's only one."""
+    """Return the applications below the folder `top` that are applied by hand, by environment ("" if there's one)."""
     units = list(_Reader(delivery, top).list_units(written))
     names = {unit.environment for unit in units if any(each.listed for each in unit.applications)} - {""}
     if len(names) <= 1:
@@ -125,7 +125,7 @@ class _Reader:
         return applications
 
     def _read_kustomization(self, folder: str) -> Iterator[DeclaredApplication]:
-        """Yield an application for each kustomization that installs a chart or a remote base, and divide the rest."""
+        """Yield a kustomization's applications: one per chart or remote base it installs, then its other manifests'."""
         build = self._builds[folder]
         installers = [path for path in sorted(build.paths | {folder}) if self._installs(path)]
         is_aggregate = is_collection(name_folder(find_own_folder(folder)))

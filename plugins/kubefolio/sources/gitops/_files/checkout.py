@@ -56,7 +56,7 @@ class Tree:
                 folder = posixpath.dirname(folder)
 
     def file(self, folder: str, path: str) -> str:
-        """Resolve a path relative to a folder; empty if there's no such file."""
+        """Return the path from the repository's root for a path relative to `folder`; empty if it's no file."""
         target = join(folder, path) if path else None
         return target if target is not None and target in self.files else ""
 
@@ -276,9 +276,9 @@ def repository_name(normalised: str) -> str:
 class OwnRepository:
     """Decides whether a URL in a manifest means the repository that's being read.
 
-    If no manifest names the known remote, as in a fork or a plain folder, the URL whose paths exist here most often is
-    taken. So is a URL whose paths all exist, if two have a slash, like `apps/web` and `apps/db`. A repository of the
-    same name on another host counts as a mirror if the path exists.
+    Besides the Git remote, a URL counts if all paths used with it exist here and two are nested, like `apps/web`. If
+    none counts, as in a fork, the URL with the most existing paths does. A mirror of the same name counts if the path
+    exists.
     """
 
     def __init__(self, tree: Tree, urls: Iterable[str], named: Iterable[tuple[str, str]]) -> None:
@@ -317,7 +317,7 @@ class OwnRepository:
         return next((url for url in urls if url.startswith(("https://", "http://", "ssh://")) or SCP.match(url)), "")
 
     def exists(self, path: str) -> bool:
-        """Return whether a path is in the repository, up to its first wildcard or placeholder: `apps` for `apps/*`."""
+        """Return whether a path is in the repository. Of `apps/*` or `apps/{{name}}`, only `apps` is checked."""
         fixed = re.split(r"[*?\[{]", path, maxsplit=1)[0]
         fixed = fixed if fixed == path else fixed.rpartition("/")[0]
         target = join("", fixed)

@@ -27,7 +27,7 @@ class Change(NamedTuple):
 
 
 def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplication]) -> History:
-    """Return the history of applications; merge commits don't count, and a renamed path starts again."""
+    """Return the commits that changed each application's files, without merges and without following renames."""
     owners: dict[str, set[int]] = {}
     for index, application in enumerate(applications):
         for path in application.paths:

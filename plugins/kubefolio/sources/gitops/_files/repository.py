@@ -277,7 +277,7 @@ class Repo:
 
     @cached_property
     def _usual_branch(self) -> str:
-        """Return the branch that most manifests follow, which a copy without branches is assumed to be."""
+        """Return the branch that most manifests deploy from; empty if that looks like a version or a range."""
         branches: Counter[str] = Counter()
         for parsed in self.parsed.values():
             for document in parsed.documents:

@@ -102,7 +102,7 @@ class Generator:
         self.missing_is_error = "missingkey=error" in strings(obj.spec.get("goTemplateOptions"))
 
     def applications(self) -> tuple[list[Obj], str]:
-        """Return the generated Applications, and why there may be more."""
+        """Return the Applications that an ApplicationSet generates, and a text on why there may be more ("" if not)."""
         by_name: dict[str, Obj] = {}
         reasons: dict[str, None] = {}
         if selects_clusters(self.obj):  # more may be registered than Git shows
@@ -269,7 +269,10 @@ class Generator:
         return combined
 
     def _interpolate(self, generator: Body, params: Body) -> Body:
-        """Fill a matrix's first parameters into its second generator, except in `values` that need the second's."""
+        """Return a matrix's second generator with one parameter set of the first filled in.
+
+        A template in `values` that needs the second generator's own parameters stays as it is.
+        """
 
         def render_if_known(template: str) -> str:
             try:

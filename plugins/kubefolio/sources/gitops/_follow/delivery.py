@@ -87,7 +87,7 @@ class Delivery:
         """The clusters that the manifests followed so far have registered with Argo CD."""
 
     def learn(self, objects: Iterable[Obj], patch_files: Container[str] = ()) -> None:
-        """Index the Flux sources and ConfigMaps as written in files, for references that no deployed object matches."""
+        """Index the Flux sources and ConfigMaps in all files, for references that match nothing seen deployed."""
         self._patch_files = patch_files
         objects = list(objects)
         current = without_archives(objects, self.repo.settings.path)
@@ -110,7 +110,7 @@ class Delivery:
             self.flux.applied[string(source.get("name"))].add(origin)
 
     def list_visible(self, obj: Obj) -> Mapping[tuple[str, str, str], Obj]:
-        """Return the sources, ConfigMaps and Secrets that an Argo CD or Flux object can refer to, its nearest first."""
+        """Return the deployed sources, ConfigMaps and Secrets by key, preferring those rendered by or with `obj`."""
         key = self.key_of(obj)
         return ChainMap(self._built_by.get(key, {}), self._built_with.get(key, {}), self.deployed)
 

@@ -59,9 +59,9 @@ def named_paths(written: list[Obj]) -> Iterator[tuple[str, str]]:
 
 
 def _find_pointers(written: list[Obj]) -> set[tuple[str, int]]:
-    """Return file and line of Kustomizations whose `path` exists here but may mean another repository.
+    """Return file and line of Flux Kustomizations whose `path` probably means another repository, though it exists.
 
-    That's a path to the folder that holds nothing but such Kustomizations, or to a bootstrapped cluster's folder.
+    The path is either the Kustomization's own folder with nothing else to deploy, or a folder with Flux's bootstrap.
     """
     paths: dict[Place, str | None] = {}
     own_folders: dict[Place, str | None] = {}
@@ -155,7 +155,7 @@ def _find_dumps(objects: list[Obj], others: list[Obj]) -> set[str]:
 
 
 def neighbours(obj: Obj) -> list[tuple[str, ...]]:
-    """Return keys that an object shares with siblings: by its folder, and by a pattern like `apps/*/app.yaml`."""
+    """Return two keys for finding similar objects: kind and folder, and kind and a pattern like `apps/*/app.yaml`."""
     folder, name = posixpath.split(obj.file)
     return [(obj.kind, folder), (obj.kind, posixpath.dirname(folder), name)]
 
@@ -286,7 +286,7 @@ class Roots:
         ]
 
     def _find_unapplied_syncs(self, tops: list[Obj], kept: list[Place]) -> set[str | None]:
-        """Return the folders that FluxInstances sync and no chosen root applies: each starts another cluster."""
+        """Return the folders that a FluxInstance syncs but no root in `kept` applies; each is another cluster's."""
         instances = [obj for obj in tops if obj.place in self._instances and not self._is_commented_out(obj)]
         if not instances or not self.bootstraps:
             return set()
@@ -404,7 +404,7 @@ class Roots:
         return obj.file in others and len(gathered) > len(others)
 
     def as_applied(self, place: Place, written: list[Obj]) -> list[Start]:
-        """Return the root objects at a file and line as the outermost kustomizations render them, else as written."""
+        """Return the root objects at a file and line, with the edits of any kustomizations that include them."""
         holding = self.holders().get(place, [])
         inner = {
             path for folder, _ in holding for path in self.delivery.kustomize.build(folder).paths if path != folder

@@ -235,7 +235,7 @@ class Helm:
         return build
 
     def _render_by_helm(self, folder: str, values: Body, release: Release, build: Build) -> list[Obj] | None:
-        """Return the objects of a chart with remote dependencies, if Helm has rendered it."""
+        """Return the objects that Helm rendered for a local chart with remote dependencies; None if it hasn't."""
         files: dict[str, bytes] = {}
         archives: dict[str, Archive] = {}
         self._pack(folder, "", files, archives)
@@ -514,7 +514,7 @@ class Files(dict[str, str]):
 
 
 def under(own: Body, values: list[Body]) -> Body:
-    """Merge values over a chart's defaults; the last win, and null removes a key."""
+    """Return a chart's defaults (`own`) with layers of values merged over them; later ones win, null removes a key."""
     for value in values:
         own = without_nulls(merged(own, value), value)
     return own
