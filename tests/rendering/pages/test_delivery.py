@@ -106,7 +106,7 @@ def test_without_a_cluster_nothing_is_compared() -> None:
 
 
 def test_without_the_repository_the_controllers_status_is_used() -> None:
-    assert "According to Argo CD; the repository wasn't read." in show(without(EXAMPLE, *GITOPS))
+    assert "According to Argo CD." in show(without(EXAMPLE, *GITOPS))
 
 
 def test_node_addresses_are_private() -> None:

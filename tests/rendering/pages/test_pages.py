@@ -212,8 +212,8 @@ def test_forbidden_resources_are_listed_with_the_reason() -> None:
 @pytest.mark.parametrize(
     ("language", "title", "none"),
     [
-        ("en", "Scan for private data", "Nothing is exempt."),
-        ("es", "Búsqueda de datos privados", "No hay excepciones."),
+        ("en", "Scan for private data", "No file is exempt."),
+        ("es", "Búsqueda de datos privados", "Ningún archivo queda excluido."),
     ],
 )
 def test_gate_exceptions_are_listed_without_their_values(language: str, title: str, none: str) -> None:

@@ -27,6 +27,7 @@ from kubefolio.rendering.pages._kubernetes import find_kubernetes_version
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.rendering.pages.templating import page_environment
+from kubefolio.rendering.pages.parts import format_size
 from kubefolio.rendering.portfolio import incidents
 from kubefolio.rendering.portfolio.cv import build_sheet, draw_code
 from kubefolio.rendering.portfolio.home import (
@@ -58,6 +59,7 @@ def _templates() -> Environment:
     """Return the templates of this folder, with their formatting functions."""
     templates = page_environment("rendering/portfolio")
     templates.globals.update(say_day=say_day, spell=spell, amount=format_value, short=shorten, capital=capitalise)
+    templates.globals.update(size=format_size)
     return templates
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 
 from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
@@ -18,7 +17,7 @@ from kubefolio.model.platform import platform
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.tone import State, node_state
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import describe_capacity, join_known
+from kubefolio.rendering.pages.parts import describe_capacity, format_size, join_known
 
 MAX_ROWS = 60
 """With more nodes, only those that aren't ready have a row."""
@@ -109,7 +108,7 @@ def _index_pods(world: World) -> Mapping[str, list[Pod]] | None:
 
 def _summarise_pool(nodes: Sequence[Node]) -> str:
     ready = sum(node.ready is True for node in nodes)
-    capacity = describe_capacity(nodes, partial(format_value, unit="bytes"))
+    capacity = describe_capacity(nodes, format_size)
     return join_known(tr("{count} of {whole} ready", count=ready, whole=len(nodes)), capacity)
 
 
@@ -134,7 +133,7 @@ def _describe_node(node: Node, pods_by_node: Mapping[str, list[Pod]] | None, usu
 def _list_hardware(node: Node) -> Iterator[str]:
     if not isinstance(node.capacity.cpu_cores, Missing):
         yield format_value(node.capacity.cpu_cores, "cores")
-        yield format_value(node.capacity.memory_bytes, "bytes")
+        yield format_size(node.capacity.memory_bytes)
     for label in (node.instance_type, node.zone):
         if label and label not in NO_TYPES:
             yield label

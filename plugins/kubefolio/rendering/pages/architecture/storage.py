@@ -14,7 +14,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import StorageClass, VolumeClaim
 from kubefolio.measures.base import format_value, total
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.parts import Note, format_size
 
 MAX_LISTED = 12
 """Most backups, and volumes without one, in a list."""
@@ -98,7 +98,7 @@ def build_storage_section(world: World) -> StorageSection:
 
 
 def _format_total(claims: Iterable[VolumeClaim]) -> str:
-    return format_value(total(claim.requested_bytes for claim in claims), "bytes")
+    return format_size(total(claim.requested_bytes for claim in claims))
 
 
 def _list_classes(world: World, claims: Sequence[VolumeClaim]) -> Iterator[ClassRow]:

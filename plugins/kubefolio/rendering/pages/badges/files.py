@@ -110,7 +110,7 @@ def list_for_readme(world: World) -> list[tuple[str, Measurement]]:
     """Return label and measure of each badge with a value, versions first."""
     chosen = [world.measured[name] for name in choose_badges(world.site, world.measured)]
     chosen.sort(key=lambda taken: taken.measure.unit != "text")
-    return [(_label(taken), taken) for taken in chosen if not is_unavailable(taken.value)]
+    return [(_label(taken), taken) for taken in chosen if not isinstance(taken.value, Missing)]
 
 
 def _label(taken: Measurement) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from importlib.metadata import version
 from itertools import chain
@@ -83,8 +83,11 @@ def build_pages(world: World) -> tuple[Page, ...]:
     shows_audit = world.site.shows_audit
     problems = seen(world.facts.document_problems) if shows_audit else ()
     queries = seen(world.facts.queries) if shows_audit else ()
+    sources = [_describe_source(world.facts, name, has_counts=shows_audit) for name in SOURCES]
+    if not shows_audit:  # what the owner could still connect or install is advice
+        sources = [replace(source, not_installed=[]) for source in sources if source.rows]
     view = DataView(
-        sources=[_describe_source(world.facts, name, has_counts=shows_audit) for name in SOURCES],
+        sources=sources,
         unanswered=[query for query in queries if isinstance(query.series, Missing)],
         problems=[_describe_problem(problem) for problem in problems[:MAX_PROBLEMS]],
         more_problems=len(problems[MAX_PROBLEMS:]),

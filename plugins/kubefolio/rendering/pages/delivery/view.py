@@ -144,7 +144,7 @@ def _summarise_comparison(world: World, repository: Repository | None) -> Note:
             branch=repository.ref or "HEAD",
         )
     else:
-        text = sentence("According to {controller}; the repository wasn't read.", controller=", ".join(controllers))
+        text = sentence("According to {controller}.", controller=", ".join(controllers))
     if unknown:
         text += " " + counted("{count} more wasn't compared.", "{count} more weren't compared.", unknown)
     if gap := find_gap(*(getattr(world.facts, field) for field in APPLICATION_FIELDS)):

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from kubefolio.core.language import tr, tr_known
+from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.measures import Measurement, title_of
 from kubefolio.measures.promql import answer
@@ -43,23 +44,39 @@ class MeasuresView:
     """Label and measurement of each badge."""
     root_url: str
     """Where the pages of this cluster are published; empty if unknown."""
+    home_url: str = ""
+    """The page that a badge links to."""
+    has_advice: bool = True
+    """Whether the page tells the owner how to use it."""
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
     """Return the catalogue."""
     available = [taken for taken in world.measured.values() if not is_unavailable(taken.value)]
+    has_advice = world.site.shows_audit
+    if not has_advice:
+        available = [taken for taken in available if _has_result(world, taken)]
     groups = []
     for name, measurements in groupby(sorted(available, key=_group), key=_group):
         rows = [MeasureRow(taken, read_promql(world, taken.measure.query)) for taken in measurements]
         groups.append(MeasureGroup(tr_known(title_of(name)), rows))
-    root_url = world.site.address
+    home_url = world.site.address
+    root_url = home_url and f"{home_url}{world.site.places.folder}"
     if root_url and world.site.cluster:
-        root_url += f"{CLUSTERS}{world.site.cluster}/"
-    view = MeasuresView(groups, len(world.measured) - len(available), list_for_readme(world), root_url)
+        home_url = root_url = f"{root_url}{CLUSTERS}{world.site.cluster}/"
+    more = len(world.measured) - len(available) if has_advice else 0
+    view = MeasuresView(groups, more, list_for_readme(world), root_url, home_url, has_advice)
     description = tr(
         "The {count} numbers of this site: what each counts, and where it comes from.", count=len(available)
     )
     return (Page(ADDRESS, "measures/page.md.j2", tr("Measures"), description, view, (), prose=True),)
+
+
+def _has_result(world: World, taken: Measurement) -> bool:
+    """Return whether a measure has a value, or the owner shows it: then the lack of one is a result too."""
+    claimed = (verdict.taken.measure.id for verdict in world.verdicts if verdict.taken)
+    chosen = {*world.site.shown, *(world.site.badges or ()), *claimed}
+    return not isinstance(taken.value, Missing) or taken.measure.id in chosen
 
 
 def read_promql(world: World, query: Query | None) -> str:

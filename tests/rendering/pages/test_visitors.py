@@ -1,0 +1,77 @@
+"""What a visitor reads: nothing that addresses the owner, and nothing that another page contradicts."""
+
+import re
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from benchmarks.facts import NOW, read_objects
+from kubefolio.rendering.components.links import Places
+from kubefolio.rendering.components.notice import Site
+from tests.model.manifests import deployment
+from tests.rendering.components.inert import take_apart
+from tests.rendering.single_cluster import render
+from tests.scenarios import scenario
+
+ADDRESS = "https://docs.example.org/"
+PUBLIC = Site(now=NOW, has_private_audit=True, address=ADDRESS)
+PRIVATE = replace(PUBLIC, edition="private")
+
+
+def show(facts, site):
+    pages = (file for file in render(facts, site) if file.path.endswith(".md"))
+    return {page.path.removesuffix("/index.md"): take_apart(page.content).text for page in pages}
+
+
+@cache
+def show_dump(site):
+    return show(read_objects([deployment("shop/shop"), deployment("idle/idle", replicas=0, ready=0)]), site)
+
+
+@pytest.mark.parametrize(
+    ("page", "advice"),
+    [
+        ("data", "kubefolio doctor"),
+        ("data", "Not connected"),
+        ("data", "Not installed"),
+        ("measures", 'measure("name")'),
+        ("measures", "your README"),
+        ("measures", "change the address"),
+        ("measures", "isn't connected"),
+        ("measures", "cluster.version"),
+    ],
+)
+def test_only_the_owner_reads_what_could_still_be_set_up(page, advice):
+    assert advice in show_dump(PRIVATE)[page]
+    assert advice not in show_dump(PUBLIC)[page]
+
+
+def test_a_measure_that_the_owner_shows_stays_listed_without_a_value():
+    assert "cluster.version" in show_dump(replace(PUBLIC, shown=("cluster.version",)))["measures"]
+
+
+def test_a_stopped_application_does_not_read_as_an_unhealthy_one():
+    pages = show_dump(PUBLIC)
+    assert "1 healthy. 1 is stopped." in pages["architecture"]
+    assert "1 of 2 healthy" not in pages["architecture"]
+
+
+def test_badges_below_a_prefix_have_its_address_and_link_to_the_home_page():
+    pages = show_dump(replace(PUBLIC, places=Places(folder="cluster/")))
+    (text,) = (text for path, text in pages.items() if path.endswith("measures"))
+    assert f"({ADDRESS}cluster/badges/flat-square/applications.healthy.svg)]({ADDRESS})" in text
+    assert "cluster.version.svg" not in text
+
+
+def test_the_rebuild_plan_does_not_say_what_the_owner_has_tested():
+    text = show_dump(PUBLIC)["dependencies"]
+    assert "This order is calculated" in text
+    assert "tested" not in text
+
+
+def test_the_map_and_the_table_of_nodes_write_a_size_alike():
+    text = show(scenario("healthy"), PUBLIC)["architecture"]
+    sizes = re.findall(r"CPU, ([\d.]+)\sGiB", text)
+    assert sizes
+    assert not [size for size in sizes if size.endswith(".0")]
