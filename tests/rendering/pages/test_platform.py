@@ -72,7 +72,7 @@ def test_node_has_the_state_that_kubectl_shows() -> None:
 def test_claim_that_waits_for_its_volume_is_not_counted() -> None:
     waiting = msgspec.structs.replace(claim("web", "new"), phase=U("Pending"))
     facts = msgspec.structs.replace(scenario("healthy"), volume_claims=found(claim("web", "data"), waiting))
-    assert view(facts).storage.summary == "10.0\u00a0GiB in 1 volume"
+    assert view(facts).storage.summary == "10\u00a0GiB in 1 volume"
 
 
 def test_different_nodes_are_grouped_by_pool() -> None:

@@ -26,7 +26,9 @@ def show(facts, site):
 
 @cache
 def show_dump(site):
-    return show(read_objects([deployment("shop/shop"), deployment("idle/idle", replicas=0, ready=0)]), site)
+    idle = deployment("idle/idle", ready=0)
+    idle["spec"]["replicas"] = 0
+    return show(read_objects([deployment("shop/shop"), idle]), site)
 
 
 @pytest.mark.parametrize(
@@ -39,7 +41,7 @@ def show_dump(site):
         ("measures", "your README"),
         ("measures", "change the address"),
         ("measures", "isn't connected"),
-        ("measures", "cluster.version"),
+        ("measures", "cluster.age"),
     ],
 )
 def test_only_the_owner_reads_what_could_still_be_set_up(page, advice):
@@ -48,20 +50,21 @@ def test_only_the_owner_reads_what_could_still_be_set_up(page, advice):
 
 
 def test_a_measure_that_the_owner_shows_stays_listed_without_a_value():
-    assert "cluster.version" in show_dump(replace(PUBLIC, shown=("cluster.version",)))["measures"]
+    assert "cluster.age" in show_dump(replace(PUBLIC, shown=("cluster.age",)))["measures"]
 
 
 def test_a_stopped_application_does_not_read_as_an_unhealthy_one():
     pages = show_dump(PUBLIC)
     assert "1 healthy. 1 is stopped." in pages["architecture"]
     assert "1 of 2 healthy" not in pages["architecture"]
+    assert "2 applications, 1 healthy. 1 is stopped." in pages["applications"]
 
 
 def test_badges_below_a_prefix_have_its_address_and_link_to_the_home_page():
     pages = show_dump(replace(PUBLIC, places=Places(folder="cluster/")))
     (text,) = (text for path, text in pages.items() if path.endswith("measures"))
     assert f"({ADDRESS}cluster/badges/flat-square/applications.healthy.svg)]({ADDRESS})" in text
-    assert "cluster.version.svg" not in text
+    assert "cluster.age.svg" not in text
 
 
 def test_the_rebuild_plan_does_not_say_what_the_owner_has_tested():

@@ -26,8 +26,8 @@ from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages._kubernetes import find_kubernetes_version
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map
-from kubefolio.rendering.pages.templating import page_environment
 from kubefolio.rendering.pages.parts import format_size
+from kubefolio.rendering.pages.templating import page_environment
 from kubefolio.rendering.portfolio import incidents
 from kubefolio.rendering.portfolio.cv import build_sheet, draw_code
 from kubefolio.rendering.portfolio.home import (

@@ -12,6 +12,7 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.model._guesses import count_guesses
+from kubefolio.model._switched_off import is_switched_off
 from kubefolio.model.applications import Application
 from kubefolio.rendering.components.links import APPLICATIONS, relative, team_page
 from kubefolio.rendering.pages.applications.rows import Filter, Row, build_row, list_filters
@@ -61,6 +62,7 @@ class ListView:
     unread_notice: str = ""
     guesses: int = 0
     """The number of applications whose version or exposure is a guess."""
+    switched_off: int = 0
 
 
 def list_addresses(world: World) -> list[str]:
@@ -96,6 +98,7 @@ def _build_page(
         total=world.applications if isinstance(world.applications, Missing) else len(rows) + len(hidden),
         healthy=sum(application.health == "Healthy" for application in (*applications, *hidden)),
         unknown=sum(application.health == "Unknown" for application in (*applications, *hidden)),
+        switched_off=sum(map(is_switched_off, (*applications, *hidden))),
         attention=sum(map(_needs_attention, rows)),
         hidden=len(hidden),
         has_cluster=world.has_cluster,

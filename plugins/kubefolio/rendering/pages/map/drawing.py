@@ -58,6 +58,7 @@ class MapView:
     """Those that the internet reaches; `on_internet` doesn't count them."""
     of_unknown_health: int = 0
     switched_off: int = 0
+    healthy_count: int = 0
 
 
 def draw_map(world: World, page: str) -> Markup:
@@ -93,6 +94,7 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
         count=len(applications),
         healthy=format_number(health["Healthy"]) if has_health and (health["Healthy"] or not health["Unknown"]) else "",
         of_unknown_health=health["Unknown"],
+        healthy_count=health["Healthy"],
         switched_off=sum(map(is_switched_off, applications)),
         on_internet=zones["internet"] - open_gateways,
         open_gateways=open_gateways,
