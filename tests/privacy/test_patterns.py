@@ -129,3 +129,21 @@ def test_facts_have_no_examples_but_versions_and_commits(private, harmless):
 def test_each_of_several_values_on_a_line_is_found_whole():
     values = {"ada@acme.dev", "bob@acme.dev", "nas.lan", "tv.lan", "02:00:00:00:00:01", "02:00:00:00:00:02"}
     assert find(" ".join(sorted(values))) == values
+
+
+@pytest.mark.parametrize(
+    ("body", "is_found"),
+    [
+        (f"MIIEpAIBAAKCAQEA{TOKEN} ...", False),
+        (f"MIIEvQIBADANBgkqhkiG9w0BAQEFAASC{TOKEN}\n…", False),
+        (f"b3BlbnNzaC1rZXktdjEAAAAA{TOKEN}...", False),
+        (f"MIIEpAIBAAKCAQEA{TOKEN}", True),
+        (f"MIIEpAIBAAKCAQEA{TOKEN}\n...\n{TOKEN}", True),
+        (f"MIIEpAIBAAKCAQEA{TOKEN * 3}...", True),
+        (f"MC4CAQAwBQYDK2VwBCIE{TOKEN}...", True),  # Ed25519 and EC keys begin with their secret
+        (f"MIIBEwIBAQQg{TOKEN}...", True),
+    ],
+)
+def test_a_key_that_is_cut_off_before_its_secret_is_an_example(body, is_found):
+    assert bool(find(KEY.format(body))) is is_found
+    assert find(KEY.format(body), facts=True)

@@ -48,6 +48,11 @@ _PAGE_DATA = re.compile(
     rb'\s*// Current page data\n(?:\s*var mkdocs_page_\w+ = (?:null|"(?:[^"\\<\n]|\\[\w"\\])*");)+\s*'
 )
 """Written by MkDocs' theme `readthedocs`: title and address of the page, as constants."""
+_LIGHTBOX = re.compile(
+    rb'const lightbox = GLightbox\(\{(?:"\w+": (?:true|false|"\w*")(?:, )?)*\}\);\s*'
+    rb"(?:document\$\.subscribe\(\(\) ?=> ?\{ lightbox\.reload\(\);? \}\);\s*)?"
+)
+"""Written by mkdocs-glightbox: its options, as constants."""
 _SOURCE = re.compile(rb"\ssrc\s*=", re.IGNORECASE)
 _TYPE = re.compile(rb"\stype\s*=\s*[\"']?\s*([^\s\"'>]*)", re.IGNORECASE)
 _SCRIPT_TYPES = frozenset({b"", b"module", b"text/javascript", b"application/javascript"})
@@ -111,6 +116,8 @@ def find_scripts(document: bytes, known: frozenset[bytes] = frozenset()) -> Iter
     for match in _SCRIPT.finditer(document):
         shape = _shape(match)
         if shape in known or (match["attributes"] == b"" and _PAGE_DATA.fullmatch(match["body"])):
+            continue
+        if _LIGHTBOX.fullmatch(match["body"] or b"") and _inline(match):
             continue
         if name := _inline(match):
             yield Script(_line(document, match), f"an inline script that isn't the theme's, {name}", name, _bare(shape))

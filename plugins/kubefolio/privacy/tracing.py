@@ -19,7 +19,7 @@ _ABOUT_A_FILE = ("position", "unreadable", "missing-page")
 _SECRET = (*CREDENTIALS, "name", "value")
 """Kinds that `public.yml` must not show, not even as a part of another value."""
 _GLUED = ("internal-host", "email")
-"""Kinds that swallow the word before them once the tag in between is gone."""
+"""Kinds that swallow the word before them once the tag in between is gone. A password swallows punctuation."""
 
 
 class OwnFiles:
@@ -122,16 +122,23 @@ def _group(hits: Iterable[Hit]) -> dict[str, list[Finding]]:
 
 
 def _is_glued(value: str, by_value: Mapping[str, Sequence[Finding]]) -> bool:
-    """Return whether a value is another one in the same files, joined with a word: `<b>Host</b>nas.lan`."""
+    """Return whether a value is another one in the same files, joined with its neighbour: `<b>Host</b>nas.lan`."""
     findings = by_value[value]
-    if not all(finding.kind in _GLUED and _has_no_tags(finding) for finding in findings):
+    if not all(map(_has_no_tags, findings)):
         return False
     files = {finding.file for finding in findings if not is_search_index(finding.file)}
-    for start in range(1, len(value)):
-        shorter = by_value.get(value[start:], ())
-        if shorter and value[start - 1].isalnum() and files <= {finding.file for finding in shorter}:
+    for part in _list_parts(value, {finding.kind for finding in findings}):
+        if part in by_value and files <= {finding.file for finding in by_value[part]}:
             return True
     return False
+
+
+def _list_parts(value: str, kinds: set[str]) -> Iterator[str]:
+    """Yield what a value of these kinds may have been before it swallowed its neighbour."""
+    if kinds.issubset(_GLUED):
+        yield from (value[start:] for start in range(1, len(value)) if value[start - 1].isalnum())
+    elif kinds == {"password"} and value.endswith(tuple(".:!?")):
+        yield value[:-1]
 
 
 def _has_no_tags(finding: Finding) -> bool:

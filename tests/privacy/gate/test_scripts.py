@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from kubefolio.privacy.gate import scan_site
-from kubefolio.privacy.scripts import add_policies, policy
+from kubefolio.privacy.scripts import add_policies, find_scripts, policy
 from tests.engines.mkdocs.test_plugins import build_site, write_site
 
 NGINX = Path(__file__).parents[3] / "nginx.conf"
@@ -39,3 +41,19 @@ def test_a_page_gets_its_policy_and_keeps_everything_else(tmp_path):
     rules = policy().replace("frame-ancestors 'none'; ", "")
     tag = f'<meta http-equiv="Content-Security-Policy" content="{rules}">'
     assert page.read_text() == f"<!doctype html><head>\n{tag}<title>A <head></title>"
+
+
+@pytest.mark.parametrize(
+    ("attribute", "effect", "end", "is_found"),
+    [
+        ("id=init-glightbox", '"zoom"', "", False),
+        ("id=init-glightbox", '"zoom"', "document$.subscribe(()=>{ lightbox.reload(); });\n", False),
+        ("id=init-glightbox", '"zoom"', "document$.subscribe(() => { lightbox.reload() });\n", False),
+        ("id=init-glightbox", '"zoom"', "go()", True),
+        ("id=init-glightbox", "go()", "", True),
+        ("src=https://cdn.example/a.js", '"zoom"', "", True),
+    ],
+)
+def test_the_lightbox_plugin_may_only_pass_constants(attribute, effect, end, is_found):
+    page = f'<script {attribute}>const lightbox = GLightbox({{"loop": false, "openEffect": {effect}}});\n{end}</script>'
+    assert bool(list(find_scripts(page.encode()))) is is_found

@@ -64,6 +64,22 @@ def test_a_word_that_is_glued_to_a_value_makes_no_second_one(value, options, is_
 
 
 @pytest.mark.parametrize(
+    ("value", "options", "is_listed"),
+    [
+        ("zk8vq2mx.", {"form": "split"}, False),
+        ("zk8vq2mx.", {"file": "search/search_index.json"}, False),
+        ("zk8vq2mx.", {}, True),
+        ("zk8vq2mx.", {"form": "split", "file": "other.html"}, True),
+        ("zk8vq2mx7", {"form": "split"}, True),
+    ],
+)
+def test_the_end_of_a_sentence_makes_no_second_password(value, options, is_listed):
+    leaks = follow(hit("zk8vq2mx", "password"), hit(value, "password", **options))
+    assert "zk8vq2mx" in leaks
+    assert (value in leaks) is is_listed
+
+
+@pytest.mark.parametrize(
     ("value", "secret", "is_harmless"),
     [
         ("x7q@db.dev", hit("pa$x7q", "password"), False),
