@@ -70,6 +70,11 @@ def test_the_package_of_an_unknown_plugin_is_not_guessed():
         ("pyproject.toml", '[dependency-groups]\ndocs = ["mkdocs-recipes", {include-group = "a"}]', ["mkdocs-recipes"]),
         ("requirements.txt", "--index-url https://pypi.example.com/simple\nmkdocs-recipes\n", []),
         ("pyproject.toml", "[", []),
+        (".gitlab-ci.yml", "script:\n- pip install -U mkdocs 'mkdocs-recipes>=2' && ls recipes", ["mkdocs-recipes>=2"]),
+        ("Dockerfile", "RUN pip install mkdocs \\\n  mkdocs-recipes\n", ["mkdocs-recipes"]),
+        ("Dockerfile", "# RUN pip install mkdocs-recipes\nRUN pip install -r recipes.txt ./recipes\n", []),
+        ("Dockerfile", "RUN pip install -i https://pypi.example.com mkdocs-recipes\n", []),
+        ("Dockerfile", "ENV PIP_INDEX_URL=https://pypi.example.com\nRUN pip install mkdocs-recipes\n", []),
     ],
 )
 def test_the_owners_requirements_name_the_package(file, text, expected, tmp_path):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import tomllib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from importlib import metadata
 from importlib.util import find_spec
@@ -14,6 +14,7 @@ from typing import Any
 from packaging.requirements import InvalidRequirement, Requirement
 
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
+from kubefolio.scaffold._pipelines import list_pip_installs
 from kubefolio.scaffold.repository import to_slug
 from kubefolio.scaffold.requirements import split_lines
 
@@ -40,11 +41,20 @@ def find_missing(folder: Path, config: Mapping[str, Any], engine: str) -> dict[s
     """Return the name of each missing part, with the requirements that provide it; none if they aren't known."""
     missing = {} if find_spec(engine) else {engine: [engine]}
     for name in _list_missing_parts(config, engine):
-        stem = to_slug(name.partition(".")[0])
-        own = [str(line) for line in _read_requirements(folder) if f"-{stem}-" in f"-{to_slug(line.name)}-"]
+        own = _select(name, _read_requirements(folder)) or _select(name, list_pip_installs(folder))[:1]
         known = [_PACKAGES[name]] if name in _PACKAGES else []
         missing[name] = own or known
     return missing
+
+
+def _select(name: str, lines: Iterable[object]) -> list[str]:
+    """Return the requirements whose package has the name of a theme, a plugin or an extension in its own."""
+    stem = to_slug(name.partition(".")[0])
+    requirements = []
+    for line in lines:
+        with suppress(InvalidRequirement):
+            requirements.append(Requirement(str(line)))
+    return [str(requirement) for requirement in requirements if f"-{stem}-" in f"-{to_slug(requirement.name)}-"]
 
 
 def _list_missing_parts(config: Mapping[str, Any], engine: str) -> Iterator[str]:
@@ -69,19 +79,17 @@ def _list_missing_parts(config: Mapping[str, Any], engine: str) -> Iterator[str]
             yield name
 
 
-def _read_requirements(folder: Path) -> Iterator[Requirement]:
+def _read_requirements(folder: Path) -> Iterator[object]:
     """Yield the owner's requirements, except from a file with an index of its own: the public one may differ."""
     for pattern in (*_REQUIREMENTS, "pyproject.toml"):
         for file in sorted(folder.glob(pattern)):
             text = file.read_text("utf-8-sig", errors="replace")
             if _OWN_INDEX.search(text):
                 continue
-            lines = (
-                _list_dependencies(text) if file.suffix == ".toml" else [line.requirement for line in split_lines(text)]
-            )
-            for line in lines:
-                with suppress(InvalidRequirement):
-                    yield Requirement(str(line))
+            if file.suffix == ".toml":
+                yield from _list_dependencies(text)
+            else:
+                yield from (line.requirement for line in split_lines(text))
 
 
 def _list_dependencies(pyproject: str) -> Iterator[object]:

@@ -8,22 +8,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import list_config_files
+from kubefolio.scaffold._pipelines import PIPELINES
 
-_PIPELINES = (
-    "*Dockerfile*",
-    "Containerfile",
-    ".*/workflows/*.y*ml",
-    ".gitlab-ci.yml",
-    ".circleci/config.yml",
-    ".drone.yml",
-    ".woodpecker.y*ml",
-    ".woodpecker/*.y*ml",
-    ".readthedocs.y*ml",
-    "*-pipelines.yml",
-    "Jenkinsfile",
-    "netlify.toml",
-    "vercel.json",
-)
 _TASKS = (
     "Makefile",
     "*[Jj]ustfile",
@@ -59,7 +45,7 @@ def find_engines(folder: Path) -> list[Clue]:
     configs = [Clue(file.stem, file.name) for file in list_config_files(folder)]
     if len(configs) == 1 and configs[0].engine != "mkdocs":  # every engine reads mkdocs.yml
         return configs
-    for patterns, mention in ((_PIPELINES, _COMMAND), (_TASKS, _COMMAND), (_REQUIREMENTS, _PACKAGE)):
+    for patterns, mention in ((PIPELINES, _COMMAND), (_TASKS, _COMMAND), (_REQUIREMENTS, _PACKAGE)):
         for place in _list_places(folder):
             if clues := _search(place, patterns, mention):
                 return clues
