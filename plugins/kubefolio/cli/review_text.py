@@ -157,4 +157,6 @@ def _sum_up(chosen: Sequence[Leak], left: Sequence[Leak]) -> Iterator[Finding]:
         elif finding.can_be_accepted:
             step = "kubefolio review --accept-text  # to publish all findings but credentials"
         text = f"{finding.what}{finding.elsewhere}. It stops the build."
+        if not finding.can_be_accepted:
+            text += " Remove it first: a review can't accept it."
         yield Finding("warning", text, "Text", finding.place.file, finding.place.line, next=step)

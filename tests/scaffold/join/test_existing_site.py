@@ -75,3 +75,15 @@ def test_credentials_are_only_accepted_one_by_one(tmp_path, monkeypatch):
     assert "docs/index.md:5" not in result
     assert "docs/index.md:7: a password or key. It stops the build." in result
     assert "zk8v" not in site.read("public.yml").lower()
+
+
+def test_review_says_what_it_cannot_accept_and_a_hook_does_not_double_the_log(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure()
+    site.write("docs/index.md", "# Home\n\n10.9.8.7 [gone](gone.md)\n\n-----BEGIN PRIVATE KEY-----\n")
+    site.write("noisy.py", "import logging\n\nlogging.basicConfig()\n")
+    site.write("mkdocs.yml", site.read("mkdocs.yml") + "\nhooks: [noisy.py]\n")
+    command = [sys.executable, "-m", "kubefolio", "review", "--yes"]  # pytest has its own root handler
+    review = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert "docs/index.md:5: a private key. It stops the build. Remove it first" in review.stdout
+    assert "INFO:" not in review.stderr

@@ -170,13 +170,16 @@ def _forward_log(on_log: OnLog, config_file: Path) -> Iterator[None]:
     os.environ["NO_MKDOCS_2_WARNING"] = "1"
     handler = Handler()
     loggers = [logging.getLogger(name) for name in (MKDOCS, "kubefolio")]
-    before = [logger.level for logger in loggers]
+    before = [(logger.level, logger.propagate) for logger in loggers]
     for logger in loggers:
         logger.addHandler(handler)
         logger.setLevel(logging.INFO)
+        # Unless the caller has one, a handler on the root logger would be a plugin's, and print each line again.
+        logger.propagate &= logging.getLogger().hasHandlers()
     try:
         yield
     finally:
-        for logger, level in zip(loggers, before, strict=True):
+        for logger, (level, propagates) in zip(loggers, before, strict=True):
             logger.removeHandler(handler)
             logger.setLevel(level)
+            logger.propagate = propagates
