@@ -10,7 +10,7 @@ from packaging.requirements import InvalidRequirement, Requirement
 from packaging.specifiers import SpecifierSet
 
 _LINE_END = re.compile(r"(?<!\\)\n")
-_COMMENT = re.compile(r"(^|\s)#.*")
+_COMMENT = re.compile(r"#(?<!\S#).*")  # at the start or after a space; with the sign first, the search is quick
 _HASH = re.compile(r"--hash[= ]\S+")
 _PACKAGE = re.compile(r"[A-Za-z0-9][\w.-]*")
 _VENDORED = re.compile(r"(\./)?vendor/kubefolio-\d")
