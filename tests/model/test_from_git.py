@@ -20,6 +20,7 @@ from tests.model.programs import program, request, route, summarise
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart
+from tests.yaml_text import dump_documents, dump_yaml
 
 
 @pytest.fixture
@@ -29,7 +30,7 @@ def declare(tmp_path):
     def read_applications(**units):
         for name, content in units.items():
             if not isinstance(content, str):
-                write(tmp_path, {f"{name}/all.yaml": yaml.safe_dump_all(content)})
+                write(tmp_path, {f"{name}/all.yaml": dump_documents(content)})
             source = content if isinstance(content, str) else in_folder(name)
             write(tmp_path, {f"argo/{name}.yaml": application(name, source)})
         declared = found(*read(GitopsSettings(url=str(tmp_path)), None).declared, source="gitops")
@@ -233,7 +234,7 @@ def test_an_ingress_uses_the_controller_of_its_class(declare):
 
 def test_a_schedule_selects_a_chart_by_its_usual_label(tmp_path):
     template = {"labelSelector": {"matchLabels": {"app.kubernetes.io/name": "notes"}}, "defaultVolumesToFsBackup": True}
-    files = {"velero/a.yaml": yaml.safe_dump(thing("velero.io/v1", "Schedule", "velero/daily", {"template": template}))}
+    files = {"velero/a.yaml": dump_yaml(thing("velero.io/v1", "Schedule", "velero/daily", {"template": template}))}
     files["argo/velero.yaml"] = application("velero", in_folder("velero"))
     for name in ("notes", "wiki"):
         source = of_chart("app-template", more=", helm: {valuesObject: {persistence: {data: {size: 1Gi}}}}")
@@ -378,7 +379,7 @@ def read_files(folder, files):
 def test_a_service_that_git_lacks_gives_nobody_the_routes_of_others(tmp_path):
     objects = {"wiki": [*program("web/wiki", "wiki:1"), route("web/wiki", wiki="outpost")]}
     objects["all"] = [route("web/stub", stub="outpost")]
-    files = {f"{name}/all.yaml": yaml.safe_dump_all(content) for name, content in objects.items()}
+    files = {f"{name}/all.yaml": dump_documents(content) for name, content in objects.items()}
     files |= {f"flux/{name}.yaml": kustomization(name, f"./{name}") for name in objects}
     assert summarise(applications(read_files(tmp_path, files))) == {"wiki": ("1", "wiki", [])}
 
@@ -386,7 +387,7 @@ def test_a_service_that_git_lacks_gives_nobody_the_routes_of_others(tmp_path):
 def test_a_chart_stays_in_its_destination_beside_manifests_for_another_namespace(tmp_path):
     both = f"sources: [{{{of_chart('tailscale-operator')}}}, {{{in_folder('vpn')}}}]"
     files = {"argo/vpn.yaml": application("vpn", "").replace("source: {}", both)}
-    files["vpn/a.yaml"] = yaml.safe_dump(route("disks/s3", s3="store-s3"))
+    files["vpn/a.yaml"] = dump_yaml(route("disks/s3", s3="store-s3"))
     files["argo/store.yaml"] = application("store", of_chart("store"), namespace="disks")
     listed = applications(read_files(tmp_path, files))
     assert [(one.namespace, one.name, len(one.routes)) for one in listed] == [("disks", "store", 1), ("web", "vpn", 0)]
@@ -430,7 +431,7 @@ def test_longhorn_backs_up_a_claim_without_a_class_if_its_own_is_the_default(tmp
     sources = {"jobs": in_folder("jobs"), "longhorn": of_chart("longhorn", more=values)}
     sources["notes"] = with_values("persistence: {size: 1Gi}")
     files = {f"argo/{name}.yaml": application(name, source) for name, source in sources.items()}
-    facts = read_files(tmp_path, files | {"jobs/a.yaml": yaml.safe_dump(job)})
+    facts = read_files(tmp_path, files | {"jobs/a.yaml": dump_yaml(job)})
     assert [one.name for one in applications(facts) if list_declared_backups(facts, one)] == covered
 
 
@@ -618,7 +619,7 @@ def test_a_lone_chart_gives_the_version_only_if_it_installs_the_program(tmp_path
     unit = yaml.safe_load(application("shop", of_chart(chart)))
     unit["spec"]["sources"] = [unit["spec"].pop("source"), yaml.safe_load(f"{{{in_folder('shop')}}}")]
     manifests = program("web/shop", image) if image else [thing("v1", "ConfigMap", "web/shop")]
-    facts = read_files(tmp_path, {"argo/shop.yaml": yaml.safe_dump(unit), "shop/a.yaml": yaml.safe_dump_all(manifests)})
+    facts = read_files(tmp_path, {"argo/shop.yaml": dump_yaml(unit), "shop/a.yaml": dump_documents(manifests)})
     assert [label_version(one) for one in applications(facts)] == [version]
 
 
@@ -640,7 +641,7 @@ def test_a_chart_is_read_with_the_arguments_that_a_plugin_gives_to_helm(declare,
 @pytest.mark.parametrize("cluster", ["core", "north-sea"])
 def test_the_name_of_a_cluster_does_not_hide_the_software(tmp_path, cluster):
     names = ["gatus", "headlamp", "kube-prometheus-stack", "loki"]
-    files = {"all/a.yaml": yaml.safe_dump(thing("v1", "ConfigMap", "web/settings"))}
+    files = {"all/a.yaml": dump_yaml(thing("v1", "ConfigMap", "web/settings"))}
     for prefix in (cluster, "load-trial"):
         for name in names:
             unit = application(f"{prefix}-{name}", in_folder("all"))
@@ -670,7 +671,7 @@ def test_the_image_of_its_software_may_have_a_section_of_its_own(declare, sectio
 def test_gitopssets_are_reported_as_unread_and_what_is_deferred_is_not_deployed(tmp_path):
     files = {
         "argo/sets.yaml": application("sets", in_folder("sets")),
-        "sets/a.yaml": yaml.safe_dump(thing("templates.weave.works/v1alpha1", "GitOpsSet", "web/stacks")),
+        "sets/a.yaml": dump_yaml(thing("templates.weave.works/v1alpha1", "GitOpsSet", "web/stacks")),
         "deferred/wiki.yaml": application("wiki", of_chart("wiki")),
     }
     result = read(GitopsSettings(url=str(write(tmp_path, files))), None)
@@ -682,7 +683,7 @@ def test_gitopssets_are_reported_as_unread_and_what_is_deferred_is_not_deployed(
 def test_nothing_is_called_not_deployed_if_an_unread_tool_may_deploy_it(tmp_path, kind, is_told):
     files = {
         "argo/sets.yaml": application("sets", in_folder("sets")),
-        "sets/a.yaml": yaml.safe_dump(thing("templates.weave.works/v1alpha1", kind, "web/stacks")),
+        "sets/a.yaml": dump_yaml(thing("templates.weave.works/v1alpha1", kind, "web/stacks")),
         "archive/wiki.yaml": application("wiki", of_chart("wiki")),
     }
     result = read(GitopsSettings(url=str(write(tmp_path, files))), None)
@@ -713,7 +714,7 @@ def test_a_template_that_fails_doubles_no_volume(tmp_path):
     files = {
         "shop/Chart.yaml": "{name: shop, dependencies: [{name: mysql, version: 1.0.0, repository: 'https://c.test'}]}",
         "shop/values.yaml": "{persistence: {size: 2Gi}, mysql: {primary: {persistence: {size: 5Gi}}}}",
-        "shop/templates/claim.yaml": yaml.safe_dump(claim),
+        "shop/templates/claim.yaml": dump_yaml(claim),
         "shop/templates/job.yaml": '{{ include "mysql.fullname" . }}',
     }
     (shop,) = applications(read_files(tmp_path, files))
@@ -728,7 +729,7 @@ def test_what_runs_nothing_is_not_the_software_that_a_neighbour_installs(declare
 @pytest.mark.parametrize(("host", "hosts"), [("n1.example.com", []), ("s3.home.test", ["s3.home.test"])])
 def test_a_local_chart_of_routes_tells_no_software_and_no_placeholder(tmp_path, host, hosts):
     ingress = thing("networking.k8s.io/v1", "Ingress", "web/s3") | {"spec": {"rules": [{"host": host}]}}
-    files = {"ceph/Chart.yaml": "{name: ceph, version: 0.1.0}", "ceph/templates/in.yaml": yaml.safe_dump(ingress)}
+    files = {"ceph/Chart.yaml": "{name: ceph, version: 0.1.0}", "ceph/templates/in.yaml": dump_yaml(ingress)}
     (ceph,) = applications(read_files(tmp_path, files))
     assert ceph.software is None
     assert [host for one in ceph.routes for host in one.hosts] == hosts
@@ -747,7 +748,7 @@ def test_secret_values_by_url_hide_a_tag_only_if_they_may_set_it(tmp_path, secre
     sources = [source, {"repoURL": "https://github.com/me/home", "ref": "own"}]
     notes = thing("argoproj.io/v1alpha1", "Application", "argocd/grafana") | {"spec": {"sources": sources}}
     files = {
-        "argo/notes.yaml": yaml.safe_dump(notes),
+        "argo/notes.yaml": dump_yaml(notes),
         "values/notes.yaml": "image: {repository: grafana/grafana, tag: 2.0.1}",
         "secrets/notes.yaml": secret,
     }
@@ -765,7 +766,7 @@ def test_a_template_that_fails_loses_no_volume_of_the_same_size(tmp_path):
     files = {
         "shop/Chart.yaml": "name: shop",
         "shop/values.yaml": "persistence: {data: {size: 2Gi}, media: {size: 2Gi}}",
-        "shop/templates/media.yaml": yaml.safe_dump(claim),
+        "shop/templates/media.yaml": dump_yaml(claim),
         "shop/templates/data.yaml": '{{ include "library.claim" . }}',
     }
     (shop,) = applications(read_files(tmp_path, files))
@@ -776,7 +777,7 @@ def test_a_template_that_fails_loses_no_volume_of_the_same_size(tmp_path):
 def test_the_version_that_helm_gives_a_new_chart_is_none(tmp_path, number, version):
     files = {
         "shop/Chart.yaml": f"{{name: shop, version: {number}}}",
-        "shop/templates/all.yaml": yaml.safe_dump_all(program("web/shop", "shop:0123abc")),
+        "shop/templates/all.yaml": dump_documents(program("web/shop", "shop:0123abc")),
         "wiki.yaml": application("wiki", of_chart("wiki", "0.1.0")),
     }
     assert list(map(label_version, applications(read_files(tmp_path, files)))) == [version, "chart 0.1.0"]
@@ -794,7 +795,7 @@ def list_classes(folder, others):
     claim = thing("v1", "PersistentVolumeClaim", "web/files", {"storageClassName": "${CLASS:=fast}"})
     files = {
         "ks.yaml": kustomization("notes", "./notes", "  postBuild: {substituteFrom: [{kind: Secret, name: vars}]}"),
-        "notes/all.yaml": yaml.safe_dump_all([*program("web/notes", "notes:1"), claim]),
+        "notes/all.yaml": dump_documents([*program("web/notes", "notes:1"), claim]),
     }
     (notes,) = applications(read_files(folder, files | others))
     return [one.storage_class for one in notes.claims]
@@ -809,7 +810,7 @@ def list_classes(folder, others):
     ],
 )
 def test_a_default_holds_if_the_encrypted_secret_lacks_the_variable(tmp_path, secret, classes):
-    files = {"vars.yaml": yaml.safe_dump(thing("v1", "Secret", "flux-system/vars") | secret)}
+    files = {"vars.yaml": dump_yaml(thing("v1", "Secret", "flux-system/vars") | secret)}
     assert list_classes(tmp_path, files) == classes
 
 
@@ -818,8 +819,8 @@ def test_names_that_tell_nothing_give_way(tmp_path):
     shared = [thing("monitoring.coreos.com/v1", "Alertmanager", "web/main")]
     shared += program("web/release-name-wiki", "wiki:1", labels=unnamed)
     shop = [*program("shop/app", "acme/app:2"), *program("shop/rabbitmq", "rabbitmq:3")]
-    files = {"ks.yaml": kustomization("apps", "./apps"), "apps/all.yaml": yaml.safe_dump_all(shared)}
-    listed = applications(read_files(tmp_path, files | {"apps/shop/all.yaml": yaml.safe_dump_all(shop)}))
+    files = {"ks.yaml": kustomization("apps", "./apps"), "apps/all.yaml": dump_documents(shared)}
+    listed = applications(read_files(tmp_path, files | {"apps/shop/all.yaml": dump_documents(shop)}))
     assert {one.name: one.version for one in listed} == {"alertmanager": "", "shop": "2", "wiki": "1"}
 
 
@@ -834,8 +835,8 @@ def test_a_patch_adds_to_the_variables_of_an_encrypted_secret(tmp_path):
     files = {
         "ks-vars.yaml": kustomization("vars", "./vars"),
         "vars/kustomization.yaml": "{resources: [vars.yaml], patches: [{path: more.yaml}]}",
-        "vars/vars.yaml": yaml.safe_dump(secret | {"stringData": {"CLASS": "ENC[x]"}}),
-        "vars/more.yaml": yaml.safe_dump(secret | {"stringData": {"DOMAIN": "ENC[x]"}}),
+        "vars/vars.yaml": dump_yaml(secret | {"stringData": {"CLASS": "ENC[x]"}}),
+        "vars/more.yaml": dump_yaml(secret | {"stringData": {"DOMAIN": "ENC[x]"}}),
     }
     assert list_classes(tmp_path, files) == ["${CLASS}"]
 
@@ -854,5 +855,5 @@ def test_a_patch_adds_to_the_variables_of_an_encrypted_secret(tmp_path):
 )
 def test_a_default_holds_if_an_external_secrets_template_lacks_the_variable(tmp_path, target, storage_class):
     maker = thing("external-secrets.io/v1", "ExternalSecret", "flux-system/vars", {"target": target})
-    files = {"a-ks.yaml": kustomization("a-vars", "./vars"), "vars/vars.yaml": yaml.safe_dump(maker)}
+    files = {"a-ks.yaml": kustomization("a-vars", "./vars"), "vars/vars.yaml": dump_yaml(maker)}
     assert list_classes(tmp_path, files) == [storage_class]

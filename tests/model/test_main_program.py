@@ -17,6 +17,7 @@ from tests.scenarios.objects import found as reading
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart
 from tests.sources.gitops.test_versions import read_application
+from tests.yaml_text import dump_documents, dump_yaml
 
 SNAPSHOTTER = "https://github.com/kubernetes-csi/external-snapshotter"
 COLLECTOR = thing(
@@ -73,7 +74,7 @@ def job(name, image):
     ],
 )
 def test_manifests_name_the_program(tmp_path, name, objects, expected):
-    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+    assert identify(tmp_path, name, files={"app/all.yaml": dump_documents(objects)}) == expected
 
 
 @pytest.mark.parametrize(
@@ -97,7 +98,7 @@ def test_manifests_name_the_program(tmp_path, name, objects, expected):
 )
 def test_a_resource_of_an_unknown_operator_names_the_program(tmp_path, group, kind, spec, expected):
     resource = thing(f"{group}/v1", kind, "web/first", spec)
-    assert identify(tmp_path, "first", files={"app/all.yaml": yaml.safe_dump(resource)}) == expected
+    assert identify(tmp_path, "first", files={"app/all.yaml": dump_yaml(resource)}) == expected
 
 
 @pytest.mark.parametrize(
@@ -112,7 +113,7 @@ def test_a_resource_of_an_unknown_operator_names_the_program(tmp_path, group, ki
 )
 def test_git_and_the_cluster_choose_the_same_of_several_images(tmp_path, name, images, expected):
     objects = [obj for number, image in enumerate(images) for obj in program(f"web/part{number}", image)]
-    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+    assert identify(tmp_path, name, files={"app/all.yaml": dump_documents(objects)}) == expected
     (running,) = applications(read_objects(synced(name, objects)))
     assert (running.software and running.software.id, running.version) == expected
 
@@ -131,7 +132,7 @@ def test_values_name_the_program(tmp_path, name, kind, images, expected):
     sections = [dict(zip(("repository", "tag"), image.split(":"), strict=True)) for image in images]
     containers = {f"c{number}": {"image": section} for number, section in enumerate(sections)}
     values = {"own": {"version": "4.1.0"}, "controllers": {"one": {"type": kind, "containers": containers}}}
-    helm = yaml.safe_dump({"valuesObject": values}, default_flow_style=True, width=9999).strip()
+    helm = dump_yaml({"valuesObject": values}, default_flow_style=True, width=9999).strip()
     assert identify(tmp_path, name, of_chart("app-template", more=f", helm: {helm}")) == expected
 
 
@@ -157,8 +158,8 @@ def test_a_chart_with_a_helpers_name_is_the_program_if_nothing_else_runs(tmp_pat
     charts = [
         {"name": chart, "repo": "https://example.org", "version": "1.0.0", "valuesInline": {"image": {"tag": "7.1"}}}
     ]
-    files = {"app/kustomization.yaml": yaml.safe_dump({"helmCharts": charts, "resources": ["more.yaml"]})}
-    files["app/more.yaml"] = yaml.safe_dump(thing("v1", "ConfigMap", "web/settings", {}))
+    files = {"app/kustomization.yaml": dump_yaml({"helmCharts": charts, "resources": ["more.yaml"]})}
+    files["app/more.yaml"] = dump_yaml(thing("v1", "ConfigMap", "web/settings", {}))
     assert identify(tmp_path, "first", files=files)[1] == version
 
 
@@ -193,9 +194,7 @@ def test_the_tag_of_a_chart_in_git_is_not_the_programs_version(tmp_path):
 
 def test_a_web_server_is_not_named_after_the_proxy_whose_namespace_it_is_in(tmp_path):
     files = {"argo/apps.yaml": application("apps", in_folder("apps"))}
-    files["apps/all.yaml"] = yaml.safe_dump_all(
-        [*program("traefik/nginx", "nginx:1.27"), *program("web/wiki", "wiki:1")]
-    )
+    files["apps/all.yaml"] = dump_documents([*program("traefik/nginx", "nginx:1.27"), *program("web/wiki", "wiki:1")])
     assert read_application(write(tmp_path / "repo", files), "nginx").version == "1.27"
 
 
@@ -212,7 +211,7 @@ def test_a_folder_of_only_remote_resources_is_an_application_beside_releases(tmp
     files = {"infra/kustomization.yaml": f"resources: [all.yaml, {folder}]"}
     files[f"infra/{folder}/kustomization.yaml"] = f"resources: ['{base}']"
     release = thing("helm.toolkit.fluxcd.io/v2", "HelmRelease", "web/wiki", {"chart": {"spec": {"chart": "wiki"}}})
-    files |= {"infra/all.yaml": yaml.safe_dump(release), "step.yaml": kustomization("infra", "infra")}
+    files |= {"infra/all.yaml": dump_yaml(release), "step.yaml": kustomization("infra", "infra")}
     declared = read(GitopsSettings(url=str(write(tmp_path / "repo", files))), None).declared
     listed = applications(FactSet(declared_applications=reading(*declared, source="gitops")))
     assert [one.version for one in listed if one.name != "wiki"] == versions
@@ -220,7 +219,7 @@ def test_a_folder_of_only_remote_resources_is_an_application_beside_releases(tmp
 
 def test_a_job_that_dumps_postgresql_is_not_named_after_somebodys_image(tmp_path):
     files = {"argo/app.yaml": application("postgres-backup", in_folder("app"))}
-    files["app/all.yaml"] = yaml.safe_dump(job("postgres-backup", "postgres:17"))
+    files["app/all.yaml"] = dump_yaml(job("postgres-backup", "postgres:17"))
     found = read_application(write(tmp_path / "repo", files), "postgres-backup")
     assert (found.software.name, found.version) == ("PostgreSQL backup", "")
 
@@ -270,7 +269,7 @@ TOOLBOX = job("approve", "me/toolbox:1.0")
     ],
 )
 def test_what_runs_counts_more_than_the_name(tmp_path, name, objects, expected):
-    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+    assert identify(tmp_path, name, files={"app/all.yaml": dump_documents(objects)}) == expected
 
 
 @pytest.mark.parametrize(
@@ -282,7 +281,7 @@ def test_what_runs_counts_more_than_the_name(tmp_path, name, objects, expected):
 )
 def test_a_release_may_be_known_only_with_its_maker(tmp_path, releases, version):
     resources = [f"https://example.org/{release}/release.yaml" for release in releases]
-    files = {"app/kustomization.yaml": yaml.safe_dump({"resources": resources})}
+    files = {"app/kustomization.yaml": dump_yaml({"resources": resources})}
     assert identify(tmp_path, "tekton-setup", files=files) == ("tekton", version)
 
 
@@ -300,7 +299,7 @@ def test_an_operators_release_is_not_that_of_its_product(tmp_path):
     ("name", "image"), [("keycloak", "adorsys/keycloak-config-cli"), ("harbor", "me/harbor-setup")]
 )
 def test_a_job_that_configures_a_product_is_not_that_product(tmp_path, name, image):
-    software, _ = identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump(job(name, f"{image}:6.1.0"))})
+    software, _ = identify(tmp_path, name, files={"app/all.yaml": dump_yaml(job(name, f"{image}:6.1.0"))})
     assert software != name
 
 
@@ -323,7 +322,7 @@ def database(name, image="ghcr.io/cloudnative-pg/postgresql:17.7"):
     ],
 )
 def test_a_database_or_a_job_is_the_program_if_nothing_else_may_run(tmp_path, name, objects, expected):
-    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+    assert identify(tmp_path, name, files={"app/all.yaml": dump_documents(objects)}) == expected
 
 
 @pytest.mark.parametrize(
@@ -340,7 +339,7 @@ def test_a_database_or_a_job_is_the_program_if_nothing_else_may_run(tmp_path, na
 )
 def test_the_image_counts_for_more_than_the_name(tmp_path, name, image, expected):
     objects = program("web/first", image)
-    assert identify(tmp_path, name, files={"app/all.yaml": yaml.safe_dump_all(objects)}) == expected
+    assert identify(tmp_path, name, files={"app/all.yaml": dump_documents(objects)}) == expected
     (running,) = applications(read_objects(synced(name, objects)))
     assert (running.software and running.software.id, running.version) == expected
 
@@ -380,7 +379,7 @@ def test_a_running_database_does_not_stand_for_a_program_that_is_not_created_yet
 def beside_chart(chart, objects):
     charts = [{"name": chart, "repo": "https://example.org", "version": "1.0.0"}]
     settings = {"helmCharts": charts, "resources": ["more.yaml"]}
-    return {"app/kustomization.yaml": yaml.safe_dump(settings), "app/more.yaml": yaml.safe_dump_all(objects)}
+    return {"app/kustomization.yaml": dump_yaml(settings), "app/more.yaml": dump_documents(objects)}
 
 
 @pytest.mark.parametrize(

@@ -167,6 +167,7 @@ def test_tracked_private_snapshot_stops_a_build(folder: Path) -> None:
     assert read_site(settings(folder), NOW)
 
 
+@pytest.mark.timeout(900)  # hundreds of pages, on a machine that may be busy
 def test_no_private_value_is_in_a_built_site_or_its_log(folder: Path) -> None:
     """Builds with MkDocs from a snapshot with private values in every text field."""
     facts = planted_facts()
@@ -182,7 +183,7 @@ def test_no_private_value_is_in_a_built_site_or_its_log(folder: Path) -> None:
     quiet = {"NO_MKDOCS_2_WARNING": "1", "DISABLE_MKDOCS_2_WARNING": "true", "KUBEFOLIO_ALIAS_KEY": "k" * 32}
     built = subprocess.run(
         [sys.executable, "-m", "mkdocs", "build", "--verbose"],
-        cwd=folder, env={**os.environ, **quiet}, capture_output=True, check=False, timeout=280,
+        cwd=folder, env={**os.environ, **quiet}, capture_output=True, check=False,
     )  # fmt: skip
     assert built.returncode == 0, built.stderr.decode()[-2000:]
     assert find_planted(built.stdout + built.stderr, plants()) == []

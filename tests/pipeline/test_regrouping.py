@@ -31,6 +31,7 @@ from tests.scenarios import SITE
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder
+from tests.yaml_text import dump_documents
 
 UNITS = {
     "zoo": [
@@ -46,7 +47,7 @@ UNITS = {
 
 
 def list_files(units):
-    files = {f"{name}/all.yaml": yaml.safe_dump_all(objects) for name, objects in units.items()}
+    files = {f"{name}/all.yaml": dump_documents(objects) for name, objects in units.items()}
     return files | {f"argo/{name}.yaml": application(name, in_folder(name)) for name in units}
 
 

@@ -64,6 +64,7 @@ def edition(make_facts) -> FactSet:
 def test_there_are_300_private_values_of_15_kinds() -> None:
     assert len({plant.value for plant in plants()}) == len(plants()) == 300
     assert len(MAKE) == 15
+    assert find_planted(" ".join(plant.text for plant in plants()).encode(), plants()) == list(plants())
     assert find_planted(encode_snapshot(planted_facts()), of_kinds(*READ)) == list(of_kinds(*READ))
 
 

@@ -117,7 +117,8 @@ def find_planted(data: bytes, planted: Iterable[Plant]) -> list[Plant]:
     parts = dict.fromkeys(data.split(b'"'))  # most parts repeat, and no value has a quote
     text = b'"'.join(parts).decode("utf-8", "replace")
     forms = {text, *map(html.unescape, {text, text.replace("\\n", "\n")})}
-    seen = "\n".join(forms).lower()
+    words = set("\n".join(forms).lower().split())  # nor has one a space
+    seen = "\n".join(words)
     return [plant for plant in planted if needle(plant).lower() in seen]
 
 

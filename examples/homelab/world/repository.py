@@ -48,7 +48,7 @@ def read_kustomization(folder: str) -> dict[str, Any]:
 def read_documents(file: str) -> Iterator[Obj]:
     """Yield the documents of a file of the repository."""
     with (ROOT / file).open(encoding="utf-8") as stream:
-        yield from yaml.safe_load_all(stream)
+        yield from yaml.load_all(stream, yaml.CSafeLoader)
 
 
 def place(item: Obj, namespace: str) -> Obj:

@@ -15,7 +15,7 @@ from tests.engines.mkdocs.test_plugins import build_site, failure_of, write_site
 from tests.scenarios.small_example import SMALL
 
 PLUGINS: list[object] = [
-    {"kubefolio": SMALL},
+    {"kubefolio": SMALL | {"only": ["evidence", "data"]}},
     {"macros": {"on_undefined": "strict", "on_error_fail": True}},
 ]
 NODES = {"id": "nodes", "says": "a cluster of 3 nodes", "measure": "nodes.total", "expect": "== 3"}

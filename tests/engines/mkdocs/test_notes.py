@@ -26,8 +26,13 @@ def build(folder: Path, notes: dict[str, str]) -> Path:
     return build_site(write_site(folder, notes, plugins))
 
 
-def test_note_is_on_its_applications_page(tmp_path: Path) -> None:
-    site = build(tmp_path, {"apps/immich.md": NOTE})
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a built site with a note about immich."""
+    return build(tmp_path_factory.mktemp("notes"), {"apps/immich.md": NOTE})
+
+
+def test_note_is_on_its_applications_page(site: Path) -> None:
     page = (site / "applications/immich/index.html").read_text("utf-8")
     assert page.index("is healthy") < page.index('id="notes"')
     assert '<h3 id="restoring-photos">Restoring photos' in page
@@ -37,11 +42,10 @@ def test_note_is_on_its_applications_page(tmp_path: Path) -> None:
     assert "Then the library" in (site / "search/search_index.json").read_text("utf-8")
 
 
-def test_note_has_no_page_of_its_own(tmp_path: Path) -> None:
-    site = build(tmp_path, {"apps/immich.md": NOTE})
+def test_note_has_no_page_of_its_own(site: Path) -> None:
     assert not (site / "apps").exists()
     assert "apps/immich" not in (site / "search/search_index.json").read_text("utf-8")
-    assert (tmp_path / "docs/apps/immich.md").read_text("utf-8") == NOTE
+    assert (site.parent / "docs/apps/immich.md").read_text("utf-8") == NOTE
 
 
 @pytest.mark.parametrize(
@@ -59,8 +63,7 @@ def test_note_without_an_application_is_reported(
     assert not any("Lost words" in page.read_text("utf-8") for page in site.rglob("*.html"))
 
 
-def test_page_without_a_note_has_no_heading_for_one(tmp_path: Path) -> None:
-    site = build(tmp_path, {"apps/immich.md": NOTE})
+def test_page_without_a_note_has_no_heading_for_one(site: Path) -> None:
     assert 'id="notes"' not in (site / "applications/cilium/index.html").read_text("utf-8")
 
 

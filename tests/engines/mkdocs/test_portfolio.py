@@ -26,6 +26,11 @@ def write(folder: Path, application: str = "loki", home: str = "hero targets pro
     return write_site(folder, pages, plugins)
 
 
+@pytest.fixture(scope="module")
+def usual_site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return build_site(write(tmp_path_factory.mktemp("usual")))
+
+
 def test_home_page_shows_the_owner_and_live_measures(tmp_path: Path) -> None:
     targets = [{"measure": "nodes.ready/nodes.total", "target": "all"}, {"measure": "gitops.share", "target": "95 %"}]
     home = (build_site(write(tmp_path, name="Robin", targets=targets)) / "index.html").read_text("utf-8")
@@ -34,9 +39,8 @@ def test_home_page_shows_the_owner_and_live_measures(tmp_path: Path) -> None:
     assert 'href="projects/watch/"' in html.unescape(home)
 
 
-def test_a_project_shows_its_applications_state_and_the_list_only_problems(tmp_path: Path) -> None:
-    site = build_site(write(tmp_path))
-    page, cards = ((site / name / "index.html").read_text("utf-8") for name in ("projects/watch", "projects"))
+def test_a_project_shows_its_applications_state_and_the_list_only_problems(usual_site: Path) -> None:
+    page, cards = ((usual_site / name / "index.html").read_text("utf-8") for name in ("projects/watch", "projects"))
     assert page.index("</h1>") < page.index("Text.") < page.index("1 of 1 healthy")
     assert "healthy" not in cards
     assert 'href="watch/"' in html.unescape(cards)
@@ -104,12 +108,11 @@ def test_columns_are_aligned_by_classes(tmp_path: Path, extension: object) -> No
         assert f'<td class="kf-{side}">{name}</td>' in page
 
 
-def test_the_package_includes_the_theme(tmp_path: Path) -> None:
-    site = build_site(write(tmp_path))
-    home = (site / "index.html").read_text("utf-8")
+def test_the_package_includes_the_theme(usual_site: Path) -> None:
+    home = (usual_site / "index.html").read_text("utf-8")
     assert 'rel="preload" href="assets/fonts/geist-latin.woff2"' in home
-    assert (site / "assets/fonts/geist-latin.woff2").exists()
-    assert list(site.rglob("*.map")) == []
+    assert (usual_site / "assets/fonts/geist-latin.woff2").exists()
+    assert list(usual_site.rglob("*.map")) == []
 
 
 def test_link_previews_and_llms_txt_exist(tmp_path: Path) -> None:

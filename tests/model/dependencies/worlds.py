@@ -2,12 +2,11 @@
 
 from datetime import UTC, datetime
 
-import yaml
-
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.read import collect
 from kubefolio.sources.gitops._files.settings import GitopsSettings
+from tests.yaml_text import dump_documents, dump_yaml
 
 
 def manifest(version, kind, place, **body):
@@ -45,9 +44,9 @@ def read_repository(folder, *applications, **needs):
     for manifests in applications:
         name = manifests[0]["metadata"]["name"]
         (folder / "apps" / name).mkdir(parents=True)
-        (folder / "apps" / name / "all.yaml").write_text(yaml.safe_dump_all(manifests))
+        (folder / "apps" / name / "all.yaml").write_text(dump_documents(manifests))
         steps.append(kustomization(name, *needs.get(name, ())))
-    (folder / "steps.yaml").write_text(yaml.safe_dump_all(steps))
+    (folder / "steps.yaml").write_text(dump_documents(steps))
     return _read_folder(folder)
 
 
@@ -64,10 +63,10 @@ def read_folders(root, manifests_by_folder):
     """Return the facts of a Flux repository with a step for each of these folders."""
     for folder, manifests in manifests_by_folder.items():
         (root / folder).mkdir(parents=True)
-        (root / folder / "all.yaml").write_text(yaml.safe_dump_all(manifests))
+        (root / folder / "all.yaml").write_text(dump_documents(manifests))
         step = kustomization(folder.replace("/", "-"))
         step["spec"]["path"] = folder
-        (root / f"{folder}.yaml").write_text(yaml.safe_dump(step))
+        (root / f"{folder}.yaml").write_text(dump_yaml(step))
     return _read_folder(root)
 
 

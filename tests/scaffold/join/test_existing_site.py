@@ -62,7 +62,7 @@ def test_a_site_gets_the_clusters_pages_and_keeps_its_own(tmp_path, engine, conf
 def test_credentials_are_only_accepted_one_by_one(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     site = SmallSite(tmp_path)
-    site.configure()
+    site.configure_small()
     site.write("docs/index.md", "# Home\n\n10.9.8.7\n\npassword: Zk8vQ2mXp1\n\npassword: Zk8vQ2mXp2\n")
     assert "docs/index.md:3: a private IP address" in site.succeed("review", "--yes")
     assert read_decisions(tmp_path) is None

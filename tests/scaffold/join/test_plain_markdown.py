@@ -41,7 +41,7 @@ def test_the_suggested_claims_fail_on_a_cluster_where_they_are_false(tmp_path):
 
 def test_only_what_was_checked_says_so(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure(only=["evidence", "data", "architecture"], hardware=[{"name": "NAS", "model": "<b>Big"}])
+    site.configure_small(only=["evidence", "data", "architecture"], hardware=[{"name": "NAS", "model": "<b>Big"}])
     site.write("claims.yml", "- {id: a, says: A, stated: no data}\n- {id: b, says: B, measure: nodes.total, expect: 3}")
     site.write("docs/projects/lab.md", f"{PAGE}\n[No intrusions](claim:a)\n")
     site.write("docs/projects/size.md", "# Size\n\n[Three nodes](claim:b)\n")

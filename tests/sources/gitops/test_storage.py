@@ -1,7 +1,6 @@
 """What Git alone says about backups, NFS shares and SOPS."""
 
 import pytest
-import yaml
 
 from kubefolio.facts.base import Origin, Reading
 from kubefolio.facts.factset import FactSet
@@ -19,6 +18,7 @@ from tests.model.backup_objects import CNPG, KOPIUR, shop
 from tests.model.manifests import thing
 from tests.privacy import public
 from tests.scenarios import SITE, without
+from tests.yaml_text import dump_documents, dump_yaml
 
 VOLSYNC = "volsync.backube/v1alpha1"
 
@@ -33,8 +33,8 @@ def read_repository(folder, objects):
     """Return the facts of a repository whose Application `shop` deploys these objects."""
     spec = {"source": {"repoURL": "https://git.example/lab", "path": "shop"}, "destination": {"namespace": "shop"}}
     (folder / "shop").mkdir()
-    (folder / "shop/all.yaml").write_text(yaml.safe_dump_all(objects))
-    (folder / "app.yaml").write_text(yaml.safe_dump(thing("argoproj.io/v1alpha1", "Application", "argocd/shop", spec)))
+    (folder / "shop/all.yaml").write_text(dump_documents(objects))
+    (folder / "app.yaml").write_text(dump_yaml(thing("argoproj.io/v1alpha1", "Application", "argocd/shop", spec)))
     repository = reader.read(reader.GitopsSettings(url=str(folder)), None)
     values = {field: getattr(repository, name) for field, name in GITOPS_FIELDS.items()}
     origin = Origin("gitops", "/", SITE.now)
