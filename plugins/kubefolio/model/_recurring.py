@@ -62,7 +62,7 @@ def is_overdue(cron_job: Workload, completed: Sequence[Workload], now: datetime 
 
 
 def _bound_interval(schedule: str) -> timedelta | None:
-    """Return a time within which a cron schedule is sure to come round; None if it names months, or can't be read."""
+    """Return the usual longest time between two runs of a cron schedule; None if it names months, or can't be read."""
     match _SHORTHANDS.get(schedule, schedule).split():
         case [*_zone, minute, hour, day, "*" | "?", weekday]:
             if day not in ("*", "?"):

@@ -89,7 +89,7 @@ def _describe_undeclared(name: Untrusted, namespace: Untrusted) -> VolumeClaim:
 
 
 class _Users:
-    """Looks up, in Git, the applications behind each Service and the applications that mount each PVC."""
+    """Adds the routes and PVCs in Git to the applications that serve or mount them."""
 
     def __init__(self) -> None:
         self._by_backend = defaultdict[tuple[object, Backend], list[Draft]](list)

@@ -174,7 +174,7 @@ def _find_doubt(draft: Draft, facts: FactSet, *, has_parts: bool) -> NotKnown | 
 
 
 def _list_inputs() -> tuple[str, ...]:
-    """Return the fields of FactSet that can change an application's health."""
+    """Return the names of the FactSet fields that can change an application's health."""
     fields = ["pods", *WORKLOAD_FIELDS, "nodes", *APPLICATION_FIELDS]
     for integration in INTEGRATIONS:
         fields.extend(integration.pod_owner_fields)

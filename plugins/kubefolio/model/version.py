@@ -89,7 +89,7 @@ def list_all_images(draft: Draft) -> tuple[str, ...]:
 
 
 def _find_stated_image(draft: Draft) -> str:
-    """Return the image that `mkdocs.yml` names as the source of an application's version; empty if there's none."""
+    """Return the application's image, with its tag, whose repository the option `applications` names; else empty."""
     if not draft.version_image:
         return ""
     repository = parse_image(draft.version_image).repository
@@ -164,7 +164,10 @@ def judge_version(draft: Draft, software: Software | None, catalogue: SoftwareCa
 
 
 def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
-    """Return an application's version: its main image's tag, else from labels or Flux. Tags like `main` come last."""
+    """Return an application's version, by the first of these that tells one. Tags like `main` come last.
+
+    The image that the owner names; Git's declaration, if only Git knows it; its main image's tag; labels or Flux.
+    """
     if stated := _find_stated_image(draft):
         return parse_image(stated).tag
     if declared := _find_sole_declaration(draft):

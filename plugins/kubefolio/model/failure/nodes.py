@@ -143,7 +143,7 @@ class Supply:
     """How much of one resource each node has free."""
 
     def __init__(self, free: Sequence[int]) -> None:
-        """Index the free amounts, which are given in the order of the nodes."""
+        """Index the nodes by how much of a resource they have free; `free[i]` is that of node number i."""
         self.free = free
         by_amount = defaultdict[int, NodeSet](int)
         for position, amount in enumerate(free):

@@ -127,7 +127,7 @@ def _list_ingress_classes(ingress: Body) -> Iterator[Mention]:
 def _list_servers(obj: Obj, namespace: str) -> Iterator[Mention]:
     """Yield a reference to each server that an object uses, like the PostgreSQL Cluster that a Database is created in.
 
-    A Secret that's copied from another counts as using the server in the original's name.
+    For a Secret that's copied from another, such as `shop-db-app`, yield the servers that the original's name mentions.
     """
     if obj.kind == "Secret":
         for mark in _COPY_MARKS:

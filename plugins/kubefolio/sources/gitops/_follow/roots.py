@@ -385,7 +385,10 @@ class Roots:
         return bool(listed) and all(other.place != obj.place for other in listed)
 
     def is_passed_over(self, obj: Obj) -> bool:
-        """Return whether a kustomization includes several siblings of an Argo CD or Flux object, but not the object."""
+        """Return whether a kustomization skips an Argo CD or Flux object.
+
+        It must include several of the object's siblings, or most of the folders beside the object's folder.
+        """
         holders = {folder for folder, _ in self.holders().get(obj.place, [])}
         if holders:
             return holders == {posixpath.dirname(obj.file)} and self._is_folder_passed_over(obj)
