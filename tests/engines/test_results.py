@@ -23,6 +23,7 @@ PAGE = """# Results
 | Lead time | < 30 s | [1 s](result:delivery.lead_time) | Exceeded | |
 | Flux | >= 2.0 | [2.1](result:flux.version) | Exceeded | |
 | Failover | < 60s | ~25s | Exceeded | Timed by hand |
+| GitOps | 90% | [1](result:gitops.share) | Exceeded | |
 
 | Other | Table |
 |--|--|
@@ -45,15 +46,16 @@ def test_each_row_shows_todays_value_and_verdict_and_a_missed_one_stops_nothing(
 
     page = BeautifulSoup(site.read("site/talks/results/index.html"), "html.parser")
     rows = page.select(".kf-results tbody tr")
-    assert [row.select_one(".kf-state").text for row in rows] == ["Met", "Missed", "Can't tell", "My word"]
+    assert [row.select_one(".kf-state").text for row in rows[:4]] == ["Met", "Missed", "Can't tell", "My word"]
     assert [row.b.text for row in rows[::3]] == ["5", "~25s"]
     assert [note.text for note in rows[0].th("small")] == ["Pods running (immich)", "See home"]
+    assert "target ≥ 90%" in rows[4].text
     assert page.get_text().count("Exceeded") == 1
     evidence = BeautifulSoup(site.read("site/cluster/evidence/index.html"), "html.parser")
     address, _, anchor = rows[0].select_one("a.kf-fact")["href"].partition("#")
     assert (address, evidence.find(id=anchor).dt.text) == ("../../cluster/evidence/", "Pods")
     claims = json.loads(site.read("site/cluster/evidence.json"))["claims"]
-    assert [(claim["line"], claim["verdict"]) for claim in claims] == [
+    assert [(claim["line"], claim["verdict"]) for claim in claims[:4]] == [
         (5, "holds"),
         (6, "fails"),
         (7, "cannot-tell"),

@@ -97,7 +97,7 @@ class Results:
             title=cells[0],
             notes=notes,
             value=Markup(self.adapt(link, self.page)),  # noqa: S704  # it was HTML before
-            target=target,
+            target=f"≥ {target}" if target[:1].isdigit() else target,  # say how a high share alone was read
             state=state_of_verdict(verdict.outcome),
             reason=tr_known(verdict.reason),
             days=read_days(verdict, self.pasts.get(cluster, ())),
