@@ -97,6 +97,8 @@ def test_a_subclass_of_the_plugin_can_take_the_steps_of_its_content(tmp_path):
     assert list(plugin.variables) == ["facts"]
     for name in ("config_file", "settings", "profile", "catalogue", "site", "subject", "edition", "prose", "policy"):
         assert getattr(plugin, name) is getattr(plugin.content, name)
+    plugin.content.added_by_a_hook = 7
+    assert plugin.added_by_a_hook == 7
 
 
 def test_a_new_module_or_its_package_begins_with_an_underscore():

@@ -41,7 +41,7 @@ def _lend_methods(borrower: type, lender_path: str) -> None:
     home, _, name = lender_path.rpartition(".")
     lender = getattr(import_module(_PREFIX + home), name)
     for member in set(dir(lender)) - set(dir(borrower)):
-        if not member.startswith("__"):
+        if member == "__getattr__" or not member.startswith("__"):
             setattr(borrower, member, getattr(lender, member))
 
 
