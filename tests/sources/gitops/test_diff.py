@@ -80,6 +80,7 @@ def test_a_comment_only_names_a_direction_if_the_tags_have_an_order(tmp_path, be
     repository = GitFolder(tmp_path / "infra")
     for tag in (before, after):
         pod = {"spec": {"containers": [{"name": "grafana", "image": f"grafana/grafana:{tag}"}]}}
-        deployment = thing("apps/v1", "Deployment", "monitoring/grafana", {"template": pod})
+        spec = {"selector": {"matchLabels": {}}, "template": pod}
+        deployment = thing("apps/v1", "Deployment", "monitoring/grafana", spec)
         repository.commit({"apps/grafana/all.yaml": json.dumps(deployment)}, "Change")
     assert f"| {area} | Grafana | {before} | {after} |" in diff(repository, "HEAD~1", "HEAD", "-o", "markdown")

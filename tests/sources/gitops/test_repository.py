@@ -190,7 +190,9 @@ def test_a_commit_changes_the_same_with_and_without_the_cache(repository: GitFol
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: user, namespace: a}
-spec: {template: {spec: {containers: [{name: main, image: "user:1", envFrom: [{configMapRef: {name: settings}}]}]}}}
+spec:
+  selector: {matchLabels: {}}
+  template: {spec: {containers: [{name: main, image: "user:1", envFrom: [{configMapRef: {name: settings}}]}]}}
 """
     other = {"b.yaml": application("b", in_folder("b")), "b/service.yaml": service, "b/d.yaml": DEPLOYMENT}
     commits = (

@@ -12,7 +12,6 @@ from kubefolio.core.language import tr
 from kubefolio.facts.delivery import REMOTE, RUNNING_KINDS, ApplicationSource, GitopsApplication
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.repository import Commit
-from kubefolio.model._guesses import has_guessed_version
 from kubefolio.model.applications import Application
 from kubefolio.model.verdict import Shown
 from kubefolio.model.version import Version
@@ -43,9 +42,7 @@ class RecentChange(NamedTuple):
 
 def list_release_facts(world: World, application: Application) -> Iterator[Detail]:
     """Yield its version, else its image's tag or its chart, and when it was deployed."""
-    if has_guessed_version(application):
-        yield Detail(tr("Version"), tr("Probably {version}", version=application.version))
-    elif isinstance(application.version_verdict, Shown):
+    if isinstance(application.version_verdict, Shown):
         yield Detail(tr("Version"), _describe_version(application.version_verdict.value, world.conditions[application]))
     elif tag := show_commit_tag(application):
         yield Detail(tr("Image tag"), tag)

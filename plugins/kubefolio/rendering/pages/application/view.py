@@ -12,6 +12,7 @@ from markupsafe import Markup
 from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
+from kubefolio.model._guesses import has_guessed_version
 from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
 from kubefolio.rendering.components.condition import Condition
@@ -113,6 +114,7 @@ class ApplicationView:
     readme: ReadmeView | None = None
     uses: Uses | None = None
     traffic: TrafficView | None = None
+    has_guessed_version: bool = False
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -146,6 +148,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         readme=render_readme(world.facts, application),
         uses=describe_uses(world, application, address),
         traffic=describe_traffic(world, application),
+        has_guessed_version=has_guessed_version(application),
         grounds=tuple(_list_grounds(world, application)),
     )
     headline = f"{application.name} {condition.says}".strip()
