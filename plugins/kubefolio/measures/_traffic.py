@@ -115,7 +115,7 @@ def _define(name: str, title: str, definition: str, unit: Unit, summarise: Calla
 MEASURES = (
     _define(
         "requests",
-        "Requests, about, 30 days",
+        "Requests, approx., 30 days",
         "Requests that Traefik, Envoy Gateway or Istio's gateways counted for today's routes in the last 30 whole "
         "days, with probes and bots. By default, a public site only counts what the internet reaches.",
         "count",

@@ -47,7 +47,7 @@ def describe_traffic(world: World, application: Application | None = None) -> Tr
     counted = attempt(partial(count_traffic, world.facts, application))
     if isinstance(counted, Missing):
         return None
-    labels = (tr("Requests, about"), tr("Without a server error"), tr("Mean response time"))
+    labels = (tr("Requests, approx."), tr("Without a server error"), tr("Mean response time"))
     taken = [take(_narrow(measure, application), world.facts) for measure in MEASURES]
     requests = [tally.requests for tally in counted.tallies]
     least = format_number(min(requests))
