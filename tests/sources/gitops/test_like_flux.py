@@ -44,7 +44,7 @@ spec: {ref: {name: a, namespace: old}, list: [{name: b}, {name: c, namespace: ol
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
-spec: {template: {spec: {containers: [{name: web, image: "web:1"}]}}}
+spec: {selector: {matchLabels: {app: web}}, template: {spec: {containers: [{name: web, image: "web:1"}]}}}
 """
 OF_TEXTS = [
     {"kind": "Thing", "path": "spec/targetNamespace", "create": True},
@@ -157,6 +157,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: NAME-worker}
 spec:
+  selector: {matchLabels: {app: worker}}
   template:
     spec:
       containers: [{name: worker, image: "worker:1", envFrom: [{configMapRef: {name: settings}}]}]
