@@ -152,6 +152,8 @@ def release(control_plane, installed, tmp_path):
 def test_a_site_goes_online_and_stays_there_with_bad_news(release, tmp_path):
     claim = {"id": "nodes", "says": "Exactly three nodes", "measure": "nodes.total", "expect": "== 3"}
     (release.site / "claims.yml").write_text(yaml.safe_dump([claim]))
+    config = release.site / "mkdocs.yml"  # without Prometheus, init only offers this target
+    config.write_text(config.read_text().replace("# - {measure: api.availability", "- {measure: api.availability"))
     commit(release.computer, release.site)
 
     with running_prometheus(tmp_path / "prometheus", list_samples()) as prometheus:
@@ -173,7 +175,7 @@ def test_a_site_goes_online_and_stays_there_with_bad_news(release, tmp_path):
 
     with release.plane.extra_node(build_node("spare")), release.running_pod(tmp_path / "second") as (url, metrics):
         fetch(f"{url}/readyz")
-        assert re.search(r"Exactly three nodes 4\W+target 3 Missed", read_page(f"{url}/evidence/"))
+        assert re.search(r"Exactly three nodes Nodes: 4\W+target 3 Missed", read_page(f"{url}/evidence/"))
         assert "not measured: Prometheus can't be reached" in read_page(f"{url}/reliability/")
         assert "kubefolio_claims_failed 1" in metrics
         assert "kubefolio_sources_failed 1" in metrics
