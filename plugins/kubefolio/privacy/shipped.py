@@ -16,7 +16,7 @@ _THEMES = ("material", "zensical")
 """Packages whose templates frame our pages."""
 _DOCSTRING = re.compile(r'\n *"""[^"]*(?:"(?!""$)[^"]*)*"""$', re.MULTILINE)
 _COMMENT = re.compile(r"# (?<![^\n ]# ).*")
-_PATTERN = re.compile(r're\.compile\((?:\s*r?"[^"\n]*")+')
+_PATTERN = re.compile(r're\.compile\((?:\s*r?f?"[^"\n]*")+')
 """All begin with a fixed text, which is ten times quicker to search for."""
 
 
