@@ -80,8 +80,8 @@ def _place(target: Target) -> tuple[str, str]:
     return target.namespace, target.name
 
 
-def _rank(edge: Dependency) -> tuple[str, bool, int, str]:
-    return edge.user.name, edge.reason == "stated", KINDS.index(edge.kind), edge.used.name
+def _rank(edge: Dependency) -> tuple[str, bool, int, str, bool]:
+    return edge.user.name, edge.reason == "stated", KINDS.index(edge.kind), edge.used.name, edge.reason == "guard"
 
 
 def _list_added(facts: FactSet, users: Sequence[Application], targets: Sequence[Target]) -> Iterator[Dependency]:

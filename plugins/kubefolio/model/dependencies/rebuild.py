@@ -104,7 +104,8 @@ def _index_needs(facts: FactSet, kinds: Collection[Kind]) -> dict[Application, s
     awaited = index_awaited(facts)
     needs = {application: set(awaited[application]) & local for application in here}
     for edge in find_dependencies(facts).edges:
-        if edge.kind in kinds and isinstance(edge.used, Application) and {edge.user, edge.used} <= local:
+        is_needed = edge.kind in kinds and edge.reason != "guard"  # a guard is needed by the route, not by the pods
+        if is_needed and isinstance(edge.used, Application) and {edge.user, edge.used} <= local:
             needs[edge.user].add(edge.used)
     return needs
 
