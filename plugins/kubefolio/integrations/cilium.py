@@ -62,15 +62,19 @@ class CiliumIngressWire(CiliumRuleWire):
     from_groups: list[msgspec.Raw] | None = None
 
 
-class CiliumEgressWire(CiliumRuleWire):
+class _EgressDenyWire(CiliumRuleWire):
     entities: list[str] | None = msgspec.field(name="toEntities", default=None)
     endpoints: list[SelectorWire] | None = msgspec.field(name="toEndpoints", default=None)
     ranges: list[msgspec.Raw] | None = msgspec.field(name="toCIDR", default=None)
     range_sets: list[msgspec.Raw] | None = msgspec.field(name="toCIDRSet", default=None)
-    hosts: list[msgspec.Raw] | None = msgspec.field(name="toFQDNs", default=None)
     to_services: list[msgspec.Raw] | None = None
     to_nodes: list[msgspec.Raw] | None = None
     to_groups: list[msgspec.Raw] | None = None
+
+
+class CiliumEgressWire(_EgressDenyWire):
+    hosts: list[msgspec.Raw] | None = msgspec.field(name="toFQDNs", default=None)
+    """Cilium can allow a host, but not deny one."""
 
 
 class DenyWire(Wire):
@@ -83,7 +87,7 @@ class CiliumSpecWire(Wire):
     ingress: list[CiliumIngressWire] | None = None
     egress: list[CiliumEgressWire] | None = None
     ingress_deny: list[CiliumIngressWire] | None = None
-    egress_deny: list[CiliumEgressWire] | None = None
+    egress_deny: list[_EgressDenyWire] | None = None
     enable_default_deny: DenyWire | None = None
 
 
@@ -139,7 +143,7 @@ def _is_for_everybody(rule: CiliumRuleWire) -> bool:
     return bool(rule.to_ports) and all(kind is None for kind in peers)
 
 
-def _find_peers(rules: Sequence[CiliumIngressWire | CiliumEgressWire] | None, namespace: str) -> set[str]:
+def _find_peers(rules: Sequence[CiliumIngressWire | _EgressDenyWire] | None, namespace: str) -> set[str]:
     """Return the entities that rules cover on every port; all pods count as `cluster`."""
     entities: set[str] = set()
     for rule in filter(_has_every_port, rules or ()):
