@@ -45,7 +45,7 @@ def count_traffic(facts: FactSet, application: Application | None = None) -> Cou
 def _find_traffic(facts: FactSet) -> Traffic:
     result = next((result for result in facts.queries.known if result.id == TRAFFIC and result.traffic), None)
     if not (result and result.traffic):
-        raise NotReadError(_NOT_COUNTED)
+        raise NotReadError(_NOT_COUNTED, facts.queries.origin)
     if isinstance(result.series, Missing) and not result.traffic.served:
         raise NotReadError(result.series)
     if result.from_snapshot:
