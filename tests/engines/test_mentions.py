@@ -45,7 +45,7 @@ It [survives] (claim:loss).
 
 It [survives](claims:loss).
 
-{{ portfolio("map") }}
+See {{ portfolio("map") }} for more.
 """
 
 
