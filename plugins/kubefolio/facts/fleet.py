@@ -22,6 +22,8 @@ class Cluster:
     is_live: bool = True
     """False if it only has a snapshot."""
     past: History = NO_HISTORY
+    is_site_starting: bool = False
+    """Whether the facts show the site's own pods in a state that this very build is about to end."""
 
 
 Fleet = tuple[Cluster, ...]

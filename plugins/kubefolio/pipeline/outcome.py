@@ -27,6 +27,7 @@ def sum_up(content: Content) -> BuildRecord:
         problems=len({problem.text for problem in content.reported if problem.stops(STRICT)}),
         warnings=len(content.list_warnings()),
         is_public=not content.site.is_private,
+        is_site_starting=any(cluster.is_site_starting for cluster in clusters),
     )
 
 

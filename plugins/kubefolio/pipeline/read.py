@@ -24,6 +24,7 @@ from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
+from kubefolio.pipeline._own_pods import is_site_starting
 from kubefolio.pipeline._traffic import keep_traffic
 from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
 from kubefolio.pipeline.edition import (
@@ -149,7 +150,7 @@ def _add_history(
     if is_other_history(past, facts, settings.rebuilt_from):
         warn(Fault(describe_other_history(path, past[-1].cluster)))
         past = NO_HISTORY
-    elif records and cluster.is_live:
+    elif records and cluster.is_live and not cluster.is_site_starting:
         has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
         try:
             if is_worth_recording(facts):
@@ -209,7 +210,9 @@ def _read_cluster(
     facts = state(facts, warn=warn, name_filter=choose_name_filter(own, facts, warn))
     if fallback:
         fallback = state(fallback, may_be_old=True, name_filter=choose_name_filter(own, fallback, warn))
-    read = _Unredacted(Cluster(name, facts, read_duration(own.max_age), own.sources.is_live), fallback)
+    is_starting = policy.stays_online and is_site_starting(facts, now)
+    cluster = Cluster(name, facts, read_duration(own.max_age), own.sources.is_live, is_site_starting=is_starting)
+    read = _Unredacted(cluster, fallback)
     if name:
         try:
             _refuse_other_cluster(name, settings.clusters[name].id, read.fact_sets)

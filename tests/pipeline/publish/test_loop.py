@@ -89,6 +89,12 @@ def test_a_failed_build_keeps_the_last_site_and_is_counted(builder: Builder) -> 
     assert builder.number() == 1
 
 
+def test_a_build_that_saw_its_own_pod_starting_is_soon_followed_by_another(builder: Builder) -> None:
+    (builder.folder / "starting").touch()
+    builder.start("--every=3600")
+    wait(lambda: builder.number() == 2)
+
+
 def test_a_symlink_switched_by_git_sync_triggers_a_build(builder: Builder) -> None:
     for name in "ab":
         (builder.folder / name).mkdir()

@@ -15,6 +15,7 @@ from pathlib import Path
 from kubefolio.pipeline.publish.files import finish_site
 from kubefolio.pipeline.publish.folders import add_generation
 from kubefolio.pipeline.publish.loop import build_again
+from kubefolio.pipeline.publish.record import BuildRecord, write_record
 
 OLD_PAGES = 5
 """Number of temporary pages `only/N/` in each generation."""
@@ -44,6 +45,8 @@ def main() -> None:
     number = int(given.counter.read_text()) + 1 if given.counter.exists() else 1
     given.counter.write_text(str(number))
     publish(given.into, number, given.slow)
+    if given.counter.with_name("starting").exists():
+        write_record(BuildRecord(is_site_starting=True), given.into / "current")
 
 
 def publish(into: Path, number: int, slow_s: float = 0) -> None:

@@ -21,6 +21,8 @@ from kubefolio.pipeline.publish.record import read_record
 
 _RETRY_S = 60.0
 """Longest wait after a failed build, and the first wait after a failed source."""
+_START_S = 5.0
+"""First wait after a build that saw its own pod starting: the period of the readiness probe."""
 _ALL_ADDRESSES = "::" if Path("/proc/net/if_inet6").exists() else "0.0.0.0"  # noqa: S104  # in a pod
 """On Linux, a socket for IPv6 takes IPv4 too."""
 
@@ -86,19 +88,25 @@ def build_again(
     if port is not None:
         start_http_server(port, address, registry=metrics.registry)
     source_retry_s = _RETRY_S
+    start_retry_s = _START_S
     while True:
         source = os.path.realpath(folder)
         began_s = time.monotonic()
         good = _run(command, folder)
         metrics.record(into / "current/site", time.monotonic() - began_s, good=good)
+        record = read_record(into / "current")
         if not good:
             wait_s = _RETRY_S
-        elif read_record(into / "current").sources_failed:
+        elif record.is_site_starting:
+            wait_s = start_retry_s
+            start_retry_s = min(every_s, 2 * start_retry_s)
+        elif record.sources_failed:
             wait_s = source_retry_s
             source_retry_s = min(every_s, 2 * source_retry_s)  # it may be overloaded, or stay away
         else:
             wait_s = every_s
             source_retry_s = _RETRY_S
+            start_retry_s = _START_S
         due_s = time.monotonic() + min(every_s, wait_s)
         while time.monotonic() < due_s and os.path.realpath(folder) == source:
             time.sleep(min(1, max(0, due_s - time.monotonic())))

@@ -26,6 +26,8 @@ class BuildRecord(msgspec.Struct, frozen=True):
     is_public: bool = False
     hidden: tuple[str, ...] = ()
     """The site's own files and folders that begin with a dot. The next build keeps all others."""
+    is_site_starting: bool = False
+    """Whether the build saw the site's own pods starting, so that another should follow soon."""
 
 
 def read_record(folder: Path) -> BuildRecord:
