@@ -13,7 +13,7 @@ from markupsafe import Markup
 
 from kubefolio.claims import NO_CLAIMS, Ledger, Verdict, check_claims
 from kubefolio.facts.base import Missing, attempt
-from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.factset import FactSet, fields_of, observation_times, readings
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures import Measurement, measure_all
@@ -97,6 +97,16 @@ class World:
         for measurement in (self.taken or {}).values():
             times.extend(origin.observed_at for origin in measurement.origins if origin.observed_at)
         return max(times, default=None)
+
+    @cached_property
+    def checked_at(self) -> datetime | None:
+        """When the oldest facts were read: the last data of a source that's away are older than the others."""
+        return min(observation_times(self.facts), default=self.observed_at)
+
+    @cached_property
+    def applications_checked_at(self) -> datetime | None:
+        """When the oldest facts of the cluster and of Git were read."""
+        return min(observation_times(self.facts, fields_of("kubernetes", "gitops")), default=self.checked_at)
 
     @cached_property
     def trends(self) -> Trends:

@@ -131,7 +131,9 @@ class Portfolio:
         goals = list_goals(self.world, self.profile, page, self.find_page)
         if not goals:
             return Markup()
-        return self._render("targets", heading=count_goals(goals), goals=goals, as_of=self.world.observed_at)
+        times = [goal.taken.observed_at for goal in goals if goal.taken.observed_at]
+        as_of = min(times, default=self.world.checked_at)
+        return self._render("targets", heading=count_goals(goals), goals=goals, as_of=as_of)
 
     def cards(self, page: str) -> Markup:
         if not self.projects:
@@ -271,7 +273,7 @@ class Portfolio:
             nodes=nodes[:MAX_NODES],
             more=len(nodes[MAX_NODES:]),
             version=find_kubernetes_version(self.world) if front.nodes else None,
-            as_of=self.world.observed_at if has_states or nodes or self._has_checked_text(html) else None,
+            as_of=self.world.checked_at if has_states or nodes or self._has_checked_text(html) else None,
             next=after if after is not project else None,
             next_link=relative(page, after.address),
         )

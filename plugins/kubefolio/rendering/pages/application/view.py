@@ -131,7 +131,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         what=describe(application.software),
         team=_link_team(world, application.team, address),
         condition=condition,
-        as_of=world.observed_at,
+        as_of=world.applications_checked_at,
         is_declared=not world.has_cluster,
         elsewhere=bool(application.gitops and not application.is_local),
         crash=chart_restarts(world, application),

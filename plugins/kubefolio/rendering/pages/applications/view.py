@@ -94,7 +94,7 @@ def _build_page(
     view = ListView(
         title=title,
         back="" if is_whole else relative(address, APPLICATIONS),
-        as_of=world.observed_at,
+        as_of=world.applications_checked_at,
         total=world.applications if isinstance(world.applications, Missing) else len(rows) + len(hidden),
         healthy=sum(application.health == "Healthy" for application in (*applications, *hidden)),
         unknown=sum(application.health == "Unknown" for application in (*applications, *hidden)),

@@ -109,7 +109,7 @@ def _build_picked_page(world: World) -> Page:
     view = ChecksView(
         heading=tr("What protects this cluster"),
         has_cluster=world.has_cluster,
-        as_of=world.observed_at,
+        as_of=world.checked_at,
         rows=[_describe_protection(world, statement, proof) for statement, proof in proofs.items()],
         steps=(),
         checks=(),
@@ -132,7 +132,7 @@ def _build_view(world: World) -> ChecksView:
     return ChecksView(
         heading=_summarise(shown.values()) if world.has_cluster else tr("No cluster is connected"),
         has_cluster=world.has_cluster,
-        as_of=world.observed_at,
+        as_of=world.checked_at,
         rows=[_describe_protection(world, statement, proof) for statement, proof in shown.items()],
         steps=(*_list_protection_steps(proofs), *_list_check_steps(checks))[:MAX_STEPS],
         checks=checks,

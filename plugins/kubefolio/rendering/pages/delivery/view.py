@@ -75,7 +75,7 @@ def _build_view(world: World) -> DeliveryView:
         metrics = [taken for taken in metrics if not is_unavailable(taken.value)]
     return DeliveryView(
         summary=_summarise(world, has_git=has_git),
-        as_of=None if isinstance(world.applications, Missing) else world.observed_at,
+        as_of=None if isinstance(world.applications, Missing) else world.applications_checked_at,
         applications=relative(DELIVERY, f"{world.root}{APPLICATIONS}"),
         drift=describe_drift(world),
         latest=describe_latest(world),

@@ -39,7 +39,7 @@ class DependenciesView:
 def build_pages(world: World) -> tuple[Page, ...]:
     """Return the dependencies page."""
     view = DependenciesView(
-        as_of=world.observed_at,
+        as_of=world.applications_checked_at,
         is_declared=not world.has_cluster,
         unread=world.applications if isinstance(world.applications, Missing) else None,
         gaps_label=world.site.gaps_label,

@@ -104,7 +104,7 @@ def _build_view(world: World, applications: Sequence[ApplicationVersions], colum
     return EnvironmentsView(
         heading=_summarise(applications, differing, columns),
         committed_at=seen(world.facts.repository)[0].committed_at,
-        as_of=world.observed_at,
+        as_of=world.applications_checked_at,
         total=len(applications),
         columns=columns.titles,
         groups=tuple(_list_groups(differing, columns)),

@@ -60,7 +60,7 @@ def build_pages(world: World, overview: str = "") -> tuple[Page, ...]:
     """Return the page; with several clusters, the one about all of them links to their `overview`."""
     view = EvidenceView(
         proofs=tuple(_list_proofs(world)),
-        read_at=world.observed_at,
+        read_at=world.checked_at,
         further=_list_further_pages(overview),
         signed=SIGNATURE in (world.site.exceptions or ()),
         is_chosen=not world.site.shows_audit,

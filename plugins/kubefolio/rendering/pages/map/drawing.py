@@ -99,7 +99,7 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
         on_internet=zones["internet"] - open_gateways,
         open_gateways=open_gateways,
         of_unknown_zone=zones["unknown"],
-        as_of=world.observed_at,
+        as_of=world.applications_checked_at,
         has_cards=has_cards,
         by_namespace=by_namespace,
         is_declared=not world.has_cluster,

@@ -83,7 +83,7 @@ def _build_view(world: World) -> ReliabilityView:
     unread = queries if isinstance(queries, Missing) else None
     return ReliabilityView(
         title=summarise_budgets(windows, availabilities),
-        observed_at=world.observed_at,
+        observed_at=world.facts.queries.origin.observed_at or world.observed_at,
         unread=unread,
         budgets=() if unread else tuple(list_budgets(windows, outages, availabilities)),
         days_title=summarise_days(list(chain.from_iterable(days.values()))),
