@@ -5,6 +5,8 @@ from __future__ import annotations
 import gzip
 import json
 import re
+import shutil
+import subprocess
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -94,6 +96,7 @@ def test_pages_are_revalidated_and_hashed_files_cached_forever(get: Get, folder:
 
 
 def test_missing_pages_return_404_with_the_themed_page(get: Get) -> None:
+    assert b"Generation 1" in get("/gone.0123456789abcdef.css").data
     for path in ("/nowhere", "/page/nowhere/", "/assets/", "/404.html", "/index.html/x", "/nowhere.css"):
         answer = get(path)
         assert (answer.status, b"Generation 1" in answer.data) == (404, True), path
@@ -174,6 +177,22 @@ def test_assets_of_the_previous_generation_stay_available(get: Get, folder: Path
     assert old != style(folder)
     assert b"generation 1" in get(old).data
     assert b"generation 2" in get(style(folder)).data
+
+
+@pytest.mark.skipif(not shutil.which("cc"), reason="needs a C compiler")
+def test_an_asset_is_found_if_the_site_is_switched_just_before_it_is_opened(folder, serve_site, http, monkeypatch):
+    old = style(folder)
+    publish(folder, 2)
+    (folder / "current").rename(folder / "next")
+    (folder / "current").symlink_to((folder / "previous").readlink())
+    library = folder.parent / "switch.so"
+    source = Path(__file__).with_name("switch.c")
+    subprocess.run(["cc", "-shared", "-fPIC", f'-DFOLDER="{folder}"', "-o", library, source], check=True)
+    monkeypatch.setenv("LD_PRELOAD", str(library))
+    answer = http.request("GET", serve_site(folder, CONF).url + old)
+    assert old != style(folder), "the site was switched"
+    assert (answer.status, answer.headers["Cache-Control"]) == (200, "public, max-age=31536000, immutable")
+    assert b"generation 1" in answer.data
 
 
 def test_pages_removed_in_the_next_generation_return_404(get: Get, folder: Path) -> None:
