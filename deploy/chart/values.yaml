@@ -119,7 +119,7 @@ resourceQuota:
 
 # Images from elsewhere. Change them if you have a mirror.
 images:
-  nginx: docker.io/nginxinc/nginx-unprivileged:1.29-alpine@sha256:0c79d56aee561a1d81c63f00eee5fb5fe29279560cdc55e91425133104c7fbe6
+  nginx: docker.io/nginxinc/nginx-unprivileged:1.30.5-alpine
   exporter: docker.io/nginx/nginx-prometheus-exporter:1.5.1@sha256:9f6d963bb2b19d706d401cc3e2c3ea8de2f1c471b96a2156ca45e76f650b1625
   gitSync: registry.k8s.io/git-sync/git-sync:v4.4.2
 # Manifests of your own, such as a SealedSecret.

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import fnmatch
+import hashlib
+import json
 import os
 import re
+import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -72,16 +75,47 @@ def test_pipelines_call_targets_that_exist(path: Path) -> None:
     assert called or path.name in {"image.yml", "build-images.yml"}
 
 
-def test_base_images_are_pinned_by_digest() -> None:
+def test_base_images_are_pinned_by_digest_or_exact_version() -> None:
     text = (ROOT / "Dockerfile").read_text()
     pins = re.findall(r"^ARG \w+_IMAGE=(.+)", text, re.MULTILINE)
     assert len(pins) == 2
     assert pins[1] in (DEPLOY / "chart/values.yaml").read_text(), "the chart's nginx is the one that the image has"
-    assert all(re.fullmatch(r"[\w./-]+:[\w.-]+@sha256:[0-9a-f]{64}", pin) for pin in pins)
+    assert all(re.fullmatch(r"[\w./-]+:([\w.-]+@sha256:[0-9a-f]{64}|\d+\.\d+\.\d+-\w+)", pin) for pin in pins)
     written = "".join(one.read_text() for one in TEMPLATES.iterdir())
-    assert set(re.findall(r"(?:_IMAGE=|image: )(\S+@sha256:\S+)", written)) == set(pins)
+    assert set(re.findall(r"(?:_IMAGE=|image: )(docker\.io/\S+)", written)) == set(pins)
     assert set(re.findall(r"^FROM (\S+)", text, re.MULTILINE)) == {"${PYTHON_IMAGE}", "${NGINX_IMAGE}", "install"}
     assert re.findall(r"^USER (.+)", text, re.MULTILINE) == ["10101:10101", "10101:10101"]
+
+
+NGINX = "docker.io/nginxinc/nginx-unprivileged"
+WITH_NGINX = ("Dockerfile", "deploy/chart/values.yaml", "plugins/kubefolio/assets/deploy/site.Dockerfile.j2")
+
+
+@pytest.mark.parametrize("file", WITH_NGINX)
+def test_nginx_is_of_a_stable_branch_and_renovates_patterns_find_it(file):
+    config = json.loads((ROOT / ".github/renovate.json").read_text())
+    (manager,) = config["customManagers"]
+    assert any(fnmatch.fnmatch(file, pattern) for pattern in manager["managerFilePatterns"])
+    images = re.finditer(manager["matchStrings"][0].replace("(?<", "(?P<"), (ROOT / file).read_text())
+    (tag,) = (image["currentValue"] for image in images if image["depName"] == NGINX)
+    stable = config["packageRules"][0]["allowedVersions"].strip("/")
+    assert re.match(stable, tag)
+    assert not re.match(stable, "1.31.4-alpine")
+
+
+def test_pinning_moves_nginx_to_the_next_stable_branch(tmp_path):
+    for file in (*WITH_NGINX, "tools/pin-images", ".gitlab-ci.yml", ".github/workflows/image.yml"):
+        (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / file, tmp_path / file)
+    skopeo = tmp_path / "skopeo"  # each manifest is the image's address
+    skopeo.write_text("""#!/bin/sh\n[ "$2" = --raw ] && printf %s "$3" || echo '"NGINX_VERSION=1.32.1",'\n""")
+    skopeo.chmod(0o755)
+    for _ in range(2):
+        subprocess.run([tmp_path / "tools/pin-images"], env={"PATH": f"{tmp_path}:{os.environ['PATH']}"}, check=True)
+    image = f"{NGINX}:1.32.1-alpine"
+    digest = hashlib.sha256(f"docker://{image}".encode()).hexdigest()
+    for file in WITH_NGINX:
+        assert f"{image}@sha256:{digest}\n" in (tmp_path / file).read_text()
 
 
 def test_docker_context_excludes_what_git_ignores() -> None:
