@@ -45,7 +45,7 @@ jobs:
     with:
       tag: ${{ needs.dist.outputs.version }}
 
-  # To oci://ghcr.io/<owner>/charts/kubefolio. Its default image is there by now.
+  # To oci://ghcr.io/<owner>/charts/kubefolio. Its builder's image is there by now.
   chart:
     needs: images
     runs-on: ubuntu-24.04

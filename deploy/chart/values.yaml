@@ -4,7 +4,7 @@ mode: live
 host: ""
 
 image:
-  # For `image` the site, else the builder. Empty: kubefolio's own builder.
+  # For `image` the site, else the builder. Required.
   repository: ""
   # A digest may follow: 1.0.0@sha256:… Empty: the chart's version.
   tag: ""

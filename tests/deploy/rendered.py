@@ -24,6 +24,7 @@ EXAMPLE = yaml.safe_load((DEPLOY / "values.yaml").read_text().replace("# p", "p"
 """The same with Prometheus."""
 COLLECTOR = {
     "mode": "collector",
+    "image": IMAGE,
     "gitops": "https://github.com/example/infra",
     "collector": {
         "cluster": "edge",

@@ -210,6 +210,8 @@ MISTAKES: list[tuple[Manifest, str]] = [
     ({"git": {"repository": ""}}, "git.repository:"),
     ({"gateway": {"enabled": True, "name": ""}}, "gateway.name:"),
     ({"mode": "image", "image": {}}, "image.repository:"),
+    ({"image": {}}, "image.repository:"),
+    ({**COLLECTOR, "image": {}}, "image.repository:"),
     ({**COLLECTOR, "collector": {"repository": "https://git.example.net/me/snapshots"}}, "collector.cluster:"),
 ]
 

@@ -11,8 +11,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 
 {{- define "kubefolio.image" -}}
-{{- $own := ternary "" (printf "%s-builder" (replace "https://github.com" "ghcr.io" .Chart.Home)) (eq .Values.mode "image") -}}
-{{ required "image.repository: which image has your site?" (.Values.image.repository | default $own) }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{ required "image.repository: which image has your site, or its builder? `kubefolio init --deploy` writes a pipeline for it" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
 
 {{- /* What all pods have in common: the restricted pod security standard, and no token but where it's mounted. */}}
