@@ -31,6 +31,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
+      actions: read # downloads this run's artifacts
       contents: write
     env:
       GITOPS: ${{ vars.GITOPS_REPOSITORY || github.repository }}

@@ -95,7 +95,7 @@ jobs:
           python-version: "3.13"
       - run: make published
       - id: upload
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: site
           path: .cache/published/current/site

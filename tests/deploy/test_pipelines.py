@@ -60,6 +60,12 @@ def test_permissions_are_set_per_job_only(name) -> None:
         assert all(step["with"]["persist-credentials"] is False for step in job["steps"] if "checkout" in str(step))
 
 
+@pytest.mark.parametrize("name", ["image.yml", "release.yml"])
+def test_a_job_that_downloads_artifacts_may_read_them_in_a_private_repository(name):
+    jobs = [job for job in yaml.safe_load(EVERY[name])["jobs"].values() if "gh run download" in str(job)]
+    assert {job["permissions"].get("actions") for job in jobs} == {"read"}
+
+
 def test_pull_request_jobs_are_read_only_and_have_no_secrets() -> None:
     (path,) = (path for path in WORKFLOWS if "pull_request" in workflow(path)[True])
     assert "secrets." not in path.read_text()
