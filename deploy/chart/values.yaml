@@ -73,6 +73,8 @@ ingress:
 ingressRoute:
   # Make an IngressRoute. Needs Traefik 2.10 or later.
   enabled: false
+  # For a Traefik that only serves one class, if its IngressRoutes have ingressClassName.
+  className: ""
   # Empty: Traefik's default entry points.
   entryPoints: []
   # Such as external-dns.alpha.kubernetes.io/target

@@ -7,10 +7,12 @@ from click.testing import CliRunner
 from benchmarks.facts import read_objects
 from kubefolio.cli.deploy.add import TargetCluster, add_deploy
 from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.manifests import deployment, service, thing
 from tests.real.servers import helm
 
 ADDRESS = "me.example.net"
+ROUTE = {"entryPoints": ["web"], "routes": [{"match": "Host(`photos.example.net`)", "services": [{"name": "web"}]}]}
 PROMETHEUS_IN_A_STRICT_MESH = (
     thing("v1", "Namespace", "/monitoring", labels={"istio.io/dataplane-mode": "ambient"}),
     service("monitoring/prometheus-operated", ports=[{"port": 9090}]),
@@ -30,17 +32,15 @@ def deploy(*objects, asks=False):
 
 
 def test_traefik_behind_a_tunnel_with_a_mesh_and_longhorn_needs_no_edit(site):
-    route = {"entryPoints": ["web"], "routes": [{"match": "Host(`photos.example.net`)", "services": [{"name": "web"}]}]}
     warnings = deploy(
         *PROMETHEUS_IN_A_STRICT_MESH,
         deployment("tunnel/cloudflared", "cloudflare/cloudflared:2026.1.0"),
         service("traefik/traefik"),
-        thing("traefik.io/v1alpha1", "IngressRoute", "photos/web", route),
+        thing("traefik.io/v1alpha1", "IngressRoute", "photos/web", ROUTE),
         thing("argoproj.io/v1alpha1", "AppProject", "argo-cd/default"),
         thing("storage.k8s.io/v1", "StorageClass", "/longhorn") | {"provisioner": "driver.longhorn.io"},
     )
-    text = helm.template(site / "vendor/kubefolio", read_config(site / "deploy/values.yaml"), name="me", namespace="me")
-    specs = {manifest["kind"]: manifest.get("spec") for manifest in yaml.safe_load_all(text)}
+    specs = {kind: manifest.get("spec") for kind, manifest in render_chart(site).items()}
     application, project = yaml.safe_load_all((site / "deploy/application.yaml").read_text())
 
     assert warnings == ""
@@ -52,6 +52,23 @@ def test_traefik_behind_a_tunnel_with_a_mesh_and_longhorn_needs_no_edit(site):
     assert specs["PersistentVolumeClaim"]["storageClassName"] == "longhorn"
     assert application["metadata"]["namespace"] == project["metadata"]["namespace"] == "argo-cd"
     assert "istio.io/dataplane-mode" in application["spec"]["syncPolicy"]["managedNamespaceMetadata"]["labels"]
+
+
+def render_chart(site):
+    text = helm.template(site / "vendor/kubefolio", read_config(site / "deploy/values.yaml"), name="me", namespace="me")
+    return {manifest["kind"]: manifest for manifest in yaml.safe_load_all(text)}
+
+
+def test_the_route_has_the_class_and_annotations_of_its_model_in_a_dump(site, tmp_path):
+    shared = {"external-dns.alpha.kubernetes.io/target": "edge.example.net"}
+    spec = ROUTE | {"ingressClassName": "outside"}
+    model = thing("traefik.io/v1alpha1", "IngressRoute", "photos/web", spec, annotations=shared | {"login": "on"})
+    dump = tmp_path / "dump.yaml"
+    dump.write_text(yaml.safe_dump_all([service("photos/web"), model]))
+    cluster = TargetCluster(read_objects([model]), KubernetesSettings(dump=str(dump)))
+    add_deploy("argocd", ADDRESS, cluster, asks=False)
+    route = render_chart(site)["IngressRoute"]
+    assert (route["spec"]["ingressClassName"], route["metadata"]["annotations"]) == ("outside", shared)
 
 
 def test_the_only_gateway_is_taken_and_later_changes_are_noticed(site):

@@ -47,6 +47,9 @@ metadata:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
+  {{- with .Values.ingressRoute.className }}
+  ingressClassName: {{ quote . }}
+  {{- end }}
   {{- with .Values.ingressRoute.entryPoints }}
   entryPoints: {{ toJson . }}
   {{- end }}

@@ -5,12 +5,14 @@ from __future__ import annotations
 import json
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
+from pathlib import Path
 from typing import Any
 
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.network import Route
 from kubefolio.scaffold.entrances import Entrance
 from kubefolio.sources.http import FetchError
+from kubefolio.sources.kubernetes._dump_objects import find_dumped
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 
 CLUSTER_ISSUER = "cert-manager.io/cluster-issuer"
@@ -26,10 +28,10 @@ SHARED_ANNOTATIONS = (
     "traefik.ingress.kubernetes.io/router.tls.certresolver",
 )
 """Annotations that describe the entrance. Others, such as a login, belong to one application."""
-_PATHS = {
-    "Gateway": "/apis/gateway.networking.k8s.io/v1/namespaces/{}/gateways/{}",
-    "Ingress": "/apis/networking.k8s.io/v1/namespaces/{}/ingresses/{}",
-    "IngressRoute": "/apis/traefik.io/v1alpha1/namespaces/{}/ingressroutes/{}",
+_RESOURCES = {
+    "Gateway": ("gateway.networking.k8s.io", "v1", "gateways"),
+    "Ingress": ("networking.k8s.io", "v1", "ingresses"),
+    "IngressRoute": ("traefik.io", "v1alpha1", "ingressroutes"),
 }
 _NAME_LABEL = "kubernetes.io/metadata.name"
 
@@ -47,20 +49,24 @@ class Routing:
 def plan_routing(entrance: Entrance, address: str, namespace: str, cluster: KubernetesSettings | None) -> Routing:
     """Return how to expose an address through an entrance. `cluster` is asked for details that facts don't have."""
     if entrance.kind == "Gateway":
-        gateway = _read_object(cluster, _PATHS["Gateway"].format(*entrance.name.split("/")))
+        gateway = _read_object(cluster, "Gateway", *entrance.name.split("/"))
         return _plan_http_route(entrance, gateway, address, namespace)
     model = (entrance.list_neighbours(address) or entrance.routes)[0]
-    manifest = _read_object(cluster, _PATHS[entrance.kind].format(model.namespace, model.name))
+    manifest = _read_object(cluster, entrance.kind, model.namespace, model.name)
     if entrance.kind == "Ingress":
         return _plan_ingress(model, manifest, namespace)
     return _plan_ingress_route(model, manifest, address)
 
 
-def _read_object(cluster: KubernetesSettings | None, path: str) -> dict[str, Any]:
+def _read_object(cluster: KubernetesSettings | None, kind: str, namespace: str, name: str) -> dict[str, Any]:
     """Return an object of the cluster; empty if it can't be read."""
     if cluster is None:
         return {}
+    group, version, resource = _RESOURCES[kind]
     try:
+        if cluster.dump:
+            return find_dumped(Path(cluster.dump).expanduser(), group, kind, namespace, name)
+        path = f"/apis/{group}/{version}/namespaces/{namespace}/{resource}/{name}"
         return dict(json.loads(connect(cluster).get(path)))
     except (FetchError, SourceError, ValueError):
         return {}
@@ -136,6 +142,8 @@ def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str) ->
         "certResolver": tls.get("certResolver", ""),
         "annotations": _copy_annotations(manifest),
     }
+    if class_name := manifest.get("spec", {}).get("ingressClassName"):  # older definitions lack this field
+        route["className"] = class_name
     warning = ""
     if "secretName" in tls:
         warning = f"The site has no certificate of its own. Check that one of Traefik's covers {address}"
