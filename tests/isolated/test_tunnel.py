@@ -195,8 +195,13 @@ def test_a_pod_asks_through_the_service_that_init_advises(cluster, settings, fac
     add_host("cloudflared.tunnel.svc", next(iter(answers)))
     with removing_new_objects(cluster.server):
         cluster.apply(cluster.server.kubectl(*command))
-        (answer,), problems = ask_named(read(settings), [URL], None)
+        facts = read(settings)
+    (answer,), problems = ask_named(facts, [URL], None)
     assert (answer.rules[0].host, problems) == ("shop.example.com", [])
+    answers.update(dict.fromkeys(answers, ""))
+    in_mesh = tuple(replace(pod, proxy="ambient") for pod in facts.pods.known)
+    _, (problem,) = ask_named(replace(facts, pods=replace(facts.pods, value=in_mesh)), [URL], None)
+    assert "set istio.ambient" in problem
 
 
 def test_a_url_without_cloudflared_is_never_asked(facts):

@@ -3,10 +3,16 @@
 import pytest
 import yaml
 from click.testing import CliRunner
+from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.cli.deploy.add import TargetCluster, add_deploy
 from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.settings import SourcesSettings
+from kubefolio.facts.base import Missing
+from kubefolio.scaffold.entrances import list_entrances
+from kubefolio.scaffold.routing import plan_routing
+from kubefolio.scaffold.values import Target, render_settings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.manifests import deployment, service, thing
 from tests.real.servers import helm
@@ -69,6 +75,46 @@ def test_the_route_has_the_class_and_annotations_of_its_model_in_a_dump(site, tm
     add_deploy("argocd", ADDRESS, cluster, asks=False)
     route = render_chart(site)["IngressRoute"]
     assert (route["spec"]["ingressClassName"], route["metadata"]["annotations"]) == ("outside", shared)
+
+
+def run_in(namespace, *, is_meshed):
+    annotations = {"ambient.istio.io/redirection": "enabled"} if is_meshed else {}
+    return thing("v1", "Pod", f"{namespace}/pod", {}, status={"phase": "Running"}, annotations=annotations)
+
+
+@pytest.mark.parametrize(
+    ("meshed", "is_scraped", "expected"),
+    [
+        ("edge monitoring tunnel", True, {"ambient": True, "permissive": False}),
+        ("edge", False, {"ambient": True, "permissive": False}),
+        ("edge", True, {"ambient": True, "permissive": True}),
+        ("tunnel", False, {"ambient": True, "permissive": True}),
+        ("", True, None),
+    ],
+)
+@pytest.mark.usefixtures("site")
+def test_behind_traefik_the_site_joins_the_mesh_and_is_only_an_exception_for_a_caller(meshed, is_scraped, expected):
+    traefik = deployment("edge/traefik", "traefik:v3.7.0")
+    traefik["spec"]["template"]["spec"]["containers"][0]["args"] = [
+        "--entryPoints.web.address=:80",
+        "--providers.kubernetescrd",
+    ]
+    facts = read_objects(
+        [
+            *PROMETHEUS_IN_A_STRICT_MESH[1:],
+            *(run_in(name, is_meshed=name in meshed) for name in ("edge", "monitoring", "tunnel")),
+            traefik,
+            service("edge/traefik", ports=[{"port": 80}]),
+            service("photos/web"),
+            thing("traefik.io/v1alpha1", "IngressRoute", "photos/web", ROUTE),
+        ]
+    )
+    monitors = replace(facts.pod_monitors, value=() if is_scraped else Missing("not installed", "absent"))
+    facts = replace(facts, pod_monitors=monitors)
+    routing = plan_routing(list_entrances(facts, ADDRESS)[0], ADDRESS, "me", None)
+    sources = SourcesSettings(kubernetes=KubernetesSettings(tunnels=("http://cloudflared.tunnel.svc:2000",)))
+    files = render_settings(Target(ADDRESS, facts, routing, sources), "me", "https://github.com/example/portfolio")
+    assert yaml.safe_load(files["deploy/values.yaml"]).get("istio") == expected
 
 
 def test_the_only_gateway_is_taken_and_later_changes_are_noticed(site):

@@ -44,6 +44,8 @@ class Routing:
     namespace_labels: dict[str, str] = field(default_factory=dict)
     """Labels without which the Gateway doesn't accept the namespace's routes."""
     warning: str = ""
+    model: Route | None = field(default=None, compare=False)
+    """The Ingress or IngressRoute that the site's is modelled on."""
 
 
 def plan_routing(entrance: Entrance, address: str, namespace: str, cluster: KubernetesSettings | None) -> Routing:
@@ -130,7 +132,7 @@ def _plan_ingress(model: Route, manifest: dict[str, Any], release: str) -> Routi
             f"Nothing issues the certificate {release}-tls.\n"
             f"Unless your default certificate covers the site, add {CLUSTER_ISSUER} to ingress.annotations"
         )
-    return Routing({"ingress": ingress}, warning=warning)
+    return Routing({"ingress": ingress}, warning=warning, model=model)
 
 
 def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str) -> Routing:
@@ -147,4 +149,4 @@ def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str) ->
     warning = ""
     if "secretName" in tls:
         warning = f"The site has no certificate of its own. Check that one of Traefik's covers {address}"
-    return Routing({"ingressRoute": route}, warning=warning)
+    return Routing({"ingressRoute": route}, warning=warning, model=model)

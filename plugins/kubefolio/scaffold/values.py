@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,7 @@ from kubefolio.core.files import package_path
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.urls import strip_credentials
+from kubefolio.model.reach.wiring import Wiring
 from kubefolio.pipeline._address import is_loopback as is_loopback  # noqa: PLC0414  # a released name
 from kubefolio.scaffold import cluster
 from kubefolio.scaffold.layout import find_application, find_values
@@ -48,7 +50,8 @@ def render_settings(
     is_live = way != "image"
     prometheus = choose_prometheus(target.sources, target.facts) if is_live else ""
     paths = {"application": find_application(), "values": find_values()}
-    istio = _choose_istio(target, prometheus)
+    tunnels = target.sources.kubernetes.tunnels if is_live and target.sources.kubernetes else ()
+    istio = _choose_istio(target, prometheus, tunnels)
     labels = {"pod-security.kubernetes.io/enforce": "restricted", **target.routing.namespace_labels}
     if istio:
         labels["istio.io/dataplane-mode"] = "ambient"
@@ -59,7 +62,7 @@ def render_settings(
         "no_tag": NO_TAG,
         "needs_history": needs_history(),
         "keeps_cache": keeps_cache(),
-        "tunnels": target.sources.kubernetes and target.sources.kubernetes.tunnels,
+        "tunnels": tunnels,
         "name": name,
         "repository": repository,
         "image": target.image or name_image(repository),
@@ -124,15 +127,29 @@ def namespace_of(url: str) -> str:
             return ""
 
 
-def _choose_istio(target: Target, prometheus: str) -> dict[str, Any]:
-    """Return the values for the mesh; empty if neither Prometheus nor the Gateway is in it."""
-    # An Ingress doesn't say where its controller runs, so that counts as outside the mesh.
-    peers = [target.routing.values.get("gateway", {}).get("namespace", "")]
-    if prometheus:
-        peers.append(namespace_of(prometheus))
-    if not any(cluster.is_ambient(target.facts, namespace) for namespace in peers):
+def _find_proxy_namespaces(target: Target) -> set[str]:
+    """Return where the proxy runs that takes the site's route; empty if that isn't known."""
+    model = target.routing.model
+    if model is None:
+        gateway = target.routing.values.get("gateway")
+        return {gateway["namespace"]} if gateway else set()
+    namespaces = set[str]()
+    for attachment in Wiring(target.facts).attachments:
+        route = attachment.route
+        if (route.kind, route.namespace, route.name) == (model.kind, model.namespace, model.name):
+            namespaces.update(service.namespace for service in attachment.entrance.services)
+    return namespaces
+
+
+def _choose_istio(target: Target, prometheus: str, tunnels: Sequence[str]) -> dict[str, Any]:
+    """Return the values for the mesh; empty if nothing that the site talks to is in it."""
+    callers = _find_proxy_namespaces(target) or {""}  # an unknown proxy counts as outside the mesh
+    called = {namespace_of(url) for url in (prometheus, *tunnels) if url}
+    if not any(cluster.is_ambient(target.facts, namespace) for namespace in callers | called):
         return {}
-    has_plain_peer = not all(cluster.speaks_mtls(target.facts, namespace) for namespace in peers)
+    if prometheus and not isinstance(target.facts.pod_monitors.value, Missing):
+        callers.add(namespace_of(prometheus))  # it scrapes the site
+    has_plain_peer = not all(cluster.speaks_mtls(target.facts, namespace) for namespace in callers)
     return {"ambient": True, "permissive": has_plain_peer and cluster.requires_mtls(target.facts)}
 
 

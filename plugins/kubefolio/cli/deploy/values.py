@@ -131,7 +131,9 @@ def _check_override(name: str, values: dict[str, Any], sources: SourcesSettings)
 def _check_mesh(values: dict[str, Any], site: SiteApplication, facts: FactSet) -> Iterator[Finding]:
     if read_section(values, "istio").get("ambient"):
         return
-    for namespace in (site.namespace, namespace_of(str(values.get("prometheus") or ""))):
+    tunnels = values.get("tunnels")
+    urls = [values.get("prometheus") or "", *(tunnels if isinstance(tunnels, list) else ())]
+    for namespace in (site.namespace, *(namespace_of(str(url)) for url in urls)):
         if is_ambient(facts, namespace):
             text = f"the namespace {namespace} is in Istio's ambient mesh. Set istio.ambient"
             yield Finding("warning", text, file=find_values())

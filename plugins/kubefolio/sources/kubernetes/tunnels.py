@@ -30,6 +30,7 @@ _OUTSIDE_MESH = (
     "It's in a mesh, and the API server isn't. If mutual TLS is STRICT, make port {port} PERMISSIVE "
     "with portLevelMtls in a PeerAuthentication, or state what the tunnel opens under exposure.internet"
 )
+_JOIN_MESH = "It's in a mesh. If mutual TLS is STRICT, the site has to join: set istio.ambient in its chart's values"
 _Rules = tuple[TunnelRule, ...]
 
 
@@ -109,8 +110,10 @@ def ask(facts: FactSet, connector: Connector, api: Connection | None) -> Answer:
     except FetchError as error:
         is_forbidden = api and error.status == HTTPStatus.FORBIDDEN
         problem = "you may not get pods/proxy there" if is_forbidden else error.reason
-        if api and not is_forbidden and _is_in_mesh(facts, connector.workload):
-            problem += f". {_OUTSIDE_MESH.format(port=connector.settings.metrics_port)}"
+        was_asked = not is_forbidden if api else bool(connector.services)
+        if was_asked and _is_in_mesh(facts, connector.workload):
+            advice = _OUTSIDE_MESH.format(port=connector.settings.metrics_port) if api else _JOIN_MESH
+            problem += f". {advice}"
         return Answer(connector, None, problem)
     except UNREADABLE:
         return Answer(connector, None, "the answer isn't cloudflared's")
