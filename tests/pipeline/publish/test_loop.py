@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 import urllib3
 
+from kubefolio.core.files import write_whole
 from tests.real.servers.ports import free_ports
 
 ROOT = Path(__file__).parents[3]
@@ -138,3 +139,36 @@ def test_a_build_that_is_killed_is_logged(builder: Builder) -> None:
     os.kill(int(build), signal.SIGKILL)
     wait(lambda: "killed by signal 9" in builder.log.read_text())
     assert loop.poll() is None
+
+
+def test_a_build_is_ended_before_the_memory_limit_and_cached_files_dont_count(builder: Builder) -> None:
+    cgroup = builder.folder / "cgroup"
+    write_whole(cgroup / "memory.max", b"1073741824\n")
+    write_whole(cgroup / "memory.stat", b"anon 70000000\nfile 1000000000\nshmem 0\n")
+    loop = builder.start("--every=0.1", "--slow=0.5")
+    wait(builder.number)
+    write_whole(cgroup / "memory.stat", b"anon 1000000000\nfile 40000000\nshmem 40000000\n")
+    wait(lambda: "near 1024Mi" in builder.log.read_text())
+    served = builder.number()
+    wait(lambda: builder.log.read_text().count("resources.limits.memory") > 3)
+    assert (builder.number(), loop.poll()) == (served, None)
+    write_whole(cgroup / "memory.max", b"max\n")
+    wait(lambda: builder.number() > served)
+
+
+@pytest.mark.parametrize(("ending", "waits"), [(signal.SIGKILL, True), (signal.SIGTERM, False)])
+def test_only_a_builder_that_was_killed_in_a_build_waits_before_the_next(builder: Builder, ending, *, waits) -> None:
+    assert builder.start().wait() == 0
+    loop = builder.start("--every=3600", "--slow=60")
+    wait(lambda: builder.counter.read_text() == "2")
+    build = int(Path(f"/proc/{loop.pid}/task/{loop.pid}/children").read_text())
+    loop.send_signal(ending)
+    loop.wait()
+    if waits:
+        os.kill(build, signal.SIGKILL)  # the kernel kills the whole container
+    loop = builder.start("--every=3600")
+    wait(lambda: builder.number() == 3 or "the next one waits" in builder.log.read_text())
+    assert ("the next one waits" in builder.log.read_text()) is waits
+    if waits:
+        time.sleep(1)
+        assert (builder.counter.read_text(), loop.poll()) == ("2", None)

@@ -39,7 +39,9 @@ def main() -> None:
     given = parser.parse_args()
     if given.every is not None:
         command = [sys.executable, "-m", __spec__.name, str(given.into), str(given.counter), f"--slow={given.slow}"]
-        build_again(command, given.folder, given.into, given.every, given.port)
+        build_again(
+            command, given.folder, given.into, given.every, given.port, cgroup=given.counter.with_name("cgroup")
+        )
     if given.counter.with_name("broken").exists():
         sys.exit("broken")
     number = int(given.counter.read_text()) + 1 if given.counter.exists() else 1

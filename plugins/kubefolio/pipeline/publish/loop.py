@@ -5,8 +5,8 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 from typing import NoReturn
@@ -16,6 +16,7 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, start_http_serv
 
 from kubefolio.config.overrides import export_overrides
 from kubefolio.core.processes import kill_tree
+from kubefolio.pipeline.publish._memory import OWN_CGROUP, wait_within_limit
 from kubefolio.pipeline.publish.folders import LONGEST_BUILD_S
 from kubefolio.pipeline.publish.record import read_record
 
@@ -23,6 +24,9 @@ _RETRY_S = 60.0
 """Longest wait after a failed build, and the first wait after a failed source."""
 _START_S = 5.0
 """First wait after a build that saw its own pod starting: the period of the readiness probe."""
+_BUILDING = ".building"
+"""A file that exists during a build, so that a builder that was killed knows it afterwards."""
+_RAISE_LIMIT = "raise the builder's limit: resources.limits.memory in the chart's values"
 _ALL_ADDRESSES = "::" if Path("/proc/net/if_inet6").exists() else "0.0.0.0"  # noqa: S104  # in a pod
 """On Linux, a socket for IPv6 takes IPv4 too."""
 
@@ -81,18 +85,26 @@ def build_again(
     port: int | None,
     *,
     address: str = _ALL_ADDRESSES,
+    cgroup: Path = OWN_CGROUP,
 ) -> NoReturn:
     """Build `folder` now, at each interval, and when `folder` is a link that changes, as git-sync does for a commit."""
     signal.signal(signal.SIGTERM, lambda _number, _frame: sys.exit(0))
     metrics = Metrics()
     if port is not None:
         start_http_server(port, address, registry=metrics.registry)
+    if (into / _BUILDING).exists() and (into / "current").exists():
+        sys.stderr.write(
+            f"The last build was killed, so the next one waits. If it ran out of memory, {_RAISE_LIMIT}.\n"
+        )
+        metrics.record(into / "current/site", 0, good=False)
+        _wait(every_s, folder, os.path.realpath(folder))
     source_retry_s = _RETRY_S
     start_retry_s = _START_S
     while True:
         source = os.path.realpath(folder)
         began_s = time.monotonic()
-        good = _run(command, folder)
+        with _noting_build(into):
+            good = _run(command, folder, cgroup)
         metrics.record(into / "current/site", time.monotonic() - began_s, good=good)
         record = read_record(into / "current")
         if not good:
@@ -107,25 +119,44 @@ def build_again(
             wait_s = every_s
             source_retry_s = _RETRY_S
             start_retry_s = _START_S
-        due_s = time.monotonic() + min(every_s, wait_s)
-        while time.monotonic() < due_s and os.path.realpath(folder) == source:
-            time.sleep(min(1, max(0, due_s - time.monotonic())))
+        _wait(min(every_s, wait_s), folder, source)
 
 
-def _run(command: Sequence[str], folder: Path) -> bool:
-    """Return whether a command succeeded; kill it with its children if it takes too long."""
+def _wait(wait_s: float, folder: Path, source: str) -> None:
+    """Wait this long, or until `folder` no longer leads to `source`."""
+    due_s = time.monotonic() + wait_s
+    while time.monotonic() < due_s and os.path.realpath(folder) == source:
+        time.sleep(min(1, max(0, due_s - time.monotonic())))
+
+
+@contextmanager
+def _noting_build(into: Path) -> Iterator[None]:
+    with suppress(OSError):  # nothing is published yet, or the build says what's wrong
+        (into / _BUILDING).touch()
+    try:
+        yield
+    finally:
+        with suppress(OSError):
+            (into / _BUILDING).unlink()
+
+
+def _run(command: Sequence[str], folder: Path, cgroup: Path) -> bool:
+    """Return whether a command succeeded; kill it with its children if it takes too much time or memory."""
     if not folder.is_dir():
         sys.stderr.write(f"There's no folder {folder} yet.\n")
         return False
     with subprocess.Popen(command, cwd=folder, env=export_overrides(), start_new_session=True) as child:  # noqa: S603  # our own
         try:
-            code = child.wait(LONGEST_BUILD_S)
+            code = wait_within_limit(child, LONGEST_BUILD_S, cgroup)
+        except MemoryError as limit:
+            sys.stderr.write(f"The build was ended near {limit} of memory. To let it finish, {_RAISE_LIMIT}.\n")
+            return False
         except subprocess.TimeoutExpired:
             sys.stderr.write(f"The build took longer than {LONGEST_BUILD_S // 60} minutes and was ended.\n")
             return False
         finally:
             kill_tree(child)
     if code < 0:
-        advice = " If it ran out of memory, raise the builder's limit." if code == -signal.SIGKILL else ""
+        advice = f" If it ran out of memory, {_RAISE_LIMIT}." if code == -signal.SIGKILL else ""
         sys.stderr.write(f"The build was killed by signal {-code}, so the old site stays.{advice}\n")
     return code == 0
