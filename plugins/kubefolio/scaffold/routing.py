@@ -117,7 +117,7 @@ def _find_required_labels(listener: dict[str, Any], gateway_namespace: str, name
 
 
 def _copy_annotations(manifest: dict[str, Any]) -> dict[str, str]:
-    annotations = manifest.get("metadata", {}).get("annotations", {})
+    annotations = manifest.get("metadata", {}).get("annotations") or {}
     return {key: annotations[key] for key in SHARED_ANNOTATIONS if key in annotations}
 
 
