@@ -130,6 +130,13 @@ def count_pods(listed: Listed) -> dict[str, float]:
     return {"pods.total": len(pods), "pods.restarts": sum(restarts), **by_phase}
 
 
+def count_mesh(listed: Listed) -> dict[str, float]:
+    running = [pod["metadata"] for pod in listed.of("pods") if pod["status"]["phase"] == "Running"]
+    meshed = [pod for pod in running if pod.get("annotations", {}).get("ambient.istio.io/redirection") == "enabled"]
+    gateways = [pod for pod in meshed if "gateway.networking.k8s.io/gateway-name" in pod["labels"]]  # they're proxies
+    return {"mesh.pod_share": (len(meshed) - len(gateways)) / len(running)}
+
+
 def count_applications(listed: Listed) -> dict[str, float]:
     everything = listed.of("applications.argoproj.io")
     leaves = [one for one in everything if not holds_applications(one)]
@@ -225,6 +232,7 @@ def count_all(listed: Listed) -> dict[str, float]:
         count_capacity,
         count_workloads,
         count_pods,
+        count_mesh,
         count_applications,
         count_gitops,
         count_traffic,

@@ -26,6 +26,7 @@ NUMBERS = [
     if one.measure.unit not in ("text", "days")
     and not name.startswith(("delivery.", "failure."))
     and not name.startswith("dependencies.")
+    and not name.startswith(("backups.", "databases.", "restores."))  # of a window, or of each volume's last copy
     and name not in ("storage.backed_up", "storage.off_cluster")  # verdicts, which kubectl has no count of
     and {origin.source for origin in one.origins} == {"kubernetes"}
 ]

@@ -105,7 +105,9 @@ def test_every_measure_matches_promtool_on_all_pages(built: Built) -> None:
     assert len(asked) >= 8
     for measure in asked:
         assert measure.query
-        if not (values := last_values(built, measure.query)):
+        values = last_values(built, measure.query)
+        needs_cluster = measure.id == "mesh.mutual_tls"  # for the share of pods that it's about
+        if not values or needs_cluster:
             assert shown[measure.id]["value"] is None, measure.id
             continue
         (value,) = values
