@@ -13,7 +13,6 @@ from tests.model.manifests import deployment, service, thing
 from tests.privacy import public
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
-from tests.scenarios.objects import found
 
 APPLICATIONS = ("gitea", "grafana", "immich", "mealie")
 
@@ -111,8 +110,10 @@ def test_no_page_of_the_demos_applications_changes_when_all_protection_goes():
     for application in demo.argocd_applications.known:
         objects = tuple(one for one in application.objects if not one.kind.endswith(("Policy", "Backup")))
         applications.append(msgspec.structs.replace(application, objects=objects))
-    emptied = {field: found() for field in fields if hasattr(getattr(demo, field), "origin")}
-    bare = msgspec.structs.replace(demo, argocd_applications=found(*applications), **emptied)
+    values = {field: () for field in fields if hasattr(getattr(demo, field), "origin")}
+    values["argocd_applications"] = tuple(applications)
+    readings = {field: msgspec.structs.replace(getattr(demo, field), value=values[field]) for field in values}
+    bare = msgspec.structs.replace(demo, **readings)
     before, after = (
         {file.path: file.content for file in render(public(facts), SITE) if file.path.startswith("applications/")}
         for facts in (demo, bare)
