@@ -19,8 +19,8 @@ CHART = yaml.safe_load((ROOT / "deploy/chart/Chart.yaml").read_text("utf-8"))
 def test_package_chart_image_and_changelog_have_one_version() -> None:
     assert CHART["version"] == CHART["appVersion"] == version("kubefolio")
     assert f"\n## {CHART['version']}\n" in (ROOT / "CHANGELOG.md").read_text("utf-8")
-    (workload,) = workloads_of(render("live", image={}))
-    image = f"{CHART['home'].replace('https://github.com', 'ghcr.io')}-builder:{CHART['version']}"
+    (workload,) = workloads_of(render("live", image={"repository": "example.net/builder"}))
+    image = f"example.net/builder:{CHART['version']}"
     assert image in {one["image"] for one in containers_of(workload)}
 
 
