@@ -172,7 +172,9 @@ def assert_nothing_measured(built: Built, reason: str) -> None:
     assert "127.0.0.1" not in page
     assert not re.search(r"\d[.\d]*(%|\u00a0(min|B|CPU))", page)
     for one in json.loads(built.files["facts.json"])["measures"]:
-        if one["sources"] == ["prometheus"]:
+        if one["id"].startswith("traffic."):  # no query asks for it without a cluster's routes
+            assert one["value"] is None
+        elif one["sources"] == ["prometheus"]:
             assert (one["value"], one["missing"]) == (None, reason)
             ((_, cell, _),) = built.cells("measures/index.md", one["id"])
             assert cell == "not measured", one["id"]
