@@ -31,6 +31,7 @@ from kubefolio.rendering.pages.checks.statements import STATEMENTS
 from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
 from tests.model.backup_objects import NIGHT
+from tests.model.dependencies.worlds import application, read_folders
 from tests.privacy import KEY, public
 from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, choose_protections, replication
 from tests.privacy.test_weak_points import argo_cd, by_hand, flux
@@ -200,3 +201,10 @@ def test_mistakes_in_the_setting_get_one_line(tmp_path, text, said):
     (tmp_path / "public.yml").write_text(text)
     with pytest.raises(SettingsError, match=f"public.yml.*{said}"):
         read_decisions(tmp_path)
+
+
+def test_site_from_git_alone_does_not_speak_of_a_cluster(tmp_path):
+    facts = public(read_folders(tmp_path, {"apps": application("web/wiki")}), audit="hide")
+    page = publish([Cluster("", facts)])["applications/index.md"]
+    assert "No cluster is connected" in page
+    assert "0 healthy" not in page

@@ -5,7 +5,7 @@ from functools import cache, partial
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Origin, Reading
-from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.factset import FactSet, fields_of, once
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.storage import Database, LonghornVolume, VolumeClaim
 from kubefolio.facts.workloads import Container, Pod
@@ -40,7 +40,9 @@ _BLANKS: dict[type, dict[str, object]] = {
 def withhold_audit(facts: FactSet) -> FactSet:
     """Return facts without policies, quotas, backups, security settings, and what a failure would do."""
     withheld: Reading[object] = Reading(WITHHELD, Origin("kubernetes", ""))
-    rest = replace(facts, forecast=None, **dict.fromkeys(_KINDS, withheld))
+    has_cluster = any(getattr(facts, field).was_asked for field in fields_of("kubernetes"))
+    kinds = _KINDS if has_cluster else ()  # a withheld kind would say that there's a cluster
+    rest = replace(facts, forecast=None, **dict.fromkeys(kinds, withheld))
     blank = _compile_blanks()
     return blank(rest) if blank else rest
 
