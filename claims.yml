@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=plugins/kubefolio/assets/starter/.schemas/claims.json
-# What the pages of this site claim, each held against a measure whenever the site is built: guide/docs/how-to/claims.md
+# What the pages of this site claim, each held against a measure whenever the site is built: guide/docs/how-to/check-your-claims.md
 - id: talos
   says:
     en: Talos Linux 1.13

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=plugins/kubefolio/assets/starter/.schemas/measures.json
-# Measures of this site besides those that kubefolio brings: guide/docs/how-to/measures.md
+# Measures of this site besides those that kubefolio brings: guide/docs/how-to/add-your-own-measures.md
 power:
   query: sum(homeassistant_sensor_power_w{entity="sensor.rack_power"})
   price: 0.32 EUR

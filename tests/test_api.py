@@ -13,7 +13,7 @@ from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.pages.checks.statements import STATEMENTS
 
 ROOT = Path(__file__).parents[1]
-PAGE = ROOT / "guide/docs/reference/python.md"
+PAGE = ROOT / "guide/docs/reference/python-api.md"
 
 
 def test_the_examples_print_what_the_page_shows(tmp_path, monkeypatch):

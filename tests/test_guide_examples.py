@@ -108,8 +108,10 @@ def test_yaml_example_loads(example: Example, tmp_path: Path) -> None:
 
 def test_example_pages_build_strictly(tmp_path: Path) -> None:
     """The site has the guide's first claims, and the demo's data."""
-    claims = next(example for example in list_examples("yaml") if example.page.endswith("how-to/claims.md"))
-    profile = next(example for example in list_examples("yaml") if example.page.endswith("how-to/portfolio.md"))
+    claims = next(example for example in list_examples("yaml") if example.page.endswith("how-to/check-your-claims.md"))
+    profile = next(
+        example for example in list_examples("yaml") if example.page.endswith("how-to/write-your-portfolio.md")
+    )
     files = {"claims.yml": claims.text, "mkdocs.yml": f"site_name: Example\ntheme: {{name: material}}\n{profile.text}"}
     for example in list_examples("markdown|jinja"):
         if "decisions:" in example.text:

@@ -7,7 +7,7 @@ import yaml
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.sources.kubernetes.rbac import HEADER, build_rules
 
-PAGE = Path(__file__).parents[1] / "guide/docs/reference/integrations.md"
+PAGE = Path(__file__).parents[1] / "guide/docs/reference/supported-tools.md"
 RULES = Path(__file__).parents[1] / "deploy/chart/rules.yaml"
 HEAD = """\
 ---

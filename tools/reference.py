@@ -85,8 +85,8 @@ def _list_options(context: click.Context) -> Iterator[str]:
 def list_rules() -> Iterator[str]:
     """Yield the page of the checks."""
     text = (
-        "Every application gets these checks, unless you [change them](../how-to/standard.md). One that doesn't apply, "
-        "or whose data couldn't be read, counts as neither passed nor failed. "
+        "Every application gets these checks, unless you [change them](../how-to/change-the-checks.md). "
+        "One that doesn't apply, or whose data couldn't be read, counts as neither passed nor failed. "
         "[Special cases](protections.md#pods) include operators' pods, Calico and Istio."
     )
     yield from head("Checks", "What each check looks at, why it matters, and how to pass it.", text)
@@ -149,7 +149,9 @@ def list_statements() -> Iterator[str]:
         "kubefolio only says that something works if the cluster has shown it. A policy, a label or a schedule alone "
         "isn't enough. These tables list the evidence for each protection, and what the site says without it."
     )
-    yield from head("Protections", "What kubefolio says about security, storage, availability and delivery.", text)
+    yield from head(
+        "Required evidence", "What kubefolio says about security, storage, availability and delivery.", text
+    )
     for topic, others in ELSEWHERE.items():
         yield from ("", f"## {topic}", "", row("The site says", "Page", "Evidence", "Without it"))
         yield row(*["---"] * 4)
@@ -162,7 +164,8 @@ def list_pages() -> Iterator[str]:
     """Yield the page of the generated pages."""
     text = (
         "Add the ones you want to `nav` in `mkdocs.yml`. Each application also has its own page. With several "
-        "[clusters or environments](../how-to/clusters.md), add `clusters/index.md` or `environments/index.md`."
+        "[clusters or environments](../how-to/connect-several-clusters.md), "
+        "add `clusters/index.md` or `environments/index.md`."
     )
     yield from head("Generated pages", "Every page that kubefolio writes, and the sources it uses.", text)
     yield from ("", row("Page", "Path for `nav`", "Sources"), row(*["---"] * 3))
@@ -181,8 +184,9 @@ def _pages() -> list[Page]:
 def list_measures() -> Iterator[str]:
     """Yield the page of the measures."""
     text = (
-        "Every number that kubefolio knows. Use its name in [claims](../how-to/claims.md), in `measure()` and for "
-        "[badges](../how-to/badges.md). You can [add your own](../how-to/measures.md). "
+        "Every number that kubefolio knows. Use its name in [claims](../how-to/check-your-claims.md), "
+        "in `measure()` and for [badges](../how-to/add-badges.md). "
+        "You can [add your own](../how-to/add-your-own-measures.md). "
         "Those with `@` can be about one application, as in `pods.restarts@immich`. Its version is `version@immich`."
     )
     yield from head("Measures", "Every number that kubefolio knows, and what it counts.", text)
@@ -198,7 +202,7 @@ def _describe_measures(measures: list[Measure]) -> Iterator[str]:
         stem, _, window = measure.id.rpartition(".")
         if measure.id == checks[0]:
             names = ", ".join(f"`{name}`" for name in checks)
-            yield row(names, "Check passed", "Share of the checked applications that pass [that check](rules.md).")
+            yield row(names, "Check passed", "Share of the checked applications that pass [that check](checks.md).")
         elif measure.id not in checks and window not in ("90d", "365d"):
             others = [f"`.{other}`" for other in ("90d", "365d") if f"{stem}.{other}" in {one.id for one in measures}]
             names = ", ".join([f"`{measure.id}`", *others]) + (" `@`" if measure.per_application else "")
@@ -212,9 +216,9 @@ def _group(measure: Measure) -> str:
 FILES = {
     "commands.md": list_commands,
     "measures.md": list_measures,
-    "pages.md": list_pages,
-    "rules.md": list_rules,
-    "statements.md": list_statements,
+    "generated-pages.md": list_pages,
+    "checks.md": list_rules,
+    "required-evidence.md": list_statements,
 }
 
 

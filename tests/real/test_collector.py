@@ -23,7 +23,7 @@ from tests.real.servers.faults import Answer
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.test_fleet import APPLICATIONS, HOSTS, QUIET, objects
 
-GUIDE = (DEPLOY.parent / "guide/docs/how-to/clusters.md").read_text("utf-8")
+GUIDE = (DEPLOY.parent / "guide/docs/how-to/connect-several-clusters.md").read_text("utf-8")
 BRANCH = "refs/heads/snapshots/edge"
 UID = 10101
 CONTAINERS = ("fetch", "collect", "push")

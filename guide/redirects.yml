@@ -1,0 +1,111 @@
+# Addresses of earlier releases, and where they lead now. tools/redirects.py reads this file.
+
+# Old file: new file.
+pages:
+  decisions/claims.md: decisions/measures-and-claims.md
+  decisions/editions.md: decisions/private-data.md
+  decisions/git-reading.md: decisions/reading-git.md
+  decisions/look.md: decisions/pages-and-design.md
+  decisions/many-clusters.md: decisions/several-clusters.md
+  explanation/editions.md: how-to/choose-whats-public.md
+  explanation/honesty.md: explanation/trusting-the-numbers.md
+  how-to/applications.md: how-to/correct-the-applications.md
+  how-to/backups.md: how-to/show-your-backups.md
+  how-to/badges.md: how-to/add-badges.md
+  how-to/claims.md: how-to/check-your-claims.md
+  how-to/clusters.md: how-to/connect-several-clusters.md
+  how-to/dependencies.md: how-to/show-dependencies.md
+  how-to/deploy.md: how-to/deploy-with-argo-cd.md
+  how-to/diagrams.md: how-to/draw-your-architecture.md
+  how-to/dump.md: how-to/connect-your-cluster.md
+  how-to/exposure.md: how-to/say-who-can-reach-what.md
+  how-to/failure.md: how-to/simulate-a-node-failure.md
+  how-to/history.md: how-to/keep-a-history.md
+  how-to/image.md: how-to/deploy-an-image.md
+  how-to/languages.md: how-to/add-a-language.md
+  how-to/measures.md: how-to/add-your-own-measures.md
+  how-to/mkdocs.md: how-to/use-an-existing-site.md
+  how-to/pages.md: how-to/publish-your-site.md
+  how-to/portfolio.md: how-to/write-your-portfolio.md
+  how-to/readme.md: how-to/keep-your-readme-true.md
+  how-to/results.md: how-to/show-results.md
+  how-to/standard.md: how-to/change-the-checks.md
+  how-to/tools.md: how-to/use-editors-and-ci.md
+  how-to/uptime.md: how-to/show-uptime.md
+  how-to/versions.md: how-to/connect-git.md
+  reference/failures.md: reference/node-failures.md
+  reference/files.md: reference/your-files.md
+  reference/integrations.md: reference/supported-tools.md
+  reference/json.md: reference/json-files.md
+  reference/messages.md: reference/troubleshooting.md
+  reference/pages.md: reference/generated-pages.md
+  reference/portfolio.md: reference/portfolio-pages.md
+  reference/python.md: reference/python-api.md
+  reference/rules.md: reference/checks.md
+  reference/statements.md: reference/required-evidence.md
+  reference/systems.md: reference/supported-systems.md
+  tutorials/your-cluster.md: tutorials/your-first-site.md
+
+# For each file, the anchors that it lost, and the heading that has taken the place of each.
+anchors:
+  benchmarks.md:
+    building-2000-applications: benchmarks
+    building-300-applications: benchmarks
+    reading-300-applications-5351-objects: benchmarks
+
+  explanation/trusting-the-numbers.md:
+    worse-data-never-replaces-better: when-data-would-be-lost
+
+  how-to/add-a-language.md:
+    what-stays-in-english: a-site-in-spanish
+
+  how-to/check-your-claims.md:
+    evidencejson: check-in-ci
+    expectations: check-a-sentence
+    results: check-a-sentence
+
+  how-to/choose-whats-public.md:
+    names-in-the-scan: other-private-words
+
+  how-to/connect-git.md:
+    when-theres-no-version: render-remote-charts
+    which-value-wins: render-remote-charts
+
+  how-to/deploy-with-argo-cd.md:
+    choose-how-its-built: deploy-with-argo-cd
+    how-live-works: deploy-with-argo-cd
+    network-policy: deploy-with-argo-cd
+    passwords-and-keys: deploy-with-argo-cd
+
+  how-to/keep-a-history.md:
+    check-a-sentence-about-your-upgrades: delivery-metrics
+
+  how-to/say-who-can-reach-what.md:
+    sign-in: what-to-write
+    what-each-zone-needs: what-to-write
+
+  how-to/show-dependencies.md:
+    what-counts: show-dependencies
+
+  how-to/show-uptime.md:
+    if-a-query-fails: time-without-data
+    the-site-remembers: retention
+
+  how-to/show-your-backups.md:
+    storage: show-your-backups
+
+  how-to/simulate-a-node-failure.md:
+    how-its-tested: simulate-a-node-failure
+    storage-and-databases: simulate-a-node-failure
+    what-the-outcomes-mean: simulate-a-node-failure
+
+  how-to/upgrade.md:
+    addresses: old-and-new-names
+    snapshots-and-histories: upgrade
+
+  how-to/use-an-existing-site.md:
+    what-your-pages-may-load: use-an-existing-site
+    with-other-plugins: use-an-existing-site
+
+  reference/measures.md:
+    scorecard: checks
