@@ -2,6 +2,7 @@
 
 import html
 import re
+import subprocess
 from contextlib import chdir
 
 import pytest
@@ -14,8 +15,10 @@ from kubefolio.model.applications import applications
 from kubefolio.rendering.pages.application.source import find_forge
 from kubefolio.rendering.pages.application.storage import describe_volume, name_claim
 from kubefolio.rendering.pages.base import World
+from kubefolio.sources.gitops._files.git import MAX_COMMITS
 from kubefolio.sources.gitops._files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from tests.rendering.single_cluster import render
 from tests.scenarios import SITE
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import GitFolder, write
@@ -171,3 +174,30 @@ def test_a_claim_is_shown_by_its_name_only_if_git_tells_that(tmp_path, persisten
     facts = FactSet(declared_applications=found(*read(GitopsSettings(url=str(tmp_path)), None).declared))
     (listed,) = applications(facts)
     assert [" ".join(name_claim(claim).split()) for claim in listed.claims] == [shown]
+
+
+def says_that_commits_are_left_out(folder):
+    facts = FactSet(history=found(read(GitopsSettings(url=str(folder)), None).history))
+    (page,) = (file.content for file in render(facts, SITE) if file.path == "data/index.md")
+    return "Older commits were left out" in words(page)
+
+
+def test_about_this_data_says_when_commits_were_left_out(tmp_path):
+    repository = GitFolder(tmp_path / "long")
+    empty_commit = b"commit refs/heads/main\ncommitter Ada <ada@example.org> 1700000000 +0000\ndata 0\n"
+    subprocess.run(
+        ["git", "fast-import", "--quiet"], cwd=repository.root, input=empty_commit * (MAX_COMMITS - 1), check=True
+    )
+    repository.commit(FILES, "The last commit within the limit")
+    assert not says_that_commits_are_left_out(repository.root)
+
+    repository.commit({"README.md": "Hello"}, "One more")
+    assert says_that_commits_are_left_out(repository.root)
+
+
+def test_about_this_data_says_that_a_shallow_clone_lacks_commits(tmp_path):
+    repository = GitFolder(tmp_path / "whole")
+    repository.commit(FILES, "Add applications")
+    repository.commit({"README.md": "Hello"}, "Add a README")
+    repository.git("clone", "--quiet", "--depth=1", repository.root.as_uri(), str(tmp_path / "shallow"))
+    assert says_that_commits_are_left_out(tmp_path / "shallow")

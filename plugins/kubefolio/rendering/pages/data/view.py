@@ -16,7 +16,7 @@ from kubefolio.facts.factset import FactSet, observation_times, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.problems import list_problems
-from kubefolio.facts.repository import DocumentProblem
+from kubefolio.facts.repository import DocumentProblem, History
 from kubefolio.model.kinds import KIND_NAMES
 from kubefolio.rendering.components.links import DATA
 from kubefolio.rendering.components.notice import Site
@@ -142,6 +142,9 @@ def _describe_reading(name: str, reading: Reading[object], *, has_count: bool) -
     elif origin.partial:
         result = tr("at least {count}", count=len(reading.value)) if has_count else tr("Partly read")
         detail = _describe_partial(origin.partial)
+    elif any(isinstance(fact, History) and fact.complete is False for fact in reading.value):
+        result = tr("Partly read")
+        detail = tr("Older commits were left out: the clone is shallow, or the history is too long.")
     else:
         result = str(len(reading.value)) if has_count else tr("Checked")
         detail = ""

@@ -36,6 +36,7 @@ def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplic
     known: dict[str, frozenset[int]] = {}
     times = []
     is_shallow = git.run(store, ["rev-parse", "--is-shallow-repository"]).strip() == b"true"
+    has_more = bool(git.run(store, ["rev-list", f"--skip={git.MAX_COMMITS}", "--max-count=1", commit, "--"]))
     for change in read_log(store, commit):
         times.append(change.commit.committed_at)
         if is_shallow and not change.has_parent:
@@ -46,7 +47,7 @@ def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplic
     return History(
         applications=tuple(sorted(histories, key=lambda item: (item.namespace, item.name, item.kind))),
         commits=len(times),
-        complete=not is_shallow and len(times) < git.MAX_COMMITS,
+        complete=not (is_shallow or has_more),
         first_commit_at=min(times, default=None),
         last_commit_at=max(times, default=None),
         months=_count_by_month(times),
