@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from kubefolio.claims._results import (
     MY_WORD,
@@ -19,6 +18,7 @@ from kubefolio.claims.context import NO_MEASURE
 from kubefolio.claims.find import blank_code
 from kubefolio.claims.ledger import Place
 from kubefolio.claims.vocabulary import CLUSTER, OTHER_SYSTEM
+from kubefolio.core._frozen import frozen
 from kubefolio.core.text import line_at
 
 _VALUE = r"^(actual|current|value|results?|measured|achieved|today|now|after|valor|resultado|medido|real|hoy|después)"
@@ -58,7 +58,7 @@ _PERIODS = {r"daily|diari[oa]": 1, r"weekly|semanal": 7, r"monthly|mensual": 31}
 """How often → the days between two times."""
 
 
-@dataclass(frozen=True)
+@frozen
 class TypedRow:
     """A row with a value that nothing checks."""
 

@@ -6,36 +6,37 @@ import html
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from itertools import pairwise, takewhile
 
 from kubefolio.claims.expectation import parse_terms, spell_expectation
 from kubefolio.claims.ledger import Claim, Ledger, Place, refuse
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import mark
 from kubefolio.core.text import line_at
 
 MY_WORD = "mine"
 """Stands in a link for the name of a claim or measure, if only the owner vouches for the words."""
 
-_LINK = re.compile(r"""(?:\]\(|<a\s[^>]*?href=["']?)result:\s*([^\s"')>]*)""")
-_RULE = re.compile(r"[\s>]*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)+\|?\s*")
+_LINK = compile_later(r"""(?:\]\(|<a\s[^>]*?href=["']?)result:\s*([^\s"')>]*)""")
+_RULE = compile_later(r"[\s>]*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)+\|?\s*")
 """The line below a table's headings."""
-_BAR = re.compile(r"(?<!\\)\|")
-_MARKUP = re.compile(
+_BAR = compile_later(r"(?<!\\)\|")
+_MARKUP = compile_later(
     r"""</?[a-zA-Z][^>]*> | \]\([^)]*\) | [\[`\\]  # tags, links, code and escapes
     | (?<!\d\.)\* | (?<!\w)_+ | _+(?!\w)  # emphasis, but not as in 1.34.*
     | \{\{.*?\}\} | (?<!\w):[a-z][\w+-]*:  # macros and icons
     """,
     re.VERBOSE,
 )
-_TARGET = re.compile(r"(target|goal|objective|benchmark|sl[oa]|objetivo|meta)s?\b", re.IGNORECASE)
-_STATUS = re.compile(r"status|state|met\??|estado|cumplido|", re.IGNORECASE)
-_HIGH_SHARE = re.compile(r"(100|9\d)(\.\d+)? ?%")
-_COMPARISON = re.compile(r"[<>=!~]|in ?\[|contains ")
+_TARGET = compile_later(r"(target|goal|objective|benchmark|sl[oa]|objetivo|meta)s?\b", re.IGNORECASE)
+_STATUS = compile_later(r"status|state|met\??|estado|cumplido|", re.IGNORECASE)
+_HIGH_SHARE = compile_later(r"(100|9\d)(\.\d+)? ?%")
+_COMPARISON = compile_later(r"[<>=!~]|in ?\[|contains ")
 _STATED = mark("Nothing measures this result.")
 
 
-@dataclass(frozen=True)
+@frozen
 class Cell:
     text: str
     start: int
@@ -46,7 +47,7 @@ class Cell:
         return self.start, self.start + len(self.text)
 
 
-@dataclass(frozen=True)
+@frozen
 class Table:
     """A Markdown table. Each row has as many cells as there are headings."""
 
@@ -54,7 +55,7 @@ class Table:
     rows: list[list[Cell]]
 
 
-@dataclass(frozen=True)
+@frozen
 class Columns:
     """What the columns of a table of results hold, by their index. The first one says what a row is about."""
 

@@ -2,7 +2,9 @@
 
 import re
 
-_HEADING = re.compile(r"(?m)^ {0,3}(#{1,6}) (.*)|<h([1-6])\b[^>]*>(.*)|^title:(.*)")
+from kubefolio.core._patterns import compile_later
+
+_HEADING = compile_later(r"(?m)^ {0,3}(#{1,6}) (.*)|<h([1-6])\b[^>]*>(.*)|^title:(.*)")
 
 
 def find_titles(before: str) -> str:

@@ -1,12 +1,12 @@
 """Check claims against measures."""
 
-import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from typing import Literal
 
 from kubefolio.claims.expectation import build_test, parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, Ledger, refuse
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import Message
 from kubefolio.core.owner_file import read_duration
 from kubefolio.core.terminal import plain
@@ -21,7 +21,7 @@ OUTCOMES: tuple[Outcome, ...] = ("fails", "cannot-tell", "holds", "stated")
 """In the order of the page."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Verdict:
     """A claim and its result."""
 
@@ -40,7 +40,7 @@ class Verdict:
         return self.taken.origins if self.taken else ()
 
 
-_NUMBER = re.compile(r"(?<![\w.,])v?(\d+(?:[.,]\d+)*)")
+_NUMBER = compile_later(r"(?<![\w.,])v?(\d+(?:[.,]\d+)*)")
 
 
 def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[Verdict, ...]:

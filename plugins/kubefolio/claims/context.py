@@ -3,23 +3,24 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from itertools import takewhile
 
 from kubefolio.claims import vocabulary
 from kubefolio.claims._words import find_titles, has_words
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 
 NO_MEASURE = ""
-_END = re.compile(r"[.!?;](?<!e\.g\.)(?=\s)|[•·]|\n[ \t]*\n|\n(?=[ \t]*[|\-*#\d])")
-_ITEM = re.compile(r"\s*(?:[-*+|]|\d+[.)])")
+_END = compile_later(r"[.!?;](?<!e\.g\.)(?=\s)|[•·]|\n[ \t]*\n|\n(?=[ \t]*[|\-*#\d])")
+_ITEM = compile_later(r"\s*(?:[-*+|]|\d+[.)])")
 _A_YEAR = r"yearly|ann?ual|(?:the last|the past|per) year|365 d[aí][ya]s|(?:al|último) año"
-_LABEL = re.compile(r"(?m)^[^\S\n]*((?:[^\W\d]+ ){0,2}[^\W\d]+)[^\S\n]*\n[^\S\n]*\Z")
+_LABEL = compile_later(r"(?m)^[^\S\n]*((?:[^\W\d]+ ){0,2}[^\W\d]+)[^\S\n]*\n[^\S\n]*\Z")
 """Up to three words on the line above a number, as on a card."""
 _LABEL_LENGTH = 200
-_OPEN_TASK = re.compile(r"\s*[-*+] \[ \]")
+_OPEN_TASK = compile_later(r"\s*[-*+] \[ \]")
 
 
-@dataclass(frozen=True)
+@frozen
 class Sentence:
     """The sentence, list item or table row around a phrase."""
 
@@ -53,7 +54,7 @@ class Sentence:
         return has_words(vocabulary.EACH, self.before) or self.goes_on(rf"(?:[\w,]+\s+){{0,5}}(?:{vocabulary.EACH})")
 
 
-@dataclass(frozen=True)
+@frozen
 class Surroundings:
     """What a reader has seen on the way to a sentence."""
 

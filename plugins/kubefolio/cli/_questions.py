@@ -12,12 +12,13 @@ import click
 
 from kubefolio.cli.output import shorten
 from kubefolio.config.environment import apply_overrides, find_source, list_contexts
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.terminal import plain_lines
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.scaffold.values import is_loopback
 
-_ADDRESS = re.compile(r"(?:https://)?(?P<host>[\w-]+(?:\.[\w-]+)+)(?P<path>(?:/[\w.~-]+)*)/?", re.ASCII)
+_ADDRESS = compile_later(r"(?:https://)?(?P<host>[\w-]+(?:\.[\w-]+)+)(?P<path>(?:/[\w.~-]+)*)/?", re.ASCII)
 _SOURCES = """
   Where can kubefolio read your cluster? Type one of these, or a cluster and a repository:
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Literal
+
+from kubefolio.core._frozen import frozen
 
 Level = Literal["ok", "warning", "error", "unverified", "skipped", "change"]
 
 
-@dataclass(frozen=True)
+@frozen
 class Finding:
     """A line in a command's result."""
 

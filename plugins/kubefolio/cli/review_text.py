@@ -5,7 +5,6 @@ from __future__ import annotations
 import textwrap
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -17,6 +16,7 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, count, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import KubefolioError
 from kubefolio.core.terminal import plain
 from kubefolio.pipeline.own_texts import open_own_files
@@ -39,7 +39,7 @@ _HOSTS = "Host names"
 _VALUE_WIDTH = 60
 
 
-@dataclass(frozen=True)
+@frozen
 class Manner:
     """How the owner wants to review."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from pathlib import Path
@@ -18,11 +17,12 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, count
 from kubefolio.cli.site import OwnSite
 from kubefolio.config.load import load_settings
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import tr_known, use_language
 from kubefolio.core.terminal import plain
 from kubefolio.pipeline.written import LEDGER, list_pages, read_claims, read_pages
 
-_TAG = re.compile(r"<[a-zA-Z/][^>]*>")
+_TAG = compile_later(r"<[a-zA-Z/][^>]*>")
 _AROUND = 50
 """Characters shown on each side of a number."""
 

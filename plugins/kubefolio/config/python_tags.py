@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 import yaml
+
+from kubefolio.core._frozen import frozen
 
 NAME_TAG = "tag:yaml.org,2002:python/name:"
 CALL_TAG = "tag:yaml.org,2002:python/object/apply:"
@@ -16,7 +16,7 @@ class PythonName(str):
     __slots__ = ()
 
 
-@dataclass(frozen=True)
+@frozen
 class PythonCall:
     """A call of a Python function, as it's written."""
 

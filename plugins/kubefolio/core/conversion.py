@@ -8,7 +8,6 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from datetime import date
 from functools import cache
 from typing import Annotated, Any, TypeVar
@@ -17,6 +16,7 @@ import msgspec
 import yaml
 from msgspec import inspect as types
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.spelling import read_date, read_number, spell_duration, suggest, tidy
 from kubefolio.core.text import Mistake, TextError
 from kubefolio.core.yaml_nodes import child, construct, explain_comma, find_key, line_of
@@ -56,7 +56,7 @@ def convert(value: object, kind: type[T], node: yaml.Node | None = None, name: s
 _inspect: Callable[[Any], types.Type] = cache(types.type_info)
 
 
-@dataclass(frozen=True)
+@frozen
 class _Place:
     """Where a value is: its option, its node if it's from a file, and the closest known line."""
 

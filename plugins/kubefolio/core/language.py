@@ -6,11 +6,9 @@ Without a translation a message stays English. `use_language` sets the language 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, lru_cache
 from gettext import GNUTranslations, NullTranslations
@@ -20,6 +18,8 @@ from typing import TYPE_CHECKING, Self
 
 from babel import Locale, UnknownLocaleError
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.files import package_path
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ LOCALE = package_path("locale")
 """Folder of the catalogues: `es/LC_MESSAGES/kubefolio.po` for Spanish."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Language:
     code: str
     """As in `es` or `pt_BR`."""
@@ -67,7 +67,7 @@ def _fill(form: str, parts: Mapping[str, object]) -> str:
     return _NAME.sub(lambda match: str(parts.get(match[1], match[0])), form) if parts else form
 
 
-_NAME = re.compile(r"\{(\w+)\}")
+_NAME = compile_later(r"\{(\w+)\}")
 
 
 @lru_cache(maxsize=16)

@@ -3,20 +3,20 @@
 from __future__ import annotations
 
 import gzip
-import re
 import zlib
 from functools import cache
 from pathlib import Path
 
 import brotli
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.files import package_path
 
 LIBRARY = "assets/mermaid/mermaid.min.js"
 _LICENCE = "assets/mermaid/LICENSE.txt"
-_ELEMENT = re.compile(r"""<(?:pre|div)\b[^<>]* class=["']?mermaid["'\s>]""")
-_GENERATED = re.compile(r"""<div\b[^<>]* data-mermaid=|\bportfolio\(\s*["']diagram\b""")
-_FENCE = re.compile(r"(?:```|~~~)[ {.]*mermaid\b")
+_ELEMENT = compile_later(r"""<(?:pre|div)\b[^<>]* class=["']?mermaid["'\s>]""")
+_GENERATED = compile_later(r"""<div\b[^<>]* data-mermaid=|\bportfolio\(\s*["']diagram\b""")
+_FENCE = compile_later(r"(?:```|~~~)[ {.]*mermaid\b")
 
 
 def has_diagram(html: str) -> bool:

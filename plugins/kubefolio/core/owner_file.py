@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import re
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Generic, TypeVar
 
 import msgspec
 import yaml
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.conversion import convert
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.spelling import UNITS, read_duration, suggest
@@ -30,10 +30,10 @@ __all__ = [
 
 T = TypeVar("T", bound=msgspec.Struct)
 
-_STEP = re.compile(r"\.([^.\[`]+)|\[(\d+)\]")
+_STEP = compile_later(r"\.([^.\[`]+)|\[(\d+)\]")
 
 
-@dataclass(frozen=True)
+@frozen
 class OwnerFile(Generic[T]):
     """The content of a file, with its YAML nodes for line numbers."""
 

@@ -1,14 +1,15 @@
 """Ranges of versions as Helm, Argo CD and Flux read them: `>=1.2, <2 || ^3`, `1.x`, `~1.2.3`, `1.2 - 1.4`."""
 
 import re
-from dataclasses import dataclass
 from itertools import takewhile
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.versions import VersionNumber
 
 _BOUND = r"v?((?:\d+|[xX*])(?:\.(?:\d+|[xX*])){0,2})(?:-([0-9A-Za-z.-]+))?(?:\+[0-9A-Za-z.-]+)?"
-_COMPARISON = re.compile(rf"(>=|=>|<=|=<|!=|~>|[=><^~]|)\s*{_BOUND}(?:\s*,\s*(?=\S)|\s+|$)", re.ASCII)
-_FROM_TO = re.compile(r"([^\s,]+)\s+-\s+([^\s,]+)")
+_COMPARISON = compile_later(rf"(>=|=>|<=|=<|!=|~>|[=><^~]|)\s*{_BOUND}(?:\s*,\s*(?=\S)|\s+|$)", re.ASCII)
+_FROM_TO = compile_later(r"([^\s,]+)\s+-\s+([^\s,]+)")
 _SIGNS = {"": "=", "=>": ">=", "=<": "<=", "~>": "~"}
 _MAX_CHARACTERS = 512
 _COMPLETE = 3
@@ -22,7 +23,7 @@ _ODD_BOUNDS: dict[tuple[str, tuple[int, ...]], tuple[int, ...]] = {
 """What Helm makes of `~0.0.0`, and of `*` after these signs."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Comparison:
     """A sign and a bound. If the bound `is_line`, it stands for all versions that begin with its numbers."""
 
@@ -51,7 +52,7 @@ class Comparison:
         return version.first(count) == self.bound.first(count)
 
 
-@dataclass(frozen=True)
+@frozen
 class VersionRange:
     """Alternatives, each with comparisons that must all hold."""
 

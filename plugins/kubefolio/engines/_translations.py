@@ -15,10 +15,12 @@ from itertools import permutations
 from pathlib import Path
 from urllib.parse import quote, unquote, urljoin, urlsplit
 
+from kubefolio.core._patterns import compile_later
+
 Addresses = Mapping[str, Mapping[str, str]]
 """By the folder of each language, empty for the main one: the addresses of its pages by their paths in docs/."""
 
-_LINK = re.compile(r'<(?P<tag>a|link|xhtml:link)\s(?=[^<>]*\bhreflang=)[^<>]*?\bhref="(?P<href>[^"]*)"[^<>]*>')
+_LINK = compile_later(r'<(?P<tag>a|link|xhtml:link)\s(?=[^<>]*\bhreflang=)[^<>]*?\bhref="(?P<href>[^"]*)"[^<>]*>')
 
 
 def link_translations(site: Path, site_url: str, addresses: Addresses) -> None:

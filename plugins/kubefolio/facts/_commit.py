@@ -1,6 +1,6 @@
 """What a commit looks like in a tag or a version."""
 
-import re
+from kubefolio.core._patterns import compile_later
 
-COMMIT = re.compile(r"(?<![0-9a-f])(?:(?=\d*[a-f])[0-9a-f]{7,64}|\d{7})(?![0-9A-Za-z])")
+COMMIT = compile_later(r"(?<![0-9a-f])(?:(?=\d*[a-f])[0-9a-f]{7,64}|\d{7})(?![0-9A-Za-z])")
 """A whole or a shortened commit. More than seven digits alone are a date or a counter."""

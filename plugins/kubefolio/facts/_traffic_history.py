@@ -8,19 +8,21 @@ A day begins with its observed minutes. Then come, for each fingerprint of Servi
 requests without a response time, and the seconds that the others took.
 """
 
-import re
 from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date, timedelta
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._traffic import WINDOW_DAYS, Served, Tally, Traffic
 from kubefolio.facts.base import Reading
 from kubefolio.facts.history import State, Values
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 
-_MINUTES = re.compile(r"[0-9]{1,4}")
-_TALLY = re.compile(r"([0-9a-f]+) ([0-9]{1,15}) ([0-9]{1,15}|-) (-?[0-9]{1,15}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]{2})?)")
+_MINUTES = compile_later(r"[0-9]{1,4}")
+_TALLY = compile_later(
+    r"([0-9a-f]+) ([0-9]{1,15}) ([0-9]{1,15}|-) (-?[0-9]{1,15}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]{2})?)"
+)
 
 
 def recall_traffic(last: State) -> Traffic:

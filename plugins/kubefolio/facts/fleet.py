@@ -1,19 +1,19 @@
 """The clusters of a site."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from datetime import timedelta
 from itertools import combinations
 from typing import Any
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.history import NO_HISTORY, History
 
 
-@dataclass(frozen=True)
+@frozen
 class Cluster:
     name: str
     """The owner's name for it, a DNS label; empty if there's only one."""

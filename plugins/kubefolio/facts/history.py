@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -12,6 +11,7 @@ from typing import Annotated, Any, Literal, NamedTuple
 
 import msgspec
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import SnapshotError
 from kubefolio.core.language import tr
 from kubefolio.core.text import decode, naming
@@ -68,7 +68,7 @@ VERSION_GROUPS = ("versions", "revisions")
 """Groups whose values can contain a private name."""
 NAMED_GROUPS = ("applications", "regrouped", *VERSION_GROUPS)
 """Groups whose keys can be private names."""
-_ALIAS = re.compile(r"\bname-[b-df-hj-np-tv-z2-9]{7}")
+_ALIAS = compile_later(r"\bname-[b-df-hj-np-tv-z2-9]{7}")
 
 
 def rename(line: State, show: Callable[[str], str]) -> State:

@@ -1,14 +1,15 @@
 """Names of container images, and paths of repositories."""
 
 import re
-from dataclasses import dataclass
 from functools import lru_cache
 from itertools import filterfalse
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.urls import strip_credentials
 
 
-@dataclass(frozen=True)
+@frozen
 class Image:
     registry: str
     repository: str
@@ -36,13 +37,13 @@ def parse_image(text: str) -> Image:
     return Image(registry, repository if colon else path, tag if colon else "", digest)
 
 
-_SEPARATORS = re.compile(r"[/_.-]+")
-_REPACKAGED = re.compile(r"^(?:(?:mirrored|mirror|hardened|library|dhi)-)+")
-_VARIANT = re.compile(
+_SEPARATORS = compile_later(r"[/_.-]+")
+_REPACKAGED = compile_later(r"^(?:(?:mirrored|mirror|hardened|library|dhi)-)+")
+_VARIANT = compile_later(
     r"(?:-(?:distroless|fips|ubi\d*|rhel\d*|alpine|debian|ubuntu|slim|debug|rootless|nonroot|unprivileged"
     r"|linux|amd64|arm64|arm|oss|enterprise|ce|ee)){1,3}$"
 )
-_COMMON_NAME = re.compile(
+_COMMON_NAME = compile_later(
     "admin|agent|api|app|backend|client|controller|core|dashboard|driver|exporter|frontend|gateway|main|manager"
     "|node|operator|pilot|proxy|registry|router|runner|server|ui|web|webhook|worker"
 )
@@ -84,8 +85,8 @@ def _list_spellings(repositories: tuple[str, ...]) -> frozenset[str]:
     return frozenset((*map(flatten, repositories), *filterfalse(_COMMON_NAME.fullmatch, names)))
 
 
-_ADDRESS = re.compile(r"[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*(?P<path>[^?#]*)", re.DOTALL)
-_HOST = re.compile(r"(?:[^/@]*@)?[^/:@]+:(?:\d+(?:/|$))?(?P<path>.*)", re.DOTALL)
+_ADDRESS = compile_later(r"[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*(?P<path>[^?#]*)", re.DOTALL)
+_HOST = compile_later(r"(?:[^/@]*@)?[^/:@]+:(?:\d+(?:/|$))?(?P<path>.*)", re.DOTALL)
 """`git@host:path`, or `host:5000/path` for a registry."""
 
 

@@ -13,11 +13,13 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import UTC, datetime
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._traffic import NO_TRAFFIC, Traffic
 from kubefolio.facts.base import Reading
 from kubefolio.facts.history import State, Values
@@ -44,10 +46,10 @@ _UNOBSERVED = "unobserved"
 _OFF = "off"
 _SHARES = {"up": 1.0, "down": 0.0, _OFF: 0.0}
 _WORDS = {1.0: "up", 0.0: "down"}
-_RUN = re.compile(r"([1-9][0-9]{0,3}) (up|down|off|unobserved|0\.[0-9]+)(?: of (0\.0*[1-9][0-9]*))?")
+_RUN = compile_later(r"([1-9][0-9]{0,3}) (up|down|off|unobserved|0\.[0-9]+)(?: of (0\.0*[1-9][0-9]*))?")
 
 
-@dataclass(frozen=True)
+@frozen
 class Memory:
     """What earlier collections saw."""
 

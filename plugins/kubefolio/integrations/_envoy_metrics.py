@@ -3,9 +3,9 @@
 Server errors aren't read: without a ready pod, Envoy answers 503 itself, and no cluster counts that.
 """
 
-import re
 from collections.abc import Iterator
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations._shared.meters import ENVOY_STARTED, Labelled, Meter, RequestMetrics, list_branches
@@ -18,7 +18,7 @@ _METER = Meter(
     duration=f"envoy_cluster_upstream_rq_time_sum{_OF_ROUTES}",
     unit_s=0.001,
 )
-_OF_ONE_BACKEND = re.compile(r"/backend/[0-9]+$")
+_OF_ONE_BACKEND = compile_later(r"/backend/[0-9]+$")
 
 
 def describe_metrics(facts: FactSet) -> Iterator[RequestMetrics]:

@@ -1,6 +1,5 @@
 """Argo CD: Applications, ApplicationSets and projects."""
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -8,6 +7,7 @@ from itertools import chain
 
 import msgspec
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import (
@@ -34,7 +34,7 @@ from kubefolio.integrations._shared.running import Delivery, HealthState
 AUTOMATED = "spec.syncPolicy.automated"
 ARGO = "argoproj.io/v1alpha1"
 OWN_SERVER = "https://kubernetes.default.svc"
-_OWN_SERVERS = re.compile(r"https://kubernetes\.default(\.svc(\.cluster\.local\.?)?)?(:443)?/?")
+_OWN_SERVERS = compile_later(r"https://kubernetes\.default(\.svc(\.cluster\.local\.?)?)?(:443)?/?")
 _PHASE = "status.operationState.phase"
 _RESULTS: Mapping[str, SyncResult] = {
     "Succeeded": "succeeded",
@@ -57,7 +57,7 @@ _STALE = Missing("Argo CD's status is over an hour old", "not-reported")
 _STOPPED = Missing("Argo CD's application controller isn't running", "not-reported")
 _SKIPPED = Missing("an annotation tells Argo CD to skip it", "not-reported")
 _IGNORED = Missing("Argo CD is told to ignore its images", "not-reported")
-_AROUND_IMAGE = re.compile(r"(^.spec|template(.spec)?|containers|image)[/\d\[\]?]*$")
+_AROUND_IMAGE = compile_later(r"(^.spec|template(.spec)?|containers|image)[/\d\[\]?]*$")
 """The end of a path to an image, or to something that has one in it."""
 _FAILING_SET = Missing("its ApplicationSet has an error", "not-reported")
 

@@ -1,8 +1,8 @@
 """The AWS Load Balancer Controller: who may connect to an ALB, and where it may lead unseen."""
 
-import re
 from collections.abc import Iterator
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import parse_image
@@ -17,10 +17,10 @@ from kubefolio.integrations._shared.entrances import Attachment, Guard
 ANNOTATION = "metadata.annotations[alb.ingress.kubernetes.io/{}]"
 CLIENT_PATHS = tuple(map(ANNOTATION.format, ("inbound-cidrs", "security-groups", "security-group-prefix-lists")))
 _IMAGE = "aws-load-balancer-controller"
-_CLASS = re.compile(r"\balb\b")
-_OWN_ANSWER = re.compile(r"redirect|response")
+_CLASS = compile_later(r"\balb\b")
+_OWN_ANSWER = compile_later(r"redirect|response")
 """The usual names of actions that lead to no Service."""
-_STACK_LABEL = re.compile(r"(ingress|service|gateway)\.(k8s\.aws(\.[an]lb)?|eks\.amazonaws\.com)/stack(-name)?")
+_STACK_LABEL = compile_later(r"(ingress|service|gateway)\.(k8s\.aws(\.[an]lb)?|eks\.amazonaws\.com)/stack(-name)?")
 """The labels by which the controller finds the bindings that it made."""
 
 

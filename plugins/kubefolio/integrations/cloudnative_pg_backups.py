@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.backups import (
     CopyMethod,
     DatabaseBackupRun,
@@ -35,7 +36,7 @@ CLAIM = re.compile(r"(?P<database>.+)-\d+(-wal|-tbs-.+)?")
 """The claims of an instance: its data, its WAL and its tablespaces."""
 _OLDER = Missing("its last backup is older than the database", "undecidable")
 _INSTANCE = "cnpg-instance"
-_DURATION = re.compile(r"(\d{1,5}) *(|s|min|h|d)")
+_DURATION = compile_later(r"(\d{1,5}) *(|s|min|h|d)")
 _UNIT_S = {"": 1, "s": 1, "min": 60, "h": 3600, "d": 86400}
 _METHOD_SETTINGS = {
     "barmanObjectStore": "backup.barmanObjectStore",

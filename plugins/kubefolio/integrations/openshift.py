@@ -1,8 +1,8 @@
 """OpenShift: its version and its Routes."""
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.exposure import Clients
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
@@ -18,7 +18,7 @@ from kubefolio.integrations.listeners import REFUSED
 
 ROUTERS = "openshift-ingress"
 """The namespace of the routers."""
-_ROUTER_SERVICE = re.compile(r"router-(internal-|nodeport-)?(?P<router>.+)")
+_ROUTER_SERVICE = compile_later(r"router-(internal-|nodeport-)?(?P<router>.+)")
 _ALLOW_LIST = "metadata.annotations[haproxy.router.openshift.io/ip_{}list]"
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import Message, mark
 from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.base import Missing
@@ -42,7 +43,7 @@ DATABASE_TOOLS = {
     "WAL-G": "wal-g|spilo",
     "db-backup": "db-backup|mysql-backup|xtrabackup|percona-backup",
 }
-_IMAGES = {tool: re.compile(pattern) for tool, pattern in (CLUSTER_WIDE | FILE_TOOLS | DATABASE_TOOLS).items()}
+_IMAGES = {tool: compile_later(pattern) for tool, pattern in (CLUSTER_WIDE | FILE_TOOLS | DATABASE_TOOLS).items()}
 _API_GROUPS = {
     "config.kio.kasten.io": "Kasten K10",
     "cr.kanister.io": "Kanister",

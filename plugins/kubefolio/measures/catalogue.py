@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from functools import cached_property, partial
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.language import mark
 from kubefolio.facts.factset import FactSet
@@ -36,7 +37,7 @@ from kubefolio.measures.on_demand import OnDemand
 from kubefolio.measures.standard.score import SCORER, Scorer
 
 
-@dataclass(frozen=True)
+@frozen
 class PlannedChart:
     """A chart that the owner adds."""
 
@@ -46,7 +47,7 @@ class PlannedChart:
     definition: str = ""
 
 
-@dataclass(frozen=True)
+@frozen
 class Catalogue:
     """All measures, queries and charts of a build."""
 

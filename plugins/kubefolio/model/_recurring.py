@@ -1,9 +1,9 @@
 """Failures that a single moment hides: crashes and evictions that recur, and schedules that pass without a success."""
 
-import re
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.base import Missing
 from kubefolio.facts.workloads import Pod, Workload
 
@@ -20,7 +20,7 @@ _SHORTHANDS = {
     "@weekly": "0 0 * * 0",
     "@monthly": "0 0 1 * *",
 }
-_STEP = re.compile(r"[*?](?:/(\d{1,2}))?")
+_STEP = compile_later(r"[*?](?:/(\d{1,2}))?")
 
 
 def is_in_crash_loop(pod: Pod, now: datetime | None) -> bool:

@@ -1,12 +1,12 @@
 """Who can reach an application, in a form that lets two days of the history be compared."""
 
-from dataclasses import dataclass
 from itertools import chain
 
+from kubefolio.core._frozen import frozen
 from kubefolio.model.applications import Application
 
 
-@dataclass(frozen=True)
+@frozen
 class Access:
     """Who can reach an application (`zone`, such as `internet`), and at which hosts.
 

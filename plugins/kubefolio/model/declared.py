@@ -3,11 +3,11 @@
 import posixpath
 from collections import defaultdict, deque
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from itertools import chain
 
 from msgspec.structs import replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark
 from kubefolio.facts.base import NOT_RECORDED, Missing, NotReadError, Partial, Untrusted, need, note_origins
 from kubefolio.facts.delivery import GitopsApplication
@@ -18,7 +18,7 @@ from kubefolio.facts.repository import ApplicationHistory, DeclaredApplication, 
 PARTLY_READ = Missing(mark("a part of the repository wasn't read"), "undecidable")
 
 
-@dataclass(frozen=True)
+@frozen
 class Declared:
     """An application as Git declares it, with its commit history."""
 

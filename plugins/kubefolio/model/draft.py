@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.grouping.members import Bond
@@ -18,7 +19,7 @@ Deployer = Literal["Argo CD", "Flux", "Helm", ""]
 ENGINES: Mapping[str, Deployer] = {"argocd": "Argo CD", "flux": "Flux", "none": ""}
 
 
-@dataclass(frozen=True)
+@frozen
 class RunningImage:
     """The image that a container runs, and the one that its pod template asks for."""
 

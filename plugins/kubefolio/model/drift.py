@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import ApplicationSet, GitopsApplication
@@ -22,7 +22,7 @@ NO_CONTROLLER = NotKnown(Missing(mark("no GitOps controller was seen to deploy i
 _UNSEEN = NotKnown(Missing(mark("it runs an image that its controller hasn't seen yet"), "not-reported"))
 
 
-@dataclass(frozen=True)
+@frozen
 class Mismatch:
     """A chart or an image that runs in another version than Git declares."""
 
@@ -32,7 +32,7 @@ class Mismatch:
     observed: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Comparison:
     """The result of comparing an application with Git."""
 

@@ -1,8 +1,9 @@
 """Whether an application is healthy. What runs decides: a GitOps controller can only make the verdict worse."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication
@@ -46,7 +47,7 @@ _STATUSES: Mapping[HealthState, str] = {
 """Argo CD's health status for each of our states. A state that isn't listed is Degraded."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Health:
     """The health of an application."""
 

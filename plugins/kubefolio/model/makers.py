@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Literal
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.image import parse_image
@@ -16,7 +17,7 @@ from kubefolio.model.platform import platform
 
 Maker = Literal["operator", "distribution", "person", "unknown"]
 
-_INSTALLERS = re.compile(
+_INSTALLERS = compile_later(
     r"\b(helm|helmfile|tiller|kustomize|kubectl|argo-?cd|flux(cd)?|terraform|terragrunt|(open)?tofu|pulumi|ansible"
     r"|skaffold|tanka|timoni|tilt|manual(ly)?)\b(?!.*operator)",
     re.IGNORECASE,
@@ -25,7 +26,7 @@ _INSTALLERS = re.compile(
 _CREATING_COMMANDS = ("kubectl", "kubectl-client-side-apply", "kubectl-create", "kubectl-replace", "oc")
 _SERVERS_FOLDER = "deploy@"
 """The field manager of k3s and RKE2 for the files in their folder of manifests."""
-_CONTROLLER = re.compile("operator|controller|manager")
+_CONTROLLER = compile_later("operator|controller|manager")
 _ADD_ONS = frozenset({"coredns", "kube-dns", "kube-proxy", "konnectivity-agent"})
 """Names of add-ons that most distributions put into kube-system without an identifying label."""
 _OWN_ADD_ONS = {

@@ -1,9 +1,9 @@
 """Which service mesh a workload is in, and whether it requires mutual TLS."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import cached_property
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, need
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
@@ -14,7 +14,7 @@ from kubefolio.integrations._shared.safeguards import Membership, Mesh
 from kubefolio.model.pod_groups import list_running_pods
 
 
-@dataclass(frozen=True)
+@frozen
 class Encryption:
     """Which mesh a workload is in, and whether it requires mutual TLS."""
 

@@ -5,9 +5,9 @@ inventory of a Kustomization, and labels them.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from functools import partial
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
@@ -29,7 +29,7 @@ _KNOWN_KINDS = frozenset((group, kind.name) for kind in KINDS for group in kind.
 """The kinds that kubefolio reads. A custom resource of any other kind in Git may explain an operator's objects."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Ownership:
     """The cluster's workloads in three lists: managed by Argo CD or Flux, unmanaged, and undecided."""
 
@@ -40,7 +40,7 @@ class Ownership:
     """The workloads that may have been created by hand, or by an operator for something in Git."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Orphan:
     """An object that no GitOps controller manages, and that's not a workload."""
 

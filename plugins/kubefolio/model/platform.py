@@ -2,8 +2,8 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
@@ -66,7 +66,7 @@ PROVIDERS = {
 """The name of each cloud provider, by the scheme of a node's provider ID, such as `aws://`."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Reported:
     """Software that nodes report, with all its versions."""
 
@@ -74,7 +74,7 @@ class Reported:
     version: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Platform:
     """What a cluster runs on."""
 

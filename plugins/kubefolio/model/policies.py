@@ -1,8 +1,9 @@
 """How network policies, of Kubernetes and of Cilium, isolate a workload."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Cause, Missing, NotReadError, Untrusted
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, check_complete, find_gap, pick
@@ -30,7 +31,7 @@ _UNREAD = Missing("the network has policies of its own, which weren't read", "un
 _ORDERED = ("calico_policies", "calico_global_policies", "admin_policies", "baseline_policies", "cluster_policies")
 
 
-@dataclass(frozen=True)
+@frozen
 class Policy:
     """A network policy of Kubernetes, or a rule of a Cilium policy."""
 
@@ -64,7 +65,7 @@ class Policy:
         return direction in self.opens or (direction == "Ingress" and self.opens_cluster)
 
 
-@dataclass(frozen=True)
+@frozen
 class Isolation:
     """How network policies isolate a workload in one direction."""
 

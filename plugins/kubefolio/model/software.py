@@ -1,9 +1,9 @@
 """The software catalogue: recognizes software by name, chart and image."""
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
@@ -40,19 +40,19 @@ MIN_LETTERS = 4
 """An image's name needs this many letters to count as part of an application's name: `loki` does, `db` doesn't."""
 _STAGES = frozenset[str]().union(*STAGES)
 _STORES = frozenset(STORE_IMAGES.values()) - {"dragonfly"}
-_OF_A_STORE = re.compile(
+_OF_A_STORE = compile_later(
     r"sql|postg(?:res|is)|^pg|vectorchord|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
 )
 """Names of databases, and of the helpers that run beside them."""
 _DATABASE_CHART = "cluster"
 """The name of CloudNativePG's chart for one database cluster."""
-_PACKAGING = re.compile(
+_PACKAGING = compile_later(
     r"^(?:docker|helm)-|(?:-(?:app|backend|ce|chart|cluster|controller|core|crds?|docker|frontend|helm|server))+$"
 )
 """Prefixes and suffixes that packaging adds to a product's name, as in `docker-gitea` or `immich-server`."""
-_SEARCH_ENGINE = re.compile(r"(?:es|elasticsearch|opensearch)(?=-)")
+_SEARCH_ENGINE = compile_later(r"(?:es|elasticsearch|opensearch)(?=-)")
 """The start of an image name like `elasticsearch-shop`: a search engine built with an application's plugins."""
-_EVERYDAY = re.compile(
+_EVERYDAY = compile_later(
     "actual|argus|capsule|conduit|echo|element|firefly|fusion|ghost|glance|helloworld|homepage|karma|kite|maybe|outline"
     "|phoenix|photon|plane|radar|send|shelf|spark|stash|sure|synapse|twenty|velocity|webhook|blackbox|whisper"
     "|baikal|cowrie|dendrite|lws|matrixstack|shiori|vane|murmur|nut|arc|dagger"

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
@@ -31,7 +31,7 @@ INPUTS = {"nodes": mark("nodes"), **dict.fromkeys(WORKLOAD_FIELDS, mark("workloa
 """Fields of the FactSet used for detection → their names on the page."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Recognised:
     """Software that was detected in the cluster, with its version and its layer in the technology stack."""
 

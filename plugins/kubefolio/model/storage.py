@@ -1,9 +1,9 @@
 """The storage of applications: claims, how full they are, and their backups."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import datetime
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -16,7 +16,7 @@ from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 _NOT_JUDGED = NotKnown(NOT_RECORDED)
 
 
-@dataclass(frozen=True)
+@frozen
 class Stored:
     """A volume claim with its volume and its backups."""
 

@@ -3,16 +3,16 @@
 A negative verdict, such as "no backup", needs every relevant object to be read: see `facts.gaps.find_gap`.
 """
 
-from dataclasses import dataclass
 from typing import Generic, TypeAlias, TypeVar
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.integrations._shared.evidence import Reference
 
 T_co = TypeVar("T_co", covariant=True)
 
 
-@dataclass(frozen=True)
+@frozen
 class Shown(Generic[T_co]):
     """A verdict with the objects that prove it; with no objects if everything was read and nothing was found."""
 
@@ -20,7 +20,7 @@ class Shown(Generic[T_co]):
     evidence: tuple[Reference, ...]
 
 
-@dataclass(frozen=True)
+@frozen
 class Stated(Generic[T_co]):
     """A verdict that rests on what the site's owner states in `mkdocs.yml`, not on evidence."""
 
@@ -29,7 +29,7 @@ class Stated(Generic[T_co]):
     """The line of `mkdocs.yml` that states the verdict."""
 
 
-@dataclass(frozen=True)
+@frozen
 class NotKnown:
     """The verdict "not known", with the reason. It has no `value`, so that no caller can mistake it for an answer."""
 

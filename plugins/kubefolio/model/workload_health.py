@@ -1,10 +1,11 @@
 """The health of one part of an application: a workload, an operator's custom resource, or a bare pod."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import get_args
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.workloads import Pod, Workload
@@ -42,7 +43,7 @@ POD_FAILURES: Mapping[str, HealthState] = {
 _RANKS = {state: rank for rank, state in enumerate(get_args(HealthState))}
 
 
-@dataclass(frozen=True)
+@frozen
 class PartHealth:
     """The health of one workload, pod or other object of an application."""
 

@@ -3,21 +3,21 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
 
 from kubefolio.claims import Place
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.text import line_at
 from kubefolio.measures import Catalogue, Measurement
 from kubefolio.measures._applications import NAMESAKES, NOT_LISTED
 from kubefolio.pipeline.written import LEDGER, list_pages, read_written
 
-_NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
+_NAME = compile_later(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
 """Matches an email address too, but no measure has its name."""
-_COMMENT = re.compile(r"(?m)(^| )#.*")
+_COMMENT = compile_later(r"(?m)(^| )#.*")
 _ADVICE = {
     NOT_LISTED: "Write its name as the page Applications shows it",
     NAMESAKES: "Rename one with the option 'applications'",

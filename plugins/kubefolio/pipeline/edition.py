@@ -5,11 +5,12 @@ from __future__ import annotations
 import dataclasses
 import secrets
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import PublishError, SettingsError
 from kubefolio.core.text import read_text
 from kubefolio.facts.factset import FactSet
@@ -40,7 +41,7 @@ _INVISIBLE = dict.fromkeys(map(ord, "\ufeff\u200b\u200e\u200f\u2060"))
 """The byte order mark, and what comes along with pasted text: with one of these, a private value would never match."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Edition:
     """The facts of one edition of a site, and the private values that it must not contain."""
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
+from kubefolio.core._patterns import compile_later
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
 from kubefolio.privacy.gate import Search
@@ -21,13 +22,13 @@ from kubefolio.privacy.tracing import OwnFiles
 SUFFIXES = (".md", ".html", ".yml", ".yaml")
 _PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
 _SETTINGS = (".yml", ".yaml", ".toml")
-_INSTRUCTIONS = re.compile(
+_INSTRUCTIONS = compile_later(
     r"\{\{-?\s*(?:portfolio|measure|claim)\(.*?\}\}|\]\((?:measure|claim|result):[^)]*\)|^applications:.*(?:\n *- .*)*",
     re.MULTILINE,
 )
 """Parts of a page that address us, and not its readers."""
-_SNIPPET = re.compile(r"""--8<--\s+["']?([^\s"':]+)""")
-_MANIFEST = re.compile(r"^(?:- )?apiVersion:", re.MULTILINE)
+_SNIPPET = compile_later(r"""--8<--\s+["']?([^\s"':]+)""")
+_MANIFEST = compile_later(r"^(?:- )?apiVersion:", re.MULTILINE)
 _MAX_BYTES = 4 << 20
 
 

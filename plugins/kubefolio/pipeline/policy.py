@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from pathlib import Path
 
+from kubefolio.core._frozen import frozen
 
-@dataclass(frozen=True)
+
+@frozen
 class Policy:
     """What the command that builds a site asks for. The defaults are those of a plain `mkdocs build`."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from itertools import chain
@@ -13,6 +13,7 @@ from pathlib import Path
 import msgspec
 
 from kubefolio.config.settings import Settings
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError, SnapshotError
 from kubefolio.core.files import find_asset
 from kubefolio.core.owner_file import read_duration
@@ -61,7 +62,7 @@ NO_SNAPSHOT = Missing("the cluster's snapshot could not be read", "failed")
 _OTHER_CLUSTER = Missing("its data is from another cluster", "failed")
 
 
-@dataclass(frozen=True)
+@frozen
 class _Unredacted:
     """A cluster as it was read."""
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import stat
 from collections.abc import Mapping
-from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import PublishError, SettingsError, SourceError
 from kubefolio.core.files import write_whole
 from kubefolio.core.language import use_language
@@ -26,7 +26,7 @@ from kubefolio.rendering.readme.regions import END, START, Region, fill_regions,
 from kubefolio.rendering.readme.tables import render_table
 
 
-@dataclass(frozen=True)
+@frozen
 class Readme:
     """A Markdown file with regions."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from enum import IntEnum
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import describe
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import PublishError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
@@ -38,7 +38,7 @@ class Severity(IntEnum):
     """Stops every build that could be published."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Problem:
     """Something that the owner may want to know about a build."""
 

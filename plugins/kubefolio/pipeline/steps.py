@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
@@ -11,6 +11,7 @@ import msgspec
 
 from kubefolio.claims import Ledger
 from kubefolio.config.settings import Settings, choose_texts
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.fleet import Cluster
@@ -34,7 +35,7 @@ from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Profile, claim_targets, parse_profile, read_objectives
 
 
-@dataclass(frozen=True)
+@frozen
 class Setup:
     """What the owner's files say, before any source is read."""
 
@@ -45,7 +46,7 @@ class Setup:
     site: Site
 
 
-@dataclass(frozen=True)
+@frozen
 class MeasuredSite:
     """A site with its facts. Profile and catalogue use the names of its edition."""
 
@@ -61,7 +62,7 @@ class MeasuredSite:
     measurements_by_cluster: Mapping[str, Mapping[str, Measurement]]
 
 
-@dataclass(frozen=True)
+@frozen
 class WrittenSite:
     """What the hand-written pages add to a measured site."""
 

@@ -9,6 +9,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import PageError
 from kubefolio.core.front_matter import find_front_mistakes, parse_front_matter
 from kubefolio.pipeline.written import read_title, split_front
@@ -21,8 +22,8 @@ T = TypeVar("T")
 
 POSTS = "blog/posts/"
 """The folder of posts, below docs/."""
-_MEASURE = re.compile(r"""\bmeasure(?::\s*|\(["'])([a-z][\w./@-]*\w)""")
-_COMMENT = re.compile(r"^[ \t]*#.*\bmeasure: .*|(?s:<!--.*?-->|\{#\s.*?#\})", re.MULTILINE)
+_MEASURE = compile_later(r"""\bmeasure(?::\s*|\(["'])([a-z][\w./@-]*\w)""")
+_COMMENT = compile_later(r"^[ \t]*#.*\bmeasure: .*|(?s:<!--.*?-->|\{#\s.*?#\})", re.MULTILINE)
 """Of YAML, HTML and Jinja. A measure that's only named there isn't shown, and may be private."""
 
 

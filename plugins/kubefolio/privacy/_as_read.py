@@ -2,11 +2,12 @@
 
 import re
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.privacy.decoding import unescape
 
-_JSON = re.compile(r"(?:\.json|\.ipynb|(?:^|/)search(?:_index)?\.js)(?:\.gz|\.br)?$")
-_SEARCH_INDEX = re.compile(r"(?:^|/)search(?:_index)?\.js(?:on)?(?:\.gz|\.br)?$")
-_JSON_ESCAPE = re.compile(rb'\\[nrtbf/"\\]|(?:\\u[0-9a-fA-F]{4})+')
+_JSON = compile_later(r"(?:\.json|\.ipynb|(?:^|/)search(?:_index)?\.js)(?:\.gz|\.br)?$")
+_SEARCH_INDEX = compile_later(r"(?:^|/)search(?:_index)?\.js(?:on)?(?:\.gz|\.br)?$")
+_JSON_ESCAPE = compile_later(rb'\\[nrtbf/"\\]|(?:\\u[0-9a-fA-F]{4})+')
 _MARKUP = r"(?:</?[a-z][^<>\n]*>|[\s*`|\\])"
 
 

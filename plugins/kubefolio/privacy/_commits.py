@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Collection, Iterator
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._commit import COMMIT
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
@@ -12,7 +13,7 @@ from kubefolio.privacy.aliases import ALIAS, Aliases
 from kubefolio.privacy.names import WORKLOADS, Names
 
 _SHORT = 7
-_ALIAS_OR_COMMIT = re.compile(f"{ALIAS.pattern}|{COMMIT.pattern}")
+_ALIAS_OR_COMMIT = compile_later(f"{ALIAS.pattern}|{COMMIT.pattern}")
 """The end of an alias can look like a commit."""
 
 

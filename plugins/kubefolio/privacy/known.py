@@ -7,10 +7,11 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.base import Origin
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
@@ -65,9 +66,9 @@ PLAIN_LABELS = frozenset(
     ]
 )
 """Labels without names; all others may have the name of a namespace or a customer."""
-_MATCHER = re.compile(rf"(?P<label>\w+|{STRING})(?P<sign>\s*(?:=~|!~|!=|=)\s*)(?P<value>{STRING})")
+_MATCHER = compile_later(rf"(?P<label>\w+|{STRING})(?P<sign>\s*(?:=~|!~|!=|=)\s*)(?P<value>{STRING})")
 """A label in a PromQL query, as in `namespace="web"`."""
-_HOST = re.compile(r"[\w-]+(?:\.[\w-]+)*")
+_HOST = compile_later(r"[\w-]+(?:\.[\w-]+)*")
 
 Finder = Callable[[str], Iterable[tuple[Kind, str]]]
 """Returns what's private in a text, and its kind."""
@@ -87,7 +88,7 @@ class KnownValue(msgspec.Struct, frozen=True, order=True):
 # --- find them in facts
 
 
-@dataclass(frozen=True)
+@frozen
 class Known:
     values: tuple[KnownValue, ...]
     """Values that can be searched for in any text."""

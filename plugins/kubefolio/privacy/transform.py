@@ -2,13 +2,14 @@
 
 import types
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import cache
 from operator import call, is_
 from typing import Annotated, Any, Literal, NewType, TypeVar, Union, get_args, get_origin, get_type_hints
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.editions import Mark
 
@@ -21,7 +22,7 @@ WITHHELD = Missing("the public edition does not show it", "withheld")
 HIDDEN = (Mark.PRIVATE, Mark.PRIVATE_ADDRESS)
 
 
-@dataclass(frozen=True)
+@frozen
 class Transform:
     change: Callable[[Mark, str], Step | None]
     """Returns what to do with texts, by the mark and the path of their field, such as `nodes.name`."""

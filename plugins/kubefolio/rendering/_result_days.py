@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.expectation import build_test, parse_amount, parse_terms
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.history import State
 from kubefolio.measures.base import format_value
@@ -15,7 +15,7 @@ from kubefolio.rendering.components.sparkline import EDGE, HEIGHT
 DAYS = 30
 
 
-@dataclass(frozen=True)
+@frozen
 class Days:
     """A chart that is 29 wide and 30 high, with one step for each day."""
 

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
 
 from markupsafe import Markup
 
 from kubefolio.claims import Verdict
 from kubefolio.claims._results import Columns, find_measure_name, is_checked_otherwise, read_target, strip_markup
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import PageError
 from kubefolio.core.files import package_path
 from kubefolio.core.language import tr_known
@@ -20,15 +21,15 @@ from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import evidence_of, state_of_verdict
 from kubefolio.rendering.templates import environment
 
-_TABLE = re.compile(r"<table\b[^>]*>(?:(?!<table\b).)*?</table>", re.DOTALL)
-_ROW = re.compile(r"<tr\b[^>]*>(.*?)</tr>", re.DOTALL)
-_CELL = re.compile(r"<t[hd]\b[^>]*>(.*?)</t[hd]>", re.DOTALL)
-_LINK = re.compile(r"""<a\s[^>]*?href=["']?result:[^>]*>(.*?)</a>""", re.DOTALL)
-_NOTES = re.compile(r"(notes?|comments?|details?|notas?|comentarios?|detalles?)", re.IGNORECASE)
+_TABLE = compile_later(r"<table\b[^>]*>(?:(?!<table\b).)*?</table>", re.DOTALL)
+_ROW = compile_later(r"<tr\b[^>]*>(.*?)</tr>", re.DOTALL)
+_CELL = compile_later(r"<t[hd]\b[^>]*>(.*?)</t[hd]>", re.DOTALL)
+_LINK = compile_later(r"""<a\s[^>]*?href=["']?result:[^>]*>(.*?)</a>""", re.DOTALL)
+_NOTES = compile_later(r"(notes?|comments?|details?|notas?|comentarios?|detalles?)", re.IGNORECASE)
 """Headings that a note needn't repeat."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Row:
     """Data of a row in `results.html.j2`."""
 
@@ -44,7 +45,7 @@ class Row:
     days: Days | None = None
 
 
-@dataclass(frozen=True)
+@frozen
 class Results:
     """Renders the tables of results on a page."""
 

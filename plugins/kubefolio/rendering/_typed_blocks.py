@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from xml.etree.ElementTree import Element
 
@@ -11,9 +10,10 @@ from jinja2.sandbox import SandboxedEnvironment
 from markdown import Markdown
 from markdown.treeprocessors import Treeprocessor
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import PageError
 
-_BLOCKS = re.compile(r"(\{\{\s*portfolio\([^{}]*\)\s*\}\}\s*)+")
+_BLOCKS = compile_later(r"(\{\{\s*portfolio\([^{}]*\)\s*\}\}\s*)+")
 
 
 class TypedBlocks(Treeprocessor):

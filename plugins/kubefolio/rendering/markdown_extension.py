@@ -10,7 +10,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, TypeVar
@@ -24,6 +23,7 @@ from markupsafe import Markup
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import find_other_numbers
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
@@ -38,10 +38,10 @@ from kubefolio.rendering.mentions import Mention, replace_mentions
 
 T = TypeVar("T")
 
-_OURS = re.compile(r'class="kf-(?!left|center|right)')
-_OPENS = re.compile(r"<(?:div|section|header)\b")
-_CLOSES = re.compile(r"</(?:div|section|header)>")
-_ALIGNED = re.compile(r"text-align: (left|center|right);")
+_OURS = compile_later(r'class="kf-(?!left|center|right)')
+_OPENS = compile_later(r"<(?:div|section|header)\b")
+_CLOSES = compile_later(r"</(?:div|section|header)>")
+_ALIGNED = compile_later(r"text-align: (left|center|right);")
 
 
 NO_FRAME = Markup(), Markup()

@@ -14,12 +14,13 @@ from typing import Any
 from packaging.requirements import InvalidRequirement, Requirement
 
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
+from kubefolio.core._patterns import compile_later
 from kubefolio.scaffold._pipelines import list_pip_installs
 from kubefolio.scaffold.repository import to_slug
 from kubefolio.scaffold.requirements import split_lines
 
 _REQUIREMENTS = ("*requirements*.txt", "docs/requirements*.txt", "requirements/*.txt")
-_OWN_INDEX = re.compile(r"^(-i|--index-url|--extra-index-url)\b|\[tool\.uv\.(index|sources)", re.MULTILINE)
+_OWN_INDEX = compile_later(r"^(-i|--index-url|--extra-index-url)\b|\[tool\.uv\.(index|sources)", re.MULTILINE)
 _PACKAGES = {
     "autolinks": "mkdocs-autolinks-plugin",
     "awesome-nav": "mkdocs-awesome-nav",

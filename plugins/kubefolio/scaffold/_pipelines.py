@@ -1,8 +1,9 @@
 """The files that publish an existing site, and the packages that they install."""
 
-import re
 from collections.abc import Iterator
 from pathlib import Path
+
+from kubefolio.core._patterns import compile_later
 
 PIPELINES = (
     "*Dockerfile*",
@@ -19,9 +20,9 @@ PIPELINES = (
     "netlify.toml",
     "vercel.json",
 )
-_INSTALL = re.compile(r"\bpip3? install ([^\n&|;]*)")
-_COMMENT = re.compile(r"(?m)(?:^|\s)#.*")
-_OWN_INDEX = re.compile(r"(?i)index[-_]url|uv_\w*index|find[-_]links")
+_INSTALL = compile_later(r"\bpip3? install ([^\n&|;]*)")
+_COMMENT = compile_later(r"(?m)(?:^|\s)#.*")
+_OWN_INDEX = compile_later(r"(?i)index[-_]url|uv_\w*index|find[-_]links")
 _FLAGS = frozenset(("-U", "--upgrade", "-q", "--quiet", "--user", "--system", "--no-cache-dir"))
 """Options that leave no doubt that every other word is a package of the public index."""
 

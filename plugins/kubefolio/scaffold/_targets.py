@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from kubefolio.claims import check_claims
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures import CATALOGUE, Measurement, measure_all
@@ -21,7 +22,7 @@ _CANDIDATES = {
     "api.availability.30d": _NINES,
 }
 """Measure → its targets, the highest first. None is about the audit, which a target would publish."""
-_LIST = re.compile(r"^( +)targets:\n(?:\1 +- .*\n)+", re.MULTILINE)
+_LIST = compile_later(r"^( +)targets:\n(?:\1 +- .*\n)+", re.MULTILINE)
 
 
 def propose_targets(config: str, facts: FactSet) -> str:

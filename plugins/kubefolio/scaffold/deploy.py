@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from pathlib import Path
 
 from kubefolio.config.load import load_settings
+from kubefolio.core._frozen import frozen
 from kubefolio.core.files import write_whole
 from kubefolio.scaffold import layout, vendor
 from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_lock, render_requirements
@@ -18,7 +19,7 @@ from kubefolio.scaffold.starter import read_support_files
 from kubefolio.scaffold.values import Target, render_settings
 
 
-@dataclass(frozen=True)
+@frozen
 class Changes:
     """What became of the files outside `vendor/`."""
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from dataclasses import dataclass
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -14,7 +14,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.zones import locate
 
 
-@dataclass(frozen=True)
+@frozen
 class Entrance:
     """A Gateway, an Ingress class or Traefik's entry points, with the routes that use it."""
 

@@ -6,20 +6,21 @@ import os
 import re
 import shlex
 import subprocess
-from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.urls import strip_credentials
 
 REGISTRIES = {"github.com": "ghcr.io", "gitlab.com": "registry.gitlab.com"}
 """Container registry of each code host; others, such as Forgejo, use their own host."""
-_SSH_HOST = re.compile(r"(?:ssh\.|altssh\.)?(github\.com|gitlab\.com)(?:[-_][\w-]+)?")
+_SSH_HOST = compile_later(r"(?:ssh\.|altssh\.)?(github\.com|gitlab\.com)(?:[-_][\w-]+)?")
 """A code host's name for SSH on port 443, or the usual alias for a second account."""
-_DOMAIN = re.compile(r".+\.[a-z]+")
+_DOMAIN = compile_later(r".+\.[a-z]+")
 
 
-@dataclass(frozen=True)
+@frozen
 class Repository:
     """The Git repository of a site."""
 

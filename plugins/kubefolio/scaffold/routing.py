@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass, field
+from dataclasses import field
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.network import Route
 from kubefolio.scaffold.entrances import Entrance
@@ -36,7 +37,7 @@ _RESOURCES = {
 _NAME_LABEL = "kubernetes.io/metadata.name"
 
 
-@dataclass(frozen=True)
+@frozen
 class Routing:
     """How the site is exposed."""
 

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import UTC, datetime
 from pathlib import Path
 from string import Template
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import find_asset, package_path
 from kubefolio.facts.exposure import StatedExposure
@@ -23,7 +24,7 @@ _EXAMPLE = ("docs", "claims.yml", "measures.yml", "mkdocs.yml", "mkdocs.es.yml")
 """The example's site, with which a fork of kubefolio starts."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Answers:
     """The owner's answers, with which `kubefolio init` creates a site."""
 

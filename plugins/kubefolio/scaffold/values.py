@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -12,6 +12,7 @@ import jinja2
 import yaml
 
 from kubefolio.config.settings import SourcesSettings
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import package_path
 from kubefolio.facts.base import Missing
@@ -31,7 +32,7 @@ PLACEHOLDER_ADDRESS = "portfolio.example.net"
 _HTTP = ("https://", "http://")
 
 
-@dataclass(frozen=True)
+@frozen
 class Target:
     """Where a site will run, and what it reads."""
 

@@ -1,17 +1,17 @@
 """Choose the proxy for a server from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, as kubectl does."""
 
 import os
-from dataclasses import dataclass
 from ipaddress import ip_address, ip_network
 from typing import Any
 from urllib.parse import SplitResult, unquote, urlsplit
 
 import urllib3
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError
 
 
-@dataclass(frozen=True)
+@frozen
 class Proxy:
     """A proxy, as urllib3 takes it."""
 

@@ -8,7 +8,6 @@ import socket
 import ssl
 import time
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import cache, partial
 from http import HTTPStatus
 from http.client import HTTPResponse, responses
@@ -22,6 +21,7 @@ from urllib3.exceptions import HTTPError, MaxRetryError, NewConnectionError, Pro
 from urllib3.exceptions import TimeoutError as TimedOut
 from urllib3.util import create_urllib3_context, resolve_cert_reqs
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import Message
 
 if TYPE_CHECKING:
@@ -42,7 +42,7 @@ UNREADABLE = (msgspec.MsgspecError, ValueError, ArithmeticError, RecursionError)
 """Errors for an answer that can't be decoded."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Limits:
     """Limits of one request, including all attempts."""
 
@@ -75,7 +75,7 @@ class FetchError(Exception):
         """The beginning of the server's answer, which may have private data."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Connection:
     """A server, and how to authenticate there; thread-safe."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from pathlib import Path
 from textwrap import indent
 from urllib.parse import urlsplit
@@ -20,6 +20,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
@@ -38,7 +39,7 @@ from kubefolio.scaffold.values import PLACEHOLDER_ADDRESS, Target
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 
-@dataclass(frozen=True)
+@frozen
 class TargetCluster:
     """The cluster that will run the site."""
 

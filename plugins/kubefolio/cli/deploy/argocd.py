@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path
 
 import msgspec
@@ -16,6 +15,7 @@ from kubefolio.cli.deploy.rights import check_rights
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding
 from kubefolio.config.load import load_settings
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication
@@ -30,7 +30,7 @@ from kubefolio.scaffold.release import has_source
 from kubefolio.scaffold.repository import run, to_https
 
 
-@dataclass(frozen=True)
+@frozen
 class SiteApplication:
     """What `deploy/application.yaml` says."""
 

@@ -13,6 +13,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files
 from mkdocs.theme import Theme
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import ENGLISH, use_language
 from kubefolio.core.mermaid import has_diagram, has_generated_diagram, read_mermaid
 from kubefolio.engines.mkdocs.files import generate_file
@@ -24,7 +25,7 @@ FAVICON = "assets/images/favicon.png"
 """Material's default favicon."""
 WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
 SEARCH = "material/search"
-_UNUSED = re.compile(r"assets/(?:stylesheets/|javascripts/bundle\.|images/favicon\.png)")
+_UNUSED = compile_later(r"assets/(?:stylesheets/|javascripts/bundle\.|images/favicon\.png)")
 """Files that only Material's own theme loads."""
 _ALWAYS_ON = {"content.code.copy", "search.highlight"}
 """Features of Material that our theme has anyway."""

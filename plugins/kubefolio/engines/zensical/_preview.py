@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 import os
-import re
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout, suppress
@@ -13,6 +12,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import IO
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.engines.zensical._output import divert_output, list_broken_links
 from kubefolio.engines.zensical.command import COLOUR, MACRO
 from kubefolio.engines.zensical.language import Language
@@ -20,7 +20,7 @@ from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
 from kubefolio.rendering.markdown_extension import Prose
 
-_ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
+_ROUTINE = compile_later(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
 """Zensical's progress, and its drawings of broken links."""
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 from ipaddress import collapse_addresses, ip_address, ip_network
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.exposure import Backend, Clients, Zone
 from kubefolio.integrations._shared.decode import Text
 
@@ -12,16 +13,16 @@ PRIVATE_RANGES = """
 """
 PRIVATE = tuple(map(ip_network, PRIVATE_RANGES.split()))
 HOSTS: tuple[tuple[re.Pattern[str], Zone], ...] = (
-    (re.compile(r".*\.svc(\.[\w.-]+)?|.*\.cluster\.local"), "inside"),
-    (re.compile(r"internal-.*\.elb\.amazonaws\.com(\.cn)?|.*\.ts\.net"), "network"),
-    (re.compile(r".*\.[a-z]+-[a-z0-9-]+\.elb\.amazonaws\.com(\.cn)?"), "internet"),
-    (re.compile(r".*\.(cfargotunnel\.com|ngrok\.(app|dev|io)|ngrok-free\.(app|dev))"), "internet"),
+    (compile_later(r".*\.svc(\.[\w.-]+)?|.*\.cluster\.local"), "inside"),
+    (compile_later(r"internal-.*\.elb\.amazonaws\.com(\.cn)?|.*\.ts\.net"), "network"),
+    (compile_later(r".*\.[a-z]+-[a-z0-9-]+\.elb\.amazonaws\.com(\.cn)?"), "internet"),
+    (compile_later(r".*\.(cfargotunnel\.com|ngrok\.(app|dev|io)|ngrok-free\.(app|dev))"), "internet"),
 )
 """Names of clusters, clouds and tunnels. Network load balancers of AWS don't tell; annotations do."""
 SCHEMES: dict[str, Zone] = {"internal": "network", "internet-facing": "internet"}
 LOCAL_DOMAINS = (".local", ".localhost", ".lan", ".internal", ".home", ".corp", ".home.arpa")
 """Public DNS has no names in these."""
-_SERVICE = re.compile(r"(?P<service>[a-z][a-z0-9-]*)(\.(?P<namespace>[a-z0-9-]+)(\.svc(\.[\w.-]*)?)?)?")
+_SERVICE = compile_later(r"(?P<service>[a-z][a-z0-9-]*)(\.(?P<namespace>[a-z0-9-]+)(\.svc(\.[\w.-]*)?)?)?")
 
 
 def zone_of(address: str, scheme: str = "") -> Zone:

@@ -1,13 +1,14 @@
 """Read the flags and variables of a container, as programs in Go do."""
 
-import re
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 from typing import Any, Protocol
 
 import msgspec
 
-_REFERENCE = re.compile(r"\$\((\w+)\)")
+from kubefolio.core._patterns import compile_later
+
+_REFERENCE = compile_later(r"\$\((\w+)\)")
 
 
 class _Port(Protocol):

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts._values import Body, dotted, string
 from kubefolio.facts.dependencies import ClassKind, DeclaredClass, Offer
 
@@ -10,7 +11,7 @@ DEFAULT_CLASS = ""
 """The name of the class that objects get if they name none."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Release:
     """A chart's values, and where it's installed."""
 

@@ -6,7 +6,6 @@ msgspec gets a type with exactly these paths and skips the rest, so nothing else
 import re
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from functools import reduce
 from itertools import compress, count, pairwise
@@ -15,6 +14,7 @@ from typing import Any, get_args, get_origin, get_type_hints
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, Untrusted
 
 Text = Untrusted
@@ -26,7 +26,7 @@ class Wire(msgspec.Struct, rename="camel", gc=False):
     """Part of an API object that a function needs whole."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Conversion:
     """A field that a function makes from the values at some paths; its annotations are their types."""
 

@@ -5,6 +5,8 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.base import Missing, Namespaced
 from kubefolio.facts.exposure import Backend, Clients, EntranceKind, Hop, Zone
 from kubefolio.facts.factset import FactSet, once
@@ -18,8 +20,8 @@ from kubefolio.integrations._shared.proxies import PRODUCT
 WEB_PORTS = frozenset({80, 443})
 WEB = frozenset({"web", "websecure"})
 """The ports for HTTP and HTTPS, as Traefik's chart names them."""
-_CONTROLLER = re.compile(r"traefik|ingress-nginx|(nginx|haproxy|kubernetes|cilium|istio)-ingress|kong.*-proxy")
-_SIDE_SERVICE = re.compile(r"admission|metrics|dashboard|backend|webhook|auth|bouncer")
+_CONTROLLER = compile_later(r"traefik|ingress-nginx|(nginx|haproxy|kubernetes|cilium|istio)-ingress|kong.*-proxy")
+_SIDE_SERVICE = compile_later(r"admission|metrics|dashboard|backend|webhook|auth|bouncer")
 
 
 @dataclass(frozen=True, eq=False)
@@ -68,7 +70,7 @@ class Attachment:
     """What has its listeners, if the Gateway doesn't."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Detachment:
     """A route that opens no way in at one of its parents."""
 
@@ -81,7 +83,7 @@ class Detachment:
     is_mistake: bool = True
 
 
-@dataclass(frozen=True)
+@frozen
 class Guard:
     """What stands in front of a route."""
 
@@ -91,7 +93,7 @@ class Guard:
     """Why it can't be seen."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Forwarder:
     """Software that can lead to any Service, by rules that aren't among the objects that are read."""
 

@@ -8,6 +8,7 @@ from typing import Self
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.backups import Destination
 from kubefolio.facts.base import Missing, Namespaced, Untrusted
 from kubefolio.facts.selector import Requirement, Selector
@@ -31,7 +32,7 @@ class Reference:
         return cls(kind, fact.namespace, fact.name)
 
 
-@dataclass(frozen=True)
+@frozen
 class BackupCopy:
     """A completed backup of a volume; a schedule alone doesn't count."""
 
@@ -48,7 +49,7 @@ class BackupCopy:
     """How far a database's archived log takes a restore beyond `last`."""
 
 
-@dataclass(frozen=True)
+@frozen
 class BackupRun:
     """An attempt to back up some namespaces, which has ended."""
 
@@ -71,7 +72,7 @@ class BackupRun:
         return cls(tool, time, is_complete=False, is_partial=False, errors=0, covers=lambda _: False, claim=claim)
 
 
-@dataclass(frozen=True)
+@frozen
 class Restores:
     """What a tool has recorded about restoring its backups."""
 
@@ -88,7 +89,7 @@ class Restores:
     """When the last restore ended that's known to have left out no data."""
 
 
-@dataclass(frozen=True)
+@frozen
 class BackupDoubt:
     """Why some claims may have a backup that can't be seen."""
 
@@ -106,7 +107,7 @@ def is_included(namespace: str, included: Sequence[str], excluded: Sequence[str]
     return not included or any(fnmatchcase(namespace, pattern) for pattern in included)
 
 
-@dataclass(frozen=True)
+@frozen
 class Redundancy:
     """How a storage system protects a volume from the loss of a disk."""
 
@@ -118,7 +119,7 @@ class Redundancy:
     """Whether it's replicated, and has all its replicas now."""
 
 
-@dataclass(frozen=True)
+@frozen
 class StorageSystem:
     """The state of a storage cluster."""
 
@@ -129,7 +130,7 @@ class StorageSystem:
     used_bytes: int
 
 
-@dataclass(frozen=True)
+@frozen
 class NodeDisks:
     """The space that a storage system has on a node."""
 
@@ -140,7 +141,7 @@ class NodeDisks:
     """Promised to volumes, written or not."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Manifest:
     """An object in Git. The values of a chart have no group, and the chart's name as their kind."""
 

@@ -1,14 +1,14 @@
 """How an integration reads the hosts and Services of a kind of route from a manifest in Git."""
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts._values import Body, string, text
 from kubefolio.facts.network import Backend
 from kubefolio.facts.routing import RouteRule
 
 
-@dataclass(frozen=True)
+@frozen
 class RouteInGit:
     """A kind of route, and how to read its manifests."""
 

@@ -1,69 +1,71 @@
 """Find the names of Services, identity providers and databases in settings."""
 
-import re
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.dependencies import Mention, Rule
 from kubefolio.facts.software import find_known
 
 _HOST = r"[a-z0-9][a-z0-9.-]{0,252}"
-_URL = re.compile(
+_URL = compile_later(
     r"(?:\b(?P<web>https?|wss?)|(?P<bucket>s3a?|gc?s|b2|azure|azblob))?"
     r"://(?:(?(web)[^\s,\"'/]|[^\s,\"']){0,256}@)?(?P<host>[\w${}.-]{1,253})(?P<port>:\d+)?(?=[/?\s\"',;)]|$)",
 )
-_SERVICE = re.compile(rf"(?:(?<![\w.*)}}-])|(?<=:-)){_HOST}\.svc(?![\w-])")
+_SERVICE = compile_later(rf"(?:(?<![\w.*)}}-])|(?<=:-)){_HOST}\.svc(?![\w-])")
 _NAME = rf"{_HOST}(?:\.\$\{{\w{{1,63}}\}})?"
 _PORT = r":(?:\d{3,5}|25|53|80)"
-_ADDRESS = re.compile(rf"(?P<host>{_NAME})(?:{_PORT})?")
-_HOST_AND_PORT = re.compile(rf"(?<![^\s,\"'\[])({_NAME}){_PORT}(?![^\s,;\"'\]])")
-_CONNECTION_STRING = re.compile(rf"(?:^|[;\s\"'])(?i:server|host|data source)=({_HOST})(?=[;,\s])")
-_ASSIGNMENT = re.compile(r"[\s\"'-]{0,80}+(?P<key>[\w.-]{1,100})[\"']?(?:\s*=|:\s)(?P<value>.*)")
-_COMMENT = re.compile(r"(?:^|\s)(?:#|//|;\s).*")
-_TEMPLATE = re.compile(r"\{\{[^{}]{0,200}\}\}")
-_DNS_LOOKUP = re.compile(r"\bdns(?:\+|srv\+|srvnoa\+|:///)|(?<![\w-])_[a-z0-9-]{1,63}\._(?:tcp|udp)\.")
+_ADDRESS = compile_later(rf"(?P<host>{_NAME})(?:{_PORT})?")
+_HOST_AND_PORT = compile_later(rf"(?<![^\s,\"'\[])({_NAME}){_PORT}(?![^\s,;\"'\]])")
+_CONNECTION_STRING = compile_later(rf"(?:^|[;\s\"'])(?i:server|host|data source)=({_HOST})(?=[;,\s])")
+_ASSIGNMENT = compile_later(r"[\s\"'-]{0,80}+(?P<key>[\w.-]{1,100})[\"']?(?:\s*=|:\s)(?P<value>.*)")
+_COMMENT = compile_later(r"(?:^|\s)(?:#|//|;\s).*")
+_TEMPLATE = compile_later(r"\{\{[^{}]{0,200}\}\}")
+_DNS_LOOKUP = compile_later(r"\bdns(?:\+|srv\+|srvnoa\+|:///)|(?<![\w-])_[a-z0-9-]{1,63}\._(?:tcp|udp)\.")
 """What Thanos, Loki and gRPC put before a host to look up all its addresses."""
 _DATABASE_SECRETS = {
-    re.compile(rf"({_HOST}?)-pguser-{_HOST}"): "{}-primary",
-    re.compile(rf"({_HOST})-(?:app|superuser)"): "{}-rw",
-    re.compile(rf"{_HOST}\.([a-z0-9-]{{1,63}})\.credentials\.postgresql\.acid\.zalan\.do"): "{}",
+    compile_later(rf"({_HOST}?)-pguser-{_HOST}"): "{}-primary",
+    compile_later(rf"({_HOST})-(?:app|superuser)"): "{}-rw",
+    compile_later(rf"{_HOST}\.([a-z0-9-]{{1,63}})\.credentials\.postgresql\.acid\.zalan\.do"): "{}",
 }
 """The Service of a database, by the name of its Secret: of Crunchy's operator, CloudNativePG and Zalando's."""
-_ROUTED_HOST = re.compile(r"[\s\"']*([\w${}-]{1,63}\.[\w${}.-]{1,253})(?::443)?[\s\"',]*")
-_CALLED_URL = re.compile(r"(?:--endpoint(?:-url)?[ =]|\b(?:s3|rest):|\bgit clone [^:;&|]{0,80}?)[\"']?(https?://\S+)")
+_ROUTED_HOST = compile_later(r"[\s\"']*([\w${}-]{1,63}\.[\w${}.-]{1,253})(?::443)?[\s\"',]*")
+_CALLED_URL = compile_later(
+    r"(?:--endpoint(?:-url)?[ =]|\b(?:s3|rest):|\bgit clone [^:;&|]{0,80}?)[\"']?(https?://\S+)"
+)
 """A URL that's called under any key: an option of an S3 client, or a repository of restic or Git."""
-_NO_ADDRESS = re.compile(
+_NO_ADDRESS = compile_later(
     r"\b(chown|su-?exec|gosu|pull) |--user |^\W{0,80}[A-Z][a-z]{1,30} [a-z]{1,30} |\b(?i:the|is|are|was|see|e\.g\.) "
 )
 """Shows that `name:1000` is a user with a group, an image, or a part of a sentence."""
-_MESSAGE = re.compile(r"""\becho (?:"[^":]{0,200}"|'[^':]{0,200}')""")
+_MESSAGE = compile_later(r"""\becho (?:"[^":]{0,200}"|'[^':]{0,200}')""")
 """What a script prints; the commands beside it are no sentence."""
-_IP_ADDRESS = re.compile(r"[\d.]+")
+_IP_ADDRESS = compile_later(r"[\d.]+")
 _WEB_PORTS = (None, ":80", ":443")
 
-_HOST_KEY = re.compile(r"(host|hostname|server|addr|address|endpoint|broker|url|uri|_ip)s?$")
-_ISSUER_KEY = re.compile(
+_HOST_KEY = compile_later(r"(host|hostname|server|addr|address|endpoint|broker|url|uri|_ip)s?$")
+_ISSUER_KEY = compile_later(
     r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization|jwks|jwk.?set)[_-]?(ur[li]|endpoint)"
     r"|(oidc|openid|oauth2?|sso)[_-]?((provider|server|base|idp|discovery|application)[_-]?){0,2}(ur[li]|endpoint|host)$"
     r"|(oidc|openid|oauth2?).{0,30}(providers?_(?!\w{0,20}(icon|logo|avatar))\w{1,20}|token)_?url$"
     r"|identity.?provider.?url$"
 )
-_OWN_ADDRESS_KEY = re.compile(r"(next|better|nuxt)_?auth_?url")
+_OWN_ADDRESS_KEY = compile_later(r"(next|better|nuxt)_?auth_?url")
 """Where a library for sign-in is told the address of the application that it's part of."""
-_ENDPOINT_KEY = re.compile(
+_ENDPOINT_KEY = compile_later(
     r"(endpoint|(?<![a-z])addr|homeserver|s3.?server.?address)(.?ur[li])?$"
     r"|(api(.?base)?|s3|bucket|backend|instance|(openai|anthropic).?base|tracking|datasources?|remote.?write|sync).?ur[li]$"
     r"|^(pw|playwright|cypress|e2e)_base_?url$"
 )
 """Keys of what a program calls. Under others, such as `url`, a route's host is mostly a link, or its own."""
-_LINK_KEY = re.compile(r"(homepage|public|external|launch|avatar|icon|logo|image|link|docs?).?(base.?)?ur[li]$")
+_LINK_KEY = compile_later(r"(homepage|public|external|launch|avatar|icon|logo|image|link|docs?).?(base.?)?ur[li]$")
 """Keys of what a browser opens."""
-_API_PATH = re.compile(r"(?:/[\w-]{1,30})?/(?:apis?|v\d)(?![\w.-])(?!\S{0,200}(?:auth|oidc|callback|redirect|docs))")
+_API_PATH = compile_later(r"(?:/[\w-]{1,30})?/(?:apis?|v\d)(?![\w.-])(?!\S{0,200}(?:auth|oidc|callback|redirect|docs))")
 """What follows the host in a URL that's called under any key. An identity provider only redirects to the others."""
-_NAMED_URL_KEY = re.compile(r"([a-z0-9]{1,30}?)[_-]?((base[_-]?|server[_-]?)?ur[li]|host|server)$")
-_ISSUER_PATH = re.compile(r"/\.well-known/openid-configuration|/application/o/|/protocol/openid-connect")
-_SECRET_KEY = re.compile(r"secret(key)?(ref|name)?$")
-_IGNORED_KEY = re.compile(
+_NAMED_URL_KEY = compile_later(r"([a-z0-9]{1,30}?)[_-]?((base[_-]?|server[_-]?)?ur[li]|host|server)$")
+_ISSUER_PATH = compile_later(r"/\.well-known/openid-configuration|/application/o/|/protocol/openid-connect")
+_SECRET_KEY = compile_later(r"secret(key)?(ref|name)?$")
+_IGNORED_KEY = compile_later(
     r"no_?proxy|allowed|allow_?list|white_?list|trusted|origins?$|cors|redirect|callback|audience|dns_?names"
     r"|(labels|annotations|selector|affinity|image|imagename|description|href|password|networkpolicy|networkpolicies)$"
     r"|\.(md|markdown)$|^internal_host$"
@@ -72,9 +74,9 @@ _IGNORED_KEY = re.compile(
 """Keys whose names aren't needed: they say who may call, describe something, or list what's probed or scraped."""
 _WATCHED = ({"job_name"}, {"url", "conditions"})
 """The keys of a scrape job of Prometheus, and of an endpoint of Gatus."""
-_KOPIA_IDENTITY = re.compile(r"--override-hostname|^repository\.config:\s*\"hostname\"")
+_KOPIA_IDENTITY = compile_later(r"--override-hostname|^repository\.config:\s*\"hostname\"")
 """Where `key:line` has the name under which Kopia stores snapshots; it's often that of a backup tool."""
-_REWRITE = re.compile(r"\s*(rewrite|answer)\s+[^\s=:]")
+_REWRITE = compile_later(r"\s*(rewrite|answer)\s+[^\s=:]")
 """A line with the name that CoreDNS answers with, or that nginx redirects to."""
 
 

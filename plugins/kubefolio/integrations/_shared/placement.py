@@ -1,11 +1,10 @@
 """What storage systems tell about the nodes that a volume needs."""
 
-from dataclasses import dataclass
-
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.workloads import Workload
 
 
-@dataclass(frozen=True)
+@frozen
 class VolumePlace:
     """Where a storage system keeps and serves one volume."""
 
@@ -16,7 +15,7 @@ class VolumePlace:
     """The node from which it's shared, if it is."""
 
 
-@dataclass(frozen=True)
+@frozen
 class VolumeRelease:
     """Which pods a storage system force-deletes on a lost node, so that their volumes can move."""
 
@@ -25,7 +24,7 @@ class VolumeRelease:
     """None if that wasn't read."""
 
 
-@dataclass(frozen=True)
+@frozen
 class DaemonGroup:
     """Daemons with one role that serve all volumes of a driver. Each has a Deployment."""
 

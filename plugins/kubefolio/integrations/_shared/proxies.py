@@ -1,7 +1,8 @@
 """The controllers of Ingresses and Gateways, by the words in the names of their classes, controllers and Services."""
 
-import re
 from typing import NamedTuple
+
+from kubefolio.core._patterns import compile_later
 
 
 class _Proxy(NamedTuple):
@@ -37,8 +38,8 @@ _PROXIES = (
     _Proxy("traefik", ("traefik",)),
 )
 
-PRODUCT = re.compile("|".join(proxy.pattern or proxy.word for proxy in _PROXIES if proxy.pattern != ""))
-SHOWS_TLS = re.compile("|".join(rf"\b{proxy.word}\b" for proxy in _PROXIES if proxy.shows_tls))
+PRODUCT = compile_later("|".join(proxy.pattern or proxy.word for proxy in _PROXIES if proxy.pattern != ""))
+SHOWS_TLS = compile_later("|".join(rf"\b{proxy.word}\b" for proxy in _PROXIES if proxy.shows_tls))
 SOFTWARE_BY_WORD = {
     word: proxy.software for proxy in _PROXIES if proxy.software for word in (proxy.word, *proxy.other_words)
 }

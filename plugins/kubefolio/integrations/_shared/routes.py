@@ -1,10 +1,10 @@
 """What the routes of several tools have in common."""
 
-import re
 from collections.abc import Iterable
 
 import msgspec
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import mark
 from kubefolio.facts.network import Backend
 from kubefolio.facts.routing import Target
@@ -35,7 +35,7 @@ ADDRESS_ANNOTATIONS = (
 """They ask a load balancer for addresses."""
 BASIC_AUTH = mark("Password")
 EXTERNAL_AUTH = mark("Authentication service")
-_BOT_FILTER = re.compile(r"crowdsec|bouncer|anubis|geoip|geoblock")
+_BOT_FILTER = compile_later(r"crowdsec|bouncer|anubis|geoip|geoblock")
 
 
 class NamedWire(Wire):

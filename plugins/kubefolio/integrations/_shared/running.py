@@ -1,8 +1,8 @@
 """What integrations tell the model about health and delivery, in terms that are the same for every tool."""
 
-from dataclasses import dataclass
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.workloads import Progress, Tracked
@@ -44,7 +44,7 @@ class PodOwner(Tracked, frozen=True):
     """Whether its operator reports a failure, even if all pods are ready."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Delivery:
     """What a GitOps controller knows about one of its applications."""
 

@@ -1,16 +1,16 @@
 """What integrations tell the model about certificates, secrets and meshes, in the same terms for every tool."""
 
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 
 SafeguardKind = Literal["certificate", "sealed-secret", "vault", "decryption"]
 Mesh = Literal["", "Istio ambient", "Istio sidecar", "Linkerd"]
 
 
-@dataclass(frozen=True)
+@frozen
 class Safeguard:
     """An object that protects something, such as a certificate."""
 
@@ -20,7 +20,7 @@ class Safeguard:
     renews_at: datetime | None = None
 
 
-@dataclass(frozen=True)
+@frozen
 class Membership:
     """A workload is in a mesh, or its labels ask for that."""
 

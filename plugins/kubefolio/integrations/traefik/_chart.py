@@ -3,12 +3,13 @@
 import re
 from collections.abc import Iterable, Iterator
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, strings
 from kubefolio.facts.dependencies import DeclaredClass
 from kubefolio.integrations._shared.charts import KnownChart, Release, declare_class
 from kubefolio.integrations.traefik.middlewares import split_middlewares
 
-_MIDDLEWARES_OPTION = re.compile(r"--entrypoints\.[\w-]{1,63}\.http\.middlewares=(.*)", re.IGNORECASE)
+_MIDDLEWARES_OPTION = compile_later(r"--entrypoints\.[\w-]{1,63}\.http\.middlewares=(.*)", re.IGNORECASE)
 
 
 def _list_classes(release: Release) -> Iterator[DeclaredClass]:

@@ -16,6 +16,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from hashlib import sha256
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -24,8 +25,8 @@ from kubefolio.integrations._shared.meters import Labelled, Meter, RequestMetric
 
 _STREAMS = "websocket|sse"
 """Protocols whose duration is that of a connection."""
-_OF_CRD_RULE = re.compile(r"-[0-9a-f]{20}(?=@kubernetescrd$)")
-_OF_GATEWAY_RULE = re.compile(r"(.+)-ep-.+-([0-9]+)-[0-9a-f]{20}(?:-.+)?(@kubernetesgateway)")
+_OF_CRD_RULE = compile_later(r"-[0-9a-f]{20}(?=@kubernetescrd$)")
+_OF_GATEWAY_RULE = compile_later(r"(.+)-ep-.+-([0-9]+)-[0-9a-f]{20}(?:-.+)?(@kubernetesgateway)")
 
 
 def describe_metrics(facts: FactSet) -> Iterator[RequestMetrics]:

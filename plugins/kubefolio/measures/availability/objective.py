@@ -1,11 +1,11 @@
 """What should be available, and its measures."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
 from datetime import timedelta
 from functools import cached_property, partial
 from itertools import chain
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -33,7 +33,7 @@ _SUMMARISED = {_PROBES: "avg(probe_success)", _API: 'max(up{job="apiserver"})'}
 """Our queries in the snapshots of 0.1.0 and 1.0.0."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Objective:
     """Something that should be available, and its target."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Protocol
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.metrics import Query
 from kubefolio.measures.base import DAY_MIN, Bounds
 
@@ -31,7 +31,7 @@ class Watched(Protocol):
     def places(self) -> str: ...
 
 
-@dataclass(frozen=True)
+@frozen
 class Window:
     """The last days of an objective."""
 
@@ -92,7 +92,7 @@ class Window:
         return Bounds(self.left_min - self.unobserved_min, self.left_min)
 
 
-@dataclass(frozen=True)
+@frozen
 class Day:
     """A day in UTC."""
 
@@ -117,7 +117,7 @@ class Day:
         return self.gap_min > SLACK_MIN
 
 
-@dataclass(frozen=True)
+@frozen
 class Outage:
     """Minutes in which something was down, or without data."""
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import cached_property
 from itertools import pairwise, starmap
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import NO_SERIES, NOT_A_SHARE, SEVERAL_SERIES, Query
@@ -123,7 +124,7 @@ def _points(facts: FactSet, query: Query) -> dict[datetime, float]:
 _MINUTE = timedelta(minutes=1)
 
 
-@dataclass(frozen=True)
+@frozen
 class Run:
     """Consecutive minutes with the same availability."""
 

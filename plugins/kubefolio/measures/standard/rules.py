@@ -1,10 +1,10 @@
 """The checks for applications. To add one, add its function, and its row to RULES."""
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Cause, Missing, attempt, need
 from kubefolio.facts.cluster import Resources
@@ -32,7 +32,7 @@ NO_WORKLOAD = mark("it runs no workload")
 NO_SERVICE = mark("it runs nothing all the time")
 
 
-@dataclass(frozen=True)
+@frozen
 class Finding:
     outcome: Outcome
     detail: str = ""
@@ -43,7 +43,7 @@ class Finding:
 PASS = Finding("pass")
 
 
-@dataclass(frozen=True)
+@frozen
 class Context:
     facts: FactSet
     protection: Protection
@@ -65,7 +65,7 @@ class Context:
         }
 
 
-@dataclass(frozen=True)
+@frozen
 class Subject:
     """An application that's being checked."""
 
@@ -85,7 +85,7 @@ class Subject:
         return tuple(workload for workload in workloads if workload.kind in LONG_RUNNING and workload.desired)
 
 
-@dataclass(frozen=True)
+@frozen
 class Rule:
     """A check with its texts."""
 

@@ -2,11 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cached_property
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import Message, current_language
 from kubefolio.facts.base import UNREAD, Missing, NotReadError, Origins, collect_origins, note_origins
 from kubefolio.facts.factset import FactSet
@@ -21,7 +22,7 @@ COUNTED: tuple[Outcome, ...] = ("pass", "fail")
 """Only these count for a share."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Score:
     application: Application
     findings: Mapping[str, Finding]
@@ -35,7 +36,7 @@ class Score:
         return self.count(*COUNTED)
 
 
-@dataclass(frozen=True)
+@frozen
 class Scorecard:
     """The results of all applications in this cluster."""
 

@@ -1,13 +1,13 @@
 """The owner's settings for checks in `standard.yml`: checks on or off, thresholds and exemptions."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Literal
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.owner_file import OwnerFile, read_owner_file, suggest
 
 Amount = Literal["cpu", "memory", "ephemeral-storage"]
@@ -45,7 +45,7 @@ class StandardFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     exemptions: tuple[Exemption, ...] = ()
 
 
-@dataclass(frozen=True)
+@frozen
 class Standard:
     """The checks of a build, as the owner sets them."""
 

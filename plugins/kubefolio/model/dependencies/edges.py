@@ -1,9 +1,9 @@
 """The types of the dependency graph: an edge, its kind, its reason and its target."""
 
 from collections.abc import Container
-from dataclasses import dataclass
 from typing import Literal, TypeAlias, get_args
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.dependencies import Rule
 from kubefolio.facts.factset import FactSet
 from kubefolio.integrations._shared.recogniser import Recogniser
@@ -16,7 +16,7 @@ Reason: TypeAlias = Rule | Literal["volume", "tunnel", "repository", "stated"]
 Source = Literal["cluster", "git", "owner"]
 
 
-@dataclass(frozen=True)
+@frozen
 class Resource:
     """A storage class, Gateway or database that an application uses, and that belongs to no known application."""
 
@@ -27,7 +27,7 @@ class Resource:
 Target: TypeAlias = Application | Resource
 
 
-@dataclass(frozen=True)
+@frozen
 class Dependency:
     """An edge of the graph: the application `user` is configured to use `used`, but may well run without it."""
 

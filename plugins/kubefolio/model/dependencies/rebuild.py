@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.software import plain
@@ -24,7 +24,7 @@ _Rank = tuple[int, int]
 """An application's place in the start order: its sync wave, and its position within that wave."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Stage:
     """Applications that can start together."""
 

@@ -2,10 +2,10 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 from functools import cached_property, partial
 from itertools import islice
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.factset import FactSet, forget_results, once
 from kubefolio.facts.failure import Advice, Holdout, Remedy, Step, Toll
@@ -31,7 +31,7 @@ _Proposal = tuple[int, Callable[[], Applied | None]]
 """A change to try: how many applications it may help, and a function that simulates it."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Prospect:
     """A cluster after a change, and what each node's failure would then do."""
 

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from functools import cache
 from itertools import chain, groupby
 from operator import attrgetter
@@ -10,6 +9,7 @@ from typing import get_args
 
 from msgspec.structs import replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, Reading, Untrusted, attempt
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
@@ -77,7 +77,7 @@ def group_nodes(facts: FactSet) -> Mapping[str, list[Node]]:
     return {node.name: [node] for node in facts.nodes.known if node.ready is True}
 
 
-@dataclass(frozen=True)
+@frozen
 class PodOutcomes:
     """What the failures of nodes, or of zones, do to pods."""
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
@@ -139,7 +140,7 @@ class Loss:
         return affected
 
 
-@dataclass(frozen=True)
+@frozen
 class Forecast:
     """The simulated failure of each ready node, and of each zone if there are several."""
 

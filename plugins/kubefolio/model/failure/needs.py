@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.exposure import Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
@@ -28,7 +28,7 @@ ApplicationBits = int
 """A set of running applications with one bit for each, since one failure can affect thousands."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Provider:
     """The workloads behind a shared dependency: cluster DNS, a tunnel, a gateway or a database."""
 

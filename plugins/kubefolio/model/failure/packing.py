@@ -1,15 +1,15 @@
 """On a few nodes, try every placement of the other pods: can they leave a pod no room?"""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.model.failure.nodes import Demand, NodeSet, Room, list_positions
 
 _MAX_NODES = 4
 _MAX_RIVALS = 10
 
 
-@dataclass(frozen=True)
+@frozen
 class Packing:
     """A bin-packing question: can the other pods that need a node leave no room for this pod?"""
 

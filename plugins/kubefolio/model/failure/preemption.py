@@ -6,8 +6,8 @@ protects, then by priority, then the oldest.
 
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.scheduling import recorded
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.failure.nodes import Demand, PodKey, count_demand
@@ -18,7 +18,7 @@ def priority_of(pod: Pod) -> int:
     return recorded(pod.rules).priority
 
 
-@dataclass(frozen=True)
+@frozen
 class Preemption:
     """A pod's attempt to make room on one node by evicting pods of lower priority."""
 

@@ -3,11 +3,11 @@
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from math import ceil
 
 from msgspec.structs import replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Namespaced, Untrusted, need
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet
@@ -26,7 +26,7 @@ _GIB = 2**30
 _MEMBERS = 3
 
 
-@dataclass(frozen=True)
+@frozen
 class Applied:
     """A simulated change, such as one more replica, and the facts as they'd be after it."""
 

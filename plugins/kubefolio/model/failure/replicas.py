@@ -2,12 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from functools import partial
 from itertools import groupby
 from operator import attrgetter
 from typing import Literal, get_args
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.roles import Role
@@ -24,7 +24,7 @@ ONE_ON_EACH_NODE = ("Node", "InstanceManager")
 """Owner kinds of static pods and of Longhorn's engines: one pod per node, counted as replicas of one workload."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Replicas:
     """The ready pods of one workload."""
 

@@ -2,15 +2,15 @@
 
 from collections import Counter
 from collections.abc import Container
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.scheduling import PodRules, Spread, recorded
 from kubefolio.model.failure.affinity import Party
 from kubefolio.model.failure.contest import Replacement
 from kubefolio.model.failure.nodes import NodeIndex, NodeSet, PodKey, unite
 
 
-@dataclass(frozen=True)
+@frozen
 class Skews:
     """Evaluates topology spread constraints after a failure. A lost node stays a domain, but its pods don't count."""
 

@@ -2,12 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.exposure import Backend, Hop
@@ -24,7 +24,7 @@ from kubefolio.integrations._shared.entrances import Forwarder
 HIDDEN_RULES = mark("{tool} runs with rules that can't be read, and they may lead to any Service")
 
 
-@dataclass(frozen=True)
+@frozen
 class Tunnel:
     """A tunnel whose rules are known."""
 
@@ -42,7 +42,7 @@ class Tunnel:
                 yield rule
 
 
-@dataclass(frozen=True)
+@frozen
 class Tunnels:
     """The tunnels of a cluster."""
 

@@ -1,10 +1,11 @@
 """How many objects a protection such as backups covers, and the state that follows, such as `partly`."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
@@ -13,7 +14,7 @@ Found = Literal["works", "partly", "written", "unknown", "absent"]
 """A protection's state. `written`: set up, but not seen to work. `absent`: recommended, and known to be missing."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Coverage:
     """The verdict on a protection such as backups: its state, and how many objects of the total it covers."""
 

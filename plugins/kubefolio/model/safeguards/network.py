@@ -2,10 +2,11 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from itertools import starmap
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
@@ -26,7 +27,7 @@ _ROUTERS = {
 """The product or API that serves each kind of route, by the kind's field in `FactSet`."""
 
 
-@dataclass(frozen=True)
+@frozen
 class TlsCoverage:
     """How many of the applications that are or may be exposed use TLS."""
 
@@ -35,7 +36,7 @@ class TlsCoverage:
     """How many applications have no TLS verdict, by the reason: `exposure`, `host-ports`, `tls` or `exempt`."""
 
 
-@dataclass(frozen=True)
+@frozen
 class MeshCoverage:
     """How many running pods require mutual TLS."""
 

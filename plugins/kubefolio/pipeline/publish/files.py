@@ -17,6 +17,7 @@ from urllib.parse import quote, unquote
 
 import brotli
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.processes import count_workers
 
 HASHED = re.compile(r"\.(?:[0-9a-f]{8}\.min|[0-9a-f]{16})\.[a-z0-9]+$")
@@ -29,10 +30,10 @@ MIN_BYTES = 1024
 _GZIP = 16 + zlib.MAX_WBITS
 _BARE_GZIP = b"\x1f\x8b\x08\0\0\0\0\0\x02"
 """How `_compress` begins a gzip file: without a name, a comment or a time."""
-_LOADED = re.compile(
+_LOADED = compile_later(
     r'(<(?:link|script|img)\b[^>]*?\s(?:href|src)=")([^":?#]+\.(?:css|js|svg|png|jpe?g|webp|avif|ico))(?=")'
 )
-_INLINE = re.compile(
+_INLINE = compile_later(
     r"""<script((?:\s+(?:id=[^\s>]+|data-[\w-]+="[^"]*"|type=["']?(?:module|\w+/javascript)["']?))*)>(.*?)</script>""",
     re.DOTALL,
 )

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import datetime
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application
@@ -45,7 +45,7 @@ HEALTH: Mapping[str, tuple[Tone, tuple[str, str]]] = {
 }
 
 
-@dataclass(frozen=True)
+@frozen
 class Condition:
     """The state of an application."""
 
@@ -72,7 +72,7 @@ class Condition:
         return self.tone in ("bad", "warn") or self.git == "other"
 
 
-@dataclass(frozen=True)
+@frozen
 class _InGit:
     state: str
     wanted: str = ""

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.model.applications import Application
 from kubefolio.model.drift import Mismatch
 from kubefolio.model.verdict import NotKnown
 
 
-@dataclass(frozen=True)
+@frozen
 class Difference:
     """A chart or an image that runs in another version than Git declares."""
 

@@ -5,16 +5,17 @@ from __future__ import annotations
 import hashlib
 import re
 from collections import Counter
-from dataclasses import dataclass
 from functools import lru_cache
 from html import escape, unescape
 from posixpath import normpath
 from typing import Literal, get_args
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.model.applications import Application
 
-_SAFE = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
-_OURS = re.compile(r".*-[0-9a-f]{8}")
+_SAFE = compile_later(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
+_OURS = compile_later(r".*-[0-9a-f]{8}")
 """The format of `_unique`: a name that already looks like this could be another application's URL."""
 
 ARCHITECTURE = "architecture/"
@@ -48,10 +49,10 @@ PageName = Literal[
 """The folders in `pages`, in the order in which a cluster's first page lists them; the option `only` names them."""
 _PAGES = get_args(PageName)
 _FILES = ("badges", "clusters", "evidence.json", "facts.json", "facts.signature.json")
-_LINK = re.compile(r'<a\b([^>]*?) href="([^"]+)"([^>]*)>(.*?)</a>', re.DOTALL)
+_LINK = compile_later(r'<a\b([^>]*?) href="([^"]+)"([^>]*)>(.*?)</a>', re.DOTALL)
 
 
-@dataclass(frozen=True)
+@frozen
 class Places:
     """Which generated pages a site has, and where."""
 

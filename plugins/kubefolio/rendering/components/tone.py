@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr_state
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
@@ -13,7 +13,7 @@ from kubefolio.rendering.components.encode import encode, fill
 Tone = Literal["good", "warn", "bad", "quiet"]
 
 
-@dataclass(frozen=True)
+@frozen
 class State:
     """A state, shown as a word with a coloured mark."""
 

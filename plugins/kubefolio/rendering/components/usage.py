@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from functools import cached_property
 from operator import attrgetter
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import PodUsage
@@ -41,7 +42,7 @@ KINDS = {
 """Workload kind in kube-prometheus-stack → kinds in Kubernetes."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Use:
     """A week of one resource of an application."""
 

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import re
-
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import tr
 from kubefolio.model.applications import Application
 from kubefolio.model.version import find_own_chart
 from kubefolio.privacy.aliases import ALIAS
 
-_NUMBERED = re.compile(r"[^$]*\d[^$]*")
+_NUMBERED = compile_later(r"[^$]*\d[^$]*")
 """A version or a range, but not `*` or a variable."""
 
 

@@ -6,6 +6,8 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.terminal import plain
 
 _SHAPES = {"plain": '["{}"]', "outside": '(["{}"])', "store": '[("{}")]'}
@@ -16,12 +18,12 @@ _STYLES = {
     "chosen": "stroke-width:3px",
 }
 """Only outlines have a colour, so that they work on any theme."""
-_SYNTAX = re.compile(r"(?!(?<=\w)-(?=\w))[^\w ,]|_|(?<=direction) ")
+_SYNTAX = compile_later(r"(?!(?<=\w)-(?=\w))[^\w ,]|_|(?<=direction) ")
 """What Mermaid, its Markdown or a macro could take for more than text, even between quotes."""
 _PER_ROW = 4
 
 
-@dataclass(frozen=True)
+@frozen
 class Box:
     """A box. Equal ones are drawn once."""
 

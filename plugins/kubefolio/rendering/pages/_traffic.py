@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from functools import partial
 from typing import NamedTuple
@@ -10,6 +10,7 @@ from typing import NamedTuple
 from babel.lists import format_list
 from babel.numbers import format_compact_decimal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import current_language, format_number, tr
 from kubefolio.facts._traffic import WINDOW_DAYS, Tally
 from kubefolio.facts.base import Missing, attempt
@@ -31,7 +32,7 @@ class Figure(NamedTuple):
     missing: Missing | None
 
 
-@dataclass(frozen=True)
+@frozen
 class TrafficView:
     """Data of the macro `traffic`."""
 

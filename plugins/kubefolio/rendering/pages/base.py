@@ -12,6 +12,7 @@ import msgspec
 from markupsafe import Markup
 
 from kubefolio.claims import NO_CLAIMS, Ledger, Verdict, check_claims
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet, fields_of, observation_times, readings
 from kubefolio.facts.fleet import Cluster
@@ -274,7 +275,7 @@ def world_of(cluster: Cluster, site: Site, claims: Ledger, measured: Mapping[str
     return World(cluster.facts, site_of(cluster, site), claims, taken=taken, root=root, is_handwritten=True)
 
 
-@dataclass(frozen=True)
+@frozen
 class Page:
     """A page with its template and data, before rendering."""
 
@@ -297,7 +298,7 @@ BuildPages = Callable[[World], tuple[Page, ...]]
 """Signature of each page folder's `build_pages`."""
 
 
-@dataclass(frozen=True)
+@frozen
 class File:
     """A generated file."""
 
@@ -310,7 +311,7 @@ Section = tuple[int, str, str]
 """Level, heading and content, both as HTML; level 0 is a whole page with sections of its own."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Document(File):
     """A generated page: its text, and its front matter and sections."""
 
@@ -323,7 +324,7 @@ BuildFiles = Callable[[World], tuple[File, ...]]
 """Signature of `build_files`: other files of a page folder, such as JSON and badges."""
 
 
-@dataclass(frozen=True)
+@frozen
 class PageSpec:
     """What a page's folder adds to the site. Each exports one as `SPEC`."""
 

@@ -11,6 +11,7 @@ from pathlib import Path
 from markupsafe import Markup
 
 from kubefolio.claims import Ledger
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import PageError
 from kubefolio.core.files import package_path
 from kubefolio.core.progress import report_progress, track
@@ -39,7 +40,7 @@ from kubefolio.rendering.pages.evidence.view import build_files as evidence_file
 from kubefolio.rendering.pages.evidence.view import build_pages as evidence
 from kubefolio.rendering.pages.templating import remove_blank_lines, render_template
 
-_HEADING = re.compile(r"^(#{1,6}) (.*)$", re.MULTILINE)
+_HEADING = compile_later(r"^(#{1,6}) (.*)$", re.MULTILINE)
 _HARMLESS = {f"&#{ord(char)};": char for char in ".,:/-"}
 """Encoded for Markdown only. Sections don't pass through it, and get 6% smaller."""
 _NAV = '<nav class="kf-cluster" data-search-exclude aria-label="{}">{}</nav>'

@@ -2,7 +2,9 @@
 
 import re
 
-_NOT_WRITTEN = re.compile(r"<!--[\s\S]*?-->|^#+ .*|^TODO:.*(?:\n[^\n#].*)*", re.MULTILINE)
+from kubefolio.core._patterns import compile_later
+
+_NOT_WRITTEN = compile_later(r"<!--[\s\S]*?-->|^#+ .*|^TODO:.*(?:\n[^\n#].*)*", re.MULTILINE)
 """Comments, headings, and the hints of a new site."""
 
 

@@ -6,7 +6,7 @@ import difflib
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import UTC, date, datetime
 from functools import cache, cached_property
 
@@ -14,6 +14,7 @@ import msgspec
 from jinja2 import Environment
 from markupsafe import Markup, escape
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import tr, tr_known, use_language
 from kubefolio.facts.base import Missing, attempt
@@ -72,7 +73,7 @@ def _no_page(_path: str) -> None:
     """Return None: the default without a site."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Portfolio:
     """Renders the blocks; each method takes the URL of the page that shows the block."""
 

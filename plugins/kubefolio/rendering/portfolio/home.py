@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import re
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from functools import partial
 
 from kubefolio.claims import Verdict
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import format_number, mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures import Measurement
@@ -43,7 +44,7 @@ PLATFORM = (
     "prometheus",
 )
 """Platform software that has an everyday name."""
-_LINK = re.compile(r"\[([^\]]*)\]\([^)]*\)")
+_LINK = compile_later(r"\[([^\]]*)\]\([^)]*\)")
 
 
 def spell(number: int) -> str:
@@ -54,7 +55,7 @@ def capitalise(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
-@dataclass(frozen=True)
+@frozen
 class Goal:
     """A target with its measured value."""
 
@@ -159,7 +160,7 @@ def count_goals(goals: tuple[Goal, ...]) -> str:
     return f"{head} {capitalise(', '.join(parts))}."
 
 
-@dataclass(frozen=True)
+@frozen
 class Card:
     """A project in a list."""
 
@@ -181,7 +182,7 @@ def build_card(world: World, project: Project, page: str) -> Card:
     return Card(project, relative(page, project.address), read_status(world, project, page), choices)
 
 
-@dataclass(frozen=True)
+@frozen
 class Running:
     """An application or platform software, in everyday words."""
 
@@ -232,7 +233,7 @@ def list_platform(world: World) -> tuple[Running, ...]:
     return tuple(running[:MAX_RUNNING])
 
 
-@dataclass(frozen=True)
+@frozen
 class Note:
     """A blog post."""
 

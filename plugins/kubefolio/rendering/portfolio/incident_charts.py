@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from dataclasses import dataclass
 from datetime import timedelta
 from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import day_and_month, tr, tr_known
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.pages.base import World
@@ -30,7 +30,7 @@ class Span(NamedTuple):
     width_percent: int
 
 
-@dataclass(frozen=True)
+@frozen
 class OutageChart:
     """When each service was down."""
 

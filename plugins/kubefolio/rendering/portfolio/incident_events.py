@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 
 from babel.lists import format_list
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import current_language, tr, tr_known, trn
 from kubefolio.facts.history import History
 from kubefolio.measures.availability import Objective, Outage
@@ -31,7 +31,7 @@ Outages = tuple[tuple[Objective, Outage], ...]
 """Outages with what was down."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Event:
     """An event that the cluster recorded."""
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
@@ -15,6 +13,8 @@ from markupsafe import Markup
 
 from kubefolio.claims import Ledger, check_claims
 from kubefolio.claims.ledger import Claim, Place
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import current_language, day_and_month, month, tr, tr_known
 from kubefolio.core.spelling import read_time
@@ -39,7 +39,7 @@ from kubefolio.rendering.portfolio.incident_events import (
 )
 from kubefolio.rendering.portfolio.projects import parse_front
 
-_ONLY_TIME = re.compile(r"\d\d?:")
+_ONLY_TIME = compile_later(r"\d\d?:")
 
 
 class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -80,7 +80,7 @@ class Front(msgspec.Struct, frozen=True):
     promises: tuple[Promise, ...] = ()
 
 
-@dataclass(frozen=True)
+@frozen
 class Incident:
     """An incident page."""
 
@@ -127,7 +127,7 @@ def _read_times(timeline: tuple[Entry, ...], day: date, node: yaml.Node | None) 
     return tuple(entries)
 
 
-@dataclass(frozen=True)
+@frozen
 class TimelineRow:
     """What the cluster recorded in one minute, and what the owner wrote about it."""
 
@@ -154,7 +154,7 @@ class IncidentLink(NamedTuple):
     minutes: str
 
 
-@dataclass(frozen=True)
+@frozen
 class IncidentView:
     """The data of an incident's page."""
 

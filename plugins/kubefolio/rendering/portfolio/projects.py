@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, TypeVar
 
 import msgspec
 import yaml
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.conversion import convert
 from kubefolio.core.errors import PageError
 from kubefolio.core.front_matter import find_misspelt
@@ -69,7 +69,7 @@ class Front(msgspec.Struct, frozen=True):
     """Position in the list of projects; equal ones are sorted by title."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Project:
     """A project page."""
 
@@ -102,7 +102,7 @@ def parse_front(file: str, front: Mapping[str, Any], kind: type[T], node: yaml.N
         return converted
 
 
-@dataclass(frozen=True)
+@frozen
 class PageLink:
     """A page of the site."""
 
@@ -116,7 +116,7 @@ FindPage = Callable[[str], PageLink | None]
 """Returns the title and URL of a page by its path in docs/."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Part:
     """An application of a project."""
 
@@ -126,7 +126,7 @@ class Part:
     version: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Status:
     """The live state of a project."""
 

@@ -7,13 +7,13 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from itertools import groupby
 from urllib.parse import urlsplit
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.cache import keep_results
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.history import History, describe
@@ -110,7 +110,7 @@ def _person(profile: Profile, site_name: str, root: str) -> Markup:
 MAX_ENTRIES = 50
 
 
-@dataclass(frozen=True)
+@frozen
 class FeedEntry:
     """A blog post, or the changes between two recorded states."""
 
@@ -183,7 +183,7 @@ def _text(text: str) -> str:
 LLMS = "llms.txt"
 
 
-@dataclass(frozen=True)
+@frozen
 class Entry:
     """A page of the site."""
 

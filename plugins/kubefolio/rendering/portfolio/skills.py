@@ -1,11 +1,11 @@
 """Skills and learning outcomes from a page's front matter, each with what the cluster shows of it."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import TypeVar
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.conversion import convert
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import tr_known, trn
@@ -43,7 +43,7 @@ class Outcome(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Paths in docs/ of pages that show it."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Evidence:
     """A technology or a measure, and what the cluster shows of it."""
 
@@ -53,7 +53,7 @@ class Evidence:
     link: str = ""
 
 
-@dataclass(frozen=True)
+@frozen
 class Entry:
     """A skill or an outcome, ready to print."""
 

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import TypeVar
 
 import msgspec
 from markupsafe import Markup
+
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 
 T = TypeVar("T", bound=msgspec.Struct)
 
@@ -23,12 +25,12 @@ TEXTS = {
 }
 """Lists in the front matter whose items have Markdown → those fields."""
 _NEXT = "<!-- kubefolio: next -->"
-_PARAGRAPH = re.compile(r"\s*<p>((?:(?!</p>).)*)</p>\s*", re.DOTALL)
-_TITLE = re.compile(r"<h1\b[^>]*>(.*?)(?:<a class=\"headerlink\".*?)?</h1>\s*", re.DOTALL)
-_HEADING = re.compile(r"(<h2\b.*?</h2>)", re.DOTALL)
+_PARAGRAPH = compile_later(r"\s*<p>((?:(?!</p>).)*)</p>\s*", re.DOTALL)
+_TITLE = compile_later(r"<h1\b[^>]*>(.*?)(?:<a class=\"headerlink\".*?)?</h1>\s*", re.DOTALL)
+_HEADING = compile_later(r"(<h2\b.*?</h2>)", re.DOTALL)
 
 
-@dataclass(frozen=True)
+@frozen
 class Section:
     """A heading and the text below it."""
 
@@ -36,7 +38,7 @@ class Section:
     body: Markup
 
 
-@dataclass(frozen=True)
+@frozen
 class Text:
     """The text of a page, by section."""
 

@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.spelling import suggest, tidy
 from kubefolio.core.text import Mistake, TextError, blank_code_blocks, line_at
 from kubefolio.rendering.diagram.views import VIEWS
@@ -23,14 +24,14 @@ START = "<!-- kubefolio: applications -->"
 END = "<!-- /kubefolio -->"
 _OPTIONS = ("exclude", "columns", "cluster")
 _DIAGRAM_OPTIONS = ("applications", "view", "cluster")
-_MARKER = re.compile(
+_MARKER = compile_later(
     r"^\ufeff?(?P<indent>[ \t]*)<!--\s*(?:(?P<end>/\s*kubefolio)|kubefolio\s*:)(?P<words>[^>]*?)-->"
     r"(?P<rest>[^\r\n]*)(?P<newline>\r?\n)?",
     re.MULTILINE | re.IGNORECASE,
 )
 
 
-@dataclass(frozen=True)
+@frozen
 class Request:
     """What a marker asks for."""
 
@@ -47,7 +48,7 @@ class Request:
         return any(fnmatchcase(name.lower(), pattern) for name in names for pattern in self.exclude)
 
 
-@dataclass(frozen=True)
+@frozen
 class Region:
     """The lines between two markers."""
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import difflib
 import stat
 from collections.abc import Mapping
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +20,7 @@ from kubefolio.config.mkdocs_yml import (
     read_language,
 )
 from kubefolio.core import bounded_yaml
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import package_path, write_whole
 from kubefolio.core.yaml_nodes import child
@@ -37,7 +37,7 @@ _PREFIXES = ("cluster", "live", "live-cluster", PLUGIN)
 """Folders for the generated pages; the first one that the site doesn't have is taken."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Edit:
     """A change of one of the owner's files."""
 

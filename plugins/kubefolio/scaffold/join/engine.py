@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import list_config_files
+from kubefolio.core._frozen import frozen
+from kubefolio.core._patterns import compile_later
 from kubefolio.scaffold._pipelines import PIPELINES
 
 _TASKS = (
@@ -23,13 +24,13 @@ _TASKS = (
     "scripts/*.sh",
 )
 _REQUIREMENTS = ("*requirements*.txt", "docs/requirements*.txt", "requirements/*.txt", "pyproject.toml", "Pipfile")
-_COMMAND = re.compile(r"""\b(mkdocs|properdocs|zensical)(?:-material)?(?:[:@]\S+)?["', ]+(?:build|gh-deploy)\b""")
+_COMMAND = compile_later(r"""\b(mkdocs|properdocs|zensical)(?:-material)?(?:[:@]\S+)?["', ]+(?:build|gh-deploy)\b""")
 """Also as a list of arguments, and after the name of an image."""
-_PACKAGE = re.compile(r"""(?m)(?:^|["'])(mkdocs|properdocs|zensical)(?:-material)?(?![\w.-])""")
-_REMARK = re.compile(r"(?m)(?:^|\s)#.*|^[ -]*name:.*")
+_PACKAGE = compile_later(r"""(?m)(?:^|["'])(mkdocs|properdocs|zensical)(?:-material)?(?![\w.-])""")
+_REMARK = compile_later(r"(?m)(?:^|\s)#.*|^[ -]*name:.*")
 
 
-@dataclass(frozen=True)
+@frozen
 class Clue:
     """A file that names an engine."""
 

@@ -7,6 +7,7 @@ from typing import Any
 
 import yaml
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import ProblemKind
 
 Entry = dict[str, Any]
@@ -27,7 +28,7 @@ class _UnknownContextError(KubeconfigError):
     kind = "unknown-context"
 
 
-@dataclass(frozen=True)
+@frozen
 class Context:
     """A cluster, and who connects to it."""
 

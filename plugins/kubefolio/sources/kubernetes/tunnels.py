@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from http import HTTPStatus
 from typing import Any, NamedTuple
 from urllib.parse import quote
@@ -11,6 +11,7 @@ import msgspec
 from msgspec import structs
 from urllib3 import PoolManager
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -34,7 +35,7 @@ _JOIN_MESH = "It's in a mesh. If mutual TLS is STRICT, the site has to join: set
 _Rules = tuple[TunnelRule, ...]
 
 
-@dataclass(frozen=True)
+@frozen
 class Connector:
     """A workload of cloudflared."""
 

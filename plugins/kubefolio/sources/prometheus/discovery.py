@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.network import Service
@@ -42,7 +42,7 @@ _CONVENTIONS = (
 """Those that usually have only this cluster come first."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Candidate:
     """A Service that looks like a metrics store."""
 

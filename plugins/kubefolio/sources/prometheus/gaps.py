@@ -2,8 +2,8 @@
 
 import math
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.promql_text import list_selectors
@@ -32,7 +32,7 @@ LONGEST_POWER_CUT_MIN = 30 * DAY_MIN
 _BOOTS = Query("boots", BOOT_TIMES)
 
 
-@dataclass(frozen=True)
+@frozen
 class Correction:
     """What evidence says about a gap."""
 

@@ -1,12 +1,12 @@
 """Ask a server for the series of one cluster."""
 
-from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 from urllib.parse import urlencode
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.metrics import Query, QueryResult
@@ -56,7 +56,7 @@ class Minutes(NamedTuple):
     warnings: tuple[Untrusted, ...]
 
 
-@dataclass(frozen=True)
+@frozen
 class Store:
     """A server at the time of a collection; thread-safe."""
 

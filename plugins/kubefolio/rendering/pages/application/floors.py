@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.image import Image, parse_image
@@ -32,7 +33,7 @@ MAX_WIDTH = 6
 _NO_NODE = ""
 
 
-@dataclass(frozen=True)
+@frozen
 class Part:
     """A workload on one node, or an operator's pod."""
 
@@ -45,7 +46,7 @@ class Part:
     volumes: tuple[Volume, ...] = ()
 
 
-@dataclass(frozen=True)
+@frozen
 class Floor:
     """A node with the application's workloads, drawn as a floor."""
 

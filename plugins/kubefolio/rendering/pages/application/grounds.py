@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import TypeVar
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.model.verdict import NotKnown, Stated, Verdict
 from kubefolio.rendering.pages.parts import format_more
@@ -16,7 +16,7 @@ MAX_OBJECTS = 8
 """More objects are counted."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Grounds:
     """A row of "How we know"."""
 

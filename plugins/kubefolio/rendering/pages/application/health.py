@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import datetime
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.core.terminal import format_command
 from kubefolio.facts.base import Missing, attempt
@@ -29,7 +29,7 @@ from kubefolio.rendering.pages.parts import Detail, Note, format_size, join_know
 MAX_CLUES = 4
 
 
-@dataclass(frozen=True)
+@frozen
 class Clue:
     """A hint about the cause of a failure."""
 
@@ -38,7 +38,7 @@ class Clue:
     is_command: bool = False
 
 
-@dataclass(frozen=True)
+@frozen
 class RestartChart:
     """How often a pod restarted."""
 

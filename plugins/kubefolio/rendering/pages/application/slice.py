@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.network import Zone
 from kubefolio.model.applications import Application
 from kubefolio.rendering.pages.application.floors import Floor, list_floors
@@ -24,7 +23,7 @@ MAX_HOSTS = 2
 _FEW_PARTS = 3
 
 
-@dataclass(frozen=True)
+@frozen
 class Slice:
     """Data of `slice.html.j2`."""
 

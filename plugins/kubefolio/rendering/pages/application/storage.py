@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.storage import VolumeClaim
@@ -25,7 +25,7 @@ MAX_EXPLAINED = 6
 """Most volumes in "How we know"."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Volume:
     """A volume, drawn as a gauge."""
 
@@ -38,7 +38,7 @@ class Volume:
     """Whether it has no off-cluster backup."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Backup:
     """The last backup of all volumes."""
 

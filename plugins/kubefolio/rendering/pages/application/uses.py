@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency
@@ -35,7 +35,7 @@ _REASONS: Mapping[Reason, str] = {
 _CALLS: Mapping[Reason, str] = {"address": mark("Calls its Service"), "endpoint": mark("Calls its URL")}
 
 
-@dataclass(frozen=True)
+@frozen
 class Neighbours:
     """One side of the diagram."""
 
@@ -43,7 +43,7 @@ class Neighbours:
     others: Markup
 
 
-@dataclass(frozen=True)
+@frozen
 class Uses:
     """Data of `uses.html.j2`."""
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from datetime import datetime
 from itertools import islice
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
@@ -67,7 +67,7 @@ _EXPLAINERS: tuple[Callable[[World, Application], Iterator[Grounds]], ...] = (
 )
 
 
-@dataclass(frozen=True)
+@frozen
 class CheckResults:
     """How an application does in the checks."""
 
@@ -80,7 +80,7 @@ class CheckResults:
     """Titles of the checks that it passes."""
 
 
-@dataclass(frozen=True)
+@frozen
 class ApplicationView:
     """Data of `page.md.j2`."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.network import ZONES
@@ -27,7 +27,7 @@ STATES = {"attention": mark("Needs attention"), "good": mark("Healthy")}
 _MAX_ENVIRONMENTS = 3
 
 
-@dataclass(frozen=True)
+@frozen
 class Row:
     """An application in the list."""
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
@@ -38,7 +38,7 @@ class Team(NamedTuple):
     applications: int
 
 
-@dataclass(frozen=True)
+@frozen
 class ListView:
     """Data of `page.md.j2`."""
 

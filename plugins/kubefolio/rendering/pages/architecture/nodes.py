@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
@@ -25,7 +26,7 @@ NO_TYPES = ("k3s", "rke2", "k0s")
 """Instance types that distributions set on machines without one."""
 
 
-@dataclass(frozen=True)
+@frozen
 class NodeRow:
     """A node in the table. Its requests and its number of pods are empty if pods weren't read."""
 
@@ -38,7 +39,7 @@ class NodeRow:
     pods: str = ""
 
 
-@dataclass(frozen=True)
+@frozen
 class Pool:
     """Nodes with the same role and pool."""
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
@@ -20,7 +20,7 @@ MAX_LISTED = 12
 """Most backups, and volumes without one, in a list."""
 
 
-@dataclass(frozen=True)
+@frozen
 class ClassRow:
     """A storage class with its volumes."""
 
@@ -32,7 +32,7 @@ class ClassRow:
     policies: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Disk:
     """The storage of a node, and the shares that are written and promised to volumes."""
 
@@ -42,7 +42,7 @@ class Disk:
     promised: str
 
 
-@dataclass(frozen=True)
+@frozen
 class BackupRow:
     """A completed backup or restore."""
 
@@ -60,7 +60,7 @@ class UnprotectedVolume(NamedTuple):
     """Its application, else its namespace."""
 
 
-@dataclass(frozen=True)
+@frozen
 class StorageSection:
     """Data of `storage.html.j2`."""
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
@@ -26,7 +26,7 @@ from kubefolio.rendering.pages.parts import Detail
 NEEDS = fields_of("kubernetes", "prometheus")
 
 
-@dataclass(frozen=True)
+@frozen
 class Layer:
     """A layer of the platform, with name and version of its software."""
 
@@ -34,7 +34,7 @@ class Layer:
     software: list[Detail]
 
 
-@dataclass(frozen=True)
+@frozen
 class ArchitectureView:
     """Data of `page.md.j2`."""
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import datetime
 
 import msgspec
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.files import package_path
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
@@ -53,7 +53,7 @@ _WIDTHS = {**dict.fromkeys(" ijl.,:'|()-/tfr", 0.42), **dict.fromkeys("mwMW%", 1
 _FONT_SIZE = 11
 
 
-@dataclass(frozen=True)
+@frozen
 class Badge:
     """Data of `badge.svg.j2`. Lengths are in pixels."""
 

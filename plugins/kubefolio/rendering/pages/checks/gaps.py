@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.standard.rules import Outcome
@@ -21,7 +21,7 @@ MAX_NAMES = 50
 """Most applications or namespaces in a list; the rest is counted."""
 
 
-@dataclass(frozen=True)
+@frozen
 class NamedApplication:
     """An application that fails a check, or is exempt from it."""
 
@@ -30,7 +30,7 @@ class NamedApplication:
     exemption: str
 
 
-@dataclass(frozen=True)
+@frozen
 class CheckGap:
     """A check, and the applications that have one of its outcomes."""
 
@@ -39,7 +39,7 @@ class CheckGap:
     more: int
 
 
-@dataclass(frozen=True)
+@frozen
 class Gaps:
     """Data of `gaps.html.j2`."""
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from functools import partial
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.workloads import Workload
@@ -19,7 +19,7 @@ POD_SECURITY: dict[str, Tone] = {"restricted": "good", "baseline": "good", "priv
 _WORST_FIRST: tuple[Tone, ...] = ("bad", "warn", "quiet", "good")
 
 
-@dataclass(frozen=True)
+@frozen
 class Verdict(State):
     """A state with its reason."""
 
@@ -30,7 +30,7 @@ class Verdict(State):
         return f"{super().__html__()}{detail}"
 
 
-@dataclass(frozen=True)
+@frozen
 class NamespaceRow:
     """A namespace in the table."""
 

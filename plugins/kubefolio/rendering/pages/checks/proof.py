@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Literal
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, tr
 from kubefolio.model.safeguards.coverage import Coverage, Found
 from kubefolio.rendering.components.encode import fill, sentence
@@ -18,7 +18,7 @@ EVIDENCE = "what-counts"
 """Anchor of the page's section on what counts as evidence."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Proof:
     """The verdict on a protection, in words. The public edition leaves out those that are absent."""
 
@@ -39,7 +39,7 @@ class Proof:
         return cls(coverage.state, how, ", ".join(coverage.tools), needed_step, coverage)
 
 
-@dataclass(frozen=True)
+@frozen
 class Statement:
     """A protection: a row of the table."""
 

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from itertools import pairwise
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
@@ -39,7 +39,7 @@ WORDS: dict[Found, tuple[str, Tone]] = {
 _Proofs = Mapping[Statement, Proof | Missing]
 
 
-@dataclass(frozen=True)
+@frozen
 class Check:
     """A check, with the number of applications that pass."""
 
@@ -56,7 +56,7 @@ class Check:
         return round(100 * self.passed / self.counted) if self.counted else 0
 
 
-@dataclass(frozen=True)
+@frozen
 class ProtectionRow:
     """A protection in the table."""
 
@@ -68,7 +68,7 @@ class ProtectionRow:
     """When its state began; empty if the history has none."""
 
 
-@dataclass(frozen=True)
+@frozen
 class ChecksView:
     """Data of `page.md.j2`."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import observation_times
@@ -33,7 +33,7 @@ MAX_LISTED = 25
 NEVER = Missing("none of it could be read", "failed")
 
 
-@dataclass(frozen=True)
+@frozen
 class Row:
     """A cluster in the table."""
 
@@ -48,7 +48,7 @@ class Row:
     numbers: tuple[Measurement, ...] = ()
 
 
-@dataclass(frozen=True)
+@frozen
 class AttentionRow:
     """An application that needs attention."""
 
@@ -61,7 +61,7 @@ class AttentionRow:
     team_link: str
 
 
-@dataclass(frozen=True)
+@frozen
 class OverviewView:
     """Data of `page.md.j2`."""
 
@@ -81,7 +81,7 @@ class Tile(NamedTuple):
     whole: Measurement | None
 
 
-@dataclass(frozen=True)
+@frozen
 class FirstPageView:
     """Data of `first.md.j2`."""
 

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from importlib.metadata import version
 from itertools import chain
 
 import msgspec
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import Cause, Missing, Partial, Reading
 from kubefolio.facts.factset import FactSet, observation_times, readings
@@ -37,7 +38,7 @@ CAUSES = {
 }
 
 
-@dataclass(frozen=True)
+@frozen
 class ReadingRow:
     """What was asked of a source, and what came of it."""
 
@@ -48,7 +49,7 @@ class ReadingRow:
     at: datetime | Missing
 
 
-@dataclass(frozen=True)
+@frozen
 class Source:
     """A source with its readings; it has none if it was never configured."""
 
@@ -57,7 +58,7 @@ class Source:
     not_installed: list[str]
 
 
-@dataclass(frozen=True)
+@frozen
 class FileRow:
     """A problem in a file of the repository, or a file's exemption from the scan."""
 
@@ -66,7 +67,7 @@ class FileRow:
     text: str
 
 
-@dataclass(frozen=True)
+@frozen
 class DataView:
     """Data of `page.md.j2`."""
 

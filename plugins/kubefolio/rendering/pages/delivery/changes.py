@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.history import Change
@@ -31,7 +31,7 @@ class Line(NamedTuple):
     note: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Latest:
     """The latest deployments or changes."""
 
@@ -39,7 +39,7 @@ class Latest:
     lines: list[Line]
 
 
-@dataclass(frozen=True)
+@frozen
 class UpgradeMarks:
     """The marks on the timeline for upgrades with an outage, or for others."""
 
@@ -47,7 +47,7 @@ class UpgradeMarks:
     path: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Upgrades:
     """A timeline of upgrades, one unit wide for each day."""
 

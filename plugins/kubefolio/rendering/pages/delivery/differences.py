@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.delivery import GitopsApplication
@@ -34,7 +34,7 @@ BY_HAND = ("kubectl", "k9s", "lens", "headlamp", "helm", "Mozilla")
 """Prefixes of the field managers that people's tools set."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Drifted:
     """An application that differs from Git."""
 
@@ -45,7 +45,7 @@ class Drifted:
     cause: Markup
 
 
-@dataclass(frozen=True)
+@frozen
 class Drift:
     """The applications that differ from Git."""
 
@@ -54,7 +54,7 @@ class Drift:
     more: int
 
 
-@dataclass(frozen=True)
+@frozen
 class Unmanaged:
     """The workloads that Git doesn't manage."""
 
@@ -64,7 +64,7 @@ class Unmanaged:
     """Why there may be more workloads than were read."""
 
 
-@dataclass(frozen=True)
+@frozen
 class NameList:
     """Objects that differ from Git in the same way."""
 

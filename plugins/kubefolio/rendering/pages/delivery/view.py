@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from datetime import datetime
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
@@ -36,7 +36,7 @@ from kubefolio.rendering.pages.parts import Detail, Note
 NEEDS = fields_of("kubernetes", "gitops", "prometheus")
 
 
-@dataclass(frozen=True)
+@frozen
 class DeliveryView:
     """Data of `page.md.j2`."""
 

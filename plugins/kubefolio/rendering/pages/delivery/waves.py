@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import NamedTuple
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
@@ -35,7 +35,7 @@ class Chip(NamedTuple):
     """None unless it's unhealthy or differs from Git."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Wave:
     """The applications that start together."""
 
@@ -45,7 +45,7 @@ class Wave:
     more: int
 
 
-@dataclass(frozen=True)
+@frozen
 class StartOrder:
     """The waves, the last one first, above the cluster."""
 

@@ -2,8 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Missing, Namespaced, attempt
 from kubefolio.facts.factset import FactSet
@@ -65,7 +65,7 @@ _KEPT = {
 }
 
 
-@dataclass(frozen=True)
+@frozen
 class AdviceRow:
     """A change with its effect, or applications that none helps."""
 
@@ -77,7 +77,7 @@ class AdviceRow:
     folder: str = ""
 
 
-@dataclass(frozen=True)
+@frozen
 class AdviceList:
     """The section."""
 

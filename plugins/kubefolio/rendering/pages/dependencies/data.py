@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from itertools import chain
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
@@ -25,7 +25,7 @@ from kubefolio.rendering.pages.uses import link_target
 MAX_ROWS = 80
 
 
-@dataclass(frozen=True)
+@frozen
 class DataRow:
     """The volumes of an application."""
 

@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from math import ceil
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.scheduling import Fate, Reason, Shortage
@@ -43,7 +43,7 @@ _INTERRUPTIONS: dict[tuple[str, Outcome], str] = {
 }
 
 
-@dataclass(frozen=True)
+@frozen
 class Mention:
     """A link to an application."""
 
@@ -52,7 +52,7 @@ class Mention:
     detail: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Cause:
     """Applications that have an outcome for the same reason."""
 
@@ -62,7 +62,7 @@ class Cause:
     more: str
 
 
-@dataclass(frozen=True)
+@frozen
 class LossRow:
     """The failure of a node or a zone, in detail."""
 
@@ -75,7 +75,7 @@ class LossRow:
     causes: list[Cause]
 
 
-@dataclass(frozen=True)
+@frozen
 class LossList:
     """All nodes or all zones, the worst first."""
 
@@ -86,7 +86,7 @@ class LossList:
     unlisted: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Failures:
     """The section. It has no lists if weak points are private, or nothing can be worked out."""
 

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS
@@ -40,7 +41,7 @@ _SECRET_KEYS: dict[SecretKeeper, str] = {
 }
 
 
-@dataclass(frozen=True)
+@frozen
 class RebuildStep:
     """Applications that start together."""
 
@@ -50,7 +51,7 @@ class RebuildStep:
     lost: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Rebuild:
     """Data of `rebuild.html.j2`. Circles, backups and what's missing from Git are empty unless gaps are shown."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass
 from math import ceil
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.rendering.components.links import DEPENDENCIES
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.uses import link_some, link_target, name_role
@@ -17,7 +17,7 @@ MAX_CELLS = 35
 MAX_NAMED = 3
 
 
-@dataclass(frozen=True)
+@frozen
 class SharedRow:
     """Something that several applications use."""
 

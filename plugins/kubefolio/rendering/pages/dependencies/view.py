@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
@@ -18,7 +18,7 @@ from kubefolio.rendering.pages.dependencies.shared import SharedRow, list_shared
 NEEDS = fields_of("kubernetes", "gitops")
 
 
-@dataclass(frozen=True)
+@frozen
 class DependenciesView:
     """Data of `page.md.j2`."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from itertools import chain
 from typing import NamedTuple
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, tr
 from kubefolio.facts.factset import fields_of
 from kubefolio.facts.merge import seen
@@ -23,7 +23,7 @@ MAX_OPEN = 25
 """With more than `MAX_ROWS` rows, each group shows this many and folds the rest."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Row:
     """An application that differs between environments."""
 
@@ -33,7 +33,7 @@ class Row:
     why: str
 
 
-@dataclass(frozen=True)
+@frozen
 class Group:
     """Applications that differ in the same way."""
 
@@ -52,7 +52,7 @@ class Uniform(NamedTuple):
     version: str
 
 
-@dataclass(frozen=True)
+@frozen
 class EnvironmentsView:
     """Data of `page.md.j2`."""
 

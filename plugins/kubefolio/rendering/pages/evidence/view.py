@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from itertools import chain
 
@@ -11,6 +11,7 @@ from markupsafe import Markup
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import OUTCOMES
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
@@ -24,7 +25,7 @@ from kubefolio.rendering.pages.base import File, Page, World, list_as_json
 from kubefolio.rendering.pages.parts import Link
 
 
-@dataclass(frozen=True)
+@frozen
 class Proof:
     """A claim or a measure with its evidence."""
 
@@ -44,7 +45,7 @@ class Proof:
     """What the value counts, unless the title says so."""
 
 
-@dataclass(frozen=True)
+@frozen
 class EvidenceView:
     """Data of `page.md.j2`."""
 

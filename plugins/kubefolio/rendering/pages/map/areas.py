@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from itertools import chain
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.merge import missing_routes
 from kubefolio.facts.network import ZONES, Zone
@@ -23,7 +23,7 @@ _CARD_HEIGHT = 58
 _LINE_HEIGHT = 32
 
 
-@dataclass(frozen=True)
+@frozen
 class Group:
     """The entries of a zone that have the same purpose, or the same entrance."""
 
@@ -37,7 +37,7 @@ class Group:
         return len(self.entries) * (_CARD_HEIGHT if self.has_cards else _LINE_HEIGHT)
 
 
-@dataclass(frozen=True)
+@frozen
 class Area:
     """A zone with its doors, and the applications behind them."""
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import datetime
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_number, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
@@ -32,7 +32,7 @@ MAX_LINES = 200
 """With more applications, each line is a namespace."""
 
 
-@dataclass(frozen=True)
+@frozen
 class MapView:
     """Data of `map.html.j2`."""
 

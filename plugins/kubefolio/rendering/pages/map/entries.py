@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from functools import cached_property
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import ZONES, Zone
@@ -37,7 +37,7 @@ _SQUARE_PITCH = 7
 _WORST_FIRST = ("bad", "warn", "quiet", "good")
 
 
-@dataclass(frozen=True)
+@frozen
 class Entry:
     """An application, or a namespace if there are many."""
 

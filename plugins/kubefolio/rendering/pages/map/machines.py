@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
@@ -21,7 +21,7 @@ MAX_NAMED_NODES = 30
 """More nodes are drawn by zone."""
 
 
-@dataclass(frozen=True)
+@frozen
 class Machine:
     """A node, or all nodes of a zone."""
 

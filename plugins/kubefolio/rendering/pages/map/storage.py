@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from itertools import chain
 from math import log
 from typing import Literal
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.model.storage import Stored
 from kubefolio.model.verdict import Stated
@@ -27,7 +28,7 @@ Coverage = Literal["whole", "out", "copied", "stated", "unread", "here"]
 _ORDER: tuple[Coverage, ...] = ("whole", "out", "copied", "stated", "unread", "here")
 
 
-@dataclass(frozen=True)
+@frozen
 class Block:
     """The volumes of an entry."""
 
@@ -44,7 +45,7 @@ class Block:
         return format_size(self.size)
 
 
-@dataclass(frozen=True)
+@frozen
 class Strip:
     """A column of blocks."""
 
@@ -52,7 +53,7 @@ class Strip:
     blocks: tuple[Block, ...]
 
 
-@dataclass(frozen=True)
+@frozen
 class TreeMap:
     """The volumes that backups cover alike."""
 
@@ -63,7 +64,7 @@ class TreeMap:
     strips: tuple[Strip, ...]
 
 
-@dataclass(frozen=True)
+@frozen
 class MapStorage:
     """Data of `storage.html.j2`."""
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from itertools import groupby
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query, QueryResult
@@ -17,7 +17,7 @@ from kubefolio.rendering.pages.badges.files import list_for_readme
 from kubefolio.rendering.pages.base import Page, World
 
 
-@dataclass(frozen=True)
+@frozen
 class MeasureRow:
     """A measurement, with its query if Prometheus answered one."""
 
@@ -25,7 +25,7 @@ class MeasureRow:
     promql: str
 
 
-@dataclass(frozen=True)
+@frozen
 class MeasureGroup:
     """The measures whose names begin alike."""
 
@@ -33,7 +33,7 @@ class MeasureGroup:
     rows: list[MeasureRow]
 
 
-@dataclass(frozen=True)
+@frozen
 class MeasuresView:
     """Data of `page.md.j2`."""
 

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import timedelta
 from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import day_and_month, format_percent, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.measures.availability import Objective, Outage, Window
@@ -35,7 +35,7 @@ Availabilities = Mapping[Objective, Measurement]
 _TONES: dict[bool | None, Tone] = {True: "good", False: "bad", None: "warn"}
 
 
-@dataclass(frozen=True)
+@frozen
 class Budget:
     """How an objective did. If it wasn't measured, `bar` says why and the rest is empty."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.measures.base import format_value
 from kubefolio.measures.promql import answer
@@ -14,7 +14,7 @@ from kubefolio.rendering.components.sparkline import draw_sparkline
 from kubefolio.rendering.pages.base import World
 
 
-@dataclass(frozen=True)
+@frozen
 class ChartLine:
     """A series with its last value."""
 
@@ -23,7 +23,7 @@ class ChartLine:
     last: str
 
 
-@dataclass(frozen=True)
+@frozen
 class OwnChart:
     """The result of one of the owner's queries."""
 

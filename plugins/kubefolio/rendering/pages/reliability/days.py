@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import day_and_month, tr, tr_known, trn
 from kubefolio.measures.availability import Day, Objective, Outage
 from kubefolio.measures.base import describe_minutes
@@ -31,7 +31,7 @@ _FIRST_LABEL = '<text x="0" y="20">{}</text>'
 _LAST_LABEL = '<text x="100%" y="20" text-anchor="end">{}</text>'
 
 
-@dataclass(frozen=True)
+@frozen
 class Months:
     """The charts of an objective."""
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
 from statistics import median
 from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import format_percent, mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
@@ -48,7 +48,7 @@ class UsageCell(NamedTuple):
     peak: str
 
 
-@dataclass(frozen=True)
+@frozen
 class MachineTable:
     """The usage of nodes."""
 

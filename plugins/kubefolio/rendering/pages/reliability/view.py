@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from itertools import chain
 
+from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import fields_of
@@ -30,7 +30,7 @@ WINDOW = 30
 MAX_INCIDENTS = 10
 
 
-@dataclass(frozen=True)
+@frozen
 class Method:
     """How an objective is measured."""
 
@@ -40,7 +40,7 @@ class Method:
     promql: str
 
 
-@dataclass(frozen=True)
+@frozen
 class ReliabilityView:
     """Data of `page.md.j2`."""
 

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._stores import STORES
 from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings, text
 from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup
@@ -26,43 +27,43 @@ from kubefolio.sources.gitops._render.operated import find_operator
 _MAX_PATH = 256
 _LONG_RUNNING = ("Deployment", "StatefulSet", "DaemonSet", "Rollout")
 _DUMP_COMMANDS = "|".join(store.dump_command for store in STORES if store.dump_command)
-_DUMP = re.compile(rf"(?<![\w.-])({_DUMP_COMMANDS}|(?:gitea|forgejo) dump|document_exporter)\s")
-_RAFT_DOWNLOAD = re.compile(
+_DUMP = compile_later(rf"(?<![\w.-])({_DUMP_COMMANDS}|(?:gitea|forgejo) dump|document_exporter)\s")
+_RAFT_DOWNLOAD = compile_later(
     r"\bcurl(?!.{0,500}(?:[ X=](?:POST|PUT) |--data|--upload|--head | -[a-zA-Z]{0,5}[dIT]\b))"
     r" .{0,500}/storage/raft/snapshot\s"
 )
 _RAFT_SNAPSHOT = "raft/snapshot"
 _NEUTRAL_NAMES = {
-    _RAFT_SNAPSHOT: re.compile(r"\w+ operator raft snapshot"),
-    EXPORT_JOB: re.compile(r"document_exporter|(?:forgejo|gitea) dump|vaultwarden-backup"),
+    _RAFT_SNAPSHOT: compile_later(r"\w+ operator raft snapshot"),
+    EXPORT_JOB: compile_later(r"document_exporter|(?:forgejo|gitea) dump|vaultwarden-backup"),
 }
 """Generic names for backup commands like `gitea dump`, which would reveal an aliased application's software."""
 _BACKUP_NAMES = "|".join(store.backup_name for store in STORES if store.backup_name)
-_DUMPING_IMAGE = re.compile(rf"(?:docker-)?((?:{_BACKUP_NAMES}|db|vaultwarden)-backup)(?:-local|-s3|-cron)?")
+_DUMPING_IMAGE = compile_later(rf"(?:docker-)?((?:{_BACKUP_NAMES}|db|vaultwarden)-backup)(?:-local|-s3|-cron)?")
 """Matches the names of images that are made for backups, such as `postgres-backup-local`."""
-_DUMPING_COMMAND = re.compile(r"(?:\S*sh (?:-c )?)?(?:\S*/)?backup(?:-now|\.sh)?|")
+_DUMPING_COMMAND = compile_later(r"(?:\S*sh (?:-c )?)?(?:\S*/)?backup(?:-now|\.sh)?|")
 """The commands with which a backup image makes a backup: none, or one like `/backup.sh`."""
-_ARCHIVER = re.compile(
+_ARCHIVER = compile_later(
     r"(?<![\w.-])(restic|proxmox-backup-client|borg|kopia) (?:.{0,200}? )?"
     r"(?:backup|snap(?:shot)? create|(?<=borg )create) (?P<arguments>.*)"
 )
-_COPIER = re.compile(
+_COPIER = compile_later(
     r"(?<![\w.-])(tar(?= -?[a-z]{0,5}c)|rsync|rclone(?= (?:sync|copy) )|aws s3(?= (?:sync|cp) )|mc(?= (?:mirror|cp) )"
     r"|cp(?= -\w{0,5}[arR])) (?P<arguments>.*)"
 )
 """General copy commands, such as `tar c` or `rsync`. They only count in a job that's named like a backup."""
-_ARGUMENT = re.compile(r"(?<!\S)(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w.@-]+[:/]\S*)")
-_TAR_FOLDER = re.compile(r"-C (\S+) (?:--\S+ )*")
-_OTHER_TASK = re.compile(r"restore|verif|refresh|clone|\b(seed|from-(back-?up|dump|snapshot))\b")
-_COMMENT = re.compile(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
+_ARGUMENT = compile_later(r"(?<!\S)(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w.@-]+[:/]\S*)")
+_TAR_FOLDER = compile_later(r"-C (\S+) (?:--\S+ )*")
+_OTHER_TASK = compile_later(r"restore|verif|refresh|clone|\b(seed|from-(back-?up|dump|snapshot))\b")
+_COMMENT = compile_later(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
 """Parts of a shell script that may name a program without running it: comments, `echo` and package installs."""
-_PATH_SETTING = re.compile(r"(?<!\S)(\w+)=((?:\w{1,30}\.pxar:)?/[\w./-]{0,100})(?!\S)")
-_VARIABLE = re.compile(r"\$(\w+)|\$[{(](\w+)[)}]")
-_EXPRESSION = re.compile(r"\{\{[^{}]{0,200}\}\}")
-_END_OF_COMMAND = re.compile(
+_PATH_SETTING = compile_later(r"(?<!\S)(\w+)=((?:\w{1,30}\.pxar:)?/[\w./-]{0,100})(?!\S)")
+_VARIABLE = compile_later(r"\$(\w+)|\$[{(](\w+)[)}]")
+_EXPRESSION = compile_later(r"\{\{[^{}]{0,200}\}\}")
+_END_OF_COMMAND = compile_later(
     r"&&|[;>]|\|(?!\s{0,20}(?:\w{1,40}=\S{0,200} ){0,5}(?:psql|pg_restore|mysql|mariadb|mongorestore)\s)"
 )
-_SAVES_NOTHING = re.compile(r"\|| --(?:help|version|dry-run|schema-only|globals-only|no-data)(?!\S)")
+_SAVES_NOTHING = compile_later(r"\|| --(?:help|version|dry-run|schema-only|globals-only|no-data)(?!\S)")
 """Marks a command that saves no data: it has a flag like `--dry-run`, or pipes a dump into another database."""
 
 

@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.facts.base import need
 from kubefolio.facts.dependencies import STORAGE_DRIVERS, ClassKind, Connection, DeclaredClass
@@ -22,7 +23,7 @@ from kubefolio.sources.gitops._render.known_charts import as_release, find_chart
 _DEFAULT_MARKS = ("ingressclass.kubernetes.io/is-default-class", "storageclass.kubernetes.io/is-default-class")
 _NO_PROVISIONER = "kubernetes.io/no-provisioner"
 """The provisioner of a storage class without a driver. Such a class belongs to the application that declares it."""
-_DRIVER_WORDS = re.compile(r"(^|-)(csi|provisioner)(-driver|-plugin)?(-|$)")
+_DRIVER_WORDS = compile_later(r"(^|-)(csi|provisioner)(-driver|-plugin)?(-|$)")
 _USUAL_CLASSES = {"nfs-subdir-external-provisioner": "nfs-client"}
 """A storage driver's ID in the catalogue → the class that its chart creates unless the values name another."""
 _DEFAULT_UNLESS = {"longhorn": "persistence.defaultClass"}

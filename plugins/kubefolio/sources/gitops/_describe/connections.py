@@ -1,12 +1,12 @@
 """Find dependencies in Git: match the hosts and Services in each application's settings with what others declare."""
 
-import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 
 from msgspec.structs import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import text
 from kubefolio.facts.dependencies import SIGN_IN_PROXIES, Connection, Mention, Offer, Rule, list_nearest
 from kubefolio.facts.kinship import is_component, is_store, list_prefixes
@@ -23,7 +23,7 @@ from kubefolio.sources.gitops._describe.mentions import BUCKET_CLASS
 from kubefolio.sources.gitops._describe.security_policies import SecurityPolicies
 from kubefolio.sources.gitops._describe.volume_traits import describe_default_class
 
-_OPERATORS_PREFIX = re.compile(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
+_OPERATORS_PREFIX = compile_later(r"^v[mlt](single|select|insert|storage|agent|auth|alert|alertmanager)-")
 """The prefix, like `vmsingle-`, that VictoriaMetrics' operator adds to a custom resource's name for its Service."""
 _Hosts = defaultdict[str, set[Connection]]
 

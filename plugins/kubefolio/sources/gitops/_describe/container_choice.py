@@ -1,8 +1,8 @@
 """Choose an application's main containers by the names of their images, containers and workloads."""
 
-import re
 from collections.abc import Sequence
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.image import is_image_of, parse_image
 from kubefolio.facts.kinship import (
     RUNTIMES,
@@ -18,7 +18,7 @@ from kubefolio.facts.software import find_known
 from kubefolio.sources.gitops._render.containers import Container
 
 MAIN_CONTAINERS = ("app", "main")
-_CHORE = re.compile(r"backup|snapshot|dump|restore|cleanup|prune|unseal|maintenance")
+_CHORE = compile_later(r"backup|snapshot|dump|restore|cleanup|prune|unseal|maintenance")
 _CHORE_TOOLS = frozenset({"borgmatic", "kopia", "rclone", "restic", "velero"})
 
 

@@ -1,12 +1,12 @@
 """Find what leads to an application's routes, or past them: Gateways, Services, tunnels, DNS records and policies."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from msgspec.structs import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, nested, string, text
 from kubefolio.facts.exposure import Hop
 from kubefolio.facts.network import DeclaredForwarder, DeclaredNetwork, DeclaredTraefik, Service
@@ -25,7 +25,7 @@ from kubefolio.sources.gitops._render.operated import describes_program
 _KINDS = {kind.field: kind for kind in KINDS if kind.field in DeclaredNetwork.__struct_fields__}
 _NONE = (0, "0")
 _HOSTNAME = "/hostname"
-_SERVICE_KEY = re.compile(r"service|serviceTemplate|(?P<part>[a-z]+)ServiceTemplate")
+_SERVICE_KEY = compile_later(r"service|serviceTemplate|(?P<part>[a-z]+)ServiceTemplate")
 """Matches keys that configure a Service. For `webServiceTemplate`, operators add `-web` to the Service's name."""
 _ENDPOINTS = ("Endpoints", "EndpointSlice")
 _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")

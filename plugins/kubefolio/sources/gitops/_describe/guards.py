@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Route
@@ -23,7 +24,7 @@ DEFINED = "defined:"
 """The prefix of a reference to something that another object defines, such as an Istio provider or a Composition."""
 MIDDLEWARE = "middleware:"
 """The prefix of a reference to a Traefik middleware whose calls count as Traefik's, as on an entry point."""
-_PROVIDER_KEY = re.compile(r"issuer|provider(url)?|keycloakurl", re.IGNORECASE)
+_PROVIDER_KEY = compile_later(r"issuer|provider(url)?|keycloakurl", re.IGNORECASE)
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 
 

@@ -2,11 +2,11 @@
 
 import dataclasses
 import posixpath
-import re
 from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import mapping, string, text
 from kubefolio.facts.grouping import members as rules
 from kubefolio.facts.grouping.corrections import Split
@@ -25,7 +25,7 @@ from kubefolio.sources.gitops._render.conventions import APPLICATION_CHARTS
 
 _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
 """Charts that only create other objects from their values, and run no software."""
-_DEFINITIONS = re.compile(r"\bcrds?\b|-api$")
+_DEFINITIONS = compile_later(r"\bcrds?\b|-api$")
 
 
 def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[DeclaredApplication, ...]:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.grouping.operated import OPERATED
@@ -23,8 +24,8 @@ from kubefolio.sources.gitops._files.repository import Build, Obj
 from kubefolio.sources.gitops._render.images import POD_PARENTS
 from kubefolio.sources.gitops._render.operated import describes_program
 
-_ALIAS = re.compile(r"(?<=[\s\[{,:])\*[\w-]+")
-_UNUSED_BLOCK = re.compile(r"enabled: false|job_name:|conditions:|(http|icmp|ssh|tcp|tls)_?check")
+_ALIAS = compile_later(r"(?<=[\s\[{,:])\*[\w-]+")
+_UNUSED_BLOCK = compile_later(r"enabled: false|job_name:|conditions:|(http|icmp|ssh|tcp|tls)_?check")
 """Marks an embedded config file that must be parsed, since parts of it are off or only list probe targets."""
 _DATA_SOURCE_KINDS = ("GrafanaDatasource", "GrafanaDataSource")
 _CLIENT_KINDS = frozenset(
@@ -36,16 +37,18 @@ _CLIENT_KINDS = frozenset(
 """Custom resources with the addresses that a program connects to."""
 _CLIENT_SECTIONS = {"ClusterIssuer": "vault", "Issuer": "vault", "Middleware": "plugin"}
 """For further kinds, the key of the spec under which they have an address that they connect to."""
-_CONFIG_MAP_KEY = re.compile(r"configMap(Name)?|existing\w{0,30}Config\w{0,30}")
-_PART_KIND = re.compile(r"(Database|User|Grant|Bucket|Key|Queue)$")
+_CONFIG_MAP_KEY = compile_later(r"configMap(Name)?|existing\w{0,30}Config\w{0,30}")
+_PART_KIND = compile_later(r"(Database|User|Grant|Bucket|Key|Queue)$")
 """Endings of custom kinds that ask for something inside a server, such as a KafkaUser or a Database."""
-_SERVER_REFERENCE = re.compile(r"cluster|\w{0,30}(?i:cluster|db|server|instance)Ref(erence)?")
-_REFERENCE_SUFFIX = re.compile(r"Ref(erence)?$")
-_COPYING_KIND = re.compile(r"Backup|Restore|Snapshot")
+_SERVER_REFERENCE = compile_later(r"cluster|\w{0,30}(?i:cluster|db|server|instance)Ref(erence)?")
+_REFERENCE_SUFFIX = compile_later(r"Ref(erence)?$")
+_COPYING_KIND = compile_later(r"Backup|Restore|Snapshot")
 """Kinds like Backup, whose reference to a server doesn't mean that the declaring application uses that server."""
-_OWN_STORE_VARIABLE = re.compile(r"([a-z0-9]{1,30})_{1,2}(db|database|postgres|mysql|redis)", re.IGNORECASE)
+_OWN_STORE_VARIABLE = compile_later(r"([a-z0-9]{1,30})_{1,2}(db|database|postgres|mysql|redis)", re.IGNORECASE)
 _COPY_MARKS = (f"{REFLECTOR}/reflects", "replicator.v1.mittwald.de/replicate-from")
-_BLUEPRINT = re.compile(r"^[ -]*model: *[\"']?(?P<software>authentik)_providers_(?P<type>proxy|oauth2)\.", re.MULTILINE)
+_BLUEPRINT = compile_later(
+    r"^[ -]*model: *[\"']?(?P<software>authentik)_providers_(?P<type>proxy|oauth2)\.", re.MULTILINE
+)
 BUCKET_CLASS = "bucket:"
 """The prefix of a reference to a bucket's storage class, as an ObjectBucketClaim makes."""
 

@@ -1,8 +1,8 @@
 """Find the Services that an application offers."""
 
-import re
 from collections.abc import Iterator
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import dotted, mapping, string, strings
 from kubefolio.facts.dependencies import Offer
 from kubefolio.facts.kinship import GENERAL_CHARTS, is_store
@@ -19,14 +19,14 @@ POSTGRES = "postgresql.cnpg.io"
 REFLECTOR = "reflector.v1.k8s.emberstack.com"
 _ROUTES = {*ROUTES_IN_GIT, *((group, kind.name) for kind in KINDS if kind.fact is Route for group in kind.groups)}
 """Group and kind of every route that an integration reads."""
-_NO_CLIENT = re.compile(
+_NO_CLIENT = compile_later(
     r"k8s\.io|istio|cilium|calico|traefik|nginx|cert-manager|fluxcd|kyverno|gatekeeper|apiextensions"
     r"|Probe|Scrape|Monitor|Check|Canary|Test|Chaos|Rule|Dashboard|Polic|Firewall|Route|Ingress|Gateway"
     r"|Certificate|DNS|Dns|Record|Secret|Realm|Definition|Application|Binding"
     r"|Mapping|Upstream|Tunnel|(Endpoint|Resource|Client)$"
 )
 """Matches groups and kinds whose addresses are probed, allowed or routed to, like Probe, and so are no dependency."""
-_SERVER_KIND = re.compile(
+_SERVER_KIND = compile_later(
     r"(Cluster|Server|Service|Instance|Installation|Single|Agent|Alertmanager|EventSource|VMAlert|VMAuth)$"
 )
 _SERVER_KEYS = frozenset({"replicas", "replicaCount", "resources"})

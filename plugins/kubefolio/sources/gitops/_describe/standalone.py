@@ -1,7 +1,6 @@
 """Read what's applied without Argo CD or Flux: kustomizations, charts and plain manifests."""
 
 import posixpath
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -9,6 +8,7 @@ from typing import NamedTuple, get_args
 
 import msgspec
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, string, strings
 from kubefolio.facts.dependencies import ClassKind
 from kubefolio.facts.kinship import is_collection, name_folder
@@ -27,7 +27,7 @@ from kubefolio.sources.gitops._follow.roots import PLACEHOLDER
 from kubefolio.sources.gitops._render.helm import Release
 from kubefolio.sources.gitops._render.kustomize import REMOTE
 
-_EXAMPLE_HOST = re.compile(r"(.+\.)?example\.com|chart-example\.local")
+_EXAMPLE_HOST = compile_later(r"(.+\.)?example\.com|chart-example\.local")
 
 
 class _Unit(NamedTuple):

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import text
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import SIGN_IN_PROXIES
@@ -41,13 +42,13 @@ from kubefolio.sources.gitops._render.conventions import APPLICATION_CHARTS
 
 GITOPS_SETS = "GitOpsSets"
 _REMOTE_BASE = "a remote base isn't read"
-_DEFINITIONS = re.compile(r"\bcrds?\b|gateway-api")
-_MAKES_APPLICATIONS = re.compile(r"apps?-of-apps?|argo-?(cd)?-app(s|lications?)?$|app(lication)?-?sets?$")
-_UNIT = re.compile(
+_DEFINITIONS = compile_later(r"\bcrds?\b|gateway-api")
+_MAKES_APPLICATIONS = compile_later(r"apps?-of-apps?|argo-?(cd)?-app(s|lications?)?$|app(lication)?-?sets?$")
+_UNIT = compile_later(
     r"^(kind: (Application|ApplicationSet|HelmRelease)\b|apiVersion: kustomize\.toolkit\.)", re.MULTILINE
 )
 _MIN_UNREACHED = 3
-_END_OF_LIMIT = re.compile(r"[.,:] ")
+_END_OF_LIMIT = compile_later(r"[.,:] ")
 """Where a problem goes on from the limit to its consequence, or to names."""
 
 

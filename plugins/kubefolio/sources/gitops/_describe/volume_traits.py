@@ -1,11 +1,11 @@
 """Find the labels, annotations and settings that decide whether a backup tool copies a volume."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import reduce
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, nested, text
 from kubefolio.facts.backups import Scope, Trait, VolumeTraits
 from kubefolio.facts.storage import VolumeClaim
@@ -25,7 +25,7 @@ _BUILT_IN = frozenset({_CLAIM, "PersistentVolume", "Namespace", "Pod", "Deployme
 """The built-in kinds that can affect a volume's backup. Jobs can't: only volumes of running pods are copied."""
 _TOOLS = tuple(integration for integration in INTEGRATIONS if integration.backup_fields)
 _POD_METADATA = ("podMetadata", "defaultPodOptions", "pod", "podTemplate.metadata", "template.pod.metadata")
-_ORDINAL = re.compile(r"-\d+(-wal)?$")
+_ORDINAL = compile_later(r"-\d+(-wal)?$")
 
 _Claims = defaultdict[tuple[str, str], list[VolumeClaim]]
 """PVCs by namespace and by name without the pod's ordinal: `data-db` for `data-db-0`."""

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._stores import STORES
 from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
@@ -24,10 +25,10 @@ from kubefolio.sources.gitops._render.operated import find_operator, read_own_po
 
 _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
 _MAX_REPLICAS = 32
-_STORAGE_KEY = re.compile(r"persist|storage(spec|_requirements)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
-_CLAIM_KEY = re.compile(r"persistence|persistentvolume(claim)?|pvc|datastorage|volumeclaimtemplate", re.IGNORECASE)
+_STORAGE_KEY = compile_later(r"persist|storage(spec|_requirements)?$|pvc|volumeclaim|volume$", re.IGNORECASE)
+_CLAIM_KEY = compile_later(r"persistence|persistentvolume(claim)?|pvc|datastorage|volumeclaimtemplate", re.IGNORECASE)
 """Keys in Helm values, like `persistence`, that create a PVC when enabled, even without a size."""
-_OTHER_KEY = re.compile(
+_OTHER_KEY = compile_later(
     r"ephemeral|workvolume|emptydir|^(resources|env|config[mM]aps?|annotations|storages)$", re.IGNORECASE
 )
 _SIZES = (
@@ -43,7 +44,7 @@ _SIZES = (
     "dataStorage",
     "capacity",
 )
-_SIZE = re.compile(r"[\d.]+[KMGTP]i?|\$\{.*")
+_SIZE = compile_later(r"[\d.]+[KMGTP]i?|\$\{.*")
 _CLASSES = ("storageClassName", "storageClass", "storageclass", "className", "class")
 _GLOBAL_CLASSES = ("global.storageClass", "global.defaultStorageClass")
 _CLAIM_KINDS = ("pvc", "persistentvolumeclaim", "persistent-claim")
@@ -57,19 +58,19 @@ _COUNTS = ("replicas", "replicaCount", "count", "servers", "deployment.replicaCo
 _QUORUM = 3
 """The default number of replicas in charts whose servers elect a leader, such as Vault and NATS."""
 _STATEFUL_CHARTS = "|".join(chart for store in STORES for chart in store.stateful_charts)
-_STATEFUL = re.compile(
+_STATEFUL = compile_later(
     rf"\b({_STATEFUL_CHARTS}|statefulset|sts|volumeclaimtemplates?|pools)\b"
     r"(?!.*\b(backup|dashboards|disasterrecovery|grafana|snapshots|vmselect)\b"
     r"|-(commander|connect|exporter|insight|operator|secrets|ui)\b)"
 )
 """Names of charts, keys and kinds that mean a StatefulSet, with one PVC per pod, such as `postgresql`."""
-_NOT_AN_OWNER = re.compile(
+_NOT_AN_OWNER = compile_later(
     r"Template|Polic(y|ies)|Backup|Restore|Snapshot|Schedule|Replication(Source|Destination)|Composition|Machine|Helm"
     r"|Autoscaler|Trigger"
     r"|(Class|Claim|Config|Definition|Job|Profile|Quota|Repository|Run|Release|Pipeline|Task|Workflow|Sensor)$"
 )
 """Custom kinds whose volume settings create no lasting PVC for them, such as backups, templates and jobs."""
-_CLAIM_WORDS = re.compile(r"persist|pvc|claim", re.IGNORECASE)
+_CLAIM_WORDS = compile_later(r"persist|pvc|claim", re.IGNORECASE)
 _MONITORS = {
     "Prometheus": ("prometheus", "db"),
     "Alertmanager": ("alertmanager", "db"),
@@ -77,9 +78,9 @@ _MONITORS = {
 }
 """For each Prometheus operator kind, the prefix of its StatefulSet's name and the suffix of its volume's."""
 _KUBEVIRT = ("kubevirt.io", "cdi.kubevirt.io")
-_CLAIM_NAME = re.compile(r"[a-z0-9][a-z0-9.-]*|[^$]*\$\{.*")
+_CLAIM_NAME = compile_later(r"[a-z0-9][a-z0-9.-]*|[^$]*\$\{.*")
 """Matches a valid PVC name, or a name with a `${variable}`. Anything else is taken for a placeholder."""
-_MOUNT_KEY = re.compile(r"persist|storage|pvc|volume|mount|existing", re.IGNORECASE)
+_MOUNT_KEY = compile_later(r"persist|storage|pvc|volume|mount|existing", re.IGNORECASE)
 """Keys below which `claimName` means a PVC. Elsewhere, it may mean a claim in an OIDC token."""
 
 

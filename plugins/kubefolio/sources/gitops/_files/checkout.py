@@ -15,6 +15,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import DocumentProblem, ProblemKind, Repository
@@ -255,7 +256,7 @@ def origin(folder: Path) -> tuple[str, ...]:
     return tuple(line.split(maxsplit=1)[1] for line in printed.decode(errors="replace").splitlines() if " " in line)
 
 
-SCP = re.compile(r"^(?:[\w.-]+@)?([\w.-]+):(?!/)(.+)$")
+SCP = compile_later(r"^(?:[\w.-]+@)?([\w.-]+):(?!/)(.+)$")
 
 
 def normal(url: str) -> str:

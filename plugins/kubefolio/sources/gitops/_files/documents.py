@@ -8,6 +8,7 @@ import msgspec
 import yaml
 from yaml.cyaml import CParser  # type: ignore[attr-defined]
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.bounded_yaml import Size
 from kubefolio.core.go_yaml import STARTS, AliasEvent, Builder, ScalarEvent
 from kubefolio.core.go_yaml import Plain as Plain  # noqa: PLC0414
@@ -19,10 +20,10 @@ from kubefolio.sources.gitops._files.budget import (
     spend_on_text,
 )
 
-MARKER = re.compile(r"^(---|\.\.\.)(?=[ \t\n]|$)", re.MULTILINE)
+MARKER = compile_later(r"^(---|\.\.\.)(?=[ \t\n]|$)", re.MULTILINE)
 """A document marker, which ends a document even inside a block scalar."""
 
-CONTENT = re.compile(r"^[ \t]*[^\s#%]|^[ \t]*%\S", re.MULTILINE)
+CONTENT = compile_later(r"^[ \t]*[^\s#%]|^[ \t]*%\S", re.MULTILINE)
 
 
 class DocumentText(NamedTuple):
@@ -81,7 +82,7 @@ def _parse_with_size(text: str, work_per_value: int = 0) -> tuple[Plain, Size]:
 
 
 NOT_KEPT = "(not kept)"
-SECRET_KEY = re.compile(
+SECRET_KEY = compile_later(
     r"(pass(word|wd|phrase)|token|secret_?key|api_?key|private_?key|keyData|client_?secret|credentials?)$",
     re.IGNORECASE,
 )
@@ -139,9 +140,9 @@ def mask(value: Plain, seen: dict[int, Plain]) -> Plain:
     return seen.get(id(value), value)
 
 
-TEMPLATE = re.compile(r"\{\{|\{%|<%|<<\s*(inputs|range|if|end)\b")
+TEMPLATE = compile_later(r"\{\{|\{%|<%|<<\s*(inputs|range|if|end)\b")
 HIDDEN = b"+argocd:skip-file-rendering"
-COMMENTED_OUT = re.compile(r"^[ \t]*#+[ \t]*-[ \t]*([^\s#:]+)[ \t]*(?:#.*)?$", re.MULTILINE)
+COMMENTED_OUT = compile_later(r"^[ \t]*#+[ \t]*-[ \t]*([^\s#:]+)[ \t]*(?:#.*)?$", re.MULTILINE)
 MAX_LIST_ITEMS = 5_000
 MAX_DOCUMENTS = 20_000
 

@@ -4,9 +4,10 @@ import posixpath
 import re
 from functools import lru_cache
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.kinship import is_collection, is_component, is_layout, name_folder
 
-RETIRED = re.compile(
+RETIRED = compile_later(
     r"(^|[-_.])(archived?|archives|disabled|depr[ae]ci?ated|retired|obsolete|unused|graveyard|attic|old)_*$"
     r"|^(archived?|disabled|depr[ae]ci?ated|retired|obsolete|unused)[-_.]"
     r"|^_?(examples?|samples?|skeletons?|testdata|fixtures|tests|docs|node_modules|vendor)$"
@@ -16,7 +17,7 @@ RETIRED = re.compile(
 )
 HOMES = frozenset({"clusters", "environments", "envs", "env", "overlays", "stages"})
 """Names of folders whose subfolders are environments, whatever those are called, as in `clusters/home`."""
-_TRIAL = re.compile(r"(^|/)(demos|experiments|[^/]*(stress|e2e)-tests?)/")
+_TRIAL = compile_later(r"(^|/)(demos|experiments|[^/]*(stress|e2e)-tests?)/")
 
 
 def is_retired_path(path: str) -> bool:

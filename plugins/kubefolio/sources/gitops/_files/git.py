@@ -17,6 +17,7 @@ from subprocess import DEVNULL, PIPE
 from typing import NamedTuple
 from urllib.parse import unquote, urlsplit
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import SourceError
 from kubefolio.core.language import Message
 from kubefolio.core.processes import kill_tree
@@ -38,7 +39,7 @@ SIGNS = (
     (Message("its server did not answer"), r"timed out|refused|unreachable|(failed to|couldn't) connect|reset|hung up"),
 )
 """Plain reasons why a fetch failed, each with a pattern for Git's error message; the first match counts."""
-_URL = re.compile(r"[a-zA-Z]+://.*")
+_URL = compile_later(r"[a-zA-Z]+://.*")
 
 
 def find_error_line(stderr: bytes, authorization: str = "") -> str:

@@ -3,12 +3,13 @@
 import posixpath
 import re
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.sources.gitops._files.checkout import join
 from kubefolio.sources.gitops._files.folders import is_within
 from kubefolio.sources.gitops._files.repository import Repo
 
-_SETTING = re.compile(r"^[ \t]*(path|url)[ \t]*=(.*)$", re.MULTILINE)
+_SETTING = compile_later(r"^[ \t]*(path|url)[ \t]*=(.*)$", re.MULTILINE)
 
 
 def list_submodules(repo: Repo) -> dict[str, str]:

@@ -3,11 +3,12 @@
 import json
 import re
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.go_yaml import Plain, resolve
 
-_UNPRINTABLE = re.compile("[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]")
-_NOT_PLAIN = re.compile(r"""^(?:[ #,\[\]{}&*!|>'"%@`]|[-?:](?: |$)|---|\.\.\.)|:(?: |$)| #| $|\n""")
-_NOT_A_BLOCK = re.compile(r" $|\A\s", re.MULTILINE)
+_UNPRINTABLE = compile_later("[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]")
+_NOT_PLAIN = compile_later(r"""^(?:[ #,\[\]{}&*!|>'"%@`]|[-?:](?: |$)|---|\.\.\.)|:(?: |$)| #| $|\n""")
+_NOT_A_BLOCK = compile_later(r" $|\A\s", re.MULTILINE)
 
 
 def is_unquoted(text: str) -> bool:

@@ -1,13 +1,13 @@
 """Tell the workloads and the objects of Argo CD and Flux that no API server accepts, and so can't be deployed."""
 
-import re
 from collections.abc import Iterable
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import dotted, mappings
 from kubefolio.sources.gitops._files.repository import Obj, Repo
 
 INVALID = "the API server would refuse it"
-_NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")
+_NAME = compile_later(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")
 _MAX_NAME = 253
 _POD_TEMPLATES = {
     "Deployment": "template",

@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable
 from dataclasses import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, mapping, mappings, nested, string, strings
 from kubefolio.facts.image import repository_path
 from kubefolio.sources.gitops._files import documents, globs
@@ -23,18 +24,18 @@ from kubefolio.sources.gitops._render.values import Values, parse_parameter, spl
 
 OVERRIDES = ("kustomize", "helm", "directory", "plugin")
 IMAGE_UPDATER = "argocd-image-updater.argoproj.io"
-_FOR_SECRETS = re.compile(r"(?:AVP|SECRETS?|SOPS|VAULT)_")
-_HELM_ARGUMENTS = re.compile(r"helm_(\w+_)?(args|arguments)", re.IGNORECASE)
-_VALUES_ARGUMENT = re.compile(r"(?<!\S)(?:-f|--values)[\s=]+[\"']?([^\s\"']+)")
-_SET_ARGUMENT = re.compile(r"(?<!\S)--set(-string)?[\s=]+((?:\"[^\"]*\"|'[^']*'|\S)+)")
-_QUOTED = re.compile(r"([\"'])(.*?)\1")
-HELM_SECRETS = re.compile(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
+_FOR_SECRETS = compile_later(r"(?:AVP|SECRETS?|SOPS|VAULT)_")
+_HELM_ARGUMENTS = compile_later(r"helm_(\w+_)?(args|arguments)", re.IGNORECASE)
+_VALUES_ARGUMENT = compile_later(r"(?<!\S)(?:-f|--values)[\s=]+[\"']?([^\s\"']+)")
+_SET_ARGUMENT = compile_later(r"(?<!\S)--set(-string)?[\s=]+((?:\"[^\"]*\"|'[^']*'|\S)+)")
+_QUOTED = compile_later(r"([\"'])(.*?)\1")
+HELM_SECRETS = compile_later(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
 """The prefix, like `secrets://`, by which the helm-secrets plugin marks an encrypted values file."""
-_RAW_FILE = re.compile(
+_RAW_FILE = compile_later(
     r"https://raw\.githubusercontent\.com/(?P<repository>[^/]+/[^/]+)/(refs/heads/)?(main|master|HEAD)/(?P<path>.+)"
 )
-_IMAGE_KEY = re.compile(r"image|tag|version|digest", re.IGNORECASE)
-BUILD_VARIABLE = re.compile(r"\$(?:(ARGOCD_\w+)|\{(ARGOCD_\w+)\})")
+_IMAGE_KEY = compile_later(r"image|tag|version|digest", re.IGNORECASE)
+BUILD_VARIABLE = compile_later(r"\$(?:(ARGOCD_\w+)|\{(ARGOCD_\w+)\})")
 MANIFESTS = (".yaml", ".yml", ".json")
 
 

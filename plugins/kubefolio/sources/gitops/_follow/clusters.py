@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.facts.delivery import IN_CLUSTER
 from kubefolio.sources.gitops._files.budget import spend_on_values
@@ -12,10 +13,10 @@ from kubefolio.sources.gitops._render.template_functions import merged, sanitize
 
 _SECRET_TYPE = "argocd.argoproj.io/secret-type"  # noqa: S105 - a label
 _NAME_KEYS = ("akuity.io/argo-cd-cluster-name", "cluster-name", "cluster_name", "clusterName")
-_MORE_THAN_A_NAME = re.compile(r"(^|[-.])(clusters?|secret|argo|argocd|creds|credentials|config)($|[-.])")
-_OWN_CLUSTER_NAME = re.compile(r"(^|-)(in-cluster|kubernetes\.default)\b")
-_ACTION = re.compile(r"\{\{(.*?)(?:\}\}|\Z)", re.DOTALL)
-_PARAMETER = re.compile(r"(?<![\w.])\.?(\w+)")
+_MORE_THAN_A_NAME = compile_later(r"(^|[-.])(clusters?|secret|argo|argocd|creds|credentials|config)($|[-.])")
+_OWN_CLUSTER_NAME = compile_later(r"(^|-)(in-cluster|kubernetes\.default)\b")
+_ACTION = compile_later(r"\{\{(.*?)(?:\}\}|\Z)", re.DOTALL)
+_PARAMETER = compile_later(r"(?<![\w.])\.?(\w+)")
 
 
 class Cluster(NamedTuple):

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import accumulate
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.versions import parse_semver
 from kubefolio.facts._values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.facts.repository import Chart
@@ -34,8 +35,8 @@ from kubefolio.sources.gitops._render.values import Values, as_nulls, parse_para
 
 BOOTSTRAPPED = "flux-system"
 """The name of the GitRepository that `flux bootstrap` creates, which points to the cluster's main repository."""
-UNKNOWN = re.compile(r"\$\{([_a-zA-Z][_a-zA-Z0-9]*)\}")
-_FILLED_IN_LATER = re.compile(r"\$\{|\b__[A-Z]\w*__\b")
+UNKNOWN = compile_later(r"\$\{([_a-zA-Z][_a-zA-Z0-9]*)\}")
+_FILLED_IN_LATER = compile_later(r"\$\{|\b__[A-Z]\w*__\b")
 """Finds a placeholder in a path: a variable like `${CLUSTER}`, or a mark like `__ENV__` that an overlay replaces."""
 
 
@@ -377,11 +378,11 @@ def instance_as_kustomization(obj: Obj) -> Obj:
     )
 
 
-ACTION = re.compile(r"<<(.*?)>>", re.DOTALL)
+ACTION = compile_later(r"<<(.*?)>>", re.DOTALL)
 GROUP = "fluxcd.controlplane.io"
-QUOTED = re.compile(r"\n|: |:$| #|^[\s\-?:,\[\]{}#&*!|>'\"%@`]")
+QUOTED = compile_later(r"\n|: |:$| #|^[\s\-?:,\[\]{}#&*!|>'\"%@`]")
 """Strings that need quotes in YAML."""
-INPUTS = re.compile(r"(?<![.$\w])inputs\b")
+INPUTS = compile_later(r"(?<![.$\w])inputs\b")
 
 
 def expanded(objects: list[Obj], written: Iterable[Obj], repo: Repo) -> list[Obj]:

@@ -4,11 +4,11 @@ That may be a HelmRelease of the chart flux-instance, a values file for it, or a
 """
 
 import posixpath
-import re
 from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from functools import partial
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, string
 from kubefolio.sources.gitops._files.checkout import join
 from kubefolio.sources.gitops._files.folders import is_retired_path
@@ -18,7 +18,7 @@ from kubefolio.sources.gitops._follow.flux_variables import fill
 from kubefolio.sources.gitops._render.kustomize import Kustomize
 
 NO_SYNC_PATH = "the path that Flux Operator syncs has a variable that is set outside of the repository"
-_VARIABLE = re.compile(r"\$\{[^{}]*\}|\{\{[^{}]*\}\}")
+_VARIABLE = compile_later(r"\$\{[^{}]*\}|\{\{[^{}]*\}\}")
 
 
 def list_synced(repo: Repo, kustomize: Kustomize | None = None) -> list[Obj]:

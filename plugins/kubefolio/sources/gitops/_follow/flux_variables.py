@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from fnmatch import fnmatchcase
 from functools import partial
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, mapping
 from kubefolio.sources.gitops._files import documents
 from kubefolio.sources.gitops._files.budget import spend, spend_characters, spend_on_text, spend_on_top_level
@@ -14,16 +15,18 @@ from kubefolio.sources.gitops._files.repository import Obj
 from kubefolio.sources.gitops._files.yaml_output import is_unquoted
 
 DISABLED = "kustomize.toolkit.fluxcd.io/substitute"
-_TOKEN = re.compile(r"(\$\$|\$\{|\})")
-_EXPRESSION = re.compile(r"(#?)(\w+)(?:(:?[-=?+]|:|\^\^?|,,?|##?|%%?|/[/#%]?)(.*))?", re.DOTALL)
-_SLICE = re.compile(r"(\d{1,9})(?::(\d{1,9}))?")
+_TOKEN = compile_later(r"(\$\$|\$\{|\})")
+_EXPRESSION = compile_later(r"(#?)(\w+)(?:(:?[-=?+]|:|\^\^?|,,?|##?|%%?|/[/#%]?)(.*))?", re.DOTALL)
+_SLICE = compile_later(r"(\d{1,9})(?::(\d{1,9}))?")
 _DEFAULTS = frozenset({":-", ":=", ":?", ":+", "-", "=", "?", "+"})
 """The operators as in `${NAME:-x}`. Unlike Bash, Flux takes them all to mean "use x if NAME is empty"."""
-_WITHOUT_DEFAULT = re.compile(r"\$\{(\w+)\b(?!:?[-=?+])")
+_WITHOUT_DEFAULT = compile_later(r"\$\{(\w+)\b(?!:?[-=?+])")
 _GAP = "\0"
-_BREAKING_GAP = re.compile(r"[-.:/@]\0+(?![\w\0])|(?<![\w\0])\0+(?:[-.:/@]|[KMGTP]i?\b)")
+_BREAKING_GAP = compile_later(r"[-.:/@]\0+(?![\w\0])|(?<![\w\0])\0+(?:[-.:/@]|[KMGTP]i?\b)")
 """Finds where an unset variable (a NUL) is a whole part of a host, image or size, as in `app.${DOMAIN}`."""
-_NEEDS_VALUE = re.compile(r"(host(name)?s?|domain|image|repository|tag|version|size|storage|capacity)$", re.IGNORECASE)
+_NEEDS_VALUE = compile_later(
+    r"(host(name)?s?|domain|image|repository|tag|version|size|storage|capacity)$", re.IGNORECASE
+)
 
 
 def substituted(obj: Obj, variables: dict[str, str], *, complete: bool) -> Obj:

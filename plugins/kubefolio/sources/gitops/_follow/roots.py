@@ -25,6 +25,7 @@ from functools import cached_property, partial
 from itertools import chain
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.software import plain
@@ -101,14 +102,16 @@ def addresses(value: Plain, url: str) -> Iterator[tuple[str, str]]:
         yield from addresses(child, url)
 
 
-CATALOGUE = re.compile(r"(catalog(?:ue)?s?)/([^/]+)/")
-PLACEHOLDER = re.compile(r"\{\{|\$\{|<[\w -]+>")
-UNFILLED = re.compile(r"\$\{\{|<[\w -]+>")
-_FLUX_SUFFIX = re.compile(r"-\$\{\w+\}$")
+CATALOGUE = compile_later(r"(catalog(?:ue)?s?)/([^/]+)/")
+PLACEHOLDER = compile_later(r"\{\{|\$\{|<[\w -]+>")
+UNFILLED = compile_later(r"\$\{\{|<[\w -]+>")
+_FLUX_SUFFIX = compile_later(r"-\$\{\w+\}$")
 """A variable that only tells the copies of a release apart, as in `notes-${cluster}`."""
-APPLICATION_TEMPLATE = re.compile(r"^\s*kind:\s*[\"']?Application(Set)?[\"']?\s*$", re.MULTILINE)
-_BACKUP_FOLDER = re.compile(r"_?(backups?|bak)", re.IGNORECASE)
-_ABOUT_BACKUPS = re.compile(r"backup|snap|dump|velero|volsync|k8up|kopia|restic|borg|barman|k10|stash", re.IGNORECASE)
+APPLICATION_TEMPLATE = compile_later(r"^\s*kind:\s*[\"']?Application(Set)?[\"']?\s*$", re.MULTILINE)
+_BACKUP_FOLDER = compile_later(r"_?(backups?|bak)", re.IGNORECASE)
+_ABOUT_BACKUPS = compile_later(
+    r"backup|snap|dump|velero|volsync|k8up|kopia|restic|borg|barman|k10|stash", re.IGNORECASE
+)
 _WRITTEN_BY_ARGO = frozenset({"reconciledAt", "history", "operationState", "conditions"})
 """Keys of a status that only a running Argo CD writes."""
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import mappings, string
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.software import find_known, plain
@@ -14,12 +15,12 @@ from kubefolio.sources.gitops._render.operated import find_operator, name_operat
 
 LONG_RUNNING = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Rollout", "ReplicaSet", "ReplicationController"})
 SHORT_LIVED = frozenset({"CronJob", "Job", "Pod"})
-_INSTANCE_KIND = re.compile(r"(?:Cluster|Installation|Instance|Server)$")
-_OWN_IMAGE_KEY = re.compile(
+_INSTANCE_KIND = compile_later(r"(?:Cluster|Installation|Instance|Server)$")
+_OWN_IMAGE_KEY = compile_later(
     r"(?!.*(?:backup|exporter|init|metrics|monitor|proxy|reload|sidecar))(?:\w+\.)?image|", re.IGNORECASE
 )
 """Matches the keys of a custom resource's main image, like `image` or `storage.image`, but not `backup.image`."""
-_VERSION = re.compile(r"v?\d[\w.+-]*")
+_VERSION = compile_later(r"v?\d[\w.+-]*")
 
 
 class Container(NamedTuple):

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from itertools import chain
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, sequence, string
 from kubefolio.sources.gitops._files import documents
 from kubefolio.sources.gitops._files.budget import spend_characters
@@ -14,7 +15,7 @@ from kubefolio.sources.gitops._render.template_functions import GoTemplateError,
 
 APPLICATION_CHARTS = frozenset({"argocd-apps", "argocd-app-of-app"})
 """Charts that only create Argo CD Applications, from values whose format is known."""
-_EXTRA_OBJECTS = re.compile(r"extra(Objects|Manifests|Deploy|Resources)")
+_EXTRA_OBJECTS = compile_later(r"extra(Objects|Manifests|Deploy|Resources)")
 _HELPERS = """
 {{- define "CHART.name" }}{{ .Values.nameOverride | default .Chart.Name }}{{ end }}
 {{- define "CHART.fullname" }}

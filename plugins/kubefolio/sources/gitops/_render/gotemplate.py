@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.sources.gitops._files.budget import (
     MAX_TEMPLATE_WORK,
     LimitError,
@@ -31,13 +32,13 @@ from kubefolio.sources.gitops._render.template_functions import (
     plain,
 )
 
-ACTION = re.compile(
+ACTION = compile_later(
     r"\{\{(?P<left>-(?=\s))?"
     r"(?:\s*/\*.*?\*/\s*?|(?P<code>(?:\"(?:\\.|[^\"\\\n])*\"|`[^`]*`|(?!\}\})[^\"`])*?))"
     r"(?P<right>(?<=\s)-)?\}\}",
     re.DOTALL,
 )
-TOKEN = re.compile(
+TOKEN = compile_later(
     r"""(?P<space>\s+)
     |(?P<string>"(?:\\.|[^"\\\n])*"|`[^`]*`)
     |(?P<number>[-+]?(?:0[xX][0-9a-fA-F_]+|\d[\d_]*(?:\.\d+)?(?:[eE][-+]?\d+)?|\.\d+))

@@ -1,10 +1,10 @@
 """Find the images in manifests and Helm values, and change them as kustomize does."""
 
-import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, string, text
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
@@ -19,10 +19,10 @@ POD_PARENTS = frozenset(
     {"Pod", "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Rollout", "PodTemplate"}
     | {"ReplicationController"}
 )
-REFERENCE = re.compile(r"[a-zA-Z0-9][\w.\-/:]*(@sha256:[0-9a-f]{64})?\Z")
-TAG = re.compile(r"\w[\w.+-]*")
-DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
-_VALUE = re.compile(r"\{\{ ?\.Values\.([\w.]{1,200}) ?\}\}")
+REFERENCE = compile_later(r"[a-zA-Z0-9][\w.\-/:]*(@sha256:[0-9a-f]{64})?\Z")
+TAG = compile_later(r"\w[\w.+-]*")
+DIGEST = compile_later(r"sha256:[0-9a-f]{64}")
+_VALUE = compile_later(r"\{\{ ?\.Values\.([\w.]{1,200}) ?\}\}")
 _MAX_TAG = 128
 
 Change = Callable[[str], str]

@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, mapping, mappings
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import repository_path
@@ -15,12 +16,12 @@ from kubefolio.sources.gitops._render.containers import SHORT_LIVED, has_lasting
 from kubefolio.sources.gitops._render.operated import describes_program
 from kubefolio.sources.gitops._render.subscriptions import find_subscribed
 
-_RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
-_NAMED_RELEASE = re.compile(
+_RELEASE = compile_later(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
+_NAMED_RELEASE = compile_later(
     r"(?:/download/|[?&]ref=)(?P<name>[a-z][a-z-]{0,62})-(?P<version>v?\d+\.\d+\.\d+)(?=[/&]|$)"
 )
-_SUBCHART = re.compile(r"-(?:operator|stack)$")
-_DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
+_SUBCHART = compile_later(r"-(?:operator|stack)$")
+_DEFINITIONS = compile_later(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
 _OUTLINES: dict[tuple[str, str], Body] = {
     ("", "PersistentVolumeClaim"): {"storageClassName": str(UNKNOWN_CLASS)},
     ("networking.k8s.io", "Ingress"): {"rules": [{}]},  # for a JSON patch that sets the host

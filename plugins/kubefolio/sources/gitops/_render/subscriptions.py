@@ -1,16 +1,16 @@
 """Read what a Subscription of the Operator Lifecycle Manager installs."""
 
-import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import string
 from kubefolio.facts.kinship import has_operator_version, is_component, is_same_name, list_runs
 from kubefolio.facts.software import Software, find_known
 from kubefolio.sources.gitops._files.repository import Obj
 
-_CSV = re.compile(r"(?P<name>[a-z0-9-]{1,100})\.(?P<version>v?\d+\.\d+[\w.+-]{0,60})")
-_OPENSHIFT_BUILD = re.compile(r"v?4\.\d+\.0-\d{12}")
+_CSV = compile_later(r"(?P<name>[a-z0-9-]{1,100})\.(?P<version>v?\d+\.\d+[\w.+-]{0,60})")
+_OPENSHIFT_BUILD = compile_later(r"v?4\.\d+\.0-\d{12}")
 """Matches versions like `4.16.0-202406131906`, which are OpenShift's version and a build time, not an operator's."""
 
 

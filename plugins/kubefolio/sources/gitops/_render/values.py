@@ -1,18 +1,18 @@
 """Combine the Helm values of a release in their order."""
 
-import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.core.go_yaml import resolve
 from kubefolio.facts._values import Body, mapping, sequence
 from kubefolio.sources.gitops._files.budget import spend
 from kubefolio.sources.gitops._files.documents import Plain
 from kubefolio.sources.gitops._render.template_functions import merged
 
-PATH_PART = re.compile(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")
-_PARAMETER = re.compile(r"((?:\\.|[^=,\\])+)(=)?(\{[^}]*\}?|(?:\\.|[^,\\])*)")
-_ESCAPED = re.compile(r"\\(.)")
+PATH_PART = compile_later(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")
+_PARAMETER = compile_later(r"((?:\\.|[^=,\\])+)(=)?(\{[^}]*\}?|(?:\\.|[^,\\])*)")
+_ESCAPED = compile_later(r"\\(.)")
 
 
 @dataclass

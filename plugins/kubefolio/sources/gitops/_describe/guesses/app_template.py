@@ -1,22 +1,22 @@
 """How bjw-s's app-template chart names its PVCs, workloads and routes, and where it mounts volumes."""
 
-import re
 from collections.abc import Iterator
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, string
 
 CHART = "app-template"
-_MAJOR = re.compile(r"[v^~= ]*(\d{1,3})(\.|$)")
-_UPPER_BOUND = re.compile(r"<(?P<inclusive>=?) ?v?(?P<major>\d{1,3})(?P<rest>[.\d]*)")
-_WORD_OR_PLACEHOLDER = re.compile(r"\{[^{}]*\}|[A-Z]+")
+_MAJOR = compile_later(r"[v^~= ]*(\d{1,3})(\.|$)")
+_UPPER_BOUND = compile_later(r"<(?P<inclusive>=?) ?v?(?P<major>\d{1,3})(?P<rest>[.\d]*)")
+_WORD_OR_PLACEHOLDER = compile_later(r"\{[^{}]*\}|[A-Z]+")
 _LAST_WITH_MAIN = 2
 """The last major version of app-template in which the controller `main` gets the release's name."""
 _NEWER_MAJOR = 4
 """The major version of app-template that introduced today's naming of objects."""
-_WITH_PRIMARY_ROUTE = re.compile(r"[v^~= ]*[0-2](\.|$)|[v~= ]*3\.[0-6](\.|$)|[v= ]*3\.7\.[0-2]$")
+_WITH_PRIMARY_ROUTE = compile_later(r"[v^~= ]*[0-2](\.|$)|[v~= ]*3\.[0-6](\.|$)|[v= ]*3\.7\.[0-2]$")
 """The app-template versions that pick one enabled route as primary even if no route has `primary: true`."""
 _OLDER_KEYS = {"nameOverride", "primary"}
-_NEWEST = re.compile(r"[*xX]$|>|latest$")
+_NEWEST = compile_later(r"[*xX]$|>|latest$")
 _NAMING_VERSIONS = ("3.7.2", "3.7.3", "4")
 """One app-template version for each scheme of naming routes, to try if the real version isn't known."""
 

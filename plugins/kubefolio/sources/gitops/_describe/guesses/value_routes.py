@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.integrations import tailscale
 from kubefolio.integrations._shared.addresses import zone_of
@@ -15,14 +16,14 @@ from kubefolio.sources.gitops._render.known_charts import find_chart
 from kubefolio.sources.gitops._render.operated import describes_program, read_ingress_settings
 
 _RELEASE_NAME = "{{ .Release.Name }}"
-_INGRESS_KEY = re.compile(r"ingress(es)?|[a-z]+Ingress|ingressGrpc")
-_ROUTE_KEY = re.compile(r"httproute|gatewayapi", re.IGNORECASE)
-_ROUTE_LIST_KEY = re.compile(r"(extra|additional)?(http)?routes?", re.IGNORECASE)
-_HOSTS_KEY = re.compile(r"(extra|additional)?(host(name)?|fqdn)s?|domains", re.IGNORECASE)
-_SETTINGS_KEY = re.compile(r"spec|hosts?|tls|ssl|cert-?manager|certificates?|acme|letsencrypt", re.IGNORECASE)
+_INGRESS_KEY = compile_later(r"ingress(es)?|[a-z]+Ingress|ingressGrpc")
+_ROUTE_KEY = compile_later(r"httproute|gatewayapi", re.IGNORECASE)
+_ROUTE_LIST_KEY = compile_later(r"(extra|additional)?(http)?routes?", re.IGNORECASE)
+_HOSTS_KEY = compile_later(r"(extra|additional)?(host(name)?|fqdn)s?|domains", re.IGNORECASE)
+_SETTINGS_KEY = compile_later(r"spec|hosts?|tls|ssl|cert-?manager|certificates?|acme|letsencrypt", re.IGNORECASE)
 """Keys in a chart's `ingress` values that hold settings, and aren't the names of further Ingresses."""
-_PART_HOST_KEY = re.compile(r"(app|api|web|ui|frontend|admin|dashboard|public)Host(name)?")
-_OWN_URL_KEY = re.compile(r"(app|external|public|root|site)_?url", re.IGNORECASE)
+_PART_HOST_KEY = compile_later(r"(app|api|web|ui|frontend|admin|dashboard|public)Host(name)?")
+_OWN_URL_KEY = compile_later(r"(app|external|public|root|site)_?url", re.IGNORECASE)
 _OWN_HOSTS = (
     *("hostname", "host", "fqdn", "global.hostname", "global.host", "global.domain"),
     *("nextcloud.host", "zitadel.configmapConfig.ExternalDomain"),
@@ -33,9 +34,9 @@ _GATEWAY_KEYS = frozenset({"parentRefs", "hostnames", "gateway", "gatewayName"})
 _PORT_KINDS = ("TCPRoute", "UDPRoute")
 _GATEWAY_KINDS = ("GRPCRoute", "TLSRoute", *_PORT_KINDS)
 """The Gateway API's kinds of routes besides HTTPRoute."""
-_NOT_IN_HOST = re.compile(r"^/|^[^{]*,")
+_NOT_IN_HOST = compile_later(r"^/|^[^{]*,")
 """Shows that a value is a path like `/api` or a comma-separated list, and so isn't a host."""
-_LISTEN_ADDRESS = re.compile(r"[\d.:\[\]]+|localhost")
+_LISTEN_ADDRESS = compile_later(r"[\d.:\[\]]+|localhost")
 
 
 class RouteManifest(NamedTuple):
