@@ -107,5 +107,9 @@ anchors:
     what-your-pages-may-load: use-an-existing-site
     with-other-plugins: use-an-existing-site
 
+  how-to/write-your-portfolio.md:
+    diagrams-tabs-and-admonitions: link-previews-diagrams-and-tabs
+    link-previews-and-search-engines: link-previews-diagrams-and-tabs
+
   reference/measures.md:
     scorecard: checks
