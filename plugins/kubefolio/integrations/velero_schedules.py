@@ -185,6 +185,7 @@ def _describe_storage(name: str) -> dict[Trait, object]:
 
 
 def _describe_mount(pod: Manifest) -> dict[Trait, object]:
+    """Return whether a pod opts a volume in or out. If the volume's name is unknown, either list may mean it."""
     included = pod.annotations.get("backup.velero.io/backup-volumes", "")
     excluded = pod.annotations.get("backup.velero.io/backup-volumes-excludes", "")
     opts_out = pod.volume and pod.volume in excluded.split(",")

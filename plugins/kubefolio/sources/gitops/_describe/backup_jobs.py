@@ -55,6 +55,7 @@ _COPIER = compile_later(
 _ARGUMENT = compile_later(r"(?<!\S)(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w.@-]+[:/]\S*)")
 _TAR_FOLDER = compile_later(r"-C (\S+) (?:--\S+ )*")
 _OTHER_TASK = compile_later(r"restore|verif|refresh|clone|\b(seed|from-(back-?up|dump|snapshot))\b")
+"""Matches the name of a job that uses a backup tool for another task, and so makes no backup."""
 _COMMENT = compile_later(r"(?:^|\s)#.*|\b(?:echo|printf|apk|apt-get|apt) [^|;&\n(`]*")
 """Parts of a shell script that may name a program without running it: comments, `echo` and package installs."""
 _PATH_SETTING = compile_later(r"(?<!\S)(\w+)=((?:\w{1,30}\.pxar:)?/[\w./-]{0,100})(?!\S)")

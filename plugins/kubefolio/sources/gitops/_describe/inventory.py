@@ -86,7 +86,10 @@ def _divide(
 
 
 def _is_application(node: Node, unit: DeclaredApplication) -> bool:
-    """Return whether to list an Argo CD or Flux object as an application although no workload was found in it."""
+    """Return whether to list an Argo CD or Flux object as an application although no workload was found in it.
+
+    A Kustomization `…secrets` of another repository isn't one, unless that's a product's name.
+    """
     if unit.role == "app":
         return not _is_unread_app_of_apps(unit)
     if node.children or is_collection(unit.name):

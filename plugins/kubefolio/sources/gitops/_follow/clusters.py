@@ -14,6 +14,7 @@ from kubefolio.sources.gitops._render.template_functions import merged, sanitize
 _SECRET_TYPE = "argocd.argoproj.io/secret-type"  # noqa: S105 - a label
 _NAME_KEYS = ("akuity.io/argo-cd-cluster-name", "cluster-name", "cluster_name", "clusterName")
 _MORE_THAN_A_NAME = compile_later(r"(^|[-.])(clusters?|secret|argo|argocd|creds|credentials|config)($|[-.])")
+"""Shows that a Secret's name, like `cluster-prod`, isn't the name of its cluster."""
 _OWN_CLUSTER_NAME = compile_later(r"(^|-)(in-cluster|kubernetes\.default)\b")
 _ACTION = compile_later(r"\{\{(.*?)(?:\}\}|\Z)", re.DOTALL)
 _PARAMETER = compile_later(r"(?<![\w.])\.?(\w+)")
