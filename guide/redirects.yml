@@ -111,5 +111,36 @@ anchors:
     diagrams-tabs-and-admonitions: link-previews-diagrams-and-tabs
     link-previews-and-search-engines: link-previews-diagrams-and-tabs
 
+  reference/exposure.md:
+    ingress-nginx-and-envoy-gateway: controllers
+    traefik: controllers
+
   reference/measures.md:
+    alerts: reliability
+    api: reliability
+    application-sets: applications
+    argo-cd: delivery
+    cpu: cluster
+    crds: cluster
+    crowdsec: checks
+    dependencies: applications
+    disk: storage
+    etcd: cluster
+    failure: cluster
+    flux: delivery
+    git: delivery
+    gitops: delivery
+    memory: cluster
+    mesh: checks
+    namespaces: cluster
+    network-policies: checks
+    nodes: cluster
+    pods: applications
+    probes: reliability
+    restarts: applications
+    routes: applications
     scorecard: checks
+    services: applications
+    talos: cluster
+    upgrades: delivery
+    workloads: applications

@@ -19,21 +19,18 @@ description: Which tools kubefolio understands, and how far.
 
 # Supported tools
 
-kubefolio reads these tools if your cluster has them. `kubefolio doctor --rbac` prints the permissions for that.
+kubefolio reads these tools if your cluster has them. `kubefolio doctor --rbac` prints the resources that it lists.
 Other software appears as an application, but its custom resources aren't read.
 
-| Tool | What kubefolio understands | Resources that it lists |
-|---|---|---|
+| Tool | What kubefolio understands |
+|---|---|
 """
 
 
 def render_page() -> str:
     """Return the page as Markdown."""
-    rows = []
-    for integration in sorted(INTEGRATIONS, key=lambda integration: integration.name.lower()):
-        resources = ", ".join(sorted({f"`{kind.resource}`" for kind in integration.kinds}))
-        rows.append(f"| {integration.name} | {integration.understood} | {resources or 'None'} |\n")
-    return HEAD + "".join(rows)
+    integrations = sorted(INTEGRATIONS, key=lambda integration: integration.name.lower())
+    return HEAD + "".join(f"| {integration.name} | {integration.understood} |\n" for integration in integrations)
 
 
 if __name__ == "__main__":

@@ -5,12 +5,12 @@ It's also a hook of `guide/mkdocs.yml`, which adds the project's address and the
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from html import escape
 from importlib import resources
 from importlib.metadata import metadata
 from inspect import cleandoc
-from itertools import groupby
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -20,7 +20,7 @@ from mkdocs.structure.files import File, Files
 
 from kubefolio.cli import COMMANDS, load_command
 from kubefolio.facts.factset import FactSet, readings
-from kubefolio.measures import MEASURES, title_of
+from kubefolio.measures import MEASURES
 from kubefolio.measures.base import Measure
 from kubefolio.measures.standard.rules import RULES
 from kubefolio.pipeline.read import read_example
@@ -95,69 +95,32 @@ def list_rules() -> Iterator[str]:
         yield from (f"**Passes if:** {rule.checked}", "", f"**To fix it:** {rule.fix}")
         if rule.thresholds:
             names = ", ".join(f"`{name}` ({_THRESHOLDS[name]})" for name in sorted(rule.thresholds))
-            yield from ("", f"**To change it:** set {names} in `standard.yml`.")
+            yield from ("", f"**In `standard.yml`:** {names}.")
 
 
-ELSEWHERE = {
-    "Security": [
-        (
-            "The internet reaches an application",
-            "Map",
-            "A public address or a tunnel's rule leads to its Service or to an accepted route, or you state it.",
-            "Not known, if an address or a tunnel's rules can't be read.",
-        ),
-    ],
-    "Storage": [],
-    "Availability": [
-        (
-            "An application is healthy",
-            "Applications",
-            "Its pods are ready and up to date, no job has failed, and Argo CD or Flux reports no failure.",
-            "Unknown.",
-        ),
-        (
-            "Public services are up",
-            "Reliability",
-            "Prometheus probed them, minute by minute. Minutes without data are neither up nor down.",
-            "Not measured.",
-        ),
-    ],
-    "Delivery": [
-        (
-            "Applications match Git",
-            "Delivery",
-            "Argo CD or Flux compared them and found no difference, and the versions that run are those in Git.",
-            "Only what's in Git.",
-        ),
-        (
-            "Applications start in this order",
-            "Delivery",
-            (
-                "Flux waits for dependencies. Argo CD updates an ApplicationSet step by step with progressive syncs "
-                "on; it ignores sync waves between the applications that an ApplicationSet generates."
-            ),
-            "The intended order, and that nothing enforces it.",
-        ),
-    ],
-}
-"""Protections on other pages: title, page, evidence, and text without evidence."""
+_DELIVERY = (
+    "Applications only start in a given order if Flux waits for their dependencies, or Argo CD updates an "
+    "ApplicationSet with progressive syncs on. Argo CD ignores sync waves between the applications that an "
+    "ApplicationSet generates, so the page Delivery shows the intended order, and says that nothing enforces it."
+)
 
 
 def list_statements() -> Iterator[str]:
     """Yield the page of the protections."""
     text = (
         "kubefolio only says that something works if the cluster has shown it. A policy, a label or a schedule alone "
-        "isn't enough. These tables list the evidence for each protection, and what the site says without it."
+        "isn't enough. These are the protections on the page Checks; [exposure](exposure.md), [health](health.md) "
+        "and [uptime](uptime.md) have their own rules."
     )
     yield from head(
         "Required evidence", "What kubefolio says about security, storage, availability and delivery.", text
     )
-    for topic, others in ELSEWHERE.items():
-        yield from ("", f"## {topic}", "", row("The site says", "Page", "Evidence", "Without it"))
-        yield row(*["---"] * 4)
-        protections = [one for one in STATEMENTS if one.topic == topic]
-        yield from (row(f"{one.title} (`{one.id}`)", "Checks", one.evidence, one.otherwise) for one in protections)
-        yield from (row(*one) for one in others)
+    for topic in dict.fromkeys(statement.topic for statement in STATEMENTS):
+        yield from ("", f"## {topic}", "", row("The site says", "Evidence", "Without it"), row(*["---"] * 3))
+        for statement in STATEMENTS:
+            if statement.topic == topic:
+                yield row(f"{statement.title} (`{statement.id}`)", statement.evidence, statement.otherwise)
+    yield from ("", "## Delivery", "", _DELIVERY)
 
 
 def list_pages() -> Iterator[str]:
@@ -181,6 +144,20 @@ def _pages() -> list[Page]:
     return [page for page in pages if not is_listed_elsewhere(f"{page.address}index.md")]
 
 
+_TOPICS = {
+    "Applications": "application_sets applications dependencies pods restarts routes services workloads",
+    "Cluster": "cluster cpu crds etcd failure memory namespaces nodes talos",
+    "Delivery": "argocd delivery flux git gitops upgrades",
+    "Reliability": "alerts api probes prometheus traffic",
+    "Storage": "databases disk storage",
+    "Backups": "backups restores",
+    "Checks": "crowdsec mesh network_policies scorecard",
+}
+"""The sections of the page of the measures, with the first parts of their names."""
+_TOPIC_BY_PREFIX = {prefix: topic for topic, prefixes in _TOPICS.items() for prefix in prefixes.split()}
+_LONGER_WINDOWS = ("90d", "365d")
+
+
 def list_measures() -> Iterator[str]:
     """Yield the page of the measures."""
     text = (
@@ -190,27 +167,39 @@ def list_measures() -> Iterator[str]:
         "Those with `@` can be about one application, as in `pods.restarts@immich`. Its version is `version@immich`."
     )
     yield from head("Measures", "Every number that kubefolio knows, and what it counts.", text)
-    for group, measures in groupby(sorted(MEASURES, key=lambda measure: _group(measure).lower()), key=_group):
-        yield from ("", f"## {group}", "", row("Name", "What it is", "Definition"), row(*["---"] * 3))
-        yield from _describe_measures(list(measures))
+    by_topic: dict[str, list[Measure]] = {topic: [] for topic in _TOPICS}
+    for measure in sorted(MEASURES, key=_prefix):
+        by_topic[_TOPIC_BY_PREFIX[_prefix(measure)]].append(measure)
+    for topic, measures in by_topic.items():
+        yield from ("", f"## {topic}", "", row("Name", "Definition"), row("---", "---"))
+        yield from (row(names, definition) for names, definition in _describe_measures(measures))
 
 
-def _describe_measures(measures: list[Measure]) -> Iterator[str]:
-    """Yield a row for each measure, but only one for those that differ in their window or their check."""
+def _describe_measures(measures: list[Measure]) -> Iterator[tuple[str, str]]:
+    """Yield names and definition of each measure, but only once for those that differ in their window or check."""
     checks = [f"scorecard.{rule.id.replace('-', '_')}" for rule in RULES]
+    ids = {measure.id for measure in measures}
     for measure in measures:
         stem, _, window = measure.id.rpartition(".")
         if measure.id == checks[0]:
             names = ", ".join(f"`{name}`" for name in checks)
-            yield row(names, "Check passed", "Share of the checked applications that pass [that check](checks.md).")
-        elif measure.id not in checks and window not in ("90d", "365d"):
-            others = [f"`.{other}`" for other in ("90d", "365d") if f"{stem}.{other}" in {one.id for one in measures}]
+            yield names, "Share of the checked applications that pass [that check](checks.md)."
+        elif measure.id not in checks and window not in _LONGER_WINDOWS:
+            others = [f"`.{other}`" for other in _LONGER_WINDOWS if f"{stem}.{other}" in ids]
             names = ", ".join([f"`{measure.id}`", *others]) + (" `@`" if measure.per_application else "")
-            yield row(names, measure.title, measure.definition)
+            yield names, _define(measure)
 
 
-def _group(measure: Measure) -> str:
-    return title_of(measure.id.partition(".")[0].replace("_", " "))
+def _define(measure: Measure) -> str:
+    """Return a measure's definition, with its period if only its title names that."""
+    period = re.search(r"(\d+) (hours|days)$", measure.title)
+    if period and f" {period[1]} " not in measure.definition:
+        return f"Over {period[0]}. {measure.definition}"
+    return measure.definition
+
+
+def _prefix(measure: Measure) -> str:
+    return measure.id.partition(".")[0]
 
 
 FILES = {
