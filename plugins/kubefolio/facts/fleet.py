@@ -23,7 +23,7 @@ class Cluster:
     """False if it only has a snapshot."""
     past: History = NO_HISTORY
     is_site_starting: bool = False
-    """Whether the facts show the site's own pods in a state that this very build is about to end."""
+    """Whether the site's own pods are starting, and the facts show them as they are once this build is served."""
 
 
 Fleet = tuple[Cluster, ...]

@@ -25,7 +25,7 @@ from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
-from kubefolio.pipeline._own_pods import is_site_starting
+from kubefolio.pipeline._own_pods import finish_own_start
 from kubefolio.pipeline._traffic import keep_traffic
 from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
 from kubefolio.pipeline.edition import (
@@ -192,8 +192,12 @@ def _read_cluster(
     own = _settings_of(settings, name)
     warn = _prefix_warnings(name, warn)
     fallback = None
+    is_starting = False
     if own.sources.is_live:
         facts = collect(own, now, _prefix_warnings(name, progress), catalogue=catalogue, warn=warn)
+        if policy.stays_online and (started := finish_own_start(facts, now)):
+            facts = started
+            is_starting = True
         if policy.last_data:
             file = policy.last_data / f"{name or 'cluster'}.json"
             facts = complete_from_last_data(facts, file, warn, accepts_loss=policy.accepts_loss)
@@ -211,7 +215,6 @@ def _read_cluster(
     facts = state(facts, warn=warn, name_filter=choose_name_filter(own, facts, warn))
     if fallback:
         fallback = state(fallback, may_be_old=True, name_filter=choose_name_filter(own, fallback, warn))
-    is_starting = policy.stays_online and is_site_starting(facts, now)
     cluster = Cluster(name, facts, read_duration(own.max_age), own.sources.is_live, is_site_starting=is_starting)
     read = _Unredacted(cluster, fallback)
     if name:
