@@ -1,5 +1,6 @@
 """A page's "Checked on" is when its facts were read, also if those of one source are older than the others."""
 
+import json
 import re
 from datetime import timedelta
 
@@ -37,3 +38,5 @@ def test_only_the_pages_of_a_source_that_is_away_have_its_last_time(away, old, n
     for folder, time in ((old, last_seen), (new, latest)):
         text = "".join(page.read_text() for page in (tmp_path / "site" / folder).rglob("index.html"))
         assert set(re.findall(r'Checked on <time[^>]*datetime="([^T]+)', text)) == {str(time.date())}
+    for name in ("facts.json", "evidence.json"):
+        assert json.loads((tmp_path / "site" / name).read_text())["as_of"].startswith(str(last_seen.date()))

@@ -366,7 +366,7 @@ def list_as_json(
     def text(value: object) -> str:
         return msgspec.json.encode(value, enc_hook=str).decode()
 
-    head = {"schema": SCHEMA, "example": world.facts.example, "as_of": world.observed_at}
+    head = {"schema": SCHEMA, "example": world.facts.example, "as_of": world.checked_at}
     fields = [f'  "{key}": {text(value)}' for key, value in head.items()]
     for key, items in {name: rows, **further}.items():
         lines = ",\n".join(f"    {text(row)}" for row in items)
