@@ -1,5 +1,7 @@
 """The values that `init --deploy argocd` chooses for a cluster."""
 
+from pathlib import Path
+
 import pytest
 import yaml
 from click.testing import CliRunner
@@ -7,6 +9,8 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.cli.deploy.add import TargetCluster, add_deploy
+from kubefolio.cli.deploy.argocd import SiteApplication
+from kubefolio.cli.deploy.values import check_values
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import Missing
@@ -115,6 +119,20 @@ def test_behind_traefik_the_site_joins_the_mesh_and_is_only_an_exception_for_a_c
     sources = SourcesSettings(kubernetes=KubernetesSettings(tunnels=("http://cloudflared.tunnel.svc:2000",)))
     files = render_settings(Target(ADDRESS, facts, routing, sources), "me", "https://github.com/example/portfolio")
     assert yaml.safe_load(files["deploy/values.yaml"]).get("istio") == expected
+
+
+@pytest.mark.parametrize(
+    ("is_meshed", "has_joined", "warns"), [(True, False, True), (True, True, False), (False, False, False)]
+)
+@pytest.mark.usefixtures("site")
+def test_doctor_warns_of_a_tunnel_in_a_mesh_that_the_site_hasnt_joined(is_meshed, has_joined, warns):
+    deploy(gateway("edge/main"))
+    values = {"tunnels": ["http://cloudflared.tunnel.svc:2000"], "istio": {"ambient": has_joined}}
+    Path("deploy/values.yaml").write_text(yaml.safe_dump(values))
+    facts = read_objects([run_in("tunnel", is_meshed=is_meshed)])
+    findings = check_values(SiteApplication("me", "argocd", "me", ""), facts, SourcesSettings(), None)
+    warning = "the namespace tunnel is in Istio's ambient mesh. Set istio.ambient"
+    assert (warning in [finding.text for finding in findings]) is warns
 
 
 def test_the_only_gateway_is_taken_and_later_changes_are_noticed(site):
