@@ -25,7 +25,7 @@ git:
 # How often `live` builds the site again.
 interval: 15m
 persistence:
-  # Keep the site's history on a volume. Without one, each pod starts from the history.jsonl in Git.
+  # Keep the history, the last site and private data on a volume. Without one, each pod starts from what's in Git.
   enabled: false
   # Empty: the cluster's default.
   storageClass: ""
@@ -33,7 +33,7 @@ persistence:
   accessMode: ""
   # Of the volume.
   size: 1Gi
-# A PersistentVolumeClaim of your own for the history, instead of the chart's.
+# A PersistentVolumeClaim of your own, instead of the chart's.
 history: ""
 # Your GitOps repository. Empty: what mkdocs.yml says.
 gitops: ""

@@ -58,9 +58,11 @@ class Release:
         return pod["spec"]
 
     @contextmanager
-    def running_pod(self, root):
+    def running_pod(self, root, *, has_git=True):
         """Run builder and nginx with empty volumes below `root`; yield the site's URL and the builder's metrics."""
-        self.computer.run(self.site, "git", "clone", "--quiet", ".", root / "git/site")
+        root.mkdir()
+        if has_git:
+            self.computer.run(self.site, "git", "clone", "--quiet", ".", root / "git/site")
         port = free_port()
         metrics_url = f"http://{LOOPBACK}:{port}/metrics"
         log = root / "builder.log"
@@ -70,7 +72,7 @@ class Release:
 
         with running(self._builder_command(root, port), name="builder", log=log, ready=has_built):
             metrics = fetch(metrics_url)
-            assert 'kubefolio_builds_total{result="good"} 1' in metrics, log.read_text()
+            assert f'kubefolio_builds_total{{result="good"}} {int(has_git)}' in metrics, log.read_text()
             config = self.plane.server.get(f"/api/v1/namespaces/{NAME}/configmaps/{NAME}-nginx")
             (root / "nginx.conf").write_text(config["data"]["nginx.conf"])
             with running_nginx(root / "nginx", root / "site", root / "nginx.conf") as nginx:
@@ -167,7 +169,13 @@ def test_a_site_goes_online_and_stays_there_with_bad_news(release, tmp_path):
             assert claims["applications.healthy"]["sources"] == ["gitops", "kubernetes"]
             assert claims["api.availability.30d"]["observed"] == 1
             assert "kubefolio_build_problems 0" in metrics
+            home = fetch(url)
     history = (tmp_path / "claim/history.jsonl").read_text()
+    key = (tmp_path / "claim/kubefolio/alias-key").read_text()
+
+    with release.running_pod(tmp_path / "without-git", has_git=False) as (url, _):
+        fetch(f"{url}/readyz")
+        assert fetch(url) == home
 
     node = release.pod()["nodeName"]
     release.deploy(prometheus=prometheus.url, interval="20m")
@@ -180,3 +188,5 @@ def test_a_site_goes_online_and_stays_there_with_bad_news(release, tmp_path):
         assert "kubefolio_claims_failed 1" in metrics
         assert "kubefolio_sources_failed 1" in metrics
     assert (tmp_path / "claim/history.jsonl").read_text().startswith(history)
+    assert "created an alias key" not in (tmp_path / "second/builder.log").read_text()
+    assert (tmp_path / "claim/kubefolio/alias-key").read_text() == key

@@ -160,6 +160,16 @@ def test_a_failed_source_is_published_as_its_last_data_with_their_date(site, pro
     assert read_record(site.folder / "site").problems == 0
 
 
+def test_a_new_pod_has_the_last_data_from_the_volume(site, proxy, tmp_path_factory, monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_VOLUME", str(tmp_path_factory.mktemp("volume")))
+    site.succeed("build", "--no-strict")
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
+    proxy.faults.set(EVERYTHING, faults.status(503))
+    site.succeed("build", "--no-strict")
+    kept = read_pod_count(site)
+    assert (kept["value"], kept["from_snapshot"]) == (len(PODS), True)
+
+
 def test_the_gate_still_knows_what_is_private_while_the_cluster_is_away(site, proxy):
     site.write("docs/index.md", "# Home\n\nMy node is attic-box-7.\n")
     nodes = {"items": [{"metadata": {"name": "attic-box-7"}}]}

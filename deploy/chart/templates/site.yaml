@@ -91,7 +91,7 @@ spec:
             httpGet:
               path: /readyz
               port: http
-            periodSeconds: 5
+            periodSeconds: 2
             timeoutSeconds: 2
           lifecycle:
             preStop:
@@ -124,6 +124,13 @@ spec:
               value: https://{{ required "host: what's the site's address? Write it as in portfolio.example.net" .Values.host }}/
             - name: KUBEFOLIO_HISTORY
               value: {{ if $historyClaim }}/history{{ else }}/srv/kubefolio{{ end }}/history.jsonl
+            {{- if $historyClaim }}
+            # For the next pod: the last site and the last data, and the key of the aliases unless a Secret has it.
+            - name: KUBEFOLIO_VOLUME
+              value: /history/kubefolio
+            - name: XDG_DATA_HOME
+              value: /history
+            {{- end }}
             {{- include "kubefolio.sources" . | nindent 12 }}
           ports:
             - name: builder
@@ -140,7 +147,7 @@ spec:
             httpGet:
               path: /metrics
               port: builder
-            periodSeconds: 10
+            periodSeconds: 2
             timeoutSeconds: 5
           {{- include "kubefolio.resources" (list "100m 256Mi 2 1Gi" .Values.resources) | nindent 10 }}
           volumeMounts:
@@ -191,10 +198,11 @@ spec:
               port: git-sync
             initialDelaySeconds: 5
             periodSeconds: 30
+          # Not its HTTP answer, which is 503 until Git has been reached: that would take the site offline.
           readinessProbe:
             tcpSocket:
               port: git-sync
-            periodSeconds: 10
+            periodSeconds: 2
           {{- include "kubefolio.resources" (list "10m 64Mi 500m 256Mi" dict) | nindent 10 }}
           volumeMounts:
             - name: git
@@ -220,7 +228,7 @@ spec:
           readinessProbe:
             tcpSocket:
               port: metrics
-            periodSeconds: 10
+            periodSeconds: 2
           {{- include "kubefolio.resources" (list "5m 16Mi 100m 64Mi" dict) | nindent 10 }}
         {{- end }}
       volumes:

@@ -1,7 +1,7 @@
 """The last data of each source, which a site that stays online shows while the source fails.
 
 They're kept with their private values, because the gate must still know what to look for when the cluster is away.
-So they're in the cache, for the owner only, and never in the folder that's served.
+So they're in the cache or on the pod's volume, for the owner only, and never in the folder that's served.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
+from kubefolio.pipeline._volume import find_volume
 from kubefolio.pipeline.callbacks import Warn
 from kubefolio.pipeline.fallback import stand_in
 from kubefolio.pipeline.losses import find_restriction, is_other_cluster, is_unreadable
@@ -25,7 +26,7 @@ from kubefolio.pipeline.losses import find_restriction, is_other_cluster, is_unr
 
 def find_last_data(target: Path) -> Path:
     """Return the folder for the last data of the site that's published in `target`."""
-    return cache_folder() / "last" / sha256(bytes(target.absolute())).hexdigest()[:16]
+    return (find_volume() or cache_folder()) / "last" / sha256(bytes(target.absolute())).hexdigest()[:16]
 
 
 def complete_from_last_data(live: FactSet, file: Path, warn: Warn, *, accepts_loss: bool) -> FactSet:

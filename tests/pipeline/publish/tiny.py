@@ -47,8 +47,9 @@ def main() -> None:
     number = int(given.counter.read_text()) + 1 if given.counter.exists() else 1
     given.counter.write_text(str(number))
     publish(given.into, number, given.slow)
-    if given.counter.with_name("starting").exists():
-        write_record(BuildRecord(is_site_starting=True), given.into / "current")
+    is_starting = given.counter.with_name("starting").exists()
+    is_private = given.counter.with_name("private").exists()
+    write_record(BuildRecord(is_public=not is_private, is_site_starting=is_starting), given.into / "current")
 
 
 def publish(into: Path, number: int, slow_s: float = 0) -> None:

@@ -16,6 +16,8 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, start_http_serv
 
 from kubefolio.config.overrides import export_overrides
 from kubefolio.core.processes import kill_tree
+from kubefolio.pipeline._volume import find_volume
+from kubefolio.pipeline.publish._kept_site import keep_site, restore_site, withdraw_restored_site
 from kubefolio.pipeline.publish._memory import OWN_CGROUP, wait_within_limit
 from kubefolio.pipeline.publish.folders import LONGEST_BUILD_S
 from kubefolio.pipeline.publish.record import read_record
@@ -23,7 +25,7 @@ from kubefolio.pipeline.publish.record import read_record
 _RETRY_S = 60.0
 """Longest wait after a failed build, and the first wait after a failed source."""
 _START_S = 5.0
-"""First wait after a build that saw its own pod starting: the period of the readiness probe."""
+"""First wait after a build that saw its own pod starting, and a new pod's longest wait for git-sync."""
 _BUILDING = ".building"
 """A file that exists during a build, so that a builder that was killed knows it afterwards."""
 _RAISE_LIMIT = "raise the builder's limit: resources.limits.memory in the chart's values"
@@ -98,13 +100,21 @@ def build_again(
         )
         metrics.record(into / "current/site", 0, good=False)
         _wait(every_s, folder, os.path.realpath(folder))
+    volume = find_volume()
+    if volume and not (into / "current").exists():
+        source = os.path.realpath(folder)
+        _wait(0 if folder.is_dir() else _START_S, folder, source)
+        restore_site(volume, folder, into)
     source_retry_s = _RETRY_S
     start_retry_s = _START_S
     while True:
         source = os.path.realpath(folder)
+        withdraw_restored_site(Path(source), into)
         began_s = time.monotonic()
         with _noting_build(into):
             good = _run(command, folder, cgroup)
+            if good and volume:
+                keep_site(volume, Path(source), into)
         metrics.record(into / "current/site", time.monotonic() - began_s, good=good)
         record = read_record(into / "current")
         if not good:
