@@ -109,6 +109,53 @@ spec:
             - name: site
               mountPath: /srv/kubefolio
               readOnly: true
+        # Before the builder, which looks at the checkout to decide whether the volume's site may be served.
+        - name: git-sync
+          image: {{ .Values.images.gitSync }}
+          {{- include "kubefolio.container" . | nindent 10 }}
+          args:
+            - --repo={{ required "git.repository: which repository has your mkdocs.yml?" .Values.git.repository }}
+            - --ref={{ .Values.git.ref }}
+            - --depth={{ dig "depth" 1 .Values.git }}
+            - --root=/git
+            - --link=site
+            - --period=60s
+            # A build that has begun keeps its own commit, however long it takes.
+            - --stale-worktree-timeout=1h
+            - --max-failures=-1
+            - --http-bind=:9181
+            - --http-metrics
+          env:
+            - name: HOME
+              value: /tmp
+            {{- range $key := list "username" "password" }}
+            - name: GITSYNC_{{ upper $key }}
+              valueFrom:
+                secretKeyRef:
+                  name: kubefolio-git
+                  key: {{ $key }}
+                  optional: true
+            {{- end }}
+          ports:
+            - name: git-sync
+              containerPort: 9181
+              protocol: TCP
+          livenessProbe:
+            tcpSocket:
+              port: git-sync
+            initialDelaySeconds: 5
+            periodSeconds: 30
+          # Not its HTTP answer, which is 503 until Git has been reached: that would take the site offline.
+          readinessProbe:
+            tcpSocket:
+              port: git-sync
+            periodSeconds: 2
+          {{- include "kubefolio.resources" (list "10m 64Mi 500m 256Mi" dict) | nindent 10 }}
+          volumeMounts:
+            - name: git
+              mountPath: /git
+            - name: git-tmp
+              mountPath: /tmp
         - name: builder
           image: {{ include "kubefolio.image" . }}
           {{- include "kubefolio.container" . | nindent 10 }}
@@ -163,52 +210,6 @@ spec:
               mountPath: /history
             {{- end }}
             {{- include "kubefolio.sourceMounts" . | nindent 12 }}
-        - name: git-sync
-          image: {{ .Values.images.gitSync }}
-          {{- include "kubefolio.container" . | nindent 10 }}
-          args:
-            - --repo={{ required "git.repository: which repository has your mkdocs.yml?" .Values.git.repository }}
-            - --ref={{ .Values.git.ref }}
-            - --depth={{ dig "depth" 1 .Values.git }}
-            - --root=/git
-            - --link=site
-            - --period=60s
-            # A build that has begun keeps its own commit, however long it takes.
-            - --stale-worktree-timeout=1h
-            - --max-failures=-1
-            - --http-bind=:9181
-            - --http-metrics
-          env:
-            - name: HOME
-              value: /tmp
-            {{- range $key := list "username" "password" }}
-            - name: GITSYNC_{{ upper $key }}
-              valueFrom:
-                secretKeyRef:
-                  name: kubefolio-git
-                  key: {{ $key }}
-                  optional: true
-            {{- end }}
-          ports:
-            - name: git-sync
-              containerPort: 9181
-              protocol: TCP
-          livenessProbe:
-            tcpSocket:
-              port: git-sync
-            initialDelaySeconds: 5
-            periodSeconds: 30
-          # Not its HTTP answer, which is 503 until Git has been reached: that would take the site offline.
-          readinessProbe:
-            tcpSocket:
-              port: git-sync
-            periodSeconds: 2
-          {{- include "kubefolio.resources" (list "10m 64Mi 500m 256Mi" dict) | nindent 10 }}
-          volumeMounts:
-            - name: git
-              mountPath: /git
-            - name: git-tmp
-              mountPath: /tmp
             {{- end }}
         {{- if .Values.podMonitor.enabled }}
         - name: exporter
