@@ -89,7 +89,7 @@
     listen("keydown", ({ key }) => { if (key === "Escape" && now) { keep(null); show(null); } });
     listen("hashchange", () => show(chosen()));
     listen("resize", () => now && route(now));
-    document.fonts.ready.then(() => show(chosen()));
+    if (location.hash) document.fonts.ready.then(() => show(chosen())); // asking for the fonts forces a layout
   };
   if (typeof document$ === "undefined") start();
   else document$.subscribe(start); // Material's instant navigation
