@@ -130,9 +130,9 @@ fuzz: .venv/test ## fuzz our parsers with atheris, within 1 GB (FUZZ=yaml FUZZ_S
 screenshots: .venv/test build ## take a picture of every type of page, three widths, light and dark
 	$(BIN)/python -m tools.screenshots site .cache/screenshots
 
-lighthouse: .venv/test servers ## measure the published site as a phone sees it (on a machine that does nothing else)
+lighthouse: .venv/test servers ## measure every kind of page as a phone sees it, on an idle machine (PAGES="home cv": only those)
 	$(BIN)/npm install --silent --no-audit --no-fund --prefix .cache/npm lighthouse@12
-	$(BIN)/python -m tools.lighthouse .cache/lighthouse
+	$(BIN)/python -m tools.lighthouse .cache/lighthouse $(PAGES)
 
 clean: ## remove what can be made again
 	rm -rf .venv .cache site .mypy_cache .pytest_cache .ruff_cache .import_linter_cache

@@ -13,7 +13,7 @@ import playwright.sync_api as api
 from tests.real.servers.errors import ServerFailed
 from tests.real.servers.programs import find_program
 
-_ARGUMENTS = (
+ARGUMENTS = (
     "--disable-gpu",
     "--disable-quic",
     "--no-first-run",
@@ -62,7 +62,7 @@ def running_browser() -> Iterator[Browser]:
     with api.sync_playwright() as playwright:
         try:
             engine = playwright.chromium.launch(
-                executable_path=program, args=list(_ARGUMENTS), chromium_sandbox=False, timeout=_TIMEOUT_MS
+                executable_path=program, args=list(ARGUMENTS), chromium_sandbox=False, timeout=_TIMEOUT_MS
             )
         except api.Error as error:
             raise ServerFailed(f"chromium did not start: {error.message[-2000:]}") from error
