@@ -2,7 +2,7 @@
 
 Worlds of 30, 100 and 1,000 applications are read from a real API server, and built with 10,000 as well. Each command is
 a whole process, measured by what the kernel counted for it: start-up, reading and writing included. With `--write` the
-tables go into guide/docs/benchmarks.md. Ends with 1 when a line is missed.
+comparisons go into guide/docs/benchmarks.md. Ends with 1 when a line is missed.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from benchmarks.building import HUGE, LARGE, hold_building, measure_building
 from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_others
 from benchmarks.dependencies import measure_dependencies
 from benchmarks.publishing import measure_publishing
-from benchmarks.serving import measure_serving
+from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
 from benchmarks.traffic import measure_traffic
 from benchmarks.trying import measure_trying
@@ -59,6 +59,7 @@ def measure_all(report: Report, folder: Path, sizes: tuple[int, ...], rounds: in
     for size in sizes:
         built[size] = measure_building(report, size, _new(folder, f"site-{size}"), rounds if size in loaded else 1)
     hold_building(report, built)
+    measure_writing(report, _new(folder, "writing"), rounds)
     measure_publishing(report, _new(folder, "example"), rounds)
     if LARGE in built:
         measure_traffic(report, _new(folder, "traffic"), rounds)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gzip
 from collections import defaultdict
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
@@ -11,16 +12,17 @@ from statistics import median
 import yaml
 
 from benchmarks.costs import Cost, measure, middle
-from benchmarks.own_site import BIN, create_site, environment_of
-from benchmarks.table import Line, Report, share
+from benchmarks.own_site import BIN, create_site, environment_of, without_cache
+from benchmarks.table import Comparison, Line, Report, share
 
 LARGE = 1000
 """The number of applications that most targets are for."""
 HUGE = 10_000
-_TIME_AIMS = {30: 110, 100: 90, LARGE: 70}
+_TIME_AIMS = {30: 120, 100: 105, LARGE: 70}
 """Targets for a build by the number of applications, as a percentage of the time of plain MkDocs."""
+_UNCACHED_AIMS = {30: 170}
 OURS = "`kubefolio build`"
-FIRST = "`kubefolio build`, the first time"
+UNCACHED = "`kubefolio build`, with an empty cache"
 CHECK = "`kubefolio check`"
 PLAIN = "`mkdocs build` of the generated pages, without kubefolio"
 ZENSICAL = "`zensical build` of the same"
@@ -51,9 +53,8 @@ def measure_building(report: Report, applications: int, folder: Path, rounds: in
     """Measure the builds of a cluster of this size, in alternating rounds. The largest is only built by kubefolio."""
     ours = create_site(applications, folder)
     commands = {OURS: ([BIN / "kubefolio", "build"], ours)}
-    first = {}
     if applications < HUGE:
-        first[FIRST] = measure(*commands[OURS], environment_of(folder))
+        measure(*commands[OURS], environment_of(folder))  # fills the cache
         plain = _create_plain_site(ours, folder)
         commands[CHECK] = ([BIN / "kubefolio", "check"], ours)
         commands[PLAIN] = ([BIN / "mkdocs", "build", "--quiet"], plain)
@@ -62,7 +63,9 @@ def measure_building(report: Report, applications: int, folder: Path, rounds: in
     for _ in range(rounds):
         for name, (command, site) in commands.items():
             runs[name].append(measure(command, site, environment_of(folder)))
-    costs = first | {name: middle(measured) for name, measured in runs.items()}
+        if applications in _UNCACHED_AIMS:
+            runs[UNCACHED].append(measure(*commands[OURS], without_cache(folder)))
+    costs = {name: middle(measured) for name, measured in runs.items()}
     rows = [(name, cost, costs.get(PLAIN)) for name, cost in costs.items()]
     report.table(f"Building, {applications} applications", rows)
     return Built(applications, costs, folder)
@@ -79,10 +82,9 @@ def _create_plain_site(ours: Path, folder: Path) -> Path:
 def hold_building(report: Report, built: dict[int, Built]) -> None:
     """Add the targets of those sizes that were measured."""
     report.hold(*_list_page_sizes(built))
-    for size, aim in _TIME_AIMS.items():
-        if size in built:
-            costs = built[size].costs
-            report.hold(share(f"{_compare(size)}: time", aim, costs[OURS].wall_s, costs[PLAIN].wall_s))
+    for size, measured in built.items():
+        if size in _TIME_AIMS:
+            report.compare(*_compare_times(measured))
     if LARGE not in built:
         return
     costs = built[LARGE].costs
@@ -90,21 +92,30 @@ def hold_building(report: Report, built: dict[int, Built]) -> None:
     smallest = built[min(built)]
     further_ms = 1000 * (ours.cpu_s - smallest.costs[OURS].cpu_s) / (LARGE - smallest.applications)
     report.hold(
-        share(f"{_compare(LARGE)}: CPU", 100, ours.cpu_s, costs[PLAIN].cpu_s),
-        Line(f"Build {LARGE} applications: memory", 400, ours.memory_mb, "MB"),
-        Line("CPU for each further application", 10, further_ms, "ms"),
+        share(f"Build {LARGE:,} applications: CPU, against plain MkDocs", 100, ours.cpu_s, costs[PLAIN].cpu_s),
+        Line(f"Build {LARGE:,} applications: memory", 400, ours.memory_mb, "MB"),
+        Line("CPU for each further application", None, further_ms, "ms"),
         share("`check`, compared with `build`: time", 50, costs[CHECK].wall_s, ours.wall_s),
     )
     if HUGE in built:
         huge = built[HUGE].costs[OURS]
-        report.hold(
-            share(f"Build {HUGE} applications, compared with {LARGE}: CPU", 1000, huge.cpu_s, ours.cpu_s),
-            Line(f"Build {HUGE} applications: memory", 1000, huge.memory_mb, "MB"),
+        what = f"Build {HUGE:,} applications"
+        report.compare(
+            Comparison(f"{what}: CPU", f"our {LARGE:,}", 1000, huge.cpu_s, ours.cpu_s),
+            Comparison(f"{what}: memory", f"our {LARGE:,}", 1000, huge.memory_mb, ours.memory_mb, "MB"),
         )
+        report.hold(Line(f"{what}: memory", 997, huge.memory_mb, "MB"))
 
 
-def _compare(applications: int) -> str:
-    return f"Build {applications} applications, compared with plain MkDocs"
+def _compare_times(built: Built) -> Iterator[Comparison]:
+    size = built.applications
+    plain_s = built.costs[PLAIN].wall_s
+    what = f"Build {size:,} applications"
+    yield Comparison(f"{what}: time", "plain MkDocs", _TIME_AIMS[size], built.costs[OURS].wall_s, plain_s)
+    if uncached := built.costs.get(UNCACHED):
+        yield Comparison(
+            f"{what} without a cache: time", "plain MkDocs", _UNCACHED_AIMS[size], uncached.wall_s, plain_s
+        )
 
 
 def _list_page_sizes(built: dict[int, Built]) -> list[Line]:

@@ -9,7 +9,7 @@ from benchmarks.costs import Cost, measure, middle
 from benchmarks.metrics import write_samples
 from benchmarks.own_site import BIN
 from benchmarks.read_gitops import make, upgrade
-from benchmarks.table import Report, share
+from benchmarks.table import Comparison, Report, share
 from benchmarks.world import CRDS, build_world
 from kubefolio.integrations import KINDS
 from tests.installing import build_wheel, install_with_pip
@@ -65,11 +65,11 @@ def measure_cluster(report: Report, program: Path, applications: int, folder: Pa
 
 def hold_cluster(report: Report, applications: int, theirs: Cost, ours: Cost) -> None:
     """Add the lines of reading a cluster."""
-    what = f"Read {applications} applications, compared with kubectl"
-    report.hold(
-        share(f"{what}: CPU", CPU_AIM, ours.cpu_s, theirs.cpu_s),
-        share(f"{what}: time", WALL_AIM, ours.wall_s, theirs.wall_s),
-        share(f"{what}: memory", MEMORY_AIM, ours.memory_mb, theirs.memory_mb),
+    what = f"Read {applications:,} applications"
+    report.compare(
+        Comparison(f"{what}: CPU", "kubectl", CPU_AIM, ours.cpu_s, theirs.cpu_s),
+        Comparison(f"{what}: time", "kubectl", WALL_AIM, ours.wall_s, theirs.wall_s),
+        Comparison(f"{what}: memory", "kubectl", MEMORY_AIM, ours.memory_mb, theirs.memory_mb, "MB"),
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+import tempfile
 from datetime import timedelta
 from pathlib import Path
 
@@ -34,6 +35,11 @@ def environment_of(folder: Path) -> dict[str, str]:
         "XDG_CACHE_HOME": str(folder / "cache"),
         "XDG_DATA_HOME": str(folder / "data"),
     }
+
+
+def without_cache(folder: Path) -> dict[str, str]:
+    """Return that environment with a new, empty cache, as CI or a new pod has it."""
+    return environment_of(folder) | {"XDG_CACHE_HOME": tempfile.mkdtemp(prefix="cache-", dir=folder)}
 
 
 def create_site(applications: int, folder: Path) -> Path:

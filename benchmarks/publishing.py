@@ -1,4 +1,4 @@
-"""A later round of `kubefolio build --into` on the example, compared with `kubefolio build`."""
+"""The first and a later round of `kubefolio build --into` on the example, compared with `kubefolio build`."""
 
 from __future__ import annotations
 
@@ -6,29 +6,39 @@ import shutil
 from pathlib import Path
 
 from benchmarks.costs import measure, middle
-from benchmarks.own_site import BIN, environment_of
-from benchmarks.table import Line, Report, share
+from benchmarks.own_site import BIN, environment_of, without_cache
+from benchmarks.table import Comparison, Line, Report, share
 
 _ROOT = Path(__file__).parents[1]
 
 
 def measure_publishing(report: Report, folder: Path, rounds: int) -> None:
-    """Measure both commands in alternating rounds, after the first round of publishing."""
+    """Measure both commands in alternating rounds, with an empty cache as in a new pod, and with a full one."""
     site = _copy_example(folder / "example")
     env = environment_of(folder)
     build: list[str | Path] = [BIN / "kubefolio", "build"]
     publish = [*build, "--into", folder / "published"]
-    first = measure(publish, site, env)
-    runs = [(measure(build, site, env), measure(publish, site, env)) for _ in range(rounds)]
-    built, later = map(middle, zip(*runs, strict=True))
+    measure(publish, site, env)
+    runs = [
+        (
+            measure(build, site, without_cache(folder)),
+            measure([*build, "--into", folder / f"new-{number}"], site, without_cache(folder)),
+            measure(build, site, env),
+            measure(publish, site, env),
+        )
+        for number in range(rounds)
+    ]
+    uncached, first, built, later = map(middle, zip(*runs, strict=True))
     report.table(
         "Publishing the example",
         [
+            ("`kubefolio build`, with an empty cache", uncached, None),
+            ("`build --into`, the first round", first, uncached),
             ("`kubefolio build`", built, None),
-            ("`build --into`, the first round", first, built),
             ("`build --into`, a later round", later, built),
         ],
     )
+    report.compare(Comparison("First `build --into`: CPU", "`build`", 125, first.cpu_s, uncached.cpu_s))
     what = "A later round of `build --into` on the example"
     report.hold(
         share(f"{what}, compared with `build`: CPU", 110, later.cpu_s, built.cpu_s),

@@ -1,24 +1,81 @@
-"""The time until `mkdocs serve` shows an edit, with cached facts."""
+"""What a saved page costs under `mkdocs serve`: in a large site, and in an existing one with and without kubefolio."""
 
 from __future__ import annotations
 
-import sys
+import shutil
 from pathlib import Path
 from statistics import median
 
-from benchmarks.building import Built
-from benchmarks.edit import measure_edit
-from benchmarks.own_site import environment_of
-from benchmarks.table import Line, Report
+import yaml
 
-AIM_S = 1
-ROUNDS = 3
+from benchmarks.building import Built
+from benchmarks.costs import measure
+from benchmarks.edit import Edit, measure_edits
+from benchmarks.facts import build_facts
+from benchmarks.own_site import BIN, environment_of
+from benchmarks.table import Comparison, Line, Report
+from kubefolio.facts.snapshot import write_snapshot
+
+EDITS = 3
+PAGES = 15
+APPLICATIONS = 35
+_SECTIONS = 6
+_SECTION = """
+## Step {number}
+
+The cluster takes its settings from **Git**, and [the home page](index.md) says why. A change is reviewed, merged and
+then rolled out, one node after the other. If a rollout fails, `git revert` brings back what ran before.
+
+| Part | Purpose | Copies |
+|---|---|---|
+| Proxy | Takes requests from outside | 2 |
+| Database | Keeps the orders | 3 |
+
+```yaml
+kind: Deployment
+spec:
+  replicas: {number}
+```
+
+!!! note
+    Drain a node before you restart it.
+"""
+_CONFIG = {
+    "site_name": "Existing",
+    "theme": {"name": "material", "font": False, "features": ["navigation.tabs"]},
+    "plugins": ["search"],
+    "markdown_extensions": ["admonition", "attr_list", "tables", "pymdownx.highlight", "pymdownx.superfences"],
+}
 
 
 def measure_serving(report: Report, built: Built) -> None:
     """Measure several edits of a hand-written page in a served site."""
-    env = environment_of(built.folder)
-    mkdocs = Path(sys.executable).parent / "mkdocs"
-    seen = [measure_edit(mkdocs, built.folder / "ours", env) for _ in range(ROUNDS)]
+    edits = measure_edits(built.folder / "ours", environment_of(built.folder), EDITS)
     what = f"`mkdocs serve`, {built.applications} applications: an edit is shown after"
-    report.hold(Line(what, AIM_S, median(seen), "s"))
+    report.hold(Line(what, None, median(edit.wall_s for edit in edits), "s"))
+
+
+def measure_writing(report: Report, folder: Path, rounds: int) -> None:
+    """Measure edits of an existing site before and after `kubefolio init`, in alternating rounds."""
+    env = environment_of(folder)
+    before = _write_site(folder / "before")
+    after = shutil.copytree(before, folder / "after")
+    write_snapshot(build_facts(APPLICATIONS), folder / "private.json")
+    measure([BIN / "kubefolio", "init", "--from", folder / "private.json", "--deploy", "none", "--yes"], after, env)
+    edits: dict[Path, list[Edit]] = {before: [], after: []}
+    for _ in range(rounds):
+        for site, measured in edits.items():
+            measured.extend(measure_edits(site, env, EDITS))
+    theirs, ours = (median(edit.cpu_s for edit in measured) for measured in edits.values())
+    report.compare(Comparison("Save a page under `mkdocs serve`: CPU", "the site without us", 115, ours, theirs))
+
+
+def _write_site(site: Path) -> Path:
+    """Write a site with Material's theme, whose pages have text, tables and code."""
+    (site / "docs").mkdir(parents=True)
+    paths = ["index.md", *(f"page-{number}.md" for number in range(1, PAGES))]
+    sections = "".join(_SECTION.format(number=number) for number in range(_SECTIONS))
+    for path in paths:
+        (site / "docs" / path).write_text(f"# About {path}\n{sections}")
+    (site / "mkdocs.yml").write_text(yaml.safe_dump(_CONFIG | {"nav": paths}))
+    return site

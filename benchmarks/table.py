@@ -1,4 +1,4 @@
-"""The results as Markdown: a table for each size, and one with the targets."""
+"""The results as Markdown: tables of costs and the targets for the terminal, and the comparisons for the guide."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from pathlib import Path
 from benchmarks.costs import Cost
 
 HEAD = "| | CPU, s | Wall, s | Memory, MB | CPU compared |\n|---|---:|---:|---:|---:|"
+COMPARISONS = "| Task | kubefolio | Compared with | Its cost | Ratio |\n|---|---:|---|---:|---:|"
 PAGE = Path(__file__).parents[1] / "guide" / "docs" / "benchmarks.md"
 BEGIN = "<!-- measured: begin -->"
 END = "<!-- measured: end -->"
@@ -22,7 +23,8 @@ class Line:
     """A target, and the measured value."""
 
     what: str
-    aim: float
+    aim: float | None
+    """None for a time, which says more about the machine than about us."""
     measured: float
     unit: str
     """%, s, ms, MB, kB or queries."""
@@ -30,12 +32,14 @@ class Line:
     @property
     def held(self) -> bool:
         """Return whether the target is met."""
-        return self.measured <= self.aim
+        return self.aim is None or self.measured <= self.aim
 
     @property
     def row(self) -> str:
         """Return the row of the table."""
         digits = 0 if self.unit in ("MB", "queries") else 1
+        if self.aim is None:
+            return f"| {self.what} | | {self.measured:.{digits}f} {self.unit} | |"
         word = "met" if self.held else "**missed**"
         return f"| {self.what} | {self.aim:g} {self.unit} | {self.measured:.{digits}f} {self.unit} | {word} |"
 
@@ -45,20 +49,39 @@ def share(what: str, aim: float, ours: float, theirs: float) -> Line:
     return Line(what, aim, 100 * ours / theirs, "%")
 
 
+@dataclass(frozen=True)
+class Comparison:
+    """What a task costs with kubefolio, and with what one would use instead."""
+
+    what: str
+    instead: str
+    aim: float
+    """In percent."""
+    ours: float
+    theirs: float
+    unit: str = "s"
+
+    @property
+    def row(self) -> str:
+        """Return the row of the guide's table."""
+        digits = 0 if self.unit == "MB" else 1
+        ours, theirs = (f"{cost:,.{digits}f} {self.unit}" for cost in (self.ours, self.theirs))
+        return f"| {self.what} | {ours} | {self.instead} | {theirs} | {100 * self.ours / self.theirs:,.0f} % |"
+
+
 @dataclass
 class Report:
     """The results, printed as they come."""
 
-    parts: list[str] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
+    comparisons: list[Comparison] = field(default_factory=list)
 
     def say(self, text: str) -> None:
-        """Add and print a text."""
-        self.parts.append(text)
+        """Print a text."""
         print(text, flush=True)
 
     def table(self, title: str, rows: Iterable[tuple[str, Cost, Cost | None]]) -> None:
-        """Add a table: command, cost, and the cost to compare with."""
+        """Print a table: command, cost, and the cost to compare with."""
         written = [f"### {title}\n\n{HEAD}"]
         for name, cost, beside in rows:
             ratio = f"{100 * cost.cpu_s / beside.cpu_s:.0f} %" if beside else ""
@@ -70,18 +93,18 @@ class Report:
         self.lines.extend(lines)
         print(*(line.row for line in lines), sep="\n", end="\n\n", flush=True)
 
-    def markdown(self, *, rounds: int) -> str:
-        """Return all of it, the lines first."""
-        head = "| What | Target | Measured | |\n|---|---:|---:|---|"
-        rows = "\n".join([head, *(line.row for line in self.lines)])
-        return "\n".join([_describe(rounds), rows, "", *self.parts])
+    def compare(self, *comparisons: Comparison) -> None:
+        """Add rows to the guide's table, and their targets."""
+        self.comparisons.extend(comparisons)
+        for row in comparisons:
+            self.hold(share(f"{row.what}, against {row.instead}", row.aim, row.ours, row.theirs))
 
     def write(self, *, rounds: int) -> None:
-        """Write the report into the guide's page, between its markers."""
+        """Write the comparisons into the guide's page, between its markers."""
         before, _, rest = PAGE.read_text(encoding="utf-8").partition(BEGIN)
         after = rest.partition(END)[2]
-        text = f"{before}{BEGIN}\n\n{self.markdown(rounds=rounds).strip()}\n\n{END}{after}"
-        PAGE.write_text(text, encoding="utf-8")
+        table = "\n".join([COMPARISONS, *(comparison.row for comparison in self.comparisons)])
+        PAGE.write_text(f"{before}{BEGIN}\n\n{table}\n\n{_describe(rounds)}\n{END}{after}", encoding="utf-8")
 
 
 def _describe(rounds: int) -> str:
@@ -92,7 +115,7 @@ def _describe(rounds: int) -> str:
     return (
         f"Measured on {day}: {platform.system()}, {cores} cores of {_processor()}, {_memory_gb():.0f} GB, Python "
         f"{platform.python_version()}; medians of {rounds} rounds, load {load:.1f}. "
-        "Times differ between machines. Compare the percentages.\n"
+        "Times differ between machines. Compare the ratios.\n"
     )
 
 

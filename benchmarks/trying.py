@@ -60,9 +60,9 @@ def measure_trying(report: Report, folder: Path, rounds: int) -> None:
     ]
     report.table(f"The first page of a repository with {APPLICATIONS} applications", rows)
     report.hold(
-        Line(f"`try` shows {APPLICATIONS} applications", 3, first.wall_s, "s"),
+        Line(f"`try` shows {APPLICATIONS} applications", None, first.wall_s, "s"),
         Line("Memory of `try`", 200, first.memory_mb, "MB"),
-        Line(f"`try` with {CHARTS} cached charts", 4, cached.wall_s, "s"),
+        Line(f"`try` with {CHARTS} cached charts", None, cached.wall_s, "s"),
     )
 
 

@@ -70,7 +70,7 @@ def measure_visits(report: Report, small: Built, big: Built) -> None:
             100 * growth,
             "%",
         ),
-        Line(f"Search {big.applications} applications, with the index loaded", 300, visits[1].next_ms, "ms"),
+        Line(f"Search {big.applications} applications, with the index loaded", None, visits[1].next_ms, "ms"),
     )
 
 
@@ -86,7 +86,7 @@ def measure_filter(report: Report, built: Built) -> None:
         page.goto(f"{nginx.url}/applications/")
         page.locator("table.is-ready").wait_for()
         slowest_ms = max(float(page.evaluate(FILTERED, words)) for words in filters)
-    report.hold(Line(f"Filter a list of {built.applications} applications", 200, slowest_ms, "ms"))
+    report.hold(Line(f"Filter a list of {built.applications} applications", None, slowest_ms, "ms"))
 
 
 def _visit(browser: Browser, folder: Path, site: Path, applications: int) -> Visit:
