@@ -263,9 +263,10 @@ def test_rbac_only_allows_list_and_no_secrets() -> None:
     assert {"secrets", "configmaps", "*"} & {name for rule in rules for name in rule["resources"]} == set()
 
 
-def test_a_build_imports_neither_a_server_nor_worker_processes() -> None:
+def test_a_build_starts_without_what_few_sites_need() -> None:
     code = (
         "import sys, kubefolio.cli.build, kubefolio.engines.mkdocs.run\n"
-        "print({'mkdocs.livereload', 'watchdog', 'multiprocessing'} & set(sys.modules))"
+        "rare = {'mkdocs.livereload', 'watchdog', 'multiprocessing', 'PIL', 'packaging.requirements'}\n"
+        "print(rare & set(sys.modules))"
     )
     assert subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout == "set()\n"

@@ -2,13 +2,12 @@
 
 from collections.abc import Iterable
 from fnmatch import fnmatchcase
-from pathlib import Path
 
 import msgspec
+import yaml
 
 from kubefolio.core.files import package_path
 from kubefolio.core.language import Message
-from kubefolio.core.yaml_nodes import construct, parse_yaml
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import is_image_of
@@ -53,8 +52,7 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 def read_asset(name: str) -> object:
     """Return the content of a YAML file in the package."""
-    root = parse_yaml(Path(package_path(f"assets/{name}")).read_text(encoding="utf-8"))
-    return construct(root) if root else None
+    return yaml.load(package_path(f"assets/{name}").read_bytes(), yaml.CSafeLoader)
 
 
 EXPORTERS = msgspec.convert(read_asset("exporters.yml"), tuple[Exporter, ...])

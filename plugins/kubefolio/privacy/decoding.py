@@ -12,7 +12,6 @@ import html
 import io
 import json
 import os
-import re
 import stat
 import zipfile
 import zlib
@@ -378,8 +377,8 @@ _BACKSLASH = (
     rb"\\(?:u[dD][89abAB][0-9a-fA-F]{2}\\u[dD][c-fC-F][0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|u\{[0-9a-fA-F]{1,6}\}"
     rb"|x[0-9a-fA-F]{2}|[0-9a-fA-F]{2,6} ?|[nrtbf/\"'\\])"
 )
-_ESCAPE = compile_later(b"|".join((_ENTITY, _PERCENT, _BACKSLASH)))
-_ESCAPES = tuple(map(re.compile, (_ENTITY, _PERCENT, _BACKSLASH)))
+_ESCAPE = compile_later(b"(%b|%b|%b)" % (_ENTITY, _PERCENT, _BACKSLASH))
+_ESCAPES = tuple(map(compile_later, (_ENTITY, _PERCENT, _BACKSLASH)))
 """Separate patterns are much faster than a single one."""
 _BASE64 = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/-_"
 _SHAPE = bytes(ord("a") if byte in _BASE64 else ord(" ") for byte in range(256))
@@ -393,7 +392,9 @@ def unescape(text: bytes) -> bytes:
     """Decode escapes of HTML, URLs, JSON and CSS once; line breaks stay."""
     if not (b"&" in text or b"%" in text or b"\\" in text):
         return text
-    return _ESCAPE.sub(lambda match: _plain(match[0]), text)
+    parts = _ESCAPE.split(text)
+    parts[1::2] = map(_plain, parts[1::2])  # every second part is an escape
+    return b"".join(parts)
 
 
 @lru_cache(1 << 14)

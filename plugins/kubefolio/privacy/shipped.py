@@ -17,7 +17,7 @@ _THEMES = ("material", "zensical")
 """Packages whose templates frame our pages."""
 _DOCSTRING = compile_later(r'\n *"""[^"]*(?:"(?!""$)[^"]*)*"""$', re.MULTILINE)
 _COMMENT = compile_later(r"# (?<![^\n ]# ).*")
-_PATTERN = compile_later(r're\.compile\((?:\s*r?f?"[^"\n]*")+')
+_PATTERN = compile_later(r'compile(?:_later)?\((?:\s*r?f?"[^"\n]*")+')
 """All begin with a fixed text, which is ten times quicker to search for."""
 
 

@@ -11,13 +11,10 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-from packaging.requirements import InvalidRequirement, Requirement
-
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.core._patterns import compile_later
 from kubefolio.scaffold._pipelines import list_pip_installs
 from kubefolio.scaffold.repository import to_slug
-from kubefolio.scaffold.requirements import split_lines
 
 _REQUIREMENTS = ("*requirements*.txt", "docs/requirements*.txt", "requirements/*.txt")
 _OWN_INDEX = compile_later(r"^(-i|--index-url|--extra-index-url)\b|\[tool\.uv\.(index|sources)", re.MULTILINE)
@@ -50,6 +47,8 @@ def find_missing(folder: Path, config: Mapping[str, Any], engine: str) -> dict[s
 
 def _select(name: str, lines: Iterable[object]) -> list[str]:
     """Return the requirements whose package has the name of a theme, a plugin or an extension in its own."""
+    from packaging.requirements import InvalidRequirement, Requirement  # noqa: PLC0415  # slow, and rarely needed
+
     stem = to_slug(name.partition(".")[0])
     requirements = []
     for line in lines:
@@ -82,6 +81,8 @@ def _list_missing_parts(config: Mapping[str, Any], engine: str) -> Iterator[str]
 
 def _read_requirements(folder: Path) -> Iterator[object]:
     """Yield the owner's requirements, except from a file with an index of its own: the public one may differ."""
+    from kubefolio.scaffold.requirements import split_lines  # noqa: PLC0415  # it imports `packaging` too
+
     for pattern in (*_REQUIREMENTS, "pyproject.toml"):
         for file in sorted(folder.glob(pattern)):
             text = file.read_text("utf-8-sig", errors="replace")

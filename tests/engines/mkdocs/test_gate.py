@@ -94,6 +94,18 @@ def test_findings_are_warnings_while_serving(tmp_path: Path, caplog: pytest.LogC
     assert {record.levelname for record in warned} == {"WARNING"}
 
 
+@pytest.mark.parametrize(("command", "has_maps"), [("serve", False), ("build", True)])
+def test_only_the_preview_of_an_existing_site_lacks_the_themes_unused_files(tmp_path, command, has_maps):
+    plugins = [{"search": {"lang": ["en", "ja"]}}, {"kubefolio": {**SMALL, "look": False, "prefix": "cluster/"}}]
+    config = load_config(str(write_site(tmp_path, {}, [*plugins, "kubefolio/gate"])))
+    config.plugins.on_startup(command=command, dirty=False)
+    build(config)
+    scripts = tmp_path / "site/assets/javascripts"
+    assert any(scripts.glob("bundle.*.map")) == has_maps
+    assert (scripts / "lunr/wordcut.js").exists() == has_maps
+    assert (scripts / "lunr/tinyseg.js").exists()
+
+
 @pytest.mark.parametrize(
     ("plugins", "message"),
     [

@@ -127,8 +127,8 @@ class KeptPages:
     def reuse(self, env: Environment, config: MkDocsConfig, nav: Navigation, files: Files) -> None:
         """Let each unchanged page print its cached HTML."""
         inputs = list(Path(config.config_file_path or "mkdocs.yml").parent.glob("mkdocs*.yml"))
-        for folder in config.theme.dirs:
-            inputs += Path(folder).rglob("*.html")
+        if config.theme.custom_dir:
+            inputs += Path(config.theme.custom_dir).rglob("*.html")
         changed_at = {path: path.stat().st_mtime_ns for path in inputs}
         menu = [(page.title, page.url) for page in nav.pages]
         around = (changed_at, menu)

@@ -187,7 +187,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
 
     def _add_pages(self, files: Files, config: MkDocsConfig) -> None:
         """Add the generated pages; a page that a person wrote is never replaced."""
-        if not self.content.is_guest:
+        if self.is_serving or not self.content.is_guest:  # a preview copies and scans them for each saved page
             drop_unused(files, config, own_page=self.content.site.look)
         named = {path: title for _, title, path in walk_nav(config.nav)}
         self._has_written_menu = any(generated.path in named for generated in self.content.made)
@@ -302,8 +302,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         report_progress("applying the theme")
         translate_templates(env, config)
         add_mermaid(files, config, look=self.content.site.look, folder=self.content.site.places.folder)
-        if self.content.site.look:
+        if self.content.site.look or self.is_serving:
             keep_compiled(env)
+        if self.content.site.look:
             share_blocks(env, config, self._nav, files)
         env.globals["kubefolio"] = {
             "head": lambda page: self._describe(page, config) if page else "",  # the 404 page has no metadata

@@ -68,8 +68,9 @@ def language_of(config: MkDocsConfig) -> str:
 
 def drop_unused(files: Files, config: MkDocsConfig, *, own_page: bool) -> None:
     """Remove Material's files that no page loads, and add the licence of its search."""
-    code = language_of(config)
-    splitters = {f"assets/javascripts/lunr/{name}.js" for name, language in SPLITTERS.items() if language != code}
+    search = config.plugins.get(SEARCH)
+    searched = (language_of(config), *((search and search.config.get("lang")) or ()))
+    splitters = {f"assets/javascripts/lunr/{name}.js" for name, code in SPLITTERS.items() if code not in searched}
     material = Path(str(resources.files("material")))
     for file in list(files):
         if not Path(file.src_dir or "").is_relative_to(material):

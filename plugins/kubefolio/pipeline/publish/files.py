@@ -27,6 +27,8 @@ COMPRESSED = frozenset({".html", ".css", ".js", ".json", ".xml", ".svg", ".txt",
 MIN_BYTES = 1024
 """Smaller files fit into one packet anyway."""
 
+_BROTLI_QUALITY = 6
+"""The best, 11, saves a tenth more and takes thirty times as long, while a new pod waits."""
 _GZIP = 16 + zlib.MAX_WBITS
 _BARE_GZIP = b"\x1f\x8b\x08\0\0\0\0\0\x02"
 """How `_compress` begins a gzip file: without a name, a comment or a time."""
@@ -98,10 +100,9 @@ def _link_to_hash(site: Path, path: str) -> str:
 def _compress(file: Path) -> None:
     content = file.read_bytes()
     packer = zlib.compressobj(9, zlib.DEFLATED, _GZIP)
-    quality = 11 if HASHED.search(file.name) else 8  # the slowest pays for what browsers keep for a year
     packed = {
         ".gz": packer.compress(content) + packer.flush(),
-        ".br": brotli.compress(content, mode=brotli.MODE_TEXT, quality=quality),
+        ".br": brotli.compress(content, mode=brotli.MODE_TEXT, quality=_BROTLI_QUALITY),
     }
     _write_packed(file, packed)
 

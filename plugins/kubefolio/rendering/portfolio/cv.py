@@ -12,7 +12,6 @@ from kubefolio.core.language import tr, tr_known
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.verdict import anchor
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.portfolio.picture import find_font, wrap
 from kubefolio.rendering.portfolio.written import Section, Text, from_page, read_text
 
 _FACT = compile_later(r'<a class="kf-fact" href="([^"#]*#(claim-[^"]+))">(.*?)</a>', re.DOTALL)
@@ -113,6 +112,8 @@ def _measure(text: Text, notes: int) -> float:
 
 def _count(html: Markup, size_pt: float, width_mm: float) -> int:
     """Return the number of lines of paragraphs and list items at this font size."""
+    from kubefolio.rendering.portfolio.picture import find_font, wrap  # noqa: PLC0415  # Pillow is slow to import
+
     font = find_font("geist-latin", 100, 400)
     width = round(width_mm / (size_pt * PT_MM) * 100)
     texts = (from_page(match[2]).striptags() for match in _LINES.finditer(html))

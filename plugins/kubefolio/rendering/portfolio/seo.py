@@ -21,7 +21,6 @@ from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import DELIVERY
 from kubefolio.rendering.pages.map import NAMES, name_zone
 from kubefolio.rendering.portfolio.blocks import Portfolio
-from kubefolio.rendering.portfolio.picture import Zones, draw_card
 from kubefolio.rendering.portfolio.profile import Profile
 
 FEED = "feed.xml"
@@ -31,6 +30,8 @@ MAX_DESCRIPTION = 200
 
 def draw_cards(portfolio: Portfolio) -> Iterator[tuple[str, bytes]]:
     """Yield path and image of the link previews of the home page and each project."""
+    from kubefolio.rendering.portfolio.picture import Zones, draw_card  # noqa: PLC0415  # Pillow is slow to import
+
     foot = (portfolio.site_url or portfolio.site_name).split("://")[-1].rstrip("/")
     profile = portfolio.profile
     applications = portfolio.world.all_applications
