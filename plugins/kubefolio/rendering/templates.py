@@ -57,6 +57,7 @@ def environment(folder: Path) -> ImmutableSandboxedEnvironment:
         loader=FileSystemLoader(folder),
         bytecode_cache=CompiledTemplates(),
         auto_reload=False,  # installed files don't change while it runs
+        optimized=False,  # folding constants takes an eighth of compiling, and our templates have few
         autoescape=True,
         undefined=StrictUndefined,
         finalize=finalize,
