@@ -49,9 +49,22 @@ pages:
 # For each file, the anchors that it lost, and the heading that has taken the place of each.
 anchors:
   benchmarks.md:
+    building-100-applications: benchmarks
+    building-1000-applications: benchmarks
+    building-1000-applications-on-100-nodes-both-at-once-on-one-core: benchmarks
+    building-10000-applications: benchmarks
     building-2000-applications: benchmarks
+    building-30-applications: benchmarks
     building-300-applications: benchmarks
+    in-the-browser-on-a-cpu-4-times-slower: benchmarks
+    publishing-the-example: benchmarks
+    reading-100-applications-1785-objects: benchmarks
+    reading-1000-applications-17835-objects: benchmarks
+    reading-30-applications-536-objects: benchmarks
     reading-300-applications-5351-objects: benchmarks
+    reading-prometheus-and-git: benchmarks
+    the-cache: method
+    the-first-page-of-a-repository-with-70-applications: benchmarks
 
   explanation/trusting-the-numbers.md:
     worse-data-never-replaces-better: when-data-would-be-lost
