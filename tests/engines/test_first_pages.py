@@ -45,7 +45,7 @@ def test_a_block_is_drawn_in_an_existing_site_without_macros(engine, tmp_path):
     site = join(tmp_path, engine, PAGE)
     site.succeed("build")
     page = site.read("site/index.html")
-    assert page.count('class="kf-drawing') == 2
+    assert page.count('class="kf-layers') == 2
     assert page.count("{{ portfolio(") == 1
     assert "{{ .Values.image }}" in page
     assert not re.search(r"<p>\s*<(div|figure)", page)

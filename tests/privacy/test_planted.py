@@ -12,7 +12,7 @@ from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot
 from tests.privacy import public, redactor
-from tests.rendering.single_cluster import render
+from tests.rendering.single_cluster import render, render_diagrams
 from tests.scenarios import SITE
 from tests.scenarios.moments import NOW
 from tests.scenarios.planted import EACH, MAKE, NEVER_READ, find_in_files, find_planted, of_kinds, plants
@@ -86,6 +86,12 @@ def test_no_value_is_in_any_generated_file() -> None:
     files = render(with_pages(edition(planted_facts)), SITE)
     assert len(files) > 2 * len(of_kinds(*READ))
     assert find_in_files({file.path: file.content.encode() for file in files}, plants()) == set()
+
+
+@pytest.mark.slow
+def test_no_value_is_in_a_diagram() -> None:
+    diagrams = render_diagrams(with_pages(edition(planted_facts)), SITE)
+    assert find_in_files({name: text.encode() for name, text in diagrams.items()}, plants()) == set()
 
 
 def with_pages(facts: FactSet) -> FactSet:

@@ -35,7 +35,7 @@ from tests.model.dependencies.worlds import application, read_folders
 from tests.privacy import KEY, public
 from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, choose_protections, replication
 from tests.privacy.test_weak_points import argo_cd, by_hand, flux
-from tests.rendering.single_cluster import render
+from tests.rendering.single_cluster import render, render_diagrams
 
 SITE = Site(now=NOW, has_private_audit=True, address="https://docs.example.org/")
 BACKED_UP = parse_ledger("- {id: all, says: All is safe, measure: storage.backed_up, expect: '>= 4'}", "claims.yml")
@@ -68,6 +68,7 @@ def test_clusters_that_differ_only_in_their_audit_give_the_same_bytes(seed):
         [read_cluster(build_cluster(deliver, choose_protections(chance)), name) for name in names] for _ in range(2)
     )
     assert publish(first, site) == publish(second, site)
+    assert render_diagrams(first[0].facts, site) == render_diagrams(second[0].facts, site)
     audited = replace(site, has_private_audit=False)
     assert publish(first, audited) != publish(second, audited)
 

@@ -58,7 +58,7 @@ def open_outage(page):
 
 
 def see_diagram(page):
-    expect(page.locator(".kf-diagram svg")).to_be_visible()
+    expect(page.locator(".kf-layers")).to_be_visible()
 
 
 ACTIONS = {"diagram": see_diagram, "architecture": use_map, "applications": use_filter, "reliability": open_outage}

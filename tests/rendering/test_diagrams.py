@@ -1,19 +1,28 @@
-"""What diagrams show. `tests/real/test_diagrams.py` has Mermaid draw them."""
+"""What diagrams show. `tests/real/test_diagrams.py` has a browser draw them."""
 
+import msgspec
 import pytest
+from bs4 import BeautifulSoup
 
 from benchmarks.facts import build_facts
 from examples.homelab.record import SNAPSHOT
-from kubefolio.facts.base import NotReadError
+from kubefolio.facts.base import Missing, NotReadError, Reading
 from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.facts.software import read_rows
+from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import Choice
+from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.diagram._software import _LAYERS
 from kubefolio.rendering.diagram.text import list_lines, write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.portfolio.blocks import Portfolio
+from kubefolio.rendering.portfolio.profile import Profile
 from tests.engines.sites import SmallSite
-from tests.model.failure.objects import cluster, node, served
+from tests.model.failure.objects import app, cluster, node, served
 from tests.model.manifests import thing
 from tests.privacy import public, redactor
+from tests.rendering.single_cluster import render_diagrams
 
 
 @pytest.fixture(scope="module")
@@ -86,3 +95,82 @@ def test_an_unknown_name_in_a_page_has_its_file_line_and_a_suggestion(tmp_path):
 def test_the_whole_cluster_never_stands_in_for_applications_that_are_gone(example):
     with pytest.raises(NotReadError, match="none of these"):
         draw_diagram(example, names=["gone"])
+
+
+def draw_stack(facts, language="en"):
+    portfolio = Portfolio(World(facts, Site(language=language)), Profile(), (), "")
+    return BeautifulSoup(portfolio.diagram("stack", page="projects/home/"), "html.parser")
+
+
+def read_layers(figure):
+    """Return the texts of each layer's boxes, by the layer's name."""
+    return {
+        " ".join(layer.dt.stripped_strings): [" ".join(box.text.split()) for box in layer.select("dd .kf-piece")]
+        for layer in figure.select("dl > div")
+    }
+
+
+def test_the_stack_has_the_way_in_the_layers_and_the_nodes(example):
+    figure = draw_stack(example.facts)
+    layers = read_layers(figure)
+    base = "Talos Linux 1.13 Kubernetes 1.34"
+    assert list(layers) == ["Way in", "Delivery", "Observability", "Security", "Data", "Network", base]
+    assert layers["Way in"][:4] == [
+        "The internet",
+        "Cloudflare Tunnel cloudflared",
+        "Istio 1.30 external gateway",
+        "5 applications",
+    ]
+    assert layers["Network"] == ["Istio 1.30 Ambient service mesh", "Cilium 1.20 Pod network"]
+    assert layers[base] == ["Control plane 12 CPU, 31 GiB", "Worker 12 CPU, 31 GiB", "Worker 12 CPU, 31 GiB"]
+    assert figure.find("a", string="Prometheus 3.9")["href"] == "../../applications/kube-prometheus-stack/"
+    assert read_layers(draw_stack(example.facts, "es"))["Red"][1] == "Cilium 1.20 Red de los pods"
+
+
+def test_a_readme_has_the_boxes_of_the_stack_without_versions(example):
+    mermaid = write_mermaid(draw_diagram(example, "stack"))
+    assert mermaid.count("subgraph") == 7
+    assert '["Argo CD<br>GitOps"]' in mermaid
+    assert '["Talos Linux, Kubernetes"]' in mermaid
+    assert "#46;" not in mermaid  # a dot
+
+
+def test_the_stack_leaves_out_what_is_stopped_or_hidden_and_empty_layers():
+    facts = cluster(
+        node("attic"),
+        app("velero", "attic", image="velero/velero:v1.18.0"),
+        app("loki", image="grafana/loki:3.6.7"),
+        app("kyverno", "attic", image="ghcr.io/kyverno/kyverno:v1.17.1"),
+    )
+    assert list(read_layers(draw_stack(facts)))[:-1] == ["Security", "Data"]
+    figure = draw_stack(public(facts, names=Choice(hide=(redactor(facts).names.alias_of("kyverno"),))))
+    assert list(read_layers(figure))[:-1] == ["Data"]
+    assert "kyverno" not in str(figure).lower()
+
+
+def test_software_that_runs_in_two_releases_has_no_version():
+    facts = cluster(app("old", "", image="grafana/loki:2.9.1"), app("new", "", image="grafana/loki:3.6.7"))
+    assert read_layers(draw_stack(facts))["Observability"] == ["Loki Logs"]
+
+
+@pytest.mark.parametrize(
+    ("field", "words"), [("nodes", "Nodes"), ("ingresses", "routes"), ("daemon_sets", "workloads")]
+)
+def test_what_the_stack_could_not_read_is_dashed(example, field, words):
+    refused = Reading(Missing("not allowed", "forbidden"), getattr(example.facts, field).origin)
+    figure = draw_stack(msgspec.structs.replace(example.facts, **{field: refused}))
+    assert any(f"{words} were not read" in box.text for box in figure.select(".kf-piece.is-unknown"))
+    assert not draw_stack(example.facts).select(".is-unknown")
+
+
+def test_no_diagram_has_an_alias_or_software_that_the_owner_keeps_private(example):
+    drawn = "".join(render_diagrams(public(example.facts, software="alias"), Site()).values())
+    assert "Worker" in drawn
+    assert not ALIAS.search(drawn)
+    assert [name for name in ("immich", "longhorn", "kyverno", "talos-cp") if name in drawn.lower()] == []
+
+
+def test_the_stack_names_only_software_of_the_catalogue():
+    named = " ".join(ids for purposes in _LAYERS.values() for ids in purposes.values()).split()
+    assert len(named) == len(set(named))
+    assert set(named) <= {row.id for row in read_rows()}

@@ -396,21 +396,21 @@ class Content:
             on_page = dataclasses.replace(self.portfolio, current_file=path())
             try:
                 if name == "diagram":
-                    return self._draw(on_page, view, applications)
+                    return self._adapt(self._draw(on_page, view, applications, page()), page())
                 return self._adapt(render_block(on_page, name, page(), self.config_file), page())
             except KubefolioError as error:
                 raise PageError(f"portfolio({name!r}): {error}") from error
 
         return {"measure": measure, "claim": claim, "portfolio": portfolio}
 
-    def _draw(self, portfolio: Portfolio, view: str, applications: str | Iterable[str]) -> Markup:
+    def _draw(self, portfolio: Portfolio, view: str, applications: str | Iterable[str], page: str) -> Markup:
         """Return a diagram. An unknown name is a warning, so that a renamed application freezes no site."""
         names = (
             applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
         )
         for problem in list_unknown_names(portfolio.world, names):
             self.prose.warnings.append(describe_macro_mistake(self.config_file, portfolio.current_file, problem))
-        return portfolio.diagram(view, names)
+        return portfolio.diagram(view, names, page)
 
 
 def walk_nav(nav: object, section: str = "") -> Iterator[tuple[str, str, str]]:

@@ -1,1 +1,1 @@
-"""Diagrams of the architecture: `views` chooses boxes and arrows, `text` writes them, and Mermaid lays them out."""
+"""Diagrams of the architecture: `views` chooses boxes and arrows, `text` writes Mermaid, and `_html` HTML."""

@@ -1,4 +1,6 @@
-"""Write a diagram as Mermaid's text, and as a list with the same content."""
+"""What a diagram is made of, and its text for Mermaid."""
+
+from __future__ import annotations
 
 import re
 from collections.abc import Iterator
@@ -8,9 +10,11 @@ from typing import Literal
 
 from kubefolio.core._frozen import frozen
 from kubefolio.core._patterns import compile_later
+from kubefolio.core.language import tr
 from kubefolio.core.terminal import plain
+from kubefolio.model.applications import Application
 
-_SHAPES = {"plain": '["{}"]', "outside": '(["{}"])', "store": '[("{}")]'}
+_SHAPES = {"plain": '["{}"]', "outside": '(["{}"])', "store": '[("{}")]', "node": '["{}"]'}
 _STYLES = {
     "internet": "stroke:#4a6cf7,stroke-width:2px",
     "network": "stroke:#c8681f,stroke-width:2px",
@@ -21,6 +25,7 @@ _STYLES = {
 _SYNTAX = compile_later(r"(?!(?<=\w)-(?=\w))[^\w ,]|_|(?<=direction) ")
 """What Mermaid, its Markdown or a macro could take for more than text, even between quotes."""
 _PER_ROW = 4
+_PER_LAYER_ROW = 5
 
 
 @frozen
@@ -29,9 +34,25 @@ class Box:
 
     lines: tuple[str, ...]
     style: str = ""
-    shape: Literal["plain", "outside", "store"] = "plain"
+    shape: Literal["plain", "outside", "store", "node"] = "plain"
     identity: object = None
     """Tells it from others that look the same."""
+    layer: str = ""
+    """Where in the stack it is."""
+    product: str = field(default="", compare=False)
+    """The software behind a tunnel or a gateway."""
+    icon: str = field(default="", compare=False)
+    """Like the fields below, only for a site."""
+    version: str = field(default="", compare=False)
+    application: Application | None = field(default=None, compare=False)
+    """What it links to."""
+    members: tuple[Box, ...] = field(default=(), compare=False)
+    """A box for each name in its text."""
+
+    @property
+    def texts(self) -> tuple[str, ...]:
+        """Its lines, below its product."""
+        return tuple(dict.fromkeys(filter(None, (self.product, *self.lines))))
 
     def __str__(self) -> str:
         return ": ".join(self.lines)
@@ -45,6 +66,9 @@ class Diagram:
     """If set, a frame with it goes around all that's in the cluster."""
     chains: dict[tuple[Box, ...], str] = field(default_factory=dict)
     """Each with the label of its arrows."""
+    software: tuple[Box, ...] = ()
+    """What the nodes run."""
+    is_stack: bool = False
 
     def add(self, *boxes: Box, label: str = "") -> None:
         """Add a box, or several in a chain."""
@@ -64,15 +88,7 @@ class Diagram:
 def write_mermaid(diagram: Diagram) -> str:
     """Return the text of a flowchart."""
     ids = {box: f"n{number}" for number, box in enumerate(diagram.boxes, 1)}
-    lines = [_declare(box, ids[box]) for box in ids if box.shape == "outside"]
-    inside = [_declare(box, ids[box]) for box in ids if box.shape != "outside"]
-    if not diagram.arrows and len(ids) > 1:
-        names = list(ids.values())
-        inside += [" ~~~ ".join(names[first : first + _PER_ROW]) for first in range(0, len(names), _PER_ROW)]
-    if diagram.title:
-        framed = [f"  {line}" for line in ("direction LR", *inside)]
-        inside = [f'subgraph cluster["{_escape(diagram.title)}"]', *framed, "end", "style cluster fill:none"]
-    lines += inside
+    lines = list(_write_layers(diagram, ids)) if diagram.is_stack else _write_boxes(diagram, ids)
     lengths = _align_sources(diagram)
     for (start, end), label in diagram.arrows.items():
         length = lengths.get((start, end), 1)
@@ -82,11 +98,45 @@ def write_mermaid(diagram: Diagram) -> str:
     for style, rules in _STYLES.items():
         if styled := [ids[box] for box in ids if box.style == style]:
             lines += [f"classDef {style} {rules}", f"class {','.join(styled)} {style}"]
-    return "\n  ".join(["flowchart LR", *lines])
+    return "\n  ".join(["flowchart TB" if diagram.is_stack else "flowchart LR", *lines])
+
+
+def _write_boxes(diagram: Diagram, ids: dict[Box, str]) -> list[str]:
+    outside = [_declare(box, ids[box], box.lines) for box in ids if box.shape == "outside"]
+    inside = [_declare(box, ids[box], box.lines) for box in ids if box.shape != "outside"]
+    if not diagram.arrows:
+        inside += _line_up(list(ids.values()), _PER_ROW)
+    return outside + (_frame("cluster", diagram.title, inside) if diagram.title else inside)
+
+
+def _write_layers(diagram: Diagram, ids: dict[Box, str]) -> Iterator[str]:
+    """Yield a frame for each layer, and the invisible links that put them below each other."""
+    base = ", ".join(map(str, diagram.software)) or tr("Nodes")
+    layers: dict[str, list[Box]] = {}
+    for box in ids:
+        layers.setdefault(base if box.shape == "node" else box.layer, []).append(box)
+    frames = [f"layer{number}" for number in range(1, len(layers) + 1)]
+    for frame, (title, boxes) in zip(frames, layers.items(), strict=True):
+        lines = [_declare(box, ids[box], box.texts) for box in boxes]
+        if title:
+            lines += _line_up([ids[box] for box in boxes], _PER_LAYER_ROW)
+        yield from _frame(frame, title or tr("Way in"), lines)
+    yield from _line_up(frames, len(frames))
+
+
+def _frame(name: str, title: str, lines: list[str]) -> list[str]:
+    framed = [f"  {line}" for line in ("direction LR", *lines)]
+    return [f'subgraph {name}["{_escape(title)}"]', *framed, "end", f"style {name} fill:none"]
+
+
+def _line_up(names: list[str], per_row: int) -> list[str]:
+    if len(names) <= 1:
+        return []
+    return [" ~~~ ".join(names[first : first + per_row]) for first in range(0, len(names), per_row)]
 
 
 def list_lines(diagram: Diagram) -> Iterator[str]:
-    """Yield what a diagram shows, for those who can't see it."""
+    """Yield what a diagram shows, as plain text."""
     if diagram.title:
         yield diagram.title
     connected = {box for ends in diagram.arrows for box in ends}
@@ -103,8 +153,8 @@ def _align_sources(diagram: Diagram) -> dict[tuple[Box, ...], int]:
     return {chain[:2]: 1 + longest - len(chain) for chain in ways}
 
 
-def _declare(box: Box, name: str) -> str:
-    return name + _SHAPES[box.shape].format("<br>".join(map(_escape, box.lines)))
+def _declare(box: Box, name: str, lines: tuple[str, ...]) -> str:
+    return name + _SHAPES[box.shape].format("<br>".join(map(_escape, lines)))
 
 
 def _escape(text: str) -> str:

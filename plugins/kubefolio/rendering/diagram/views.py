@@ -1,60 +1,58 @@
-"""The three diagrams: the ways in, chosen applications with what they use, and the nodes.
+"""The four diagrams: the stack, the ways in, chosen applications with what they use, and the nodes.
 
-They have no versions, health or aliases, so they only change with the architecture, and don't depend on the alias key.
+They have no health or aliases, and only a site shows versions, so a README's only change with the architecture.
 """
 
-from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
-from typing import NamedTuple
 
 from kubefolio.core.language import format_number, tr, trn
 from kubefolio.core.spelling import suggest
 from kubefolio.facts.base import Missing, NotReadError, need
-from kubefolio.facts.exposure import ZONES, Way, Zone
 from kubefolio.facts.gaps import check_complete
+from kubefolio.facts.merge import WORKLOAD_FIELDS, missing_routes
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency, Target
 from kubefolio.model.dependencies.edges import is_telemetry
-from kubefolio.model.dependencies.evidence import is_tunnel_hop
-from kubefolio.model.stack import SYSTEM
+from kubefolio.model.platform import platform
+from kubefolio.model.stack import KUBERNETES
 from kubefolio.privacy.aliases import ALIAS
+from kubefolio.rendering.components.icons import find_slug
+from kubefolio.rendering.diagram._software import find_software, list_platform, shorten_version
+from kubefolio.rendering.diagram._ways import draw_paths, group_by_path
 from kubefolio.rendering.diagram.text import Box, Diagram
+from kubefolio.rendering.pages._kubernetes import find_kubernetes_version
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import name_door, name_zone
-from kubefolio.rendering.pages.parts import describe_capacity
+from kubefolio.rendering.pages.parts import describe_capacity, format_more
 from kubefolio.rendering.pages.uses import name_role
 
-VIEWS = ("ways", "nodes")
+VIEWS = ("ways", "nodes", "stack")
 _MAX_BOXES = 15
 _MAX_NAMES = 5
 """In one box."""
 _MAX_NODES = 8
+_MAX_WAYS_OF_STACK = 3
 _GIB = 2**30
 _ON_EVERY_NODE = ("calico", "cilium", "flannel", "istio", "linkerd", "longhorn", "openebs", "rook-ceph")
 _NONE_FOUND = Missing("none of these applications was found", "absent")
 _NO_NODES = Missing("Git doesn't list nodes, and no cluster is connected", "not-configured")
 
 
-class _Path(NamedTuple):
-    """A way in, as far as a diagram tells ways apart."""
-
-    zone: Zone
-    tunnel: str
-    door: str
-
-
 def draw_diagram(world: World, view: str = "ways", names: Collection[str] = ()) -> Diagram:
     """Return one of `VIEWS`, or the diagram of the named applications; raise NotReadError if the facts lack it."""
     if view == "nodes":
         return _draw_nodes(world)
-    visible = need(world.applications)
+    running = find_software(world)
+    if view == "stack":
+        return _draw_stack(world, running)
     chosen = list(dict.fromkeys(application for name in names for application in world.by_name.get(name, ())))
     if chosen:
-        return _fit(partial(_draw_chosen, world, chosen, _group_by_path(chosen)))
+        return _fit(partial(_draw_chosen, world, chosen, running))
     if names:
         raise NotReadError(_NONE_FOUND)
-    return _fit(partial(_draw_ways, world, _group_by_path(visible)))
+    return _fit(partial(_draw_ways, world, running))
 
 
 def list_unknown_names(world: World, names: Iterable[str]) -> Iterator[str]:
@@ -77,12 +75,12 @@ def _fit(draw: Callable[[int], Diagram]) -> Diagram:
     return diagram
 
 
-def _draw_ways(world: World, paths: dict[_Path, list[Application]], detail: int) -> Diagram:
+def _draw_ways(world: World, running: Mapping[str, Box], detail: int) -> Diagram:
     diagram = Diagram(_count_cluster(world))
-    for path, reached in _merge_paths(paths, detail).items():
-        diagram.add(*_draw_path(world, path), Box((_name_some(reached),), path.zone, identity=path))
-    if not paths:
-        diagram.add(Box((tr("No route or port was found"), _name_some(need(world.applications))), "unknown"))
+    for way_in, reached in draw_paths(world, running, group_by_path(need(world.applications)), detail):
+        diagram.add(*way_in, replace(_box_some(reached, way_in[0].style), identity=tuple(way_in)))
+    if not diagram.chains:
+        diagram.add(Box((tr("No route or port was found"), str(_box_some(need(world.applications)))), "unknown"))
     return diagram
 
 
@@ -96,49 +94,40 @@ def _count_cluster(world: World) -> str:
     return tr("{applications} on {nodes}", applications=applications, nodes=nodes)
 
 
-def _group_by_path(applications: Iterable[Application]) -> dict[_Path, list[Application]]:
-    paths = defaultdict[_Path, list[Application]](list)
-    for application in applications:
-        ways = [way for way in application.ways if way.through and way.zone != "inside" and not way.is_entrance]
-        for path in {_describe_way(way, application) for way in ways}:
-            paths[path].append(application)
-    return paths
+def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
+    diagram = Diagram(_count_cluster(world), is_stack=True)
+    paths = group_by_path(need(world.applications))
+    main = {path: reached for path, reached in paths.items() if path.zone == "internet" or not path.is_port}
+    for way_in, reached in draw_paths(world, running, main or paths, _MAX_WAYS_OF_STACK):
+        count = trn("{count} application", "{count} applications", len(set(reached)))
+        diagram.add(*way_in, Box((count,), way_in[0].style, identity=tuple(way_in)))
+    if world.has_cluster and missing_routes(world.facts):
+        diagram.add(Box((tr("Not known: routes were not read"),), "unknown", "outside"))
+    for box in list_platform(running, diagram.boxes):
+        diagram.add(box)
+    if world.has_cluster:
+        _add_base(diagram, world)
+    if not diagram.chains:
+        diagram.add(replace(_box_some(need(world.applications)), layer=tr("Applications")))
+    return diagram
 
 
-def _describe_way(way: Way, application: Application) -> _Path:
-    tunnel = next((if_public(hop.name) or hop.kind for hop in way.hops if is_tunnel_hop(hop)), "")
-    if tunnel and way.through == "tunnel":
-        return _Path(way.zone, tunnel, "")
-    if way.through == "entrypoint":  # most routes are on several
-        return _Path(way.zone, tunnel, "Traefik")
-    return _Path(way.zone, tunnel, if_public(name_door(way, application).strip()) or tr("Gateway"))
+def _add_base(diagram: Diagram, world: World) -> None:
+    """Add the nodes with their operating system and Kubernetes, and a dashed box for what wasn't read."""
+    if any(getattr(world.facts, field).gap() for field in WORKLOAD_FIELDS):
+        diagram.add(Box((tr("Not known"), tr("Some workloads were not read.")), "unknown", layer=tr("Platform")))
+    if world.facts.nodes.gap():
+        diagram.add(Box((tr("Nodes were not read."),), "unknown", "node"))
+    else:
+        for box in _list_nodes(world, has_names=False):
+            diagram.add(box)
+    version = shorten_version(find_kubernetes_version(world).text)
+    diagram.software = (*_list_systems(world), Box((KUBERNETES,), icon=KUBERNETES, version=version))
+    if distribution := platform(world.facts).distribution:
+        diagram.software += (Box((distribution.name,), icon=find_slug(distribution.name)),)
 
 
-def _merge_paths(paths: dict[_Path, list[Application]], detail: int) -> dict[_Path, list[Application]]:
-    """Return the busiest paths, and one for the others of each zone; the most open first."""
-    busiest = sorted(paths, key=lambda path: (-len(paths[path]), path))
-    others = Counter(path.zone for path in busiest[detail:])
-    merged = defaultdict[_Path, list[Application]](list)
-    for position, path in enumerate(busiest):
-        is_shown = position < detail or others[path.zone] == 1
-        shared = _Path(path.zone, "", tr("{count} other entrances", count=others[path.zone]))
-        merged[path if is_shown else shared] += paths[path]
-    return dict(sorted(merged.items(), key=lambda entry: (ZONES.index(entry[0].zone), entry[0])))
-
-
-def _draw_path(world: World, path: _Path) -> Iterator[Box]:
-    """Yield the boxes of a path. Zones share no door: arrows through it would join what's apart."""
-    source = tr("Exposure unknown") if path.zone == "unknown" else name_zone(world.site, path.zone)
-    yield Box((source,), path.zone, "outside")
-    if path.tunnel:
-        yield Box((path.tunnel,), path.zone)
-    if path.door:
-        yield Box((path.door,), path.zone, identity=path.tunnel)
-
-
-def _draw_chosen(
-    world: World, chosen: Sequence[Application], paths: dict[_Path, list[Application]], detail: int
-) -> Diagram:
+def _draw_chosen(world: World, chosen: Sequence[Application], running: Mapping[str, Box], detail: int) -> Diagram:
     edges = [edge for user in chosen for edge in world.dependencies.uses(user) if _is_drawn(edge, chosen)]
     edges.sort(key=lambda edge: (chosen.index(edge.user), if_public(edge.used.name), edge.kind))
     stores = {edge.used for edge in edges if edge.kind in ("database", "cache")}
@@ -146,9 +135,9 @@ def _draw_chosen(
     boxes = _assign_boxes(chosen, detail, "chosen", stores)
     boxes |= _assign_boxes([used for used, _ in users.most_common()], detail, "", stores)
     diagram = Diagram()
-    for path, reached in _merge_paths(paths, detail).items():
+    for way_in, reached in draw_paths(world, running, group_by_path(chosen), detail):
         for application in reached:
-            diagram.add(*_draw_path(world, path), boxes[application])
+            diagram.add(*way_in, boxes[application])
     for edge in edges:
         user, used = boxes[edge.user], boxes[edge.used]
         has_role = edge.kind != "application" and used.identity is not None
@@ -171,18 +160,31 @@ def _assign_boxes(targets: Sequence[Target], detail: int, style: str, stores: Co
     for target in [target for target in targets if if_public(target.name)][:detail]:
         namespace = if_public(target.namespace) if namesakes[target.name] > 1 else ""
         name = f"{namespace}/{target.name}" if namespace else target.name
-        boxes[target] = Box((name,), style, "store" if target in stores else "plain", target)
+        boxes[target] = replace(_box_one(target, name, style), shape="store" if target in stores else "plain")
     rest = [target for target in targets if target not in boxes]
-    return boxes | dict.fromkeys(rest, Box((_name_some(rest),), style))
+    return boxes | dict.fromkeys(rest, _box_some(rest, style))
 
 
 def _draw_nodes(world: World) -> Diagram:
     if not world.has_cluster:
         raise NotReadError(_NO_NODES)
     check_complete(world.facts.nodes)
-    systems = [part.name for part in world.stack if part.layer == SYSTEM]
-    platform = sorted(part.name for part in world.stack if part.software and part.software.id in _ON_EVERY_NODE)
-    diagram = Diagram(", ".join(filter(if_public, systems + platform)))
+    running = {} if isinstance(world.applications, Missing) else find_software(world)
+    on_nodes = sorted((running[name] for name in _ON_EVERY_NODE if name in running), key=str)
+    software = (*_list_systems(world), *on_nodes)
+    diagram = Diagram(", ".join(map(str, software)), software=software)
+    for box in _list_nodes(world, has_names=True):
+        diagram.add(box)
+    return diagram
+
+
+def _list_systems(world: World) -> Iterator[Box]:
+    for system in platform(world.facts).systems:
+        yield Box((system.name,), icon=find_slug(system.name), version=shorten_version(*system.version.split(", ")))
+
+
+def _list_nodes(world: World, *, has_names: bool) -> Iterator[Box]:
+    """Yield a box for each node; of many nodes, one for each role and size."""
     nodes = sorted(
         (not node.is_control_plane, describe_capacity([node], _format_memory), if_public(node.name))
         for node in world.facts.nodes.known
@@ -190,16 +192,16 @@ def _draw_nodes(world: World) -> Diagram:
     roles = {False: tr("Control plane"), True: tr("Worker")}
     if len(nodes) <= _MAX_NODES:
         for position, (is_worker, size, name) in enumerate(nodes):
-            diagram.add(Box(tuple(filter(None, (name, roles[is_worker], size))), identity=position))
-        return diagram
+            lines = tuple(filter(None, (name if has_names else "", roles[is_worker], size)))
+            yield Box(lines, shape="node", identity=position, icon=KUBERNETES)
+        return
     sorts = Counter((is_worker, size) for is_worker, size, _ in nodes)
     common = {sort for sort, _ in sorts.most_common(_MAX_NODES)}
     groups = Counter[tuple[bool, str]]()
     for (is_worker, size), count in sorts.items():
         groups[is_worker, size if (is_worker, size) in common else tr("Other sizes")] += count
     for (is_worker, size), count in groups.items():
-        diagram.add(Box((f"{count} \N{MULTIPLICATION SIGN} {roles[is_worker]}", size)))
-    return diagram
+        yield Box((f"{count} \N{MULTIPLICATION SIGN} {roles[is_worker]}", size), shape="node", icon=KUBERNETES)
 
 
 def _format_memory(size: float) -> str:
@@ -207,14 +209,25 @@ def _format_memory(size: float) -> str:
     return f"{format_number(max(size / _GIB, 1))} GiB"
 
 
-def _name_some(targets: Iterable[Target]) -> str:
-    distinct = set(targets)
-    names = sorted({target.name for target in distinct if if_public(target.name)})[:_MAX_NAMES]
+def _box_one(target: Target, name: str, style: str) -> Box:
+    if isinstance(target, Application):
+        return Box((name,), style, identity=target, icon=target.product, application=target)
+    return Box((name,), style, identity=target)
+
+
+def _box_some(targets: Iterable[Target], style: str = "") -> Box:
+    """Return one box that names a few, and counts the others."""
+    distinct = dict.fromkeys(targets)
+    by_name = {target.name: target for target in distinct if if_public(target.name)}
+    names = sorted(by_name)[:_MAX_NAMES]
     if not names:
-        return trn("{count} application", "{count} applications", len(distinct))
-    if len(names) == len(distinct):
-        return ", ".join(names)
-    return tr("{names} and {count} more", names=", ".join(names), count=len(distinct) - len(names))
+        return Box((trn("{count} application", "{count} applications", len(distinct)),), style)
+    text = ", ".join(names)
+    members = [_box_one(by_name[name], name, style) for name in names]
+    if others := len(distinct) - len(names):
+        text = tr("{names} and {count} more", names=text, count=others)
+        members.append(Box((format_more(others),), style))
+    return Box((text,), style, members=tuple(members))
 
 
 def if_public(text: str) -> str:

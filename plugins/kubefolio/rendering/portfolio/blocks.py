@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import difflib
-import json
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
@@ -12,7 +11,7 @@ from functools import cache, cached_property
 
 import msgspec
 from jinja2 import Environment
-from markupsafe import Markup, escape
+from markupsafe import Markup
 
 from kubefolio.core._frozen import frozen
 from kubefolio.core.errors import PageError
@@ -22,7 +21,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.links import ARCHITECTURE, EVIDENCE, RELIABILITY, relative
 from kubefolio.rendering.components.verdict import anchor
-from kubefolio.rendering.diagram.text import list_lines, write_mermaid
+from kubefolio.rendering.diagram._html import write_html
 from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages._kubernetes import find_kubernetes_version
 from kubefolio.rendering.pages.base import World
@@ -180,7 +179,7 @@ class Portfolio:
         )
         return self._render_entries(tr("What I've learned"), entries)
 
-    def diagram(self, view: str = "", applications: Sequence[str] = ()) -> Markup:
+    def diagram(self, view: str = "", applications: Sequence[str] = (), page: str = "") -> Markup:
         """Return a diagram: by default that of a project's applications, and on other pages the ways in."""
         project = self._written.get(self.current_file)
         if isinstance(project, Project) and not view and not applications:
@@ -194,8 +193,8 @@ class Portfolio:
             diagram = attempt(lambda: draw_diagram(self.world, view, applications))
             if isinstance(diagram, Missing):
                 return self._render("diagram", is_section=is_section, unread=tr_known(diagram.missing))
-            source = escape(json.dumps(write_mermaid(diagram)))  # minifiers may join the lines of an attribute
-            return self._render("diagram", is_section=is_section, unread="", source=source, lines=list_lines(diagram))
+            figure = write_html(diagram, self.world, page)
+            return self._render("diagram", is_section=is_section, unread="", figure=figure)
 
     def _render_entries(self, heading: str, entries: tuple[Entry, ...]) -> Markup:
         """Return skills or outcomes; on a page made of blocks, as a section with this heading."""
@@ -217,7 +216,7 @@ class Portfolio:
             "notes": self.notes,
             "skills": self.skills,
             "outcomes": self.outcomes,
-            "diagram": lambda _page: self.diagram(),
+            "diagram": lambda page: self.diagram(page=page),
         }
         if name not in blocks:
             close = difflib.get_close_matches(name, blocks, n=1)

@@ -130,8 +130,8 @@ def _parse_request(words: str) -> Request:
 def check_view(view: str, applications: Sequence[str]) -> None:
     """Raise ValueError unless there's such a diagram."""
     _check_known("view", view, VIEWS)
-    if view == "nodes" and applications:
-        raise ValueError("the view 'nodes' shows no applications. Remove 'view' or 'applications'")
+    if view != "ways" and applications:
+        raise ValueError(f"the view '{view}' shows no applications. Remove 'view' or 'applications'")
 
 
 def _check_known(kind: str, name: str, known: tuple[str, ...]) -> None:
