@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
+from msgspec import structs
 
 from kubefolio.claims import check_claims
 from kubefolio.config.settings import choose_texts
@@ -24,6 +25,7 @@ from kubefolio.rendering.portfolio.profile import (
 )
 from kubefolio.rendering.portfolio.projects import Part, Project, Status, parse_project, read_status
 from tests.scenarios import SITE, scenario
+from tests.scenarios.objects import found, workload
 
 
 def world(name: str = "healthy") -> World:
@@ -142,6 +144,18 @@ def test_a_target_with_a_total_of_zero_is_left_out() -> None:
 def test_applications_have_their_everyday_name() -> None:
     used = list_apps(world(), parse_profile({"everyday": {"web": "The shop", "gone": "Nothing"}}))
     assert [one.words for one in used] == ["The shop"]
+
+
+def test_a_phone_lists_the_owners_own_applications_as_the_map_does() -> None:
+    deployments = found(
+        workload("Deployment", "name-p8rvff7", "name-p8rvff7", "registry.example/me/secret:1"),
+        workload("Deployment", "shop", "shop", "registry.example/me/shop:1"),
+        workload("Deployment", "stopped", "stopped", "registry.example/me/stopped:1", desired=0, ready=0),
+        workload("Deployment", "jellyfin", "jellyfin", "jellyfin/jellyfin:10.10.0"),
+        workload("Deployment", "traefik", "traefik", "traefik:v3.1"),
+    )
+    used = list_apps(World(structs.replace(scenario("empty"), deployments=deployments), SITE), Profile())
+    assert [row.name for row in used] == ["Jellyfin", "shop", "name-p8rvff7"]
 
 
 @pytest.mark.parametrize(

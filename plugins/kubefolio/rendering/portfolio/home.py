@@ -11,8 +11,11 @@ from kubefolio.core._frozen import frozen
 from kubefolio.core._patterns import compile_later
 from kubefolio.core.language import format_number, mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.kinship import ALIASED
 from kubefolio.measures import Measurement
 from kubefolio.measures.availability import read_window
+from kubefolio.model._purpose import find_group
+from kubefolio.model._switched_off import is_switched_off
 from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
 from kubefolio.model.stack import SYSTEM
@@ -194,7 +197,7 @@ class Running:
 
 
 def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
-    """Return the applications with an everyday name from the owner; by default, those for end users."""
+    """Return the applications with an everyday name from the owner; by default, those for end users, aliases last."""
     if isinstance(world.applications, Missing):
         return ()
     running = []
@@ -203,10 +206,10 @@ def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
             if name in world.by_name:
                 running.append(_running(world, world.by_name[name][-1], words))
     else:
-        for application in world.applications:
-            software = application.software
-            if software and software.group == "people" and not isinstance(software, UnlistedSoftware):
-                running.append(_running(world, application, describe(software)))
+        for application in sorted(world.applications, key=lambda application: bool(ALIASED.search(application.name))):
+            if find_group(application) == "people" and not is_switched_off(application):
+                words = "" if isinstance(application.software, UnlistedSoftware) else describe(application.software)
+                running.append(_running(world, application, words))
     return tuple(running[:MAX_RUNNING])
 
 

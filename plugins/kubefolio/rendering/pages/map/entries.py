@@ -12,6 +12,7 @@ from kubefolio.core._frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import ZONES, Zone
+from kubefolio.model._purpose import find_group
 from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
 from kubefolio.rendering.components.encode import fill
@@ -166,7 +167,7 @@ class EntryBuilder:
             ways.extend(list_access(member))
         ways_from_zone = [way for way in ways if way.zone == first.zone]
         hosts = list_hosts(ways_from_zone)
-        group, _count = Counter(map(_group_of, members)).most_common(1)[0]
+        group, _count = Counter(map(find_group, members)).most_common(1)[0]
         return Entry(
             id=id_,
             name=name,
@@ -205,11 +206,3 @@ class EntryBuilder:
         for member in members:
             numbers |= find_machines(member, self._machine_of)
         return " ".join(map(str, sorted(numbers)))
-
-
-def _group_of(application: Application) -> str:
-    """Return the group of an application, from its software. Unknown images are the owner's own software."""
-    if application.software:
-        return application.software.group
-    is_own = application.images or application.routes or application.exposed
-    return "people" if is_own and "gateway" not in application.name else "platform"
