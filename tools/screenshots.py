@@ -3,6 +3,7 @@
     python -m tools.screenshots SITE FOLDER [PAGE …]
 
 SITE is a built site. The pictures are `<page>-<width>-<scheme>.png`. Needs Debian's chromium.
+For the README's picture: python -m tools.screenshots --readme site guide/docs/assets/screenshots
 """
 
 from __future__ import annotations
@@ -12,9 +13,11 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from io import BytesIO
 from pathlib import Path
 
 import click
+from PIL import Image
 from playwright.sync_api import Browser, sync_playwright
 
 from tests.real.servers.chromium import settle
@@ -48,6 +51,9 @@ PAGES = {
     "cv-es": "es/cv/",
 }
 MAX_HEIGHT = 4000
+README_PARTS = (".kf-layers.is-stack", ".kf-results")
+"""What the README's picture shows of the demo's project, from left to right."""
+README_MARGIN = 32
 
 
 @click.command()
@@ -55,7 +61,8 @@ MAX_HEIGHT = 4000
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 @click.argument("pages", nargs=-1)
 @click.option("--top", is_flag=True, help="Only what a visitor sees first.")
-def main(site: Path, folder: Path, pages: tuple[str, ...], *, top: bool) -> None:
+@click.option("--readme", is_flag=True, help="Only the README's picture: the stack beside the results.")
+def main(site: Path, folder: Path, pages: tuple[str, ...], *, top: bool, readme: bool) -> None:
     """Save screenshots of a built SITE in FOLDER: of all types of pages, or of PAGES by name or URL."""
     folder.mkdir(parents=True, exist_ok=True)
     chosen = {name: PAGES.get(name, name) for name in pages} or PAGES
@@ -63,11 +70,17 @@ def main(site: Path, folder: Path, pages: tuple[str, ...], *, top: bool) -> None
         raise click.ClickException(f"{site} has no {', '.join(missing)}")
     with _serve(site) as origin, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
-        for name, address in chosen.items():
-            for file in _photograph(
-                browser, f"{origin}/{address}", folder / name.strip("/").replace("/", "-"), top=top
-            ):
-                click.echo(file)
+        if readme:
+            for scheme in SCHEMES:
+                picture = _photograph_parts(browser, f"{origin}/{PAGES['project']}", scheme)
+                picture.quantize(method=Image.Quantize.MAXCOVERAGE).save(
+                    folder / f"project-{scheme}.png", optimize=True
+                )
+        else:
+            for name, address in chosen.items():
+                stem = folder / name.strip("/").replace("/", "-")
+                for file in _photograph(browser, f"{origin}/{address}", stem, top=top):
+                    click.echo(file)
         browser.close()
 
 
@@ -87,6 +100,26 @@ def _photograph(browser: Browser, url: str, name: Path, *, top: bool) -> Iterato
             page.screenshot(path=file)
             page.close()
             yield file
+
+
+def _photograph_parts(browser: Browser, url: str, scheme: str) -> Image.Image:
+    """Return the README's parts of a page side by side, on the page's background."""
+    page = browser.new_page(
+        viewport={"width": WIDTHS[-1], "height": MAX_HEIGHT},
+        color_scheme="dark" if scheme == "dark" else "light",
+        reduced_motion="reduce",
+    )
+    settle(page, url)
+    parts = [Image.open(BytesIO(page.locator(selector).screenshot())) for selector in README_PARTS]
+    page.close()
+    width = sum(part.width + README_MARGIN for part in parts) + README_MARGIN
+    height = max(part.height for part in parts) + 2 * README_MARGIN
+    picture = Image.new("RGB", (width, height), parts[0].getpixel((0, 0)))
+    left = README_MARGIN
+    for part in parts:
+        picture.paste(part, (left, (height - part.height) // 2))
+        left += part.width + README_MARGIN
+    return picture
 
 
 @contextmanager
