@@ -148,6 +148,11 @@ def test_the_stack_leaves_out_what_is_stopped_or_hidden_and_empty_layers():
     assert "kyverno" not in str(figure).lower()
 
 
+def test_a_hidden_application_counts_behind_its_way_in(example):
+    hidden = Choice(hide=(redactor(example.facts).names.alias_of("forgejo"),))
+    assert read_layers(draw_stack(public(example.facts, names=hidden)))["Way in"][3] == "5 applications"
+
+
 def test_software_that_runs_in_two_releases_has_no_version():
     facts = cluster(app("old", "", image="grafana/loki:2.9.1"), app("new", "", image="grafana/loki:3.6.7"))
     assert read_layers(draw_stack(facts))["Observability"] == ["Loki Logs"]

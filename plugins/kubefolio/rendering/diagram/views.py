@@ -96,7 +96,7 @@ def _count_cluster(world: World) -> str:
 
 def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
     diagram = Diagram(_count_cluster(world), is_stack=True)
-    paths = group_by_path(need(world.applications))
+    paths = group_by_path(need(world.all_applications))  # hidden ones count, as on the map
     main = {path: reached for path, reached in paths.items() if path.zone == "internet" or not path.is_port}
     for way_in, reached in draw_paths(world, running, main or paths, _MAX_WAYS_OF_STACK):
         count = trn("{count} application", "{count} applications", len(set(reached)))
