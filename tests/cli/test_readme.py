@@ -124,10 +124,11 @@ def test_text_stays_text_and_passes_the_gate(repository):
     assert "Stated by the owner" in repository.read("README.md")
 
 
-def test_a_diagram_only_goes_stale_with_the_architecture(repository):
-    mark(repository, "diagram")
+@pytest.mark.parametrize("marker", ["diagram", "diagram view=stack"])
+def test_a_diagram_only_goes_stale_with_the_architecture(repository, marker):
+    mark(repository, marker)
     repository.succeed("readme")
-    assert "```mermaid\nflowchart LR\n" in repository.read("README.md")
+    assert "```mermaid\nflowchart " in repository.read("README.md")
     assert "zorblat" not in repository.read("README.md")
     repository.write("apps/cilium.yaml", repository.read("apps/cilium.yaml").replace("1.2.0", "1.3.0"))
     repository.succeed("readme", "--check")

@@ -12,6 +12,7 @@ from kubefolio.facts.software import read_rows
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.diagram._html import write_html
 from kubefolio.rendering.diagram._software import _LAYERS
 from kubefolio.rendering.diagram.text import list_lines, write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
@@ -146,6 +147,17 @@ def test_the_stack_leaves_out_what_is_stopped_or_hidden_and_empty_layers():
     figure = draw_stack(public(facts, names=Choice(hide=(redactor(facts).names.alias_of("kyverno"),))))
     assert list(read_layers(figure))[:-1] == ["Data"]
     assert "kyverno" not in str(figure).lower()
+
+
+def test_an_arrow_leads_only_to_those_of_a_shared_box_that_it_reaches(example):
+    diagram = draw_diagram(example, names=example.by_name)
+    figure = BeautifulSoup(write_html(diagram, example, ""), "html.parser")
+    behind_tunnel = {link.text for link in figure.select(".kf-chain.is-internet > li:last-child a")}
+    assert behind_tunnel == {"ai-chat", "authentik", "forgejo", "podinfo", "portfolio"}
+
+
+def test_a_stack_without_known_software_has_its_applications():
+    assert list(read_layers(draw_stack(build_facts(3))))[:-1] == ["Applications"]
 
 
 def test_a_hidden_application_counts_behind_its_way_in(example):

@@ -3,7 +3,7 @@
 They have no health or aliases, and only a site shows versions, so a README's only change with the architecture.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -105,10 +105,10 @@ def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
         diagram.add(Box((tr("Not known: routes were not read"),), "unknown", "outside"))
     for box in list_platform(running, diagram.boxes):
         diagram.add(box)
-    if world.has_cluster:
-        _add_base(diagram, world)
     if not diagram.chains:
         diagram.add(replace(_box_some(need(world.applications)), layer=tr("Applications")))
+    if world.has_cluster:
+        _add_base(diagram, world)
     return diagram
 
 
@@ -135,17 +135,30 @@ def _draw_chosen(world: World, chosen: Sequence[Application], running: Mapping[s
     boxes = _assign_boxes(chosen, detail, "chosen", stores)
     boxes |= _assign_boxes([used for used, _ in users.most_common()], detail, "", stores)
     diagram = Diagram()
+    reaches = defaultdict[tuple[Box, ...], list[Target]](list)
     for way_in, reached in draw_paths(world, running, group_by_path(chosen), detail):
         for application in reached:
             diagram.add(*way_in, boxes[application])
+            reaches[*way_in, boxes[application]].append(application)
     for edge in edges:
         user, used = boxes[edge.user], boxes[edge.used]
         has_role = edge.kind != "application" and used.identity is not None
         if user != used:
             diagram.add(user, used, label=name_role(edge).lower() if has_role else "")
+            reaches[user, used].append(edge.used)
+    diagram.chains = {_narrow_end(chain, reaches[chain]): label for chain, label in diagram.chains.items()}
     for application in chosen:
         diagram.add(boxes[application])
     return diagram
+
+
+def _narrow_end(chain: tuple[Box, ...], reached: list[Target]) -> tuple[Box, ...]:
+    """Return a chain whose last box, if several share it, has only the members that this chain leads to."""
+    *start, end = chain
+    if end.identity is not None:
+        return chain
+    some = _box_some(reached, end.style)
+    return (*start, replace(end, members=some.members or (some,)))
 
 
 def _is_drawn(edge: Dependency, chosen: Collection[Application]) -> bool:
