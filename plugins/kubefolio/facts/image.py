@@ -8,6 +8,9 @@ from kubefolio.core._frozen import frozen
 from kubefolio.core._patterns import compile_later
 from kubefolio.facts.urls import strip_credentials
 
+_MANY = 16_384
+"""Images to remember. A build goes through all in turn, so a cache that's too small never has one."""
+
 
 @frozen
 class Image:
@@ -26,7 +29,7 @@ class Image:
         return f"{self.repository}:{self.tag}" if self.tag else self.repository
 
 
-@lru_cache(maxsize=4096)
+@lru_cache(maxsize=_MANY)
 def parse_image(text: str) -> Image:
     """Split an image reference; a first part with a dot, a colon or `localhost` is a registry."""
     name, _, digest = text.partition("@")
@@ -51,13 +54,13 @@ _COMMON_NAME = compile_later(
 _MAX_WORDS = 12
 
 
-@lru_cache(maxsize=4096)
+@lru_cache(maxsize=_MANY)
 def flatten(repository: str) -> str:
     """Return a repository as a mirror without folders names it: `calico-node`."""
     return _SEPARATORS.sub("-", repository)
 
 
-@lru_cache(maxsize=4096)
+@lru_cache(maxsize=_MANY)
 def list_origins(image: str) -> tuple[str, ...]:
     """Return the flattened repositories that an image may be a copy or a variant of, the closest first."""
     folder, _, name = parse_image(image).repository.rpartition("/")
