@@ -114,10 +114,13 @@ def test_the_gate_only_trusts_the_unchanged_library(published, tmp_path):
 
 
 @pytest.mark.nightly
-def test_a_joined_site_draws_its_diagrams_and_our_map_after_instant_navigation(tmp_path, serve_site, browser):
+def test_a_joined_site_draws_its_diagrams_and_our_map_after_instant_navigation(
+    tmp_path, serve_site, browser, monkeypatch
+):
     site = copy_existing_site(tmp_path, "mkdocs.yml")
     url = serve_site(site.folder / "out/current/site", NGINX).url
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("https://taller.example.org", url))
+    monkeypatch.setenv("SITE_URL", url)  # else a loopback address has no sitemap, which instant navigation needs
     site.succeed("init", "--from", "private.json")
     site.succeed("review", "--yes")
     site.succeed("build", "--into", "built")

@@ -177,6 +177,9 @@ MOVED_NAMES = {
     "content": {
         "pipeline.stories": "POSTS",
     },
+    "core.mermaid": {
+        "compat._mermaid": "has_generated_diagram",
+    },
     "core.owner_file": {
         "compat.owner_file": "invalid_option",
     },

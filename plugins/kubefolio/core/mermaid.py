@@ -10,35 +10,30 @@ from pathlib import Path
 import brotli
 
 from kubefolio.core._patterns import compile_later
+from kubefolio.core._theme_mermaid import FOR_THEME
 from kubefolio.core.files import package_path
 
 LIBRARY = "assets/mermaid/mermaid.min.js"
 _LICENCE = "assets/mermaid/LICENSE.txt"
 _ELEMENT = compile_later(r"""<(?:pre|div)\b[^<>]* class=["']?mermaid["'\s>]""")
-_GENERATED = compile_later(r"""<div\b[^<>]* data-mermaid=|\bportfolio\(\s*["']diagram\b""")
 _FENCE = compile_later(r"(?:```|~~~)[ {.]*mermaid\b")
 
 
 def has_diagram(html: str) -> bool:
-    """Return whether HTML has a diagram."""
-    return "mermaid" in html and bool(_ELEMENT.search(html) or _GENERATED.search(html))
-
-
-def has_generated_diagram(page: str) -> bool:
-    """Return whether Markdown or HTML has a diagram of ours, which our script draws in any theme."""
-    return bool(_GENERATED.search(page))
+    """Return whether HTML has a Mermaid diagram."""
+    return "mermaid" in html and bool(_ELEMENT.search(html))
 
 
 def may_have_diagram(markdown: str) -> bool:
     """Return whether Markdown has the source of a diagram."""
-    return bool(_FENCE.search(markdown)) or has_diagram(markdown) or has_generated_diagram(markdown)
+    return bool(_FENCE.search(markdown)) or has_diagram(markdown)
 
 
 @cache
 def read_mermaid() -> dict[str, bytes]:
-    """Return the library and its licence, by their paths in a site."""
+    """Return the library, its licence and the script for other themes, by their paths in a site."""
     library = gzip.decompress(package_path(f"{LIBRARY}.gz").read_bytes())
-    return {LIBRARY: library, _LICENCE: package_path(_LICENCE).read_bytes()}
+    return {LIBRARY: library, **{path: package_path(path).read_bytes() for path in (_LICENCE, FOR_THEME)}}
 
 
 def is_our_copy(file: Path) -> bool:

@@ -14,8 +14,9 @@ from mkdocs.structure.files import Files
 from mkdocs.theme import Theme
 
 from kubefolio.core._patterns import compile_later
+from kubefolio.core._theme_mermaid import FOR_THEME
 from kubefolio.core.language import ENGLISH, use_language
-from kubefolio.core.mermaid import has_diagram, has_generated_diagram, read_mermaid
+from kubefolio.core.mermaid import has_diagram, read_mermaid
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.templates import CompiledTemplates
@@ -103,9 +104,11 @@ def keep_compiled(env: Environment) -> None:
 
 
 def add_mermaid(files: Files, config: MkDocsConfig, *, look: bool = True, folder: str = "") -> None:
-    """Add Mermaid to a site with a diagram that we draw. Without our look, it goes into the folder of our pages."""
-    draws = has_diagram if look else has_generated_diagram
-    if any(file.page and draws(file.page.content or "") for file in files):
+    """Add Mermaid to a site with a fence for its theme. Without our look, it goes into the folder of our pages."""
+    draws = look or config.theme.name == "material"
+    if draws and any(file.page and has_diagram(file.page.content or "") for file in files):
+        if not look:
+            config.extra_javascript.append(f"{folder}{FOR_THEME}")
         for path, content in read_mermaid().items():
             target = path if look else f"{folder}{path}"
             if not files.get_file_from_path(target):

@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 import msgspec
 
 from kubefolio.config.mkdocs_yml import PLUGIN
+from kubefolio.core._theme_mermaid import FOR_THEME
 from kubefolio.core.files import package_path
 from kubefolio.core.language import name_of, tr, use_language
 from kubefolio.engines.zensical.extensions import prepare_extensions, prepare_plugins
@@ -57,6 +58,8 @@ def write_configuration(project: Project, folder: Path, main_url: str) -> None:
         prefix = project.content.places.folder
         config["extra_css"] = [f"{prefix}{STYLESHEET}", *(own.get("extra_css") or ())]
         config["extra_javascript"] = [*(own.get("extra_javascript") or ()), f"{prefix}{SCRIPT}"]
+        if (folder / name_docs(own) / prefix / FOR_THEME).exists():
+            config["extra_javascript"].append(f"{prefix}{FOR_THEME}")
     _write_theme(project, folder / "theme")
     write_if_changed(folder / "mkdocs.yml", dump_yaml(config))
     link_other_files(project.folder, folder)

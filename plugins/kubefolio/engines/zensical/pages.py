@@ -12,7 +12,7 @@ from typing import Any
 from kubefolio.compat.addresses import upgrade_links
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
-from kubefolio.core.mermaid import has_generated_diagram, may_have_diagram, read_mermaid
+from kubefolio.core.mermaid import may_have_diagram, read_mermaid
 from kubefolio.engines.zensical.menu import write_menu
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.source import Source, find_address
@@ -68,8 +68,7 @@ def write_docs(project: Project, docs: Path) -> None:
         else:
             write_if_changed(docs / generated.path, generated.content)
     write_menu(project, docs)
-    draws = may_have_diagram if content.site.look else has_generated_diagram
-    if any(draws(file.content_string) for file in project.written.values()):
+    if any(may_have_diagram(file.content_string) for file in project.written.values()):
         folder = "" if content.site.look else content.site.places.folder
         for path, data in read_mermaid().items():
             write_if_changed(docs / folder / path, data)

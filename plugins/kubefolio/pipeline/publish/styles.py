@@ -21,12 +21,12 @@ def allow_styles(site: Path, *, everywhere: bool) -> None:
         has_diagrams |= draws
         if draws or everywhere:
             page.with_name(page.name + MARK).touch()
-    if has_diagrams and everywhere:
+    if has_diagrams and not any(site.glob(f"**/{LIBRARY}")):
         _serve_mermaid(site)
 
 
 def _serve_mermaid(site: Path) -> None:
-    """Let the theme load Mermaid from the site, since the policy allows no other origin."""
+    """Serve Mermaid for a fence that the build didn't see, as in a snippet: the policy allows no other origin."""
     for bundle in site.glob("**/assets/javascripts/bundle.*.min.js"):
         bundle.write_bytes(_FROM_ELSEWHERE.sub(f"/{LIBRARY}".encode(), bundle.read_bytes()))
     for path, content in read_mermaid().items():
