@@ -24,6 +24,7 @@ import click
 
 from tests.real.kinds import OF_THE_DEMO, OF_TWO_CLUSTERS, publish_two_clusters
 from tests.real.servers.chromium import ARGUMENTS
+from tests.real.servers.errors import ServerFailed
 from tests.real.servers.nginx import running_nginx
 from tests.real.servers.ports import LOOPBACK, free_port
 from tests.real.servers.process import listens, run_tool, running
@@ -122,8 +123,19 @@ def _measure(browser_port: int, slowdown: float, url: str, categories: Sequence[
     ]
     if url.endswith(KINDS["404"]):  # any other page that's missing is an error
         options.append("--ignore-status-code")
-    report: Report = json.loads(run_tool([Path(sys.executable).parent / "node", PROGRAM, url, *options]))
+    report: Report = json.loads(_run_lighthouse([url, *options]))
     return report
+
+
+def _run_lighthouse(arguments: Sequence[str], attempts: int = 3) -> str:
+    """Return Lighthouse's output. A run in which Chromium lost the trace has no score, and only that is repeated."""
+    try:
+        return run_tool([Path(sys.executable).parent / "node", PROGRAM, *arguments])
+    except ServerFailed as error:
+        if "NO_NAVSTART" not in str(error) or attempts == 1:
+            raise click.ClickException(f"{arguments[0]}: {error}") from error
+    click.echo(f"Chromium lost the trace of {arguments[0]}; running it again", err=True)
+    return _run_lighthouse(arguments, attempts - 1)
 
 
 def _score(report: Report, category: str = "performance") -> int:
