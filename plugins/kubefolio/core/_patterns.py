@@ -5,7 +5,7 @@ from typing import Any, AnyStr, cast
 
 
 def compile_later(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
-    """Return what has the methods and attributes of a compiled pattern. The functions of `re` don't accept it."""
+    """Return what has a compiled pattern's attributes. No function of `re` takes it, and it's no `match.re`."""
     return cast("re.Pattern[AnyStr]", _Uncompiled(pattern, flags))
 
 

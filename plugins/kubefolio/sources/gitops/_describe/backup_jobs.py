@@ -268,7 +268,7 @@ def _list_sources(job: _Job, code: str) -> dict[str, set[str]]:
         if match[1] == "restic":
             arguments = arguments.replace("-r ", "--repo ")
         paths = _ARGUMENT.findall(arguments)
-        if match.re is _COPIER and match[1] != "tar":
+        if match.re.pattern == _COPIER.pattern and match[1] != "tar":
             paths = paths[:1] if len(paths) > 1 else []  # a path on its own may be the destination
         sources[match[1]].update(posixpath.normpath(path[:_MAX_PATH].removesuffix("*")) for path in paths)
     return sources
