@@ -23,6 +23,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.decisions import read_decisions
 from kubefolio.scaffold.starter import Answers, build_starter
 from kubefolio.scaffold.team import without_person
+from tests.model.reach import HOME, PUBLIC, cluster, ingress
 from tests.privacy import public
 from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, replication
 from tests.privacy.test_weak_points import by_hand
@@ -83,6 +84,18 @@ def test_names_are_decided_in_a_list_and_one_by_one(folder: Path) -> None:
     assert made.names.publish == ("acme-interview", "blog")
     assert (len(made.names.hide), made.nodes, made.software) == (1, "alias", "publish")
     assert "smith" not in (folder / "public.yml").read_text("utf-8")
+
+
+@pytest.mark.parametrize(("terminal", "keys"), [("xterm", ["s"]), ("dumb", ["\n"] * 4)])
+def test_each_host_that_a_suggestion_publishes_is_shown(folder: Path, terminal: str, keys: list[str]) -> None:
+    hosts = [f"public-host-{number}.zorg.dev" for number in range(20)]
+    outside = ingress(address=PUBLIC, hosts=dict.fromkeys(hosts, "shop"))
+    inside = ingress("lan", HOME, place="shop/lan", hosts={"nas.zorg.dev": "shop"})
+    write_snapshot(cluster(outside, inside), folder / "private.json")
+    shown = " ".join(type_in(*keys, terminal=terminal).split())
+    assert set(re.findall(r"public-host-\d+", shown)) == {host.partition(".")[0] for host in hosts}
+    assert "; alias 1 more" in shown
+    assert set(read_decisions(folder).domains.publish) == set(hosts)
 
 
 def test_quitting_saves_nothing(folder: Path) -> None:

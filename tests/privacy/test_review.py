@@ -57,6 +57,15 @@ def test_the_host_of_a_service_is_not_suggested_with_its_domain():
     assert "db.zorg.dev" not in repr(public(facts).services)
 
 
+def test_a_registry_is_not_suggested_with_its_domain():
+    facts = cluster(
+        deployment("zorg/zorg", "hub.zorg.dev/wibble:1"), ingress(address=PUBLIC, hosts={"www.zorg.dev": "shop"})
+    )
+    decisions = review({"hub.zorg.dev/wibble": "publish"}, facts)
+    assert decisions.domains.publish == ("www.zorg.dev",)
+    assert "hub.zorg.dev" not in repr(decisions)
+
+
 @pytest.mark.parametrize(
     ("host", "titles"),
     [

@@ -178,6 +178,8 @@ def _ask(rows: Sequence[Row], number: int, names: Names) -> None:
         kind = places.get(row.title, "").partition(".")[0].removesuffix("s").replace("_", " ")
         what = f", a {kind}" if kind else "" if number <= FEW else f": {', '.join(row.names)}"
         short = what if row.group.kind == "names" else textwrap.shorten(what, 200, placeholder=" …")
+        if number > FEW and (hosts := _name_hosts(row)):
+            short = f": {hosts}"
         click.echo(f"\n  {count(len(row.names), 'new name')}: {plain(row.title + short)}", err=True)
         default = {"decide": "alias"}.get(row.answer, row.answer)
         given = input(f"  Publish, alias or hide? [{default}]  ").strip().lower()[:1]
@@ -244,8 +246,16 @@ def _edit(rows: Sequence[Row], keys: str, read: Callable[[], str]) -> str:
                 at = (at + {"A": -1, "B": 1}.get(key[-1], 0)) % len(rows)
 
 
+def _name_hosts(row: Row) -> str:
+    """Return each host that a row would publish, and how many it wouldn't; empty if it publishes none."""
+    public = [name for name in row.names if row.group.kind == "domains" and row.group.answers[name] == "publish"]
+    hosts = ", ".join(plain(name).removesuffix(row.title[1:]) for name in public)
+    others = len(row.names) - len(public)
+    return f"publish {hosts}; alias {others} more" if public and others else hosts
+
+
 def _draw(row: Row, width: int, *, is_chosen: bool, is_open: bool) -> Iterator[str]:
-    """Yield the lines of a row. Names that need the owner's decision are never truncated."""
+    """Yield the lines of a row. Names to decide on, and hosts to publish, are never truncated."""
     answer = click.style(f"{row.answer:8}", fg=COLOURS.get(row.answer), bold=is_chosen)
     mark = CHOSEN if is_chosen else " "
     if is_open:
@@ -253,10 +263,10 @@ def _draw(row: Row, width: int, *, is_chosen: bool, is_open: bool) -> Iterator[s
         return
     head = f"{len(row.names):4}  {plain(row.title)[:20]:20} "
     domain = row.title[1:]
-    names = ", ".join(plain(name).removesuffix(domain) for name in row.names[:200])
+    names = _name_hosts(row) or ", ".join(plain(name).removesuffix(domain) for name in row.names[:200])
     room = max(width - 10 - len(head), 20)
     lines = textwrap.wrap(names, room, break_on_hyphens=False) or [""]
-    if row.group.kind != "names" and len(lines) > 1:
+    if row.group.kind != "names" and not _name_hosts(row) and len(lines) > 1:
         lines = [textwrap.shorten(names, room, placeholder=" …")]
     yield f"{mark} {answer}{head}{lines[0]}"
     yield from (" " * (10 + len(head)) + line for line in lines[1:])

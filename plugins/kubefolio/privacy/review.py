@@ -74,30 +74,19 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
     return tuple(listed_group for listed_group in groups if listed_group.answers)
 
 
-def _list_other_hosts(facts: FactSet) -> Iterator[str]:
-    """Yield the hosts of Services, and of the routes in Git."""
-    services = list(seen(facts.services))
-    for application in seen(facts.declared_applications):
-        services += application.network.services if application.network else ()
-        for route in application.routes:
-            yield from route.hosts
-    for service in services:
-        yield from service.dns_names
-
-
 def _group_domains(
-    hosts: Iterable[str], shown: Iterable[FactSet], names: Names, published: Collection[str]
+    hosts: Collection[str], shown: Iterable[FactSet], names: Names, published: Collection[str]
 ) -> Iterator[Group]:
-    """Yield the hosts of each domain. One that the internet reaches is suggested, but not its hosts for home."""
+    """Yield the hosts of each domain. Only those that the internet reaches, or that are public, are suggested."""
     located = list(map(locate, shown))
     routes = [route for facts in located for field in ROUTE_FIELDS for route in seen(getattr(facts, field))]
     reached = {plain(host) for route in routes if route.zone == "internet" for host in route.hosts}
-    unreached = {plain(host) for route in routes for host in route.hosts}
-    unreached.update(plain(host) for facts in located for host in _list_other_hosts(facts))
-    unreached -= reached
+    named = set(map(plain, hosts))
     public = Publisher(names.decisions)
     for domain, inside in _sort_hosts(hosts).items():
-        suggested = inside - unreached if reached & inside else set()
+        suggested = inside & reached
+        if suggested and domain not in named:  # only a wildcard names it, and each of its hosts tells it
+            suggested.add(domain)
         answers = dict[str, str]()
         new = set[str]()
         for host in sorted(inside):
