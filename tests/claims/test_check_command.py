@@ -67,7 +67,7 @@ def test_text_output_has_passed_count_and_next_steps() -> None:
     lines = check(FAILS + UNMEASURED + WARNS + HOLDS + STATED).stdout.splitlines()
     assert lines == [
         "",
-        "  ✓ Claims  1 passed, 2 can't be measured",
+        "  ✓ Claims  1 passed, 2 without a verdict",
         '  ✗ claims.yml:1: "tolerates one loss"',
         "    Control-plane failures tolerated: expected at least 1, found 0.",
         '  ! claims.yml:3: "a big cluster"',

@@ -25,7 +25,7 @@ from kubefolio.facts.history import NO_HISTORY
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.facts.uptime import DAY_MIN, Span, Uptime, minute_of
-from kubefolio.measures import CATALOGUE, MEASURES, measure_all, measure_on_demand
+from kubefolio.measures import CATALOGUE, MEASURES, Measurement, measure_all, measure_on_demand
 from kubefolio.pipeline.read import read_example
 
 CLAIMS = """\
@@ -239,6 +239,27 @@ def test_query_result_with_a_warning_never_fails_a_claim() -> None:
     facts = everything_drifted()
     warned = tuple(replace(one, warnings=(Untrusted("partial response"),)) for one in facts.queries.known)
     assert check(with_items(facts, "queries", warned))["api"].outcome == "cannot-tell"
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "expect", "outcome"),
+    [
+        ("traffic.requests", 119_000, "> 1000", "holds"),
+        ("traffic.requests", 119_000, "<= 1000", "fails"),
+        ("traffic.requests", 119_000, "> 200000", "cannot-tell"),
+        ("traffic.requests", 119_000, "< 200000", "cannot-tell"),
+        ("traffic.requests", 119_000, "> 1000, < 200000", "cannot-tell"),
+        ("traffic.requests", 119_000, ">= 119000", "cannot-tell"),  # it may be 118,500
+        ("restarts.24h", 1, "== 0", "fails"),
+        ("restarts.24h", 0, "== 0", "cannot-tell"),
+        ("crowdsec.detections", 3, ">= 3", "holds"),
+        ("traffic.response_time", 3, "> 1", "cannot-tell"),
+    ],
+)
+def test_a_count_over_a_part_of_its_window_is_a_lower_bound(name, value, expect, outcome):
+    taken = Measurement(measure_all(example())[name].measure, value, (), covered=timedelta(hours=5))
+    ledger = parse_ledger(f"- {{id: a, says: b, measure: {name}, expect: '{expect}'}}", "claims.yml")
+    assert check_claims(ledger, {name: taken})[0].outcome == outcome
 
 
 @pytest.mark.parametrize(("days", "outcome"), [(12.0, "cannot-tell"), (29.6, "cannot-tell"), (29.8, "holds")])

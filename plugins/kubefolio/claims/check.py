@@ -1,6 +1,8 @@
 """Check claims against measures."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from math import inf
 from typing import Literal
 
 from kubefolio.claims.expectation import build_test, parse_amount, parse_terms
@@ -13,7 +15,7 @@ from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, Origin
 from kubefolio.measures import Measurement
 from kubefolio.measures._applications import explain_unknown
-from kubefolio.measures._coverage import COVERED
+from kubefolio.measures._coverage import COVERED, find_least
 from kubefolio.measures.base import Bounds, format_bounds
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
@@ -47,7 +49,7 @@ def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[V
     """Return the result of each claim.
 
     A claim never fails because a value is missing, covers less time than the claim, or comes from an older
-    snapshot. Then the outcome is `cannot-tell`, with the reason.
+    snapshot. Then the outcome is `cannot-tell`, with the reason, unless the missing time couldn't change it.
     """
     refuse(problem for claim in ledger.claims for problem in _find_problems(claim, measured))
     return tuple(_judge(claim, measured) for claim in ledger.claims)
@@ -88,7 +90,7 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
     if taken.gap:
         return Verdict(claim, "cannot-tell", taken.gap.missing, taken)
     if short := _covers_less(claim, taken):
-        return Verdict(claim, "cannot-tell", short, taken)
+        return _judge_part(claim, taken, short)
     if taken.bounds:
         return _judge_bounds(claim, taken, taken.bounds)
     answer = build_test(parse_terms(claim.expect), taken.measure.unit, claim.tolerance)(taken.value)
@@ -99,18 +101,32 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
     return Verdict(claim, "holds" if answer else "fails", taken=taken)
 
 
-def _judge_bounds(claim: Claim, taken: Measurement, bounds: Bounds) -> Verdict:
-    """Return the result of a claim about a value that's only known within bounds."""
+def _judge_part(claim: Claim, taken: Measurement, reason: str) -> Verdict:
+    """Return the result of a claim about more time than a value covers. A count is the least that it can be."""
+    least = find_least(taken) if claim.window in ("", taken.measure.window) else None
+    holds = None if least is None else _decide(claim, replace(taken, bounds=Bounds(least, inf)))
+    if holds is None:
+        return Verdict(claim, "cannot-tell", reason, taken)
+    return Verdict(claim, "holds" if holds else "fails", taken=taken)
+
+
+def _decide(claim: Claim, taken: Measurement) -> bool | None:
+    """Return whether a claim holds wherever a value lies within its bounds; None if we can't tell."""
     unit = taken.measure.unit
     terms = parse_terms(claim.expect)
     test = build_test(terms, unit, claim.tolerance)
     thresholds = []
     for term in terms:
         thresholds += [float(parse_amount(operand, unit)) for operand in term.operands]
-    holds = taken.decide(lambda value: test(value) is True, thresholds)
+    return taken.decide(lambda value: test(value) is True, thresholds)
+
+
+def _judge_bounds(claim: Claim, taken: Measurement, bounds: Bounds) -> Verdict:
+    """Return the result of a claim about a value that's only known within bounds."""
+    holds = _decide(claim, taken)
     if holds is not None:
         return Verdict(claim, "holds" if holds else "fails", taken=taken)
-    low, high = format_bounds(bounds, unit)
+    low, high = format_bounds(bounds, taken.measure.unit)
     if taken.covered is None:
         reason = Message("it's between {low} and {high}", low=low, high=high)
     else:

@@ -126,9 +126,9 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
         yield Finding("skipped", f"none yet{some}", "Claims")
         return
     passed = sum(judged.outcome == "holds" for judged in verdicts)
-    unmeasured = sum(judged.outcome in ("cannot-tell", "stated") for judged in verdicts)
-    if passed or unmeasured:
-        yield Finding("ok", f"{passed} passed" + (f", {unmeasured} can't be measured" if unmeasured else ""), "Claims")
+    undecided = sum(judged.outcome in ("cannot-tell", "stated") for judged in verdicts)
+    if passed or undecided:
+        yield Finding("ok", f"{passed} passed" + (f", {undecided} without a verdict" if undecided else ""), "Claims")
     obstacles = Obstacles(site, is_private=is_private)
     for verdict in verdicts:
         if verdict.outcome == "fails" and verdict.taken:

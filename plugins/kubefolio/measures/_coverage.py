@@ -6,10 +6,25 @@ from math import ceil, floor
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.metrics import Query, QueryResult
-from kubefolio.measures.base import DAY_MIN, Windowed, describe_minutes
+from kubefolio.measures.base import DAY_MIN, Measurement, Windowed, describe_minutes
 
 COVERED = 0.99
 """Part of a window that needs data; restarts of a metrics server leave gaps."""
+_SUMS = (
+    *("traffic.requests", "restarts.24h", "network_policies.refused", "mesh.encrypted"),
+    *(f"crowdsec.{name}" for name in ("detections", "blocked_requests", "dropped_packets", "appsec_blocks", "matches")),
+)
+"""The counts that can only grow with more of their window. An owner's count may be a mean or a minimum."""
+_ROUNDING = 0.005
+"""The most that rounding to three digits adds to a count."""
+
+
+def find_least(taken: Measurement) -> int | None:
+    """Return the least that a count over a part of its window is over all of it; None for other values."""
+    name = taken.measure.id.rpartition("/")[2].partition("@")[0]
+    if name not in _SUMS or not isinstance(taken.value, int | float):
+        return None
+    return ceil(floor(taken.value) * (1 - _ROUNDING))
 
 
 def describe_part(observed_min: float, window_min: float, slack_min: float = 0) -> str:
