@@ -92,7 +92,6 @@ def list_cases():
     yield from list_database("blog", {WEEK: 0, DAY + 65: None, DAY: 0}, cluster="troubled")
     yield series(f"{STARTED}_sum", {DAY: 50}, cluster="troubled")
     yield series(f"{STARTED}_count", {DAY: 5}, cluster="troubled")
-    yield series("traefik_config_reloads_total", {HOUR: 1}, cluster="troubled")
     yield series("traefik_service_requests_total", {HOUR: 1}, cluster="troubled")
     yield series("chat_total", {2: 0, 1: 70, 0: 151}, code="200", cluster="new")
     yield from list_database("shop", {WEEK: 0}, cluster="new")

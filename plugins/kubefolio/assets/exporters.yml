@@ -53,7 +53,7 @@
 - id: traefik
   name: Traefik
   images: [traefik, library/traefik]
-  series: traefik_config_reloads_total
+  series: traefik_config_reloads_total or traefik_router_requests_total or traefik_service_requests_total
   gives: requests, response times and errors
   advice: >-
     In its chart, under metrics.prometheus, set service.enabled, serviceMonitor.enabled and addRoutersLabels to true.
