@@ -97,7 +97,7 @@ def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, im
     problems += _describe_kept(changes)
     problems += own_build
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
-    return [_summarize(way, changes), *warnings]
+    return [_summarize(way, changes, settings), *warnings]
 
 
 def _doubt_code_host() -> Iterator[str]:
@@ -133,7 +133,7 @@ def _list_hosts(entrance: Entrance) -> str:
     return plain(shorten([route.hosts[0] for route in entrance.routes if route.hosts], 1))
 
 
-def _summarize(way: str, changes: Changes) -> Finding:
+def _summarize(way: str, changes: Changes, settings: Settings) -> Finding:
     values = find_values()
     repository = find_repository()
     if values in changes.added:
@@ -149,8 +149,10 @@ def _summarize(way: str, changes: Changes) -> Finding:
     if changes.refreshed:
         text += f"\nUpdated {', '.join(changes.refreshed)}"
     if way == "pages":
-        steps = "kubefolio review  # choose what's public\nkubefolio snapshot  # save it, then commit and push"
-        return Finding("ok", text, next=steps)
+        review = (
+            "" if settings.decisions.key else "kubefolio review  # choose what's public\n"
+        )  # a review saves the key
+        return Finding("ok", text, next=f"{review}kubefolio snapshot  # save what's public, then commit and push")
     return Finding("ok", text, next="kubefolio doctor --deploy")
 
 
