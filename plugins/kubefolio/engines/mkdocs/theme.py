@@ -70,7 +70,8 @@ def language_of(config: MkDocsConfig) -> str:
 def drop_unused(files: Files, config: MkDocsConfig, *, own_page: bool) -> None:
     """Remove Material's files that no page loads, and add the licence of its search."""
     search = config.plugins.get(SEARCH)
-    searched = (language_of(config), *((search and search.config.get("lang")) or ()))
+    languages = (language_of(config), *((search and search.config.get("lang")) or ()))
+    searched = {"th" if code == "hi" else code for code in languages}  # Material splits Hindi like Thai
     splitters = {f"assets/javascripts/lunr/{name}.js" for name, code in SPLITTERS.items() if code not in searched}
     material = Path(str(resources.files("material")))
     for file in list(files):
