@@ -9,6 +9,8 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
+import yaml
+
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.core._patterns import compile_later
@@ -29,6 +31,7 @@ _INSTRUCTIONS = compile_later(
 """Parts of a page that address us, and not its readers."""
 _SNIPPET = compile_later(r"""--8<--\s+["']?([^\s"':]+)""")
 _MANIFEST = compile_later(r"^(?:- )?apiVersion:", re.MULTILINE)
+_COMMENT = compile_later(r"(?<!\S)#.*")
 _MAX_BYTES = 4 << 20
 
 
@@ -79,7 +82,7 @@ def read_inputs(config_file: Path) -> Iterator[bytes]:
     config = read_config(config_file)
     yield str(config).encode()
     for path in (*_list_settings(base), *base.glob("*.py"), *(base / str(hook) for hook in config.get("hooks") or ())):
-        yield _read_text(path).encode()
+        yield _read_without_comments(path).encode()
     for folder in find_published_folders(config_file):
         for _, text in _read_published(folder, base):
             yield _INSTRUCTIONS.sub("", text).encode()
@@ -100,11 +103,23 @@ def open_own_files(config_file: Path, known: Iterable[KnownValue], decisions: De
 def read_own_files(config_file: Path) -> Iterator[tuple[str, str]]:
     """Yield path and text of the owner's pages, templates and settings."""
     base = config_file.parent
-    for folder in find_published_folders(config_file):
+    for path in _list_settings(base):
+        yield path.name, _read_without_comments(path)
+    for folder in find_published_folders(config_file):  # last, since a snippet can publish a whole file of settings
         for path, text in _read_published(folder, base):
             yield _name(path, base), text
-    for path in _list_settings(base):
-        yield path.name, _read_text(path)
+
+
+def _read_without_comments(path: Path) -> str:
+    """Return the text of a file. If it's YAML, its comments are left out, since they reach no page."""
+    text = _read_text(path)
+    if path.suffix not in (".yml", ".yaml"):
+        return text
+    try:
+        values = [range(token.start_mark.index, token.end_mark.index) for token in yaml.scan(text, yaml.CSafeLoader)]
+    except yaml.YAMLError:
+        return text
+    return _COMMENT.sub(lambda match: match[0] if any(match.start() in value for value in values) else "", text)
 
 
 def _list_settings(base: Path) -> list[Path]:

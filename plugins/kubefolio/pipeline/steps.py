@@ -27,6 +27,7 @@ from kubefolio.pipeline.stories import OwnPages
 from kubefolio.pipeline.written import read_ledger
 from kubefolio.privacy.aliases import refuse_published
 from kubefolio.privacy.gate import Exempt
+from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.links import refuse_links_out
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
@@ -125,12 +126,13 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
         measurements = by_cluster.get("") or measure_fleet(by_cluster)
     subject = choose_cluster(edition.clusters, setup.profile.cluster)
     everyday = {refer(edition, name): words for name, words in setup.profile.everyday.items()}
+    publisher = Publisher(edition.decisions) if edition.names else None
     return MeasuredSite(
         config_file=setup.config_file,
         settings=setup.settings,
         profile=msgspec.structs.replace(setup.profile, cluster=subject.name, everyday=everyday),
         catalogue=catalogue,
-        site=replace(setup.site, now=read_at, catalogue=catalogue),
+        site=replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher),
         edition=edition,
         subject=subject,
         measurements=measurements,

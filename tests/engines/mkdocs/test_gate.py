@@ -15,6 +15,7 @@ from mkdocs.exceptions import Abort
 from kubefolio.facts.network import Route
 from kubefolio.facts.snapshot import write_snapshot
 from tests.engines.mkdocs.test_plugins import build_site, write_site
+from tests.model.reach import PUBLIC, cluster, ingress
 from tests.scenarios import scenario
 from tests.scenarios.objects import U, found
 from tests.scenarios.small_example import SMALL
@@ -39,6 +40,31 @@ def test_private_data_in_a_hand_written_page_stops_the_build_and_removes_the_sit
     assert "the new site was deleted" in caplog.text
     assert "192.168.7.20" not in caplog.text
     assert [path.name for path in site.iterdir()] == [".git"]
+
+
+@pytest.mark.parametrize(
+    ("published", "label"), [("a.zorg.dev, b.zorg.dev", "2 host names"), ("zorg.dev", "*.zorg.dev")]
+)
+def test_the_map_only_names_a_domain_that_is_public(tmp_path, published, label):
+    facts = cluster(ingress(address=PUBLIC, hosts={"a.zorg.dev": "shop", "b.zorg.dev": "shop"}))
+    write_snapshot(facts, tmp_path / "private.json")
+    (tmp_path / "public.yml").write_text(f"domains: {{publish: [{published}]}}\n")
+    site = build_site(write_site(tmp_path, {}, [{"kubefolio": {"snapshot": "private.json"}}, "kubefolio/gate"]))
+    assert label in html.unescape((site / "architecture/index.html").read_text())
+
+
+def test_a_search_in_hindi_keeps_its_word_splitter(tmp_path):
+    site = build_site(write_site(tmp_path, {}, [{"search": {"lang": ["en", "hi"]}}, *with_gate()]))
+    assert (site / "assets/javascripts/lunr/wordcut.js").exists()
+
+
+def test_a_comment_in_the_settings_is_not_blamed(tmp_path, caplog):
+    config = write_site(tmp_path, {}, with_gate())
+    config.write_text(f"# é 192.168.7.20\n{config.read_text()}copyright: 'é # 192.168.7.20'\n")
+    with pytest.raises(Abort):
+        build_site(config)
+    assert f"mkdocs.yml:{len(config.read_text().splitlines())}: private-address" in caplog.text
+    assert "mkdocs.yml:1:" not in caplog.text
 
 
 def test_only_the_sites_own_host_is_public(tmp_path: Path) -> None:

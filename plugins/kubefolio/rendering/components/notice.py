@@ -17,6 +17,7 @@ from kubefolio.facts.merge import APPLICATION_FIELDS, seen
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.privacy.gate import Exempt
+from kubefolio.privacy.hosts import Publisher
 from kubefolio.rendering.components.encode import encode, format_span, format_time, sentence
 from kubefolio.rendering.components.hardware import Hardware
 from kubefolio.rendering.components.links import CLUSTERS, DATA, Places, relative
@@ -72,6 +73,8 @@ class Site:
     """Whether the public edition leaves out the audit, with its totals."""
     protections: tuple[str, ...] = ()
     """The protections that it shows anyway."""
+    publisher: Publisher | None = None
+    """Says which domains a page may name; None if it may name all."""
 
     @property
     def shows_audit(self) -> bool:

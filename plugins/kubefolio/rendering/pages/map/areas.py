@@ -69,7 +69,7 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
             zone=zone,
             name=_name_area(world, zone, places.get(zone), doors),
             count=format_number(len(placed) - gateways),
-            doors=label_doors(doors[zone]),
+            doors=label_doors(doors[zone], world.site.publisher),
             groups=groups[zone],
             first_column=first_column,
             columns=columns,

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from kubefolio.core.language import tr
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.applications import Application
+from kubefolio.privacy.hosts import Publisher
 from kubefolio.rendering.pages.exposure import list_access
 from kubefolio.rendering.pages.parts import format_more
 
@@ -39,19 +40,20 @@ def _sort_doors(hosts_by_door: Mapping[str, set[str]]) -> dict[str, set[str]]:
     return {name: hosts_by_door[name] for name in names}
 
 
-def label_doors(hosts_by_door: Mapping[str, set[str]]) -> list[Door]:
+def label_doors(hosts_by_door: Mapping[str, set[str]], publisher: Publisher | None = None) -> list[Door]:
     """Return the doors of a zone; if they don't fit, the last stands for the rest."""
-    doors = [Door(name, _summarise_hosts(hosts)) for name, hosts in hosts_by_door.items()]
+    doors = [Door(name, _summarise_hosts(hosts, publisher)) for name, hosts in hosts_by_door.items()]
     if len(doors) <= MAX_DOORS:
         return doors
     shown = doors[: MAX_DOORS - 1]
     return [*shown, Door(format_more(len(doors) - len(shown)), "")]
 
 
-def _summarise_hosts(hosts: set[str]) -> str:
-    """Return the only host; of several, the most common domain."""
+def _summarise_hosts(hosts: set[str], publisher: Publisher | None) -> str:
+    """Return the only host; of several, the most common domain. That can be private although they are public."""
     if len(hosts) <= 1:
         return "".join(hosts)
     domains = Counter(host.partition(".")[2] for host in sorted(hosts))
     domain, count = domains.most_common(1)[0]
-    return f"*.{domain}" if count > 1 else tr("{count} host names", count=len(hosts))
+    is_public = publisher is None or publisher.is_public(domain)
+    return f"*.{domain}" if count > 1 and is_public else tr("{count} host names", count=len(hosts))
