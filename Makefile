@@ -1,7 +1,7 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: engines help serve manual guide build quick mutations test test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test pin-images lock newest audit sbom
+.PHONY: engines help serve manual guide build quick mutations test test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test pin-images lock newest audit sbom
 
 PYTHON ?= python3
 BIN := .venv/bin
@@ -90,6 +90,12 @@ dist: programs .venv/release ## build what a release publishes into dist/, and t
 image-test: .venv/test servers ## build our images and those that init writes, and serve from them (minutes; Debian, root)
 	@tests/image/install-tools
 	KUBEFOLIO_IMAGE_TEST=1 $(BIN)/python -m pytest tests/image
+
+node-test: .venv/test ## run the site on a real node, and break things (minutes; root, and cgroup v1 or KIND=name)
+	@$(BIN)/python -m tests.node.cluster
+	@tests/image/install-tools
+	@$(BIN)/python -m tests.real.servers.pinned --basic
+	KUBEFOLIO_NODE_TEST=1 $(BIN)/python -m pytest --verbose tests/node
 
 pin-images: ## look up the digests of the base images again (skopeo, network)
 	@tools/pin-images

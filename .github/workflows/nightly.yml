@@ -77,3 +77,20 @@ jobs:
       - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx redis-server
       - run: make programs
       - run: tests/isolated/enter .venv/bin/python -m pytest -m nightly tests/isolated
+
+  # Real containers on cgroup v2. The runner has kind and buildah. This job hasn't run yet.
+  node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
+        with:
+          python-version: "3.13"
+      - run: sudo apt-get update -qq && sudo apt-get install -qq --yes debian-archive-keyring mmdebstrap
+      - run: kind create cluster --name nightly --wait 5m
+      - run: sudo env "PATH=$PATH" make node-test KIND=nightly

@@ -19,6 +19,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from tests.real.servers.pinned import CACHE
 from tests.real.servers.ports import LOOPBACK
 from tests.real.servers.process import listens, running
 from tests.real.servers.programs import REPOSITORY, find_program
@@ -26,7 +27,7 @@ from tests.real.servers.programs import REPOSITORY, find_program
 SUITE = "trixie"
 """Debian with the Python of the Dockerfile, 3.13, and an nginx of the current years, 1.26."""
 _PACKAGES = "python3,python3-venv,nginx,ca-certificates"
-_CACHE = REPOSITORY / ".cache" / "image"
+_CACHE = CACHE / "images"
 _PLATFORMS = ("manylinux_2_28_x86_64", "manylinux2014_x86_64", "manylinux_2_17_x86_64")
 _LIMIT_S = 1500
 
@@ -121,11 +122,16 @@ class Workshop:
         return Image(json.loads(told)["OCIv1"]["config"], root, log + told)
 
 
+def choose_workshop(folder: Path) -> Workshop:
+    """Return a workshop with the best storage driver that works in this folder."""
+    probe = subprocess.run([*Workshop(folder / "probe", "overlay").command, "info"], capture_output=True, check=False)
+    return Workshop(folder, "vfs" if probe.returncode else "overlay")  # vfs copies all files for each layer
+
+
 @contextmanager
 def workshop(folder: Path) -> Iterator[Workshop]:
     """Yield a workshop with base image and wheels, and delete it at the end."""
-    probe = subprocess.run([*Workshop(folder / "probe", "overlay").command, "info"], capture_output=True, check=False)
-    made = Workshop(folder, "vfs" if probe.returncode else "overlay")  # vfs copies all files for each layer
+    made = choose_workshop(folder)
     try:
         made.make_base()
         made.download_wheels()

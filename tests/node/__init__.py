@@ -1,0 +1,1 @@
+"""Tests on a real node, whose pods are containers: `make node-test`."""
