@@ -49,6 +49,15 @@ def test_a_ready_container_is_crashing_until_it_outlasts_its_short_runs(history,
     assert find_state(workload(), restarted(**history)) == state
 
 
+@pytest.mark.parametrize(("earlier_code", "state"), [(0, "crashing"), (1, "healthy")])
+def test_a_container_that_has_just_completed_is_crashing_if_that_restarted_it_before(earlier_code, state):
+    ended = restarted(code=earlier_code)
+    (container,) = ended["status"]["containerStatuses"]
+    stop = {"reason": "Completed", "exitCode": 0, "startedAt": ago(2), "finishedAt": ago(1)}
+    container["state"] = {"terminated": stop}
+    assert find_state(workload(), ended) == state
+
+
 def test_the_page_of_a_crash_loop_counts_the_restarts():
     assert "7 restarts" in read_page([workload(), restarted()])
 

@@ -168,7 +168,7 @@ class Stop(msgspec.Struct, frozen=True):
     at: Public[datetime | None]
     started_at: Public[datetime | Missing | None] = NOT_RECORDED
     restarts: Public[int | Missing] = NOT_RECORDED
-    """How often the container has been restarted; 0 unless it's running again."""
+    """How often the container has been restarted; 0 unless it's running again, or a success has restarted it."""
 
 
 class Pod(Namespaced, frozen=True):

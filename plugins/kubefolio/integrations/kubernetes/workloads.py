@@ -138,8 +138,10 @@ def last_stop(statuses: Statuses | None, init_statuses: Statuses | None = None) 
 
 def _list_stops(statuses: Statuses | None) -> Iterator[Stop]:
     for status in statuses or ():
-        is_running = not (status.state and (status.state.waiting or status.state.terminated))
-        restarts = status.restart_count if is_running else 0
+        current = status.state or StateWire()
+        previous = status.last_state.terminated if status.last_state else None
+        is_done = current.terminated and (not previous or previous.exit_code)  # else even success restarts it
+        restarts = 0 if current.waiting or is_done else status.restart_count
         for state in (status.last_state, status.state):
             if state and (ended := state.terminated):
                 yield Stop(
