@@ -3,7 +3,7 @@
 #   node.sh FOLDER run            run it until standard input is closed, and then remove it
 #   node.sh FOLDER in COMMAND...  run a command on it
 #   node.sh FOLDER stop-apiserver, and start-apiserver
-# FOLDER has the programs in bin/ and Debian's packages in root/. The node can't write anywhere else.
+# FOLDER has the programs in bin/ and Debian's packages in root/. The rest of the root file system is read-only.
 set -euo pipefail
 self=$(realpath "$0")
 work=$1
