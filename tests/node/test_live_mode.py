@@ -173,17 +173,6 @@ def test_a_rollout_loses_no_request_and_changes_neither_aliases_nor_health(site)
     assert list_changes(site) == changes
 
 
-def test_without_the_api_server_a_commit_is_published_with_the_last_data_and_its_date(site):
-    pages = list_pages(site)
-    with site.visiting() as visitor, site.cluster.without_apiserver():
-        publish(site, "The API server is away.")
-        status = json.loads(site.fetch("/data/status.json"))
-        publish(site, "The API server is still away.")
-        assert json.loads(site.fetch("/data/status.json"))["latest"] == status["latest"]
-        assert list_pages(site) == pages
-    assert visitor.lost == []
-
-
 def test_without_git_no_request_is_lost_and_a_new_pod_serves_the_last_site(site):
     publish(site, "Git is about to stop.")
     with without_git(site.cluster):
@@ -235,6 +224,18 @@ def test_a_build_that_runs_out_of_memory_names_the_limit_and_kills_the_builder_o
         publish(site, "There is memory again.")
     assert visitor.lost == []
     assert find_builder(site)["restartCount"] == restarts
+
+
+def test_without_the_api_server_a_commit_is_published_with_the_last_data_and_its_date(site):
+    """It comes late: for half a minute afterwards, Kubernetes itself is slow to start a pod."""
+    pages = list_pages(site)
+    with site.visiting() as visitor, site.cluster.without_apiserver():
+        publish(site, "The API server is away.")
+        status = json.loads(site.fetch("/data/status.json"))
+        publish(site, "The API server is still away.")
+        assert json.loads(site.fetch("/data/status.json"))["latest"] == status["latest"]
+        assert list_pages(site) == pages
+    assert visitor.lost == []
 
 
 def test_after_all_that_the_history_has_only_seen_the_site_healthy(site):
