@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
 
-from kubefolio.core._patterns import compile_later
-
-WARNING = compile_later(r"Warning: (.+)\n\W*([^:]+):(\d+):(\d+)")
+WARNING = re.compile(r"Warning: (.+)\n\W*([^:]+):(\d+):(\d+)")
 OUTPUTS = (1, 2)
 """The descriptors of standard output and standard error."""
 

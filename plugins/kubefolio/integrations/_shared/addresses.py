@@ -13,10 +13,10 @@ PRIVATE_RANGES = """
 """
 PRIVATE = tuple(map(ip_network, PRIVATE_RANGES.split()))
 HOSTS: tuple[tuple[re.Pattern[str], Zone], ...] = (
-    (compile_later(r".*\.svc(\.[\w.-]+)?|.*\.cluster\.local"), "inside"),
-    (compile_later(r"internal-.*\.elb\.amazonaws\.com(\.cn)?|.*\.ts\.net"), "network"),
-    (compile_later(r".*\.[a-z]+-[a-z0-9-]+\.elb\.amazonaws\.com(\.cn)?"), "internet"),
-    (compile_later(r".*\.(cfargotunnel\.com|ngrok\.(app|dev|io)|ngrok-free\.(app|dev))"), "internet"),
+    (re.compile(r".*\.svc(\.[\w.-]+)?|.*\.cluster\.local"), "inside"),
+    (re.compile(r"internal-.*\.elb\.amazonaws\.com(\.cn)?|.*\.ts\.net"), "network"),
+    (re.compile(r".*\.[a-z]+-[a-z0-9-]+\.elb\.amazonaws\.com(\.cn)?"), "internet"),
+    (re.compile(r".*\.(cfargotunnel\.com|ngrok\.(app|dev|io)|ngrok-free\.(app|dev))"), "internet"),
 )
 """Names of clusters, clouds and tunnels. Network load balancers of AWS don't tell; annotations do."""
 SCHEMES: dict[str, Zone] = {"internal": "network", "internet-facing": "internet"}

@@ -3,10 +3,10 @@
 A host of the owner's own may be a NAS, but also a node, or the Ingress of a MinIO in the cluster. It's unknown.
 """
 
+import re
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.facts.backups import Destination
 from kubefolio.facts.base import Missing
 
@@ -29,9 +29,9 @@ CLOUD_DOMAINS = (
     ".your-objectstorage.com",
     ".your-storagebox.de",
 )
-CLOUD_S3 = compile_later(r"(.+\.)?s3([.-].+)?\.(amazonaws\.com(\.cn)?|scw\.cloud)")
+CLOUD_S3 = re.compile(r"(.+\.)?s3([.-].+)?\.(amazonaws\.com(\.cn)?|scw\.cloud)")
 """Load balancers and nodes have names in these domains, too."""
-SERVICE = compile_later(r".+\.svc|.+\.svc\..*local|localhost")
+SERVICE = re.compile(r".+\.svc|.+\.svc\..*local|localhost")
 CLOUD_DISKS = frozenset(
     {
         "ebs.csi.aws.com",
@@ -43,9 +43,9 @@ CLOUD_DISKS = frozenset(
     }
 )
 """CSI drivers whose snapshots outlive the volume and the cluster."""
-LOCAL_SNAPSHOTS = compile_later(r"csi\.ceph\.com|longhorn|openebs|topolvm|hostpath|linstor")
+LOCAL_SNAPSHOTS = re.compile(r"csi\.ceph\.com|longhorn|openebs|topolvm|hostpath|linstor")
 """CSI drivers whose snapshots are on the disks of the volume."""
-WITHOUT_SNAPSHOTS = compile_later(
+WITHOUT_SNAPSHOTS = re.compile(
     r"local-path|local-storage|no-provisioner|openebs-hostpath|openebs\.io/local|microk8s.*hostpath"
     r"|nfs-client|nfs-subdir|\b(smb|efs|s3)\.csi\."
 )

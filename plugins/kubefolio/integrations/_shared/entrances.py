@@ -111,7 +111,7 @@ class Forwarder:
 
 def describe_forwarder(name: str, repository: str, *charts: str) -> Forwarder:
     """Return a forwarder that's known by its charts, and by its image's repository; `|` separates several."""
-    image = compile_later(rf"(.*/)?({repository})([:@].*)?")
+    image = re.compile(rf"(.*/)?({repository})([:@].*)?")
     return Forwarder(name, image, charts, repositories=tuple(repository.split("|")))
 
 

@@ -1,5 +1,6 @@
 """Find routes and tunnels in manifests and Helm values, and let the integrations parse them."""
 
+import re
 from collections.abc import Iterable, Sequence
 from itertools import filterfalse
 from typing import Any, NamedTuple, Self
@@ -7,7 +8,6 @@ from typing import Any, NamedTuple, Self
 from msgspec.structs import replace
 
 from kubefolio import integrations
-from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, mapping, mappings, string, text
 from kubefolio.facts.network import Backend, Route
 from kubefolio.facts.routing import Middleware
@@ -21,7 +21,7 @@ from kubefolio.sources.gitops._describe.guesses.value_routes import (
 )
 from kubefolio.sources.gitops._files.repository import Obj, UnrenderedChart
 
-RELEASE = compile_later(r"\{\{-?\s*\.Release\.(Name|Namespace)\s*-?\}\}")
+RELEASE = re.compile(r"\{\{-?\s*\.Release\.(Name|Namespace)\s*-?\}\}")
 KINDS = frozenset(kind.name for kind in integrations.KINDS if kind.fact is Route) | other_routes.KINDS
 """The names of all kinds of routes."""
 _BY_NAME = {kind.name: kind for kind in integrations.KINDS if kind.fact is Route}

@@ -15,7 +15,6 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import DocumentProblem, ProblemKind, Repository
@@ -256,7 +255,7 @@ def origin(folder: Path) -> tuple[str, ...]:
     return tuple(line.split(maxsplit=1)[1] for line in printed.decode(errors="replace").splitlines() if " " in line)
 
 
-SCP = compile_later(r"^(?:[\w.-]+@)?([\w.-]+):(?!/)(.+)$")
+SCP = re.compile(r"^(?:[\w.-]+@)?([\w.-]+):(?!/)(.+)$")
 
 
 def normal(url: str) -> str:

@@ -8,7 +8,6 @@ import msgspec
 import yaml
 from yaml.cyaml import CParser  # type: ignore[attr-defined]
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.core.bounded_yaml import Size
 from kubefolio.core.go_yaml import STARTS, AliasEvent, Builder, ScalarEvent
 from kubefolio.core.go_yaml import Plain as Plain  # noqa: PLC0414
@@ -20,10 +19,10 @@ from kubefolio.sources.gitops._files.budget import (
     spend_on_text,
 )
 
-MARKER = compile_later(r"^(---|\.\.\.)(?=[ \t\n]|$)", re.MULTILINE)
+MARKER = re.compile(r"^(---|\.\.\.)(?=[ \t\n]|$)", re.MULTILINE)
 """A document marker, which ends a document even inside a block scalar."""
 
-CONTENT = compile_later(r"^[ \t]*[^\s#%]|^[ \t]*%\S", re.MULTILINE)
+CONTENT = re.compile(r"^[ \t]*[^\s#%]|^[ \t]*%\S", re.MULTILINE)
 
 
 class DocumentText(NamedTuple):
@@ -82,7 +81,7 @@ def _parse_with_size(text: str, work_per_value: int = 0) -> tuple[Plain, Size]:
 
 
 NOT_KEPT = "(not kept)"
-SECRET_KEY = compile_later(
+SECRET_KEY = re.compile(
     r"(pass(word|wd|phrase)|token|secret_?key|api_?key|private_?key|keyData|client_?secret|credentials?)$",
     re.IGNORECASE,
 )
@@ -140,9 +139,9 @@ def mask(value: Plain, seen: dict[int, Plain]) -> Plain:
     return seen.get(id(value), value)
 
 
-TEMPLATE = compile_later(r"\{\{|\{%|<%|<<\s*(inputs|range|if|end)\b")
+TEMPLATE = re.compile(r"\{\{|\{%|<%|<<\s*(inputs|range|if|end)\b")
 HIDDEN = b"+argocd:skip-file-rendering"
-COMMENTED_OUT = compile_later(r"^[ \t]*#+[ \t]*-[ \t]*([^\s#:]+)[ \t]*(?:#.*)?$", re.MULTILINE)
+COMMENTED_OUT = re.compile(r"^[ \t]*#+[ \t]*-[ \t]*([^\s#:]+)[ \t]*(?:#.*)?$", re.MULTILINE)
 MAX_LIST_ITEMS = 5_000
 MAX_DOCUMENTS = 20_000
 

@@ -7,7 +7,7 @@ from functools import lru_cache
 from kubefolio.core._patterns import compile_later
 from kubefolio.facts.kinship import is_collection, is_component, is_layout, name_folder
 
-RETIRED = compile_later(
+RETIRED = re.compile(
     r"(^|[-_.])(archived?|archives|disabled|depr[ae]ci?ated|retired|obsolete|unused|graveyard|attic|old)_*$"
     r"|^(archived?|disabled|depr[ae]ci?ated|retired|obsolete|unused)[-_.]"
     r"|^_?(examples?|samples?|skeletons?|testdata|fixtures|tests|docs|node_modules|vendor)$"

@@ -8,7 +8,6 @@ from typing import Any, TypeVar
 
 import regex
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.sources.gitops._files.budget import MAX_APPLICATION_WORK, Budget, LimitError, current_budget
 
 T = TypeVar("T")
@@ -20,9 +19,9 @@ MAX_COPIES = 10_000
 """The largest size that a pattern may have once counted repetitions are expanded: `x{8}` makes eight copies."""
 SHORT_TEXT = 300
 FEW_CHOICES = 2
-NOT_IN_GO = compile_later(r"(?<!\\)(?:\\\\)*\(\?(?!P?<\w|[ims-]*[:)])")
+NOT_IN_GO = re.compile(r"(?<!\\)(?:\\\\)*\(\?(?!P?<\w|[ims-]*[:)])")
 """Finds regular expression syntax that Go doesn't support, such as lookarounds and recursion."""
-COUNT = compile_later(r"(\)?)\{(\d+)")
+COUNT = re.compile(r"(\)?)\{(\d+)")
 
 
 class Pattern:

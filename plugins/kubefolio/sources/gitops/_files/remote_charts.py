@@ -20,7 +20,6 @@ from urllib.parse import urlsplit
 
 import msgspec
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.core.files import write_whole
 from kubefolio.core.processes import read_cpu_clock
 from kubefolio.facts.problems import SourceProblem
@@ -46,11 +45,11 @@ _BYTES_PER_UNIT = 4
 _SHORTEST_RUN_S = 0.5
 _SHARES = 3
 """At first, a chart gets a third of the time that's left, so that a slow one leaves enough to the others."""
-PINNED = compile_later(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
-CHART_NAME = compile_later(r"\w[\w.-]*(/\w[\w.-]*)*")
-REPOSITORY = compile_later(r"(https?|oci)://[\w.:-]+(/[\w./~%+@-]*)?")
-UNUSED = compile_later(r"^kind: *\"?(Secret|CustomResourceDefinition|(Cluster)?Role(Binding)?)\"? *$", re.MULTILINE)
-TEMPLATE_NAME = compile_later(r"^# Source: [^/\n]+/(.+)$", re.MULTILINE)
+PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
+CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
+REPOSITORY = re.compile(r"(https?|oci)://[\w.:-]+(/[\w./~%+@-]*)?")
+UNUSED = re.compile(r"^kind: *\"?(Secret|CustomResourceDefinition|(Cluster)?Role(Binding)?)\"? *$", re.MULTILINE)
+TEMPLATE_NAME = re.compile(r"^# Source: [^/\n]+/(.+)$", re.MULTILINE)
 ASSUMED_APIS = {
     "monitoring.coreos.com/v1": ("ServiceMonitor", "PodMonitor", "PrometheusRule"),
     "gateway.networking.k8s.io/v1": ("Gateway", "GatewayClass", "HTTPRoute"),

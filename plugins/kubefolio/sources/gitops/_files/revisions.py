@@ -5,7 +5,6 @@ from contextlib import ExitStack, suppress
 from functools import cached_property
 from pathlib import Path
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.core.errors import SourceError
 from kubefolio.core.version_ranges import VersionRange, parse_range
 from kubefolio.core.versions import parse_semver
@@ -16,7 +15,7 @@ from kubefolio.sources.options import read_secret
 
 USUAL_BRANCHES = ("main", "master")
 MAX_REVISIONS = 100
-COMMIT = compile_later(r"[0-9a-f]{7,64}")
+COMMIT = re.compile(r"[0-9a-f]{7,64}")
 
 
 class Revisions(ExitStack):

@@ -1,10 +1,10 @@
 """Generate the Applications of ApplicationSets, or say why Git alone isn't enough."""
 
 import posixpath
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.facts.repository import ProblemKind
 from kubefolio.sources.gitops._files import documents, globs
@@ -24,7 +24,7 @@ from kubefolio.sources.gitops._render import patches
 from kubefolio.sources.gitops._render.gotemplate import Library, Parsed, render
 from kubefolio.sources.gitops._render.template_functions import GoTemplateError, go_value, map_strings, merged, sanitize
 
-PLACEHOLDER = compile_later(r"\{\{([^{}]*)\}\}")
+PLACEHOLDER = re.compile(r"\{\{([^{}]*)\}\}")
 LIVE = {
     "clusters": "the clusters are in Secrets",
     "clusterDecisionResource": "the clusters are chosen by an object in the cluster",

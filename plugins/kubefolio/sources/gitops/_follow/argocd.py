@@ -29,13 +29,13 @@ _HELM_ARGUMENTS = compile_later(r"helm_(\w+_)?(args|arguments)", re.IGNORECASE)
 _VALUES_ARGUMENT = compile_later(r"(?<!\S)(?:-f|--values)[\s=]+[\"']?([^\s\"']+)")
 _SET_ARGUMENT = compile_later(r"(?<!\S)--set(-string)?[\s=]+((?:\"[^\"]*\"|'[^']*'|\S)+)")
 _QUOTED = compile_later(r"([\"'])(.*?)\1")
-HELM_SECRETS = compile_later(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
+HELM_SECRETS = re.compile(r"^secrets(\+[\w-]+)?://([^?]*\?)?")
 """The prefix, like `secrets://`, by which the helm-secrets plugin marks an encrypted values file."""
 _RAW_FILE = compile_later(
     r"https://raw\.githubusercontent\.com/(?P<repository>[^/]+/[^/]+)/(refs/heads/)?(main|master|HEAD)/(?P<path>.+)"
 )
 _IMAGE_KEY = compile_later(r"image|tag|version|digest", re.IGNORECASE)
-BUILD_VARIABLE = compile_later(r"\$(?:(ARGOCD_\w+)|\{(ARGOCD_\w+)\})")
+BUILD_VARIABLE = re.compile(r"\$(?:(ARGOCD_\w+)|\{(ARGOCD_\w+)\})")
 MANIFESTS = (".yaml", ".yml", ".json")
 
 

@@ -24,15 +24,15 @@ from kubefolio.sources.gitops._follow.argocd import set_values, sources_of
 from kubefolio.sources.gitops._render.images import split_image
 
 SHARED = frozenset({"all", "base", "common", "core", "global", "shared"})
-TEMPORARY = compile_later(r"(^|[-_.])(ephemeral|preview|pr)($|[-_.])")
-VALUES_FILE = compile_later(
+TEMPORARY = re.compile(r"(^|[-_.])(ephemeral|preview|pr)($|[-_.])")
+VALUES_FILE = re.compile(
     r"(?:values[-_.](?P<after>[^/]+)|(?P<before>[^/]+)[-_.]values"
     r"|(?:values|clusters|environments|envs?)/(?P<inner>[^/]+)(?:/values)?)\.ya?ml"
 )
 _NO_ENVIRONMENT = compile_later(
     r"secret|sops|enc\b|example|sample|schema|default|override|template|seed|bootstrap|^ci$"
 )
-PARAMETER = compile_later(r"\.Values\.(\w+(?:\.\w+)*)")
+PARAMETER = re.compile(r"\.Values\.(\w+(?:\.\w+)*)")
 _MAY_DIFFER = frozenset({"file", "line", "paths", "parent", "object_names", "environments", "connections", "backends"})
 """The fields in which an application's copies in several clusters may differ, and still be listed as one."""
 
@@ -353,7 +353,7 @@ def _find_own_version(application: DeclaredApplication) -> Untrusted:
     return Untrusted(tags.pop()) if len(tags) == 1 else application.main_tag
 
 
-WORD = compile_later(r"[\w.+-]+")
+WORD = re.compile(r"[\w.+-]+")
 FORMAT = "--format=\x1e%ct"
 MAX_LINE = 500
 

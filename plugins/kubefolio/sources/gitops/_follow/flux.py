@@ -35,7 +35,7 @@ from kubefolio.sources.gitops._render.values import Values, as_nulls, parse_para
 
 BOOTSTRAPPED = "flux-system"
 """The name of the GitRepository that `flux bootstrap` creates, which points to the cluster's main repository."""
-UNKNOWN = compile_later(r"\$\{([_a-zA-Z][_a-zA-Z0-9]*)\}")
+UNKNOWN = re.compile(r"\$\{([_a-zA-Z][_a-zA-Z0-9]*)\}")
 _FILLED_IN_LATER = compile_later(r"\$\{|\b__[A-Z]\w*__\b")
 """Finds a placeholder in a path: a variable like `${CLUSTER}`, or a mark like `__ENV__` that an overlay replaces."""
 
@@ -378,11 +378,11 @@ def instance_as_kustomization(obj: Obj) -> Obj:
     )
 
 
-ACTION = compile_later(r"<<(.*?)>>", re.DOTALL)
+ACTION = re.compile(r"<<(.*?)>>", re.DOTALL)
 GROUP = "fluxcd.controlplane.io"
-QUOTED = compile_later(r"\n|: |:$| #|^[\s\-?:,\[\]{}#&*!|>'\"%@`]")
+QUOTED = re.compile(r"\n|: |:$| #|^[\s\-?:,\[\]{}#&*!|>'\"%@`]")
 """Strings that need quotes in YAML."""
-INPUTS = compile_later(r"(?<![.$\w])inputs\b")
+INPUTS = re.compile(r"(?<![.$\w])inputs\b")
 
 
 def expanded(objects: list[Obj], written: Iterable[Obj], repo: Repo) -> list[Obj]:

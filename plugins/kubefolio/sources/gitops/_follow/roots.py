@@ -102,12 +102,12 @@ def addresses(value: Plain, url: str) -> Iterator[tuple[str, str]]:
         yield from addresses(child, url)
 
 
-CATALOGUE = compile_later(r"(catalog(?:ue)?s?)/([^/]+)/")
-PLACEHOLDER = compile_later(r"\{\{|\$\{|<[\w -]+>")
-UNFILLED = compile_later(r"\$\{\{|<[\w -]+>")
+CATALOGUE = re.compile(r"(catalog(?:ue)?s?)/([^/]+)/")
+PLACEHOLDER = re.compile(r"\{\{|\$\{|<[\w -]+>")
+UNFILLED = re.compile(r"\$\{\{|<[\w -]+>")
 _FLUX_SUFFIX = compile_later(r"-\$\{\w+\}$")
 """A variable that only tells the copies of a release apart, as in `notes-${cluster}`."""
-APPLICATION_TEMPLATE = compile_later(r"^\s*kind:\s*[\"']?Application(Set)?[\"']?\s*$", re.MULTILINE)
+APPLICATION_TEMPLATE = re.compile(r"^\s*kind:\s*[\"']?Application(Set)?[\"']?\s*$", re.MULTILINE)
 _BACKUP_FOLDER = compile_later(r"_?(backups?|bak)", re.IGNORECASE)
 _ABOUT_BACKUPS = compile_later(
     r"backup|snap|dump|velero|volsync|k8up|kopia|restic|borg|barman|k10|stash", re.IGNORECASE

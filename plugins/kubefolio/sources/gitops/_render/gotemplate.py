@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import NamedTuple
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.sources.gitops._files.budget import (
     MAX_TEMPLATE_WORK,
     LimitError,
@@ -32,13 +31,13 @@ from kubefolio.sources.gitops._render.template_functions import (
     plain,
 )
 
-ACTION = compile_later(
+ACTION = re.compile(
     r"\{\{(?P<left>-(?=\s))?"
     r"(?:\s*/\*.*?\*/\s*?|(?P<code>(?:\"(?:\\.|[^\"\\\n])*\"|`[^`]*`|(?!\}\})[^\"`])*?))"
     r"(?P<right>(?<=\s)-)?\}\}",
     re.DOTALL,
 )
-TOKEN = compile_later(
+TOKEN = re.compile(
     r"""(?P<space>\s+)
     |(?P<string>"(?:\\.|[^"\\\n])*"|`[^`]*`)
     |(?P<number>[-+]?(?:0[xX][0-9a-fA-F_]+|\d[\d_]*(?:\.\d+)?(?:[eE][-+]?\d+)?|\.\d+))

@@ -114,8 +114,8 @@ def named(value: Plain, kind: str) -> list[Body]:
 
 KUBE_VERSION = {"Version": "v1.34.0", "GitVersion": "v1.34.0", "Major": "1", "Minor": "34"}
 TEMPLATES = (".yaml", ".yml", ".json", ".tpl")
-NO_FILE = compile_later(r"(templates|charts)/|(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)\Z")
-UNUSUAL_API = compile_later(r"openshift\.io|^(extensions|apps|batch|policy|autoscaling|networking\.k8s\.io)/v\dbeta")
+NO_FILE = re.compile(r"(templates|charts)/|(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)\Z")
+UNUSUAL_API = re.compile(r"openshift\.io|^(extensions|apps|batch|policy|autoscaling|networking\.k8s\.io)/v\dbeta")
 _JOINED_MARKER = compile_later(r"^---(?=[A-Za-z#])", re.MULTILINE)
 """Finds a `---` whose line break `{{-` has removed. Helm still starts a new document there."""
 MAX_DEPTH = 6

@@ -1,5 +1,6 @@
 """Find the images in manifests and Helm values, and change them as kustomize does."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
@@ -19,9 +20,9 @@ POD_PARENTS = frozenset(
     {"Pod", "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Rollout", "PodTemplate"}
     | {"ReplicationController"}
 )
-REFERENCE = compile_later(r"[a-zA-Z0-9][\w.\-/:]*(@sha256:[0-9a-f]{64})?\Z")
-TAG = compile_later(r"\w[\w.+-]*")
-DIGEST = compile_later(r"sha256:[0-9a-f]{64}")
+REFERENCE = re.compile(r"[a-zA-Z0-9][\w.\-/:]*(@sha256:[0-9a-f]{64})?\Z")
+TAG = re.compile(r"\w[\w.+-]*")
+DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 _VALUE = compile_later(r"\{\{ ?\.Values\.([\w.]{1,200}) ?\}\}")
 _MAX_TAG = 128
 

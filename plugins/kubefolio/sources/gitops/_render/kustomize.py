@@ -9,7 +9,6 @@ from dataclasses import replace
 from itertools import product
 from urllib.parse import parse_qsl
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import name_with_maker
@@ -33,10 +32,10 @@ from kubefolio.sources.gitops._render.transformers import as_kustomization, edit
 from kubefolio.sources.gitops._render.uncertain import forget_tags, forget_unrendered_images
 from kubefolio.sources.gitops._render.values import Values
 
-REMOTE = compile_later(
+REMOTE = re.compile(
     r"^(\w+://|[\w.-]+@[\w.-]+[:/]|git::|github\.com[/:]|gitlab\.com[/:]|bitbucket\.org[/:])|\?(ref|version)=|\.git(/|$)"
 )
-ENV_LINE = compile_later(r"^[ \t]*([\w.-]+)=(.*)$", re.MULTILINE)
+ENV_LINE = re.compile(r"^[ \t]*([\w.-]+)=(.*)$", re.MULTILINE)
 MAX_DEPTH = 30
 WORK_PER_OVERLAY = 400
 CLUSTER_SCOPED = frozenset(

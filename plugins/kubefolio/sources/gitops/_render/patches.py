@@ -3,7 +3,6 @@
 import re
 from collections.abc import Sequence
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.facts._values import Body, mapping, mappings, sequence, string, strings
 from kubefolio.facts.selector import parse_selector
 from kubefolio.sources.gitops._files.budget import (
@@ -29,7 +28,7 @@ MERGE_KEYS = {
     "volumeMounts": "mountPath",
 }
 MAX_OPERATIONS = 500
-NAME = compile_later(r"(?:[\w-]|\\[.-])*+")
+NAME = re.compile(r"(?:[\w-]|\\[.-])*+")
 """Matches a patch target that has no regular expression syntax, and so can be compared as plain text."""
 
 

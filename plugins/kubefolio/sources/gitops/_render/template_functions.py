@@ -12,7 +12,6 @@ from functools import partial, reduce
 from typing import NoReturn
 from urllib.parse import quote_plus, urlsplit
 
-from kubefolio.core._patterns import compile_later
 from kubefolio.core.version_ranges import parse_range
 from kubefolio.core.versions import VersionNumber, parse_semver
 from kubefolio.sources.gitops._files import documents
@@ -28,8 +27,8 @@ from kubefolio.sources.gitops._files.documents import Plain
 from kubefolio.sources.gitops._files.patterns import Pattern
 from kubefolio.sources.gitops._files.yaml_output import write_scalar
 
-VERB = compile_later(r"%([-+# 0]*+)(\d*)(?:\.(\d+))?([a-zA-Z%])")
-GROUP = compile_later(r"\$(?:\{(\w+)\}|(\w+))")
+VERB = re.compile(r"%([-+# 0]*+)(\d*)(?:\.(\d+))?([a-zA-Z%])")
+GROUP = re.compile(r"\$(?:\{(\w+)\}|(\w+))")
 MAX_WIDTH = 1_000
 MAX_TEXT = 1_000_000
 MAX_PATTERN = 300

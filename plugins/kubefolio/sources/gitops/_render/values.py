@@ -1,5 +1,6 @@
 """Combine the Helm values of a release in their order."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
@@ -10,7 +11,7 @@ from kubefolio.sources.gitops._files.budget import spend
 from kubefolio.sources.gitops._files.documents import Plain
 from kubefolio.sources.gitops._render.template_functions import merged
 
-PATH_PART = compile_later(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")
+PATH_PART = re.compile(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")
 _PARAMETER = compile_later(r"((?:\\.|[^=,\\])+)(=)?(\{[^}]*\}?|(?:\\.|[^,\\])*)")
 _ESCAPED = compile_later(r"\\(.)")
 
