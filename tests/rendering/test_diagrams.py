@@ -14,7 +14,7 @@ from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.diagram._html import write_html
 from kubefolio.rendering.diagram._software import _LAYERS
-from kubefolio.rendering.diagram.text import list_lines, write_mermaid
+from kubefolio.rendering.diagram.text import Box, list_lines, write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.blocks import Portfolio
@@ -178,6 +178,17 @@ def test_what_the_stack_could_not_read_is_dashed(example, field, words):
     figure = draw_stack(msgspec.structs.replace(example.facts, **{field: refused}))
     assert any(f"{words} were not read" in box.text for box in figure.select(".kf-piece.is-unknown"))
     assert not draw_stack(example.facts).select(".is-unknown")
+
+
+def test_a_way_in_has_at_least_its_applications_if_some_workloads_were_not_read(example):
+    refused = Reading(Missing("not allowed", "forbidden"), example.facts.daemon_sets.origin)
+    figure = draw_stack(msgspec.structs.replace(example.facts, daemon_sets=refused))
+    assert read_layers(figure)["Way in"][3] == "At least 5 applications"
+
+
+def test_a_box_does_not_repeat_its_product():
+    assert Box(("Ingress nginx",), product="Ingress NGINX").texts == ("Ingress NGINX",)
+    assert Box(("external gateway",), product="Istio").texts == ("Istio", "external gateway")
 
 
 def test_no_diagram_has_an_alias_or_software_that_the_owner_keeps_private(example):

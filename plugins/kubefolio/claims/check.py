@@ -102,7 +102,7 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
 
 
 def _judge_part(claim: Claim, taken: Measurement, reason: str) -> Verdict:
-    """Return the result of a claim about more time than a value covers. A count is the least that it can be."""
+    """Judge a claim whose value covers only part of its window. A count of that part is a lower bound."""
     least = find_least(taken) if claim.window in ("", taken.measure.window) else None
     holds = None if least is None else _decide(claim, replace(taken, bounds=Bounds(least, inf)))
     if holds is None:

@@ -345,6 +345,9 @@ MOVED_NAMES = {
     "privacy.unapproved": {
         "compat.constants": "THEMES",
     },
+    "rendering.diagram.text": {
+        "compat._diagram": "list_lines",
+    },
     "rendering.pages.checks.proof": {
         "compat.protections": "judge_share",
     },

@@ -11,7 +11,7 @@ _Kind = Literal["ways", "uses", "boxes", "nodes"]
 
 
 class Layer(NamedTuple):
-    """A band of the picture."""
+    """One layer of a diagram, with its heading and its boxes."""
 
     kind: _Kind
     name: str

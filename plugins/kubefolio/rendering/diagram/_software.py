@@ -94,7 +94,7 @@ def find_software(world: World) -> dict[str, Box]:
 
 
 def list_platform(running: Mapping[str, Box], ways_in: list[Box]) -> Iterator[Box]:
-    """Yield the boxes of all layers, without the tunnels and gateways that the ways in have."""
+    """Yield the boxes of all layers, except tunnels and gateways that are already drawn in a way in."""
     drawn = {box.texts[0] for box in ways_in}
     for layer, purposes in _LAYERS.items():
         boxes = []

@@ -51,8 +51,9 @@ class Box:
 
     @property
     def texts(self) -> tuple[str, ...]:
-        """Its lines, below its product."""
-        return tuple(dict.fromkeys(filter(None, (self.product, *self.lines))))
+        """Its product, and below it the lines that say something else."""
+        lines = [line for line in self.lines if line.lower() != self.product.lower()]
+        return tuple(dict.fromkeys(filter(None, (self.product, *lines))))
 
     def __str__(self) -> str:
         return ": ".join(self.lines)
@@ -133,17 +134,6 @@ def _line_up(names: list[str], per_row: int) -> list[str]:
     if len(names) <= 1:
         return []
     return [" ~~~ ".join(names[first : first + per_row]) for first in range(0, len(names), per_row)]
-
-
-def list_lines(diagram: Diagram) -> Iterator[str]:
-    """Yield what a diagram shows, as plain text."""
-    if diagram.title:
-        yield diagram.title
-    connected = {box for ends in diagram.arrows for box in ends}
-    for chain, label in diagram.chains.items():
-        if len(chain) > 1 or chain[0] not in connected:
-            text = " → ".join(map(str, chain))
-            yield f"{text} ({label})" if label else text
 
 
 def _align_sources(diagram: Diagram) -> dict[tuple[Box, ...], int]:
