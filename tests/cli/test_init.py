@@ -151,6 +151,15 @@ def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_publ
     assert "In a public repository, snapshot.json would reveal" in said
 
 
+def test_pages_begin_with_a_review_unless_there_was_one():
+    run("init", ".", "--name", "Ann", "--from", "../my home.json", "--deploy", "none")
+    assert re.search(r"kubefolio review .*\n +kubefolio snapshot", run("init", "--deploy", "pages"))
+    run("review", "--yes")
+    said = run("init", "--deploy", "pages")
+    assert "kubefolio snapshot" in said
+    assert "kubefolio review" not in said
+
+
 @pytest.mark.parametrize(
     ("remote", "url"),
     [

@@ -149,9 +149,8 @@ def _summarize(way: str, changes: Changes, settings: Settings) -> Finding:
     if changes.refreshed:
         text += f"\nUpdated {', '.join(changes.refreshed)}"
     if way == "pages":
-        review = (
-            "" if settings.decisions.key else "kubefolio review  # choose what's public\n"
-        )  # a review saves the key
+        is_reviewed = bool(settings.decisions.key)  # a review saves the key
+        review = "" if is_reviewed else "kubefolio review  # choose what's public\n"
         return Finding("ok", text, next=f"{review}kubefolio snapshot  # save what's public, then commit and push")
     return Finding("ok", text, next="kubefolio doctor --deploy")
 
