@@ -11,7 +11,9 @@ import yaml
 import kubefolio
 from kubefolio.core._patterns import compile_later
 from kubefolio.integrations._shared.entrances import describe_forwarder
-from kubefolio.privacy.patterns import IN_FACTS, PATTERNS
+from kubefolio.privacy.decisions import Decisions
+from kubefolio.privacy.hosts import Publisher
+from kubefolio.privacy.patterns import IN_FACTS, PATTERNS, Patterns
 
 
 def test_a_pattern_keeps_its_flags():
@@ -32,6 +34,9 @@ def test_every_pattern_of_ours_compiles():
 def test_released_tables_have_patterns_that_the_functions_of_re_take():
     patterns = [row.form for row in (*PATTERNS, *IN_FACTS)]
     patterns.append(describe_forwarder("Usher", "usher/usher").image)
+    text = b"00:1a:2b:3c:4d:5e"
+    ((hardware_address, _),) = Patterns(Publisher(Decisions())).find(text, text)
+    patterns.append(hardware_address.form)
     assert all(isinstance(pattern, re.Pattern) for pattern in patterns)
 
 

@@ -6,6 +6,7 @@ from bs4 import BeautifulSoup
 
 from benchmarks.facts import build_facts
 from examples.homelab.record import SNAPSHOT
+from kubefolio.compat._diagram import list_lines
 from kubefolio.facts.base import Missing, NotReadError, Reading
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import read_rows
@@ -14,7 +15,7 @@ from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.diagram._html import write_html
 from kubefolio.rendering.diagram._software import _LAYERS
-from kubefolio.rendering.diagram.text import Box, list_lines, write_mermaid
+from kubefolio.rendering.diagram.text import Box, write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.blocks import Portfolio

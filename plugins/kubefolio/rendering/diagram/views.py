@@ -84,8 +84,8 @@ def _draw_ways(world: World, running: Mapping[str, Box], detail: int) -> Diagram
     return diagram
 
 
-def _count_applications(world: World, count: int) -> str:
-    """Return a number of applications in words, as the least one if the list of all may be incomplete."""
+def _describe_count(world: World, count: int) -> str:
+    """Return a number of applications in words, with "At least" if their list may be incomplete."""
     applications = trn("{count} application", "{count} applications", count)
     if world.measured["applications.total"].gap:
         return tr("At least {applications}", applications=applications)
@@ -93,7 +93,7 @@ def _count_applications(world: World, count: int) -> str:
 
 
 def _count_cluster(world: World) -> str:
-    applications = _count_applications(world, len(need(world.all_applications)))
+    applications = _describe_count(world, len(need(world.all_applications)))
     if world.measured["applications.total"].gap:
         return applications
     if world.facts.nodes.gap() or any(node.pool for node in world.facts.nodes.known):  # a pool grows and shrinks
@@ -107,7 +107,7 @@ def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
     paths = group_by_path(need(world.all_applications))  # hidden ones count, as on the map
     main = {path: reached for path, reached in paths.items() if path.zone == "internet" or not path.is_port}
     for way_in, reached in draw_paths(world, running, main or paths, _MAX_WAYS_OF_STACK):
-        count = _count_applications(world, len(set(reached)))
+        count = _describe_count(world, len(set(reached)))
         diagram.add(*way_in, Box((count,), way_in[0].style, identity=tuple(way_in)))
     if world.has_cluster and missing_routes(world.facts):
         diagram.add(Box((tr("Not known: routes were not read"),), "unknown", "outside"))
