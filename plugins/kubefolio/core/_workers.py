@@ -24,7 +24,10 @@ def may_fork() -> bool:
 def map_in_workers(
     work: Callable[[_Item], _Result], items: Sequence[_Item], count: int, prepare: Callable[[], None]
 ) -> Generator[_Result, None, None]:
-    """Yield the result for each item, from workers that have what `prepare` sets up, or raise one of `NO_WORKERS`."""
+    """Yield the result for each item, or raise one of `NO_WORKERS`.
+
+    `prepare` sets up what `work` needs. It runs once in this process if workers are forked, and else in each of them.
+    """
     pool = _start_pool(count, prepare)
     try:
         # Not `pool.map`: in Python 3.11, it can leave the other workers running if one is killed.

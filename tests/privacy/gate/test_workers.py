@@ -15,7 +15,8 @@ pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="only Linux fork
 
 FILES = 40
 SCAN = """
-import multiprocessing, pathlib, sys
+import multiprocessing, pathlib, sys, threading, time
+from kubefolio.core._workers import may_fork
 from kubefolio.privacy.gate import scan_site
 
 def scan():
@@ -23,7 +24,15 @@ def scan():
 """
 ENDLESS = """
 while True:
-    scan()
+    if may_fork():  # the last pool's thread takes a moment to end
+        scan()
+"""
+WITH_A_THREAD = """
+import resource
+
+threading.Thread(target=time.sleep, args=[300], daemon=True).start()
+scan()
+print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime > 0)
 """
 WITHOUT_SEMAPHORES = """
 import multiprocessing.synchronize, _multiprocessing
@@ -80,6 +89,11 @@ def signal_a_worker(process, number):
 def test_a_process_that_can_have_no_workers_scans_alone(site, code):
     with scanning(site, code) as process:
         assert process.communicate() == (f"{FILES}\n", "")
+
+
+def test_a_process_with_threads_spawns_its_workers(site):
+    with scanning(site, WITH_A_THREAD) as process:
+        assert process.communicate() == (f"{FILES}\nTrue\n", "")
 
 
 def test_the_files_of_a_killed_worker_are_scanned_all_the_same(site):
