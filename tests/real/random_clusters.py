@@ -14,6 +14,8 @@ PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 APPLICATIONS = 16
 IMAGES = ("example/app:1", "example/app:1", "oauth2-proxy/oauth2-proxy:v7")
 """The last is known to allow a second replica."""
+_AT_ONCE = {"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "tolerationSeconds": 0}
+_OWN_NODES = {"key": CLUSTER, "operator": "Exists"}
 
 
 class RandomCluster:
@@ -47,11 +49,10 @@ class RandomCluster:
     def _build_workload(self, name):
         choose = self._random.choice
         requests = {"cpu": choose(["10m", "100m", "500m"]), "memory": choose(["64Mi", "256Mi", "512Mi", "1Gi"])}
-        at_once = {"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "tolerationSeconds": 0}
         pod = {
             "containers": [{"name": "main", "image": choose(IMAGES), "resources": {"requests": requests}}],
             "nodeSelector": {CLUSTER: self.name},
-            "tolerations": [at_once, {"key": CLUSTER, "operator": "Exists"}],
+            "tolerations": [dict(_AT_ONCE), _OWN_NODES],
             "affinity": {},
         }
         constraints = [self._choose_nodes, self._tolerate, self._request, self._relate, self._spread, self._mount]
@@ -146,6 +147,43 @@ class RandomCluster:
         for kind, spec in (("PersistentVolume", volume), ("PersistentVolumeClaim", claim)):
             self.storage.append({"apiVersion": "v1", "kind": kind, "metadata": metadata, "spec": spec})
         pod["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": name}}]
+
+
+class CrowdedCluster:
+    """Two nodes with an anchor each. The last workload must join an anchor, and only the first node has room."""
+
+    name = "crowded"
+    storage = ()
+
+    def __init__(self):
+        """Build the objects."""
+        taints = [{"key": CLUSTER, "effect": "NoSchedule"}]
+        hosts = ("crowded-node0", "crowded-node1")
+        self.nodes = [build_node(host, labels={CLUSTER: self.name}, taints=taints, memory="4Gi") for host in hosts]
+        first, second = ({HOST: host} for host in hosts)
+        anchors = {"labelSelector": {"matchExpressions": [_require(APPLICATION, "In", "anchor0", "anchor1")]}}
+        joining = {"podAffinity": {REQUIRED: [anchors | {"topologyKey": HOST}]}}
+        self.workloads = [
+            self._build_workload("anchor0", "1Gi", nodeSelector=first),
+            self._build_workload("anchor1", "1Gi", nodeSelector=second, priorityClassName="system-cluster-critical"),
+            self._build_workload("filler", "3Gi", nodeSelector=second),
+            self._build_workload("urgent", "1Gi", affinity=joining, priorityClassName="system-node-critical"),
+        ]
+
+    def _build_workload(self, name, memory, **rules):
+        labels = {APPLICATION: name, "app.kubernetes.io/name": name}
+        container = {"name": "main", "image": IMAGES[0], "resources": {"requests": {"memory": memory}}}
+        pod = {"containers": [container], "tolerations": [_AT_ONCE, _OWN_NODES], **rules}
+        return {
+            "apiVersion": "apps/v1",
+            "kind": "Deployment",
+            "metadata": {"name": name, "namespace": self.name, "labels": labels},
+            "spec": {
+                "replicas": 1,
+                "selector": {"matchLabels": labels},
+                "template": {"metadata": {"labels": labels}, "spec": pod},
+            },
+        }
 
 
 def _require(key, operator, *values):

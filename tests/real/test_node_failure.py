@@ -11,7 +11,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.model.failure.advice import plan_steps
 from kubefolio.model.failure.losses import forecast_failures
-from tests.real.random_clusters import APPLICATION, CLUSTER, RandomCluster
+from tests.real.random_clusters import APPLICATION, CLUSTER, CrowdedCluster, RandomCluster
 from tests.real.reading import look
 from tests.real.servers.kubelets import SILENT, read_readiness
 from tests.real.servers.process import wait_until
@@ -41,6 +41,25 @@ def test_what_the_advice_promises_survives(control_plane, seeds, record_testsuit
         tried += follow_advice(control_plane, clusters)
     record_testsuite_property("advice", dict(tried))
     assert tried["saved"], tried
+
+
+def test_no_pod_is_evicted_for_one_that_must_join_a_pod_of_lower_priority(control_plane):
+    cluster = CrowdedCluster()
+    lost = cluster.nodes[0]["metadata"]["name"]
+    urgent = cluster.workloads.pop()
+    with running(control_plane, [cluster]):
+        settle(control_plane, [cluster], failed=())
+        cluster.workloads.append(urgent)
+        control_plane.server.raw("POST", f"/apis/apps/v1/namespaces/{cluster.name}/deployments", urgent)
+        before = settle(control_plane, [cluster], failed=())
+        loss = forecast_failures(narrow(read_facts(control_plane), cluster)).nodes[lost]
+        control_plane.server.kubectl("annotate", "node", lost, f"{SILENT}=true")
+        after = settle(control_plane, [cluster], [lost])
+    assert before["urgent"]
+    assert not after["urgent"]
+    assert after["filler"] == before["filler"]
+    assert "urgent" not in list_survivors(loss)
+    assert "anchor1" in list_survivors(loss)
 
 
 def follow_advice(plane, clusters):

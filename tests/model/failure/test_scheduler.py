@@ -224,6 +224,12 @@ def test_a_pod_that_finds_no_room_evicts_those_of_lower_priority(objects, reason
     assert predict(TWO_NODES, objects) == reasons
 
 
+@pytest.mark.parametrize(("priority", "reason"), [(9, "moves"), (5, "eviction")])
+def test_a_pod_cannot_count_on_evictions_beside_a_lower_pod_that_it_must_join(priority, reason):
+    urgent = web(memory="6Gi", priority=9, affinity=joining("cache"))
+    assert find_fate(TWO_NODES, urgent, LOW, app("cache", "cellar", priority=priority)).reason == reason
+
+
 EITHER = avoiding("db", namespaces=["db", "peer"], labelSelector={})
 
 

@@ -216,6 +216,9 @@ class Rescheduling:
         """Return whether a pod is sure to get a node by preemption."""
         if not self._may_preempt(replacement) or self._may_meet_opponent(replacement):
             return False
+        priority = priority_of(replacement.pod)
+        if any(party.lowest_priority < priority for party in replacement.ties.joins):
+            return False  # the scheduler tries a node without all lower pods, and the affinity may then not hold
         positions = list_positions(self.find_open(replacement))
         return any(self._attempt(replacement, position).is_sure() for position in positions)
 
