@@ -150,7 +150,7 @@ class RandomCluster:
 
 
 class CrowdedCluster:
-    """Two nodes with an anchor each. The last workload must join an anchor, and only the first node has room."""
+    """Two nodes with an anchor each; the second is full. The last workload must join an anchor, and outranks all."""
 
     name = "crowded"
     storage = ()
