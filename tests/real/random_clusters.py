@@ -64,16 +64,8 @@ class RandomCluster:
         if self._random.random() < 0.5:  # the scheduler would keep most replicas apart
             together = {"labelSelector": {"matchLabels": labels}, "topologyKey": HOST}
             pod["affinity"].setdefault("podAffinity", {})[PREFERRED] = [{"weight": 100, "podAffinityTerm": together}]
-        return {
-            "apiVersion": "apps/v1",
-            "kind": "StatefulSet" if self._random.random() < 0.15 else "Deployment",
-            "metadata": {"name": name, "namespace": self.name, "labels": labels},
-            "spec": {
-                "replicas": choose([1, 1, 1, 2]),
-                "selector": {"matchLabels": labels},
-                "template": {"metadata": {"labels": labels}, "spec": pod},
-            },
-        }
+        kind = "StatefulSet" if self._random.random() < 0.15 else "Deployment"
+        return _wrap_pod(pod, self.name, labels, kind, replicas=choose([1, 1, 1, 2]))
 
     def _pick_value(self, key):
         return self._random.choice(self.nodes)["metadata"]["labels"][key]
@@ -174,16 +166,21 @@ class CrowdedCluster:
         labels = {APPLICATION: name, "app.kubernetes.io/name": name}
         container = {"name": "main", "image": IMAGES[0], "resources": {"requests": {"memory": memory}}}
         pod = {"containers": [container], "tolerations": [_AT_ONCE, _OWN_NODES], **rules}
-        return {
-            "apiVersion": "apps/v1",
-            "kind": "Deployment",
-            "metadata": {"name": name, "namespace": self.name, "labels": labels},
-            "spec": {
-                "replicas": 1,
-                "selector": {"matchLabels": labels},
-                "template": {"metadata": {"labels": labels}, "spec": pod},
-            },
-        }
+        return _wrap_pod(pod, self.name, labels, "Deployment", replicas=1)
+
+
+def _wrap_pod(pod, namespace, labels, kind, replicas):
+    """Return a workload with this pod as its template, named after its application's label."""
+    return {
+        "apiVersion": "apps/v1",
+        "kind": kind,
+        "metadata": {"name": labels[APPLICATION], "namespace": namespace, "labels": labels},
+        "spec": {
+            "replicas": replicas,
+            "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": pod},
+        },
+    }
 
 
 def _require(key, operator, *values):

@@ -218,7 +218,7 @@ class Rescheduling:
             return False
         priority = priority_of(replacement.pod)
         if any(party.lowest_priority < priority for party in replacement.ties.joins):
-            return False  # the scheduler tries a node without all lower pods, and the affinity may then not hold
+            return False  # preemption first removes every lower-priority pod, which may break the affinity
         positions = list_positions(self.find_open(replacement))
         return any(self._attempt(replacement, position).is_sure() for position in positions)
 
