@@ -15,7 +15,7 @@ NO_WORKERS = (OSError, NotImplementedError, ImportError, BrokenExecutor)
 """Errors after which the caller does the work itself: a sandbox has no semaphores, or a worker was killed."""
 
 
-def may_fork() -> bool:
+def _may_fork() -> bool:
     """Return whether forking is safe: only on Linux, and with no other thread, not even one of a native library."""
     threads = list(Path("/proc/self/task").glob("*"))
     return len(threads) == 1
@@ -49,7 +49,7 @@ def _start_pool(count: int, prepare: Callable[[], None]) -> Executor:
 
     if current_process().daemon:
         raise ChildProcessError("a daemonic process may have no children")
-    if may_fork():
+    if _may_fork():
         prepare()  # once, in memory that all share
         return ProcessPoolExecutor(count, get_context("fork"), _begin_worker)
     return ProcessPoolExecutor(count, get_context("spawn"), _begin_worker, (prepare,))

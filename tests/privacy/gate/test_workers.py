@@ -16,7 +16,7 @@ pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="only Linux fork
 FILES = 40
 SCAN = """
 import multiprocessing, pathlib, sys, threading, time
-from kubefolio.core._workers import may_fork
+from kubefolio.core._workers import _may_fork
 from kubefolio.privacy.gate import scan_site
 
 def scan():
@@ -24,7 +24,7 @@ def scan():
 """
 ENDLESS = """
 while True:
-    if may_fork():  # the last pool's thread takes a moment to end
+    if _may_fork():  # the last pool's thread takes a moment to end
         scan()
 """
 WITH_A_THREAD = """
