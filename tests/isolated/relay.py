@@ -20,6 +20,7 @@ from pathlib import Path
 import pytest
 
 from tests.real.servers.network import is_isolated
+from tests.real.servers.pinned import CACHE
 from tests.real.servers.process import last_lines, tied_to_us
 
 _FOLDER = Path(__file__).parent
@@ -129,7 +130,7 @@ def _running_inside(session: pytest.Session, log: Path) -> Iterator[Connection]:
         process = subprocess.Popen(
             [*tied_to_us(), _ENTER, sys.executable, "-m", __name__, str(theirs.fileno()), *arguments, *files],
             cwd=session.config.rootpath,
-            env=os.environ | {"PYTEST_ADDOPTS": ""},
+            env=os.environ | {"PYTEST_ADDOPTS": "", "XDG_CACHE_HOME": str(CACHE.parent)},
             pass_fds=[theirs.fileno()],
             stdin=subprocess.DEVNULL,
             stdout=output,
