@@ -79,7 +79,7 @@ def test_a_wrong_answer_is_asked_again(site):
     assert [said.count(question) for question in ("Read from  ", "Internet  ", "Address  ")] == [3, 2, 3]
     assert "Not answered" not in said
     assert_answered()
-    assert "already has a site. To edit it" in run("init", answers=[], code=2)
+    assert "already has a site. To edit" in run("init", answers=[], code=2)
 
 
 @pytest.mark.parametrize("site", SITES)
@@ -103,7 +103,8 @@ def test_without_a_terminal_one_line_names_the_open_questions():
     write(SITES["block"])
     said = run("init", "--from", "../my home.json", "--address", "lab.example.org")
     assert "! Not answered yet: what the internet reaches. To answer, type in the site's folder: kubefolio init" in said
-    assert "already has a site, and init only asks questions in a terminal" in run("init", code=2)
+    assert "To answer open questions, run this in a terminal." in run("init", code=2)
+    assert "To answer open questions, run this without --yes." in run("init", "--yes", answers=[], code=2)
 
 
 @pytest.mark.parametrize("site", ["block", "tables", "list"])
