@@ -130,6 +130,7 @@ def _running_inside(session: pytest.Session, log: Path) -> Iterator[Connection]:
         process = subprocess.Popen(
             [*tied_to_us(), _ENTER, sys.executable, "-m", __name__, str(theirs.fileno()), *arguments, *files],
             cwd=session.config.rootpath,
+            # The real cache has the pinned programs. The second pytest moves the variable again before a test runs.
             env=os.environ | {"PYTEST_ADDOPTS": "", "XDG_CACHE_HOME": str(CACHE.parent)},
             pass_fds=[theirs.fileno()],
             stdin=subprocess.DEVNULL,
