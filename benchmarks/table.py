@@ -115,7 +115,7 @@ def _describe(rounds: int) -> str:
     return (
         f"Measured on {day}: {platform.system()}, {cores} cores of {_processor()}, {_memory_gb():.0f} GB, Python "
         f"{platform.python_version()}; medians of {rounds} rounds, load {load:.1f}. "
-        "Times differ between machines. Compare the ratios.\n"
+        "Times and ratios differ between machines.\n"
     )
 
 
