@@ -1,7 +1,7 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test pin-images lock newest audit sbom
+.PHONY: engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
 
 PYTHON ?= python3
 BIN := .venv/bin
@@ -102,6 +102,9 @@ node-test: .venv/test ## run the site on a real node, and break things (minutes;
 	@tests/image/install-tools
 	@$(BIN)/python -m tests.real.servers.pinned --basic
 	KUBEFOLIO_NODE_TEST=1 $(BIN)/python -m pytest --verbose tests/node
+
+systems-test: .venv/test ## run the last commit on Windows' Python, the newest Python, CI runners and Prometheus 3 (minutes; Debian, root)
+	@tests/systems/run
 
 pin-images: ## look up the digests of the base images again (skopeo, network)
 	@tools/pin-images

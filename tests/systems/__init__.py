@@ -1,0 +1,1 @@
+"""Other systems, Pythons and CI runners: `make systems-test`."""
