@@ -136,6 +136,24 @@ def list_pages() -> Iterator[str]:
     for page in _pages():
         needs = sorted({sources[one] for one in page.needs}) or ["all"]
         yield row(page.title, f"`{page.address}index.md`", ", ".join(needs))
+    yield from ("", "## Private names", "", _PRIVATE_NAMES)
+
+
+_PRIVATE_NAMES = """\
+On the public site, visitors read a label in place of each name that you [haven't approved](../how-to/choose-whats-public.md):
+
+| What's private | Label |
+| --- | --- |
+| A node | Control plane, Worker 1 |
+| An application | Private application 1 |
+| Something named after that application, such as its database | Private application 1 (db) |
+| Another namespace | Private namespace 1 |
+| Any other name | It's left out, or shown as "(private)" |
+
+That also holds for `facts` in your own pages. URLs, JSON files and the history have aliases, such as `name-7dk2m9q`, which never change.
+A number can change when a node or an application comes or goes, so the feed only says "A private application". In your own files, use the real name or the alias.
+
+To see which name is behind each label, run `kubefolio review --labels`."""
 
 
 def _pages() -> list[Page]:

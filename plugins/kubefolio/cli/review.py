@@ -19,6 +19,7 @@ from kubefolio.cli.check import find_private_names
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.output import CHOSEN, Finding, count, show
 from kubefolio.cli.review_audit import review_audit
+from kubefolio.cli.review_labels import explain_labels
 from kubefolio.cli.review_text import Manner, review_text
 from kubefolio.cli.site import OwnSite
 from kubefolio.config.load import load_settings
@@ -66,14 +67,19 @@ class Row:
 @click.option("--all", "everything", is_flag=True, help="Also show earlier decisions.")
 @click.option("--yes", "-y", is_flag=True, help="Accept all suggestions. Names without one stay aliases.")
 @click.option("--accept-text", is_flag=True, help="Publish all findings in your own text, except credentials.")
+@click.option("--labels", is_flag=True, help='Only print the private names behind labels such as "Worker 1".')
 @click.pass_context
-def review_command(ctx: click.Context, *, everything: bool, yes: bool, accept_text: bool = False) -> None:
+def review_command(
+    ctx: click.Context, *, everything: bool, yes: bool, accept_text: bool = False, labels: bool = False
+) -> None:
     """Choose which names may be public, and save that in public.yml. All other names are shown as aliases.
 
     Then go through what looks private in your own text, such as host names and email addresses,
     and pick the protections that visitors see.
     """
     need_site(FROM)
+    if labels:
+        ctx.exit(show(explain_labels()))
     with override(edition="private"):
         site = OwnSite()
     settings = site.settings

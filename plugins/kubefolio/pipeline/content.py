@@ -142,6 +142,7 @@ class Content:
         )
         self.prose.keeps_tables = self.is_guest
         self.prose.is_private = self.site.is_private
+        self.prose.labels = self.site.labels
         self.prose.macros = lambda page, path: self.list_macros(lambda: page, lambda: path)
         self.prose.pasts = {cluster.name: cluster.past for cluster in self.edition.clusters}
         return measured

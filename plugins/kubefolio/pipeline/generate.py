@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from kubefolio.claims import NO_CLAIMS, Ledger
@@ -10,6 +11,7 @@ from kubefolio.core.language import use_language
 from kubefolio.facts.fleet import Fleet
 from kubefolio.measures import CATALOGUE, Catalogue, Measurement, measure_all
 from kubefolio.measures.fleet import Taken, measure_fleet
+from kubefolio.rendering.components.labels import Labels
 
 if TYPE_CHECKING:
     from kubefolio.rendering.components.notice import Site
@@ -33,6 +35,7 @@ def render(
     """
     from kubefolio.rendering.pages.layout import build_world, render_cluster, render_overview, render_shared  # noqa: PLC0415  # slow to import
 
+    site = replace(site, labels=Labels(*clusters))
     with use_language(site.language):
         taken = taken or measure_each(clusters, site.catalogue)
         worlds = {cluster.name: build_world(cluster, site, ledger, taken[cluster.name]) for cluster in clusters}

@@ -32,6 +32,7 @@ from kubefolio.privacy.aliases import refuse_published
 from kubefolio.privacy.gate import Exempt
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.links import refuse_links_out
+from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import world_of
@@ -130,12 +131,13 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
     subject = choose_cluster(edition.clusters, setup.profile.cluster)
     everyday = {refer(edition, name): words for name, words in setup.profile.everyday.items()}
     publisher = Publisher(edition.decisions) if edition.names else None
+    labels = Labels(*edition.clusters)
     return MeasuredSite(
         config_file=setup.config_file,
         settings=setup.settings,
         profile=msgspec.structs.replace(setup.profile, cluster=subject.name, everyday=everyday),
         catalogue=catalogue,
-        site=replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher),
+        site=replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher, labels=labels),
         edition=edition,
         subject=subject,
         measurements=measurements,

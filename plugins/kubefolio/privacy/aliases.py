@@ -38,6 +38,11 @@ def is_hidden(*names: str) -> bool:
     return any("hidden-" in name and ALIAS.search(name) for name in names)
 
 
+def if_public(text: str) -> str:
+    """Return a text, or nothing if it has an alias."""
+    return "" if ALIAS.search(text) else text
+
+
 class Aliases:
     def __init__(self, key: bytes, kinds: dict[str, Kind]) -> None:
         """Take the key, and the kinds of known values."""

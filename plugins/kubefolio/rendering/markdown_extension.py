@@ -32,6 +32,7 @@ from kubefolio.measures import Measurement
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.rendering.components.diagnosis import hide_diagnosis, word_for_visitors
 from kubefolio.rendering.components.encode import encode
+from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.verdict import MY_WORD, render_caveat, render_claim, render_measure
 from kubefolio.rendering.excerpts import ExcerptLinks
 from kubefolio.rendering.macros.unmasking import register_unmasking
@@ -81,6 +82,7 @@ class Prose:
     """Returns the macros of a page, by its address and its path below docs/."""
     is_private: bool = False
     """Whether pages say why a value is missing."""
+    labels: Labels = field(default_factory=Labels)
 
     def link_measure(self, taken: Measurement, page: str) -> str:
         """Return a value as a link to its evidence."""
@@ -101,7 +103,7 @@ class Prose:
             return quiet._render_mention(replace(mention, may_link=False), "")  # noqa: SLF001
 
         with use_language(self.language):
-            return replace_mentions(html, render_as_text, self._render_caveat)
+            return self.labels.in_html(replace_mentions(html, render_as_text, self._render_caveat))
 
     def _render_caveat(self, mention: Mention) -> str:
         verdict = self.verdicts.get(mention.name) if mention.kind == "claim" else None
@@ -140,12 +142,12 @@ class Prose:
                 html = Results(verdicts, self.pasts, self.adapt, page, path).replace_tables(html)
             except PageError as error:
                 self.errors.append(str(error))
-            html = self.replace_links(html, page)
+            html = self.labels.in_html(self.replace_links(html, page))
             above, below = self.frame(page) if self.frames_all or _OURS.search(html) else NO_FRAME
             if in_parts:
                 above = Markup('<div class="kf-in">{}</div>\n').format(above) if above else above
                 try:
-                    html = f"{above}{self.lay_out(path, html, page)}"
+                    html = f"{above}{self.labels.in_html(self.lay_out(path, html, page))}"
                 except PageError as error:
                     self.errors.append(str(error))
                 return f'<div lang="{code}">{html}</div>' if code else html
@@ -189,10 +191,24 @@ class _Links(Postprocessor):
         if "generated" in meta:
             return text
         self._spell_out_contents(contents)
+        self._label_titles()
         html = self._prose.render(text, page, path, in_parts=meta.get("prose") is False)
         for told in (self._prose.errors, self._prose.warnings):
             told[:] = (message if message.startswith("docs/") else f"docs/{path}: {message}" for message in told)
         return html
+
+    def _label_titles(self) -> None:
+        """Put labels into the page's title and description, where a macro may have put a private name."""
+        page = None
+        if "relpath" in self.md.treeprocessors:
+            page = self.md.treeprocessors["relpath"].file.page  # type: ignore[attr-defined]
+        elif "rendering_context" in self.md.preprocessors:
+            page = self.md.preprocessors["rendering_context"].page  # type: ignore[attr-defined]
+        with use_language(self._prose.language):
+            for texts in (vars(page), page.meta) if page else ():
+                for name in ("title", "rendered_metadata_title", "description"):
+                    if isinstance(texts.get(name), str):
+                        texts[name] = self._prose.labels.in_text(texts[name])
 
     def _spell_out_contents(self, headings: list[dict[str, Any]]) -> None:
         for heading in headings:

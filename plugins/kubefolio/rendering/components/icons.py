@@ -9,6 +9,7 @@ from itertools import accumulate
 from markupsafe import Markup
 
 from kubefolio.model.software import MIN_LETTERS, our_software, plain, read_rows
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill
 
 FOLDER = "assets/icons/"
@@ -55,7 +56,7 @@ def find_slug(name: str) -> str:
 
 def _letters(name: str) -> str:
     """Return the initials of a name's first two words. Two letters of one word could spell another: "No notes"."""
-    words: list[str] = re.findall(r"[^\W_]+", name)
+    words: list[str] = re.findall(r"[^\W_]+", if_public(name) or "Private")
     return "".join(word[0] for word in words[:2]).upper() or "?"
 
 

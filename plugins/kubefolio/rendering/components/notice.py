@@ -20,6 +20,7 @@ from kubefolio.privacy.gate import Exempt
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.rendering.components.encode import encode, format_span, format_time, sentence
 from kubefolio.rendering.components.hardware import Hardware
+from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.links import CLUSTERS, DATA, Places, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import SOURCES
@@ -75,6 +76,7 @@ class Site:
     """The protections that it shows anyway."""
     publisher: Publisher | None = None
     """Says which domains a page may name; None if it may name all."""
+    labels: Labels = field(default_factory=Labels, compare=False)
 
     @property
     def shows_audit(self) -> bool:
@@ -176,6 +178,7 @@ def render_times(times: Sequence[datetime], link: str) -> Markup:
 
 def site_of(cluster: Cluster, site: Site) -> Site:
     incidents = site.incidents if cluster.name == site.subject else ()
+    site = replace(site, labels=site.labels.about(cluster.name))
     return replace(site, cluster=cluster.name, max_age=cluster.max_age, past=cluster.past, incidents=incidents)
 
 

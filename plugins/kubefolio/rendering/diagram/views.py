@@ -18,7 +18,7 @@ from kubefolio.model.dependencies import Dependency, Target
 from kubefolio.model.dependencies.edges import is_telemetry
 from kubefolio.model.platform import platform
 from kubefolio.model.stack import KUBERNETES
-from kubefolio.privacy.aliases import ALIAS
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.icons import find_slug
 from kubefolio.rendering.diagram.software import find_software, list_platform, shorten_version
 from kubefolio.rendering.diagram.text import Box, Diagram
@@ -248,8 +248,3 @@ def _box_some(targets: Iterable[Target], style: str = "") -> Box:
         text = tr("{names} and {count} more", names=text, count=others)
         members.append(Box((format_more(others),), style))
     return Box((text,), style, members=tuple(members))
-
-
-def if_public(text: str) -> str:
-    """Return a text; nothing if it has an alias."""
-    return "" if ALIAS.search(text) else text

@@ -10,7 +10,7 @@ from kubefolio.facts.exposure import ZONES, Hop, Way, Zone
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.evidence import is_tunnel_hop
 from kubefolio.model.software import index_gateway_software
-from kubefolio.privacy.aliases import ALIAS
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.diagram.software import CLOUDFLARE
 from kubefolio.rendering.diagram.text import Box
 from kubefolio.rendering.pages.base import World
@@ -92,14 +92,10 @@ def _merge_paths(paths: dict[Path, list[Application]], detail: int) -> dict[Path
 
 
 def _describe_way(way: Way, application: Application) -> Path:
-    tunnel = next((_if_public(hop.name) or hop.kind for hop in way.hops if is_tunnel_hop(hop)), "")
+    tunnel = next((if_public(hop.name) or hop.kind for hop in way.hops if is_tunnel_hop(hop)), "")
     if tunnel and way.through == "tunnel":
         return Path(way.zone, tunnel, "")
     if way.through == "entrypoint":  # most routes are on several
         return Path(way.zone, tunnel, "Traefik")
-    door = _if_public(name_door(way, application).strip()) or tr("Gateway")
+    door = if_public(name_door(way, application).strip()) or tr("Gateway")
     return Path(way.zone, tunnel, door, way.through in ("service", "nodes"))
-
-
-def _if_public(text: str) -> str:
-    return "" if ALIAS.search(text) else text

@@ -146,11 +146,14 @@ def render_page(page: Page, world: World, menu: Menu = ()) -> Document:
 
 def lay_out(page: Page, world: World, notices: Markup, as_of: Markup, menu: Menu = ()) -> Document:
     """Return a rendered page, with its notices and the time of its facts."""
+    labels = world.site.labels
+    keywords = tuple(word for word in page.keywords if labels.in_text(word) == word)
+    page = replace(page, title=labels.in_text(page.title), keywords=keywords)
     above = _render_menu(world.site, page.address, menu) or _render_way_up(world.site, page)
     cluster = world.site.cluster if world.site.cluster != page.title else ""
     title = f"{page.title} ({cluster})" if cluster else page.title
-    meta = page_meta(title, page.description, hide=page.hide)
-    content = render_template(page.template, page.view)
+    meta = page_meta(title, labels.in_text(page.description), hide=page.hide)
+    content = labels.in_html(render_template(page.template, page.view))
     if page.prose:
         heading, _, body = content.partition("\n\n")
         suffix = encode(f" ({cluster})") if cluster else ""

@@ -16,8 +16,10 @@ from markupsafe import Markup
 from kubefolio.core.cache import keep_results
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
-from kubefolio.facts.history import History, describe
+from kubefolio.facts.history import Change, History, describe
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill
+from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.links import DELIVERY
 from kubefolio.rendering.pages.map import NAMES, name_zone
 from kubefolio.rendering.portfolio.blocks import Portfolio
@@ -125,10 +127,16 @@ class FeedEntry:
 def entries_of_changes(past: History, url: str) -> Iterator[FeedEntry]:
     """Yield an entry for each recorded state that differs from the one before."""
     for at, group in groupby(past.changes, key=lambda change: change.at):
-        sentences = [describe(change) for change in group]
+        sentences = [_describe_change(change) for change in group]
         many = trn("{count} change in the cluster", "{count} changes in the cluster", len(sentences))
         title = many if len(sentences) > 1 else sentences[0]
         yield FeedEntry(f"{url}#{at:%Y-%m-%dT%H:%M:%SZ}", title, " ".join(sentences), url, at)
+
+
+def _describe_change(change: Change) -> str:
+    """Return a sentence without a private application's number: if that changed, feed readers would show it again."""
+    name = if_public(change.name) or tr("A private application")
+    return Labels().in_text(describe(change._replace(name=name)))
 
 
 def build_feed(portfolio: Portfolio) -> str:

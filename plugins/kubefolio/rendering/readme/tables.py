@@ -19,10 +19,11 @@ from kubefolio.model.applications import Application
 from kubefolio.model.declared import PARTLY_READ
 from kubefolio.model.software import describe
 from kubefolio.model.stack import GROUPS, KUBERNETES, LAYERS
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.hardware import list_devices
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.diagram.text import write_mermaid
-from kubefolio.rendering.diagram.views import draw_diagram, if_public
+from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.readme.regions import Request
 

@@ -15,6 +15,7 @@ from kubefolio.facts.factset import fields_of
 from kubefolio.model.applications import Application
 from kubefolio.model.guesses import has_guessed_version
 from kubefolio.model.software import describe
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.condition import Condition
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import CHECKS, relative, team_page
@@ -128,6 +129,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
 def _build_page(world: World, application: Application, address: str) -> Page:
     condition = world.conditions[application]
     key_facts = islice(_list_key_facts(world, application), MAX_KEY_FACTS)
+    details = list_details(application, shows_gaps=world.site.shows_gaps)
     view = ApplicationView(
         name=application.name,
         product=application.product,
@@ -146,7 +148,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         changes=list_changes(world, application),
         checks=_summarise_checks(world, application, address),
         objects=len(application.gitops.objects) if application.gitops and world.site.shows_gaps else 0,
-        parts=tuple(list_details(application, shows_gaps=world.site.shows_gaps)),
+        parts=tuple(detail for detail in details if world.site.is_private or if_public(detail.value)),
         uptime=describe_uptime(world, application),
         readme=render_readme(world.facts, application),
         uses=describe_uses(world, application, address),

@@ -7,6 +7,7 @@ import io
 import re
 
 from kubefolio.core.language import tr
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS
 from kubefolio.rendering.pages.applications.rows import GIT, Row, build_row
 from kubefolio.rendering.pages.base import File, World
@@ -34,7 +35,8 @@ def _write_table(world: World) -> str:
     table = io.StringIO()
     writer = csv.writer(table, quoting=csv.QUOTE_ALL, lineterminator="\n")
     writer.writerow(records[0])
-    writer.writerows(map(_defuse, record.values()) for record in records)
+    for record in records:
+        writer.writerow(_defuse(world.site.labels.in_text(cell)) for cell in record.values())
     text = table.getvalue()
     return text if text.isascii() else f"\ufeff{text}"  # without the mark, Excel doesn't read UTF-8
 
@@ -52,8 +54,8 @@ def _describe(world: World, row: Row, environments: tuple[str, ...]) -> dict[str
         tr("Reachable from"): row.zone,
         tr("Team"): row.team,
         tr("Hosts"): " ".join(row.hosts),
-        tr("Images"): " ".join(row.images),
-        tr("Nodes"): " ".join(row.nodes),
+        tr("Images"): " ".join(filter(if_public, row.images)),
+        tr("Nodes"): (" " if all(map(if_public, row.nodes)) else ", ").join(row.nodes),
         tr("CPU cores"): row.cpu_cores,
         tr("Memory (MiB)"): row.memory_mib if row.usage else "",
         tr("Usage from"): row.usage.source if row.usage else "",

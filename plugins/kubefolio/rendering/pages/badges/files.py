@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime
+from functools import partial
 
 import msgspec
 from markupsafe import Markup
@@ -112,14 +113,14 @@ def list_for_readme(world: World) -> list[tuple[str, Measurement]]:
     """Return label and measure of each badge with a value, versions first."""
     chosen = [world.measured[name] for name in choose_badges(world.site, world.measured)]
     chosen.sort(key=lambda taken: taken.measure.unit != "text")
-    return [(_label(taken), taken) for taken in chosen if not isinstance(taken.value, Missing)]
+    return [(_label(world, taken), taken) for taken in chosen if not isinstance(taken.value, Missing)]
 
 
-def _label(taken: Measurement) -> str:
+def _label(world: World, taken: Measurement) -> str:
     cluster, id_, application = parse_measure_name(taken.measure.id)
     if id_ == "version" and not cluster:
-        return application
-    return LABELS.get(taken.measure.id, str(taken.measure.title))
+        return world.site.labels.in_text(application)
+    return world.site.labels.in_text(LABELS.get(taken.measure.id, str(taken.measure.title)))
 
 
 def _format_message(taken: Measurement, colour: str) -> str:
@@ -133,12 +134,16 @@ def _format_message(taken: Measurement, colour: str) -> str:
 
 def _badge(world: World, taken: Measurement) -> tuple[File, ...]:
     colour = _colour(world, taken)
-    endpoint = {"schemaVersion": 1, "label": _label(taken), "message": _format_message(taken, colour), "color": colour}
+    label = _label(world, taken)
+    message = world.site.labels.in_text(_format_message(taken, colour))
+    endpoint = {"schemaVersion": 1, "label": label, "message": message, "color": colour}
     if isinstance(taken.value, Missing):
         endpoint["isError"] = True
     text = msgspec.json.format(msgspec.json.encode(endpoint, enc_hook=str), indent=2).decode()
     name = f"{taken.measure.id}.svg"
-    pictures = (File(f"badges/{folder}{name}", _draw(taken, colour, style)) for folder, style in STYLES.items())
+    icon = _read_icon(label) if taken.measure.unit == "text" else Markup()
+    badge = partial(Badge, label, message, taken.observed_at, COLOURS[colour], icon=icon)
+    pictures = (File(f"badges/{folder}{name}", _draw(badge(style))) for folder, style in STYLES.items())
     return File(f"badges/{taken.measure.id}.json", f"{text}\n"), *pictures
 
 
@@ -152,10 +157,7 @@ def _colour(world: World, taken: Measurement) -> str:
     return "blue"
 
 
-def _draw(taken: Measurement, colour: str, style: str) -> str:
-    label = _label(taken)
-    icon = _read_icon(label) if taken.measure.unit == "text" else Markup()
-    badge = Badge(label, _format_message(taken, colour), taken.observed_at, COLOURS[colour], style, icon)
+def _draw(badge: Badge) -> str:
     return environment(package_path("rendering/pages")).get_template("badges/badge.svg.j2").render(badge=badge)
 
 

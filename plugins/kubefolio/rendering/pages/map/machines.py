@@ -12,6 +12,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.components.tone import node_state
 from kubefolio.rendering.pages.base import World
@@ -98,7 +99,7 @@ def _describe_zone(nodes: Sequence[Node]) -> str:
 def _describe_node(node: Node) -> str:
     state = node_state(node)
     trouble = state.words if state.tone == "bad" else ""
-    role = tr("control plane") if node.is_control_plane else ""
+    role = tr("control plane") if node.is_control_plane and if_public(node.name) else ""  # else its label says so
     return join_known(trouble, role, describe_capacity([node], format_size))
 
 

@@ -1,0 +1,157 @@
+"""What visitors read in place of aliases, such as "Worker 1". URLs, anchors and JSON keep the aliases.
+
+Labels are put into finished text and HTML, so no template has to think of them. Numbers follow the order of the
+aliases, which says nothing about the names behind them.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from functools import cached_property
+from html import unescape
+from typing import get_args
+
+from kubefolio.core.language import Message, mark, tr, tr_known
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.fleet import Cluster
+from kubefolio.facts.merge import seen
+from kubefolio.model.applications import Application, applications
+from kubefolio.privacy.aliases import ALPHABET, LENGTH, Kind, is_hidden
+from kubefolio.rendering.components.encode import encode
+
+_LETTERS = f"[{ALPHABET}]{{{LENGTH}}}"
+_ALIAS = re.compile(rf"(?:name-{_LETTERS}[{ALPHABET}]*|(?:{'|'.join(get_args(Kind))})-{_LETTERS}(?![a-z0-9]))")
+"""Unlike `ALIAS`, it leaves a pod such as `docker-registry-5d8f7c9b4-xk2lp` alone."""
+_CODE = re.compile(rf"[-;]{_LETTERS}")
+"""The end of an alias, whether its hyphen is an entity or not. It's quicker to find than the whole."""
+_NAME = re.compile(r"(?:[\w*/]|&#(?:42|47|95);)(?:(?:[-.:]|&#(?:45|46|58);)*(?:[\w/]|&#(?:47|95);))*|&#?\w+;")
+"""A name, an image or a URL, which may have entities; or another entity."""
+_SPOKEN = tuple(f' {name}="' for name in ("title", "alt", "aria-label", "aria-description", "data-label"))
+_IN_DIAGRAM = re.compile(r"""class=["']?mermaid\b[^<>]*>(?:<code>)?$""")
+_DIAGRAM_LABEL = re.compile(r"""(&quot;.*?&quot;|"[^"]*"|\[[^\]]*\]|\([^)]*\))""")
+_PRIVATE = mark("(private)")
+_BY_KIND = {
+    "address": mark("a private address"),
+    "domain": mark("a private domain"),
+    "git": mark("a private repository"),
+    "host": mark("a private host"),
+    "registry": mark("a private image"),
+    "node": mark("Private node"),
+}
+
+
+class Labels:
+    """The labels of a site's private nodes and applications. An application has the same number in every cluster."""
+
+    def __init__(self, *clusters: Cluster, about: str = "") -> None:
+        """Take all clusters, and the name of the one that the pages are about, if any."""
+        self._clusters = clusters
+        self._about = about
+        self._has_aliases = all(cluster.facts.edition == "public" for cluster in clusters)
+
+    def about(self, cluster: str) -> Labels:
+        """Return the labels for the pages about one of the clusters, whose nodes are numbered from 1."""
+        return Labels(*self._clusters, about=cluster) if cluster else self
+
+    @cached_property
+    def by_alias(self) -> dict[str, str]:
+        """The label of each node, application and namespace whose name has an alias, in English."""
+        labels: dict[str, str] = {}
+        for cluster in self._clusters:
+            if self._about in ("", cluster.name):
+                for name, label in _label_nodes(cluster):
+                    if labels.setdefault(name, label) != label:  # a namesake in another cluster
+                        labels[name] = _BY_KIND["node"]
+        listed = [application for cluster in self._clusters for application in _list_applications(cluster)]
+        names = {application.name for application in listed}
+        namespaces = {application.namespace for application in listed}
+        namespaces.update(namespace.name for cluster in self._clusters for namespace in seen(cluster.facts.namespaces))
+        labels.update(_number(names - labels.keys(), mark("Private application {number}")))
+        labels.update(_number(namespaces - labels.keys(), mark("Private namespace {number}")))
+        return labels
+
+    def in_text(self, text: str) -> str:
+        """Return plain text with labels."""
+        if not (self._has_aliases and _ALIAS.search(text)):
+            return text
+        return _NAME.sub(lambda name: self._label(name[0]), text)
+
+    def in_html(self, html: str) -> str:
+        """Return HTML with labels in its text, and in the attributes that browsers show or read aloud."""
+        parts = []
+        done = 0
+        while self._has_aliases and (code := _CODE.search(html, done)):
+            tag_start = html.rfind("<", 0, code.start())
+            start = html.rfind(">", 0, code.start()) + 1
+            if tag_start >= start:
+                start = html.rfind('"', 0, code.start()) + 1
+                end = html.find('"', code.end())
+                is_read = html.endswith(_SPOKEN, 0, start)
+            else:
+                end = html.find("<", code.end())
+                is_read = not html.startswith(("<script", "<style"), max(tag_start, 0))
+            end = len(html) if end < 0 else end
+            if is_read and start >= done:
+                is_diagram = _IN_DIAGRAM.search(html, max(start - 100, 0), start)
+                replace = self._in_diagram if is_diagram else self._in_encoded
+                parts += [html[done:start], replace(html[start:end])]
+            else:
+                end = code.end()
+                parts.append(html[done:end])
+            done = end
+        return "".join((*parts, html[done:]))
+
+    def _in_encoded(self, text: str, space: str = " ") -> str:
+        def replace(name: re.Match[str]) -> str:
+            plain = unescape(name[0])
+            return encode(self._label(plain).replace(" ", space)) if _ALIAS.search(plain) else name[0]
+
+        return _NAME.sub(replace, text)
+
+    def _in_diagram(self, text: str) -> str:
+        """Return Mermaid's text with labels. An ID must be one word, and only quoted text may have parentheses."""
+        parts = _DIAGRAM_LABEL.split(text)
+        for index, part in enumerate(parts):
+            is_quoted = part.startswith(("&quot;", '"', '["', "[&quot;"))
+            labelled = self._in_encoded(part, " " if index % 2 else "_")
+            parts[index] = labelled if is_quoted else re.sub("&#4[01];", "", labelled)
+        return "".join(parts)
+
+    def _label(self, name: str) -> str:
+        """Return the label of a name. That of `name-…-db` has its application's label and `db`, if there's one."""
+        aliases = _ALIAS.findall(name)
+        if not aliases or name in self.by_alias:
+            return tr_known(self.by_alias[name]) if aliases else name
+        kind = aliases[0].partition("-")[0]
+        if kind in _BY_KIND and f"{aliases[0]}.example" in name:
+            return tr(_BY_KIND[kind])
+        rest = re.sub(r"([-./:])[-./:]+", r"\1", _ALIAS.sub("", name)).strip("-./:")
+        owner = next(filter(None, map(self.by_alias.get, aliases)), "")
+        if owner and not re.search("[/:]", rest):  # else it's a path or an image
+            return f"{tr_known(owner)} ({rest})" if rest else tr_known(owner)
+        return _ALIAS.sub("…", name) if rest else tr(_BY_KIND.get(kind, _PRIVATE))
+
+
+def _list_applications(cluster: Cluster) -> list[Application]:
+    known = attempt(lambda: applications(cluster.facts))
+    return [] if isinstance(known, Missing) else [each for each in known if not is_hidden(each.namespace)]
+
+
+def _label_nodes(cluster: Cluster) -> Iterator[tuple[str, str]]:
+    """Yield each private node with its label. Only pods name a node that wasn't read."""
+    nodes = seen(cluster.facts.nodes)
+    control_planes = {node.name for node in nodes if node.is_control_plane}
+    workers = {node.name for node in nodes} - control_planes
+    others = {pod.node for pod in seen(cluster.facts.pods)} - control_planes - workers
+    has_several = len(control_planes) > 1
+    yield from _number(control_planes, mark("Control plane {number}") if has_several else mark("Control plane"))
+    yield from _number(workers, mark("Worker {number}"))
+    yield from _number(others, mark("Node {number}"))
+
+
+def _number(names: Iterable[str], form: str) -> Iterator[tuple[str, str]]:
+    """Yield each name that has an alias and isn't hidden, with its label."""
+    private = sorted(name for name in names if _ALIAS.search(name) and not is_hidden(name))
+    for number, name in enumerate(private, 1):
+        yield name, Message(form, number=number)

@@ -1,0 +1,46 @@
+"""Where labels replace aliases, and where they don't."""
+
+import pytest
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.fleet import Cluster
+from kubefolio.rendering.components.labels import Labels
+from tests.scenarios.objects import found, node, workload
+
+NODES = found(node("node-zzzzzzz"), node("node-ccccccc"), node("node-ddddddd", "control-plane"))
+SHOP = found(workload("Deployment", "name-fffffff", "name-ggggggg", "shop:1.0"))
+
+
+def build_labels(edition="public"):
+    return Labels(Cluster("", FactSet(nodes=NODES, deployments=SHOP, edition=edition)))
+
+
+@pytest.mark.parametrize(
+    ("html", "shown"),
+    [
+        ("<b>node&#45;zzzzzzz, node-ccccccc.</b>node-ddddddd", "<b>Worker 2, Worker 1.</b>Control plane"),
+        ("&quot;node-bbbbbbb&quot;", "&quot;Private node&quot;"),
+        ("https://git-bbbbbbb.example/infra.git", "a private repository"),
+        ("apps/name-bbbbbbb", "apps&#47;…"),
+        ("hidden-bbbbbbb", "&#40;private&#41;"),
+        (
+            '<a href="?node=node-ccccccc" title="On node-ccccccc" id="node-ccccccc">',
+            '<a href="?node=node-ccccccc" title="On Worker 1" id="node-ccccccc">',
+        ),
+        (
+            '<pre class="mermaid"><code>node-ccccccc --&gt; b[node-zzzzzzz]</code></pre>',
+            '<pre class="mermaid"><code>Worker&#95;1 --&gt; b[Worker 2]</code></pre>',
+        ),
+    ],
+)
+def test_text_gets_labels(html, shown):
+    assert build_labels().in_html(html) == shown
+
+
+@pytest.mark.parametrize("html", ['<script>["node-ccccccc"]</script>', "docker-registry-5d8f7c9b4-xk2lp"])
+def test_scripts_and_pods_hashes_stay(html):
+    assert build_labels().in_html(html) == html
+
+
+def test_the_private_site_keeps_a_name_that_looks_like_an_alias():
+    assert build_labels("private").in_html("node-ccccccc") == "node-ccccccc"
