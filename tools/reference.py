@@ -140,7 +140,8 @@ def list_pages() -> Iterator[str]:
 
 
 _PRIVATE_NAMES = """\
-On the public site, visitors read a label in place of each name that you [haven't approved](../how-to/choose-whats-public.md):
+On the public site, visitors read a label in place of each name that you
+[haven't approved](../how-to/choose-whats-public.md):
 
 | What's private | Label |
 | --- | --- |
@@ -150,8 +151,9 @@ On the public site, visitors read a label in place of each name that you [haven'
 | Another namespace | Private namespace 1 |
 | Any other name | It's left out, or shown as "(private)" |
 
-That also holds for `facts` in your own pages. URLs, JSON files and the history have aliases, such as `name-7dk2m9q`, which never change.
-A number can change when a node or an application comes or goes, so the feed only says "A private application". In your own files, use the real name or the alias.
+That also holds for `facts` in your own pages. URLs, JSON files and the history have aliases,
+such as `name-7dk2m9q`, which never change. A number can change when a node or an application comes or goes,
+so the feed only says "A private application". In your own files, use the real name or the alias.
 
 To see which name is behind each label, run `kubefolio review --labels`."""
 

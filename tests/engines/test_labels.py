@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 NOTHING_APPROVED = "software: alias\nnodes: alias\ngaps: publish\ncommits: publish\nreadmes: publish\n"
 HOME = '---\nprose: false\n---\n# Home\n\n{{ portfolio("map") }}\n\n{{ portfolio("diagram") }}\n'
 OWN_PAGE = """\
-# On {{ FACTS.nodes[0].name }}
+# Mine
 
 {% for node in FACTS.nodes %}
 ## Node {{ node.name }}
@@ -70,7 +70,9 @@ def write_site(folder, engine="mkdocs", facts="facts", *, spanish=False, **optio
     site.write("mkdocs.yml", yaml.safe_dump({**config, "plugins": [*plugins, "kubefolio/gate"]}))
     site.write("public.yml", NOTHING_APPROVED)
     site.write("docs/index.md", HOME)
-    site.write("docs/titled.md", f'---\ntitle: "{{{{ {facts}.nodes[0].name }}}}"\n---\nText.\n')
+    if engine == "zensical" or not spanish:
+        site.write("docs/headed.md", f"# On {{{{ {facts}.nodes[0].name }}}}\n")
+        site.write("docs/titled.md", f'---\ntitle: "{{{{ {facts}.nodes[0].name }}}}"\n---\nText.\n')
     site.write("docs/own.md", OWN_PAGE.replace("FACTS", facts))
     return site
 

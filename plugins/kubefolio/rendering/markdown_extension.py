@@ -204,11 +204,16 @@ class _Links(Postprocessor):
             page = self.md.treeprocessors["relpath"].file.page  # type: ignore[attr-defined]
         elif "rendering_context" in self.md.preprocessors:
             page = self.md.preprocessors["rendering_context"].page  # type: ignore[attr-defined]
+        if page is None:
+            return
         with use_language(self._prose.language):
-            for texts in (vars(page), page.meta) if page else ():
-                for name in ("title", "rendered_metadata_title", "description"):
-                    if isinstance(texts.get(name), str):
-                        texts[name] = self._prose.labels.in_text(texts[name])
+            for name in ("title", "rendered_metadata_title"):
+                title = str(getattr(page, name, None) or "")
+                if (labelled := self._prose.labels.in_text(title)) != title:
+                    setattr(page, name, labelled)
+            for name in ("title", "description"):
+                if isinstance(page.meta.get(name), str):
+                    page.meta[name] = self._prose.labels.in_text(page.meta[name])
 
     def _spell_out_contents(self, headings: list[dict[str, Any]]) -> None:
         for heading in headings:
