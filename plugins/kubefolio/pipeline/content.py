@@ -58,6 +58,7 @@ from kubefolio.rendering.markdown_extension import NO_FRAME, Prose, find
 from kubefolio.rendering.pages.base import File
 from kubefolio.rendering.pages.moved import list_moved_pages
 from kubefolio.rendering.portfolio.blocks import Portfolio
+from kubefolio.rendering.portfolio.portrait import scale_down
 from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.rendering.portfolio.seo import FEED, LLMS, Entry, build_feed, build_llms
 
@@ -351,6 +352,9 @@ class Content:
         """Remove the positions from a built site's photos; report private data, missing files and unchecked claims."""
         for photo in strip_positions(site):
             self._note(f"{photo}: removed the GPS position")
+        for portrait in self._list_portraits(site):
+            if scale_down(portrait):
+                self._note(f"{portrait.relative_to(site)}: scaled down to the size in which pages show it")
         if self.site.is_private:
             self._note("the private site isn't scanned")
         else:
@@ -359,6 +363,12 @@ class Content:
             self.report(judge_leaks(self.measured, report, leaks, expected, self.policy.served))
         self.report(rules.judge_pages(find_unchecked(site, self.config_file)))
         self.report(judge_blocked(self.measured, self.policy, site, expected))
+
+    def _list_portraits(self, site: Path) -> list[Path]:
+        """Return the owner's photo in a built site, and its copy in the folder of each language."""
+        photo = self.profile.photo
+        copies = [folder / photo.file for folder in (site, *site.glob("*/"))] if photo else []
+        return [copy for copy in copies if copy.is_file() and copy.resolve().is_relative_to(site.resolve())]
 
     def scan(self, site: Path, expected: Sequence[str]) -> Report:
         """Scan this site for private data once it's built, except for what the owner publishes on purpose."""
@@ -395,7 +405,7 @@ class Content:
             return output
         with use_language(self.site.language):
             preview = sentence("To see what visitors get: <code>kubefolio serve --public</code>")
-            notice = str(fill(BANNER, tr("This site has private data: it's for you only."), preview))
+            notice = str(fill(BANNER, tr("This site has private data. Don't publish it."), preview))
         output = output.replace("<head>", NO_INDEX, 1)
         return re.sub(r"<body[^>]*>", lambda body: body[0] + notice, output)
 

@@ -160,7 +160,14 @@ def test_steps_with_the_same_title_are_numbered():
     text = seen(render([*application("data/postgres"), *replica, *application("cilium/cilium")])).text
     assert "Data, part 1 postgres" in text
     assert "Data, part 2 mariadb" in text
+    assert "Network cilium" in text
+
+
+def test_a_steps_title_names_all_that_is_in_it():
+    names = ("cilium", "argocd", "longhorn", "traefik", "prometheus")
+    text = seen(render(chain(*(application(f"{name}/{name}") for name in names)))).text
     assert "Network and delivery cilium" in text
+    assert "Platform and observability longhorn" in text
 
 
 def test_applications_with_the_same_name_are_told_apart_by_their_namespaces():

@@ -37,7 +37,10 @@ def look_up_shop(world):
     (shop,) = (application for application in world.applications if application.name == "shop")
     options = read_texts(render_page(build_pages(world)[0], world).content, '[name="namespace"] option')
     (file,) = build_files(world)
-    cells = {record["Application"]: record["Namespace"] for record in csv.DictReader(file.content.splitlines())}
+    cells = {
+        record["Application"]: record["Namespace"]
+        for record in csv.DictReader(file.content.lstrip("\ufeff").splitlines())
+    }
     return options[1:], cells["shop"], list_keywords(world, shop), next(list_details(shop))[1]
 
 
@@ -47,10 +50,10 @@ def test_every_namespace_of_an_application_is_listed():
     assert (cell, keywords[:2], detail) == ("shop agents", ("shop", "agents"), "shop, agents")
 
 
-@pytest.mark.parametrize(("decision", "count"), [("alias", 2), ("hide", 1)])
-def test_a_private_namespace_has_an_alias_and_a_hidden_one_is_left_out(decision, count):
+@pytest.mark.parametrize(("decision", "cell"), [("alias", "shop (private)"), ("hide", "shop")])
+def test_a_private_namespace_has_a_label_and_a_hidden_one_is_left_out(decision, cell):
     names = Choice(publish=("shop",), **{decision: ("agents",)})
     shown = look_up_shop(World(public(read_spread_shop(), names=names), Site()))
-    assert len(shown[1].split()) == count
+    assert shown[1] == cell
     assert "agents" not in repr(shown)
     assert "hidden-" not in repr(shown)

@@ -15,6 +15,7 @@ from kubefolio.facts.repository import Commit
 from kubefolio.model.applications import Application
 from kubefolio.model.verdict import Shown
 from kubefolio.model.version import Version
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.condition import Condition
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.components.version import show_commit_tag
@@ -177,8 +178,8 @@ def _list_controller_details(gitops: GitopsApplication) -> Iterator[Detail]:
 
 
 def describe_source(source: ApplicationSource) -> str:
-    """Return the folder of a source, with its repository if that is known."""
-    if not (source.path and source.repository):
+    """Return the folder of a source, with its repository if that is known and public."""
+    if not (source.path and if_public(source.repository)):
         return source.path or source.repository or "/"
     return tr("{path} from {repository}", path=source.path, repository=source.repository)
 

@@ -6,10 +6,11 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from babel.lists import format_list
 from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, trn
+from kubefolio.core.language import current_language, mark, tr, trn
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.model.applications import Application
@@ -130,7 +131,7 @@ def _describe_stage(world: World, stage: Stage, room: int) -> RebuildStep:
         times = [volume.last_backup for volume in volumes if volume.last_backup]
         if times and world.observed_at:
             data = tr("Backups up to {span} old", span=format_span(world.observed_at - min(times)))
-    title = tr("Network and delivery") if stage.is_foundation else _name_stage(world, stage.applications)
+    title = _name_foundation(members) if stage.is_foundation else _name_stage(world, members)
     return RebuildStep(title, link_some(world, members, DEPENDENCIES, room), data, lost)
 
 
@@ -147,8 +148,15 @@ def _number_namesakes(steps: Sequence[RebuildStep]) -> Iterator[RebuildStep]:
             yield replace(step, title=title)
 
 
+def _name_foundation(members: Sequence[Application]) -> str:
+    groups = {member.software.group for member in members if member.software}
+    if "delivery" not in groups:
+        return tr("Network")
+    return tr("Network and delivery") if len(groups) > 1 else tr("Delivery")
+
+
 def _name_stage(world: World, members: Sequence[Application]) -> str:
-    """Return the name of its sync wave, else what most of its applications are for."""
+    """Return the name of its sync wave, else what its applications are for."""
     waves = {index_main_waves(world.facts).get(member, 0) for member in members}
     if len(waves) == 1 and len(world.by_wave) > 1:
         wave = waves.pop()
@@ -156,6 +164,6 @@ def _name_stage(world: World, members: Sequence[Application]) -> str:
             return name
         if wave:
             return tr("Sync wave {number}", number=str(wave).replace("-", "\N{MINUS SIGN}"))
-    groups = Counter(GROUPS[member.software.group if member.software else "people"] for member in members)
-    group, count = groups.most_common(1)[0]
-    return tr(group) if count > len(members) / 2 else tr("Applications")
+    groups = Counter(member.software.group if member.software else "people" for member in members)
+    titles = [tr("Applications") if group == "people" else tr(GROUPS[group]) for group, _ in groups.most_common()]
+    return format_list([titles[0], *map(str.lower, titles[1:])], locale=current_language().locale)

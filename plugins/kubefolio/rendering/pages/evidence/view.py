@@ -10,7 +10,6 @@ from itertools import chain
 from markupsafe import Markup
 
 from kubefolio.claims import Verdict
-from kubefolio.claims.check import OUTCOMES
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
@@ -82,9 +81,9 @@ def _list_further_pages(overview: str) -> list[Link]:
 
 
 def _list_proofs(world: World) -> Iterator[Proof]:
-    """Yield targets, then claims, then the other measures that hand-written pages show."""
+    """Yield targets, then claims and results as the owner ordered them, then the other measures on their pages."""
     verdicts = [verdict for verdict in world.verdicts if not _is_unavailable_target(verdict)]
-    verdicts.sort(key=lambda verdict: (not verdict.claim.is_target, OUTCOMES.index(verdict.outcome)))
+    verdicts.sort(key=lambda verdict: not verdict.claim.is_target)
     for verdict in verdicts:
         yield _prove_claim(world, verdict)
     judged = {verdict.claim.id for verdict in verdicts}

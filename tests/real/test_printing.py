@@ -1,0 +1,54 @@
+"""What Chromium prints of pages that have a notice about old data."""
+
+import re
+
+import pytest
+from msgspec.structs import replace
+
+from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.pipeline.read import read_example
+from tests.engines.sites import SmallSite
+
+PAGES = {
+    "cv.md": "---\ntitle: CV\n---\n\n## Work\n\n### Engineer | 2022 to now\n\n- Runs [3](measure:nodes.total) nodes.\n",
+    "projects/index.md": "# Projects\n",
+    "projects/stack.md": '---\ntitle: Stack\n---\n\n{{ portfolio("diagram") }}\n',
+    "map.md": '# Our cluster\n\n{{ portfolio("map") }}\n',
+}
+
+
+@pytest.fixture(scope="module")
+def old_site(tmp_path_factory):
+    site = SmallSite(tmp_path_factory.mktemp("printed"))
+    (site.folder / "old.json").write_bytes(encode_snapshot(replace(read_example(), example=False)))
+    site.configure(snapshot="old.json", max_age="1h", only=["architecture"], portfolio={"name": "Ana", "cv": "cv.md"})
+    for path, text in PAGES.items():
+        site.write(f"docs/{path}", text)
+    site.succeed("build", "--no-strict")
+    return site.folder / "site"
+
+
+def count_sheets(page):
+    return len(re.findall(rb"/Type\s*/Page\b", page.pdf(prefer_css_page_size=True)))
+
+
+@pytest.mark.parametrize("address", ["cv/", "projects/stack/"])
+def test_it_prints_on_one_sheet_with_its_notice(old_site, serve_site, browser, address):
+    with browser.page() as page:
+        page.goto(f"{serve_site(old_site).url}/{address}")
+        page.emulate_media(media="print")
+        assert page.get_by_text("This data is").is_visible()
+        assert count_sheets(page) == 1
+
+
+@pytest.mark.parametrize("address", ["architecture/", "map/"])
+def test_what_stands_above_the_map_gets_no_sheet_of_its_own(old_site, serve_site, browser, address):
+    with browser.page() as page:
+        page.goto(f"{serve_site(old_site).url}/{address}")
+        page.evaluate("document.querySelector('.kf-map').replaceChildren('A small map')")
+        page.evaluate("""() => {
+            for (let part = document.querySelector('.kf-map'); part !== document.body; part = part.parentElement) {
+                while (part.nextElementSibling) part.nextElementSibling.remove();
+            }
+        }""")
+        assert count_sheets(page) == 1
