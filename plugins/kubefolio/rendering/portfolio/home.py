@@ -19,7 +19,7 @@ from kubefolio.model.applications import Application, find_group, is_switched_of
 from kubefolio.model.software import describe
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.unlisted import UnlistedSoftware
-from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, RELIABILITY, relative
+from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, DELIVERY, RELIABILITY, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import evidence_of, format_target, is_unavailable, word_verdict
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
@@ -131,7 +131,7 @@ def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str
     if id_ == "gitops.share":
         address = f"{world.root}{DELIVERY}"
         unmanaged = world.measured.get("gitops.unmanaged", taken).value
-        rest = unmanaged if isinstance(unmanaged, int) else 0
+        rest = unmanaged if isinstance(unmanaged, int) and world.site.shows_audit else 0
     elif target.target == ALL and isinstance(taken.value, int):
         of_all = world.measured.get(target.names[1], taken)
         whole = of_all.value
@@ -141,7 +141,22 @@ def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str
         off = total - whole if isinstance(total, int) and isinstance(whole, int) else 0
         if off and not rest:
             return trn("{count} more is stopped", "{count} more are stopped", off), address
-    return trn("The one that isn't", "The {count} that aren't", rest) if rest else "", address
+        address = _find_list(world, taken, rest)
+    is_listed = rest and address and world.site.places.has(address)
+    return trn("The one that isn't", "The {count} that aren't", rest) if is_listed else "", address
+
+
+def _find_list(world: World, taken: Measurement, missed: int) -> str:
+    """Return the URL of the page that names all that a count leaves out; empty if none does."""
+    id_ = "" if taken.measure.is_owners else parse_measure_name(taken.measure.id).id
+    if id_ == "nodes.ready":
+        return f"{world.root}{ARCHITECTURE}"
+    active = [application for application in world.conditions if not is_switched_off(application)]
+    listed = {
+        "applications.healthy": sum(application.health != "Healthy" for application in active),
+        "applications.synced": sum(application.sync not in ("", "Synced") for application in world.conditions),
+    }
+    return f"{world.root}{APPLICATIONS}" if listed.get(id_, 0) >= missed else ""
 
 
 def count_goals(goals: tuple[Goal, ...]) -> str:
