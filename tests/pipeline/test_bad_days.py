@@ -266,7 +266,7 @@ class _Unattended(_BadDays):
         assert version in Path("site/facts.json").read_text()
         assert "unknown application 'grafana'" in output
         assert Path("site/applications", NAMES.alias_of(self.renamed)).exists()
-        assert NAMES.alias_of(self.node).replace("name", "node") in Path("site/architecture/index.html").read_text()
+        assert "Worker 1" in Path("site/architecture/index.html").read_text()
         assert not any(self.renamed in line.get("applications", ()) for line in self.read_history())
 
         is_recorded = bool(is_continued) or not (is_rebuilt or self.advice)

@@ -239,9 +239,9 @@ def test_no_private_value_is_on_the_site(built: Built) -> None:
     assert found == set()
 
 
-def test_hand_written_pages_show_aliases(built: Built) -> None:
+def test_hand_written_pages_show_labels(built: Built) -> None:
     page = html.unescape((built.folder / "site/index.html").read_text("utf-8"))
-    assert len(set(re.findall(r"\bnode-[a-z0-9]{7}\b", page))) >= len(of_kinds("node name"))
+    assert len(set(re.findall(r"\b(?:Worker|Control plane) \d+", page))) >= len(of_kinds("node name"))
     assert "Error" not in page
 
 

@@ -167,7 +167,7 @@ def test_a_steps_title_names_all_that_is_in_it():
     names = ("cilium", "argocd", "longhorn", "traefik", "prometheus")
     text = seen(render(chain(*(application(f"{name}/{name}") for name in names)))).text
     assert "Network and delivery cilium" in text
-    assert "Platform and observability longhorn" in text
+    assert "Data, observability, and platform longhorn" in text
 
 
 def test_applications_with_the_same_name_are_told_apart_by_their_namespaces():
