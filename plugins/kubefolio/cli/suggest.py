@@ -20,7 +20,7 @@ from kubefolio.cli.suggest_results import ask_about_rows, confirm, describe_toda
 from kubefolio.config.load import load_settings
 from kubefolio.core.language import tr_known, use_language
 from kubefolio.core.terminal import plain
-from kubefolio.pipeline.written import LEDGER, list_pages, read_claims, read_pages
+from kubefolio.pipeline.written import LEDGER, list_pages, read_claims, read_pages, read_written
 
 _TAG = re.compile(r"<[a-zA-Z/][^>]*>")
 _AROUND = 50
@@ -73,6 +73,7 @@ def ask_about_proposals() -> list[Finding]:
     """Show each proposal with today's value, and save the accepted ones at the end."""
     site = OwnSite()
     pages = dict(zip(list_pages(CONFIG), read_pages(CONFIG), strict=True))
+    texts = {page: read_written(page) for page in pages}  # with their TODO paragraphs
     claims = {claim.id: claim for claim in site.claims.claims}
     accepted: dict[Path, list[Found]] = {}
     results: dict[Path, list[TypedRow]] = {}
@@ -91,9 +92,8 @@ def ask_about_proposals() -> list[Finding]:
 
     new = [claim for claim in claims.values() if claim not in site.claims.claims]
     edits = [plan_claims(CONFIG.parent / (site.settings.claims or LEDGER), new)] if new else []
-    for page in sorted({*accepted, *results}):
-        _, text = pages[page]
-        edits.append(plan_links(page, text, accepted.get(page, ()), results.get(page, ())))
+    changed = sorted({*accepted, *results})
+    edits += (plan_links(page, texts[page], accepted.get(page, ()), results.get(page, ())) for page in changed)
     for edit in edits:
         edit.save()
     files = ", ".join(str(edit.file) for edit in edits if edit.after != edit.before)

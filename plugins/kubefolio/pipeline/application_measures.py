@@ -14,6 +14,7 @@ from kubefolio.core.text import line_at
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Catalogue, Measurement
 from kubefolio.measures.applications import NAMESAKES, NOT_LISTED
+from kubefolio.pipeline.todos import blank_todos
 from kubefolio.pipeline.written import LEDGER, list_pages, read_written
 
 _NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
@@ -36,7 +37,7 @@ def _find_names(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, 
         except LedgerError:  # it's reported when it's read for the site, if it belongs to it
             continue
         if _NAME.search(text):
-            text = _blank_examples(text) if path.suffix == ".md" else _COMMENT.sub("", text)
+            text = _blank_examples(blank_todos(text)) if path.suffix == ".md" else _COMMENT.sub("", text)
             for name in _NAME.finditer(text):
                 yield Place(os.path.relpath(path, base), line_at(text, name.start())), name[0]
 

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import dataclasses
 import gc
+import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
+from urllib.parse import unquote
 
 from markupsafe import Markup
 
@@ -18,6 +20,7 @@ from kubefolio.compat.blocks import render_block
 from kubefolio.config.demo import list_demo_files
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config, read_language
+from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import KubefolioError, PageError, SourceError
 from kubefolio.core.language import tr, use_language
@@ -39,8 +42,9 @@ from kubefolio.pipeline.scan import find_leaks, judge_leaks, render_in_each_lang
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
+from kubefolio.pipeline.todos import blank_todos, list_todos
 from kubefolio.pipeline.unchecked import find_unchecked
-from kubefolio.pipeline.written import split_front
+from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.privacy.aliases import key_path
 from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import Exempt, Report
@@ -64,6 +68,7 @@ from kubefolio.rendering.portfolio.seo import FEED, LLMS, Entry, build_feed, bui
 
 NO_INDEX = '<head>\n<meta name="robots" content="noindex, nofollow">'
 BANNER = '<aside class="kf-demo"><div class="kf-in"><p><strong>{}</strong> {}</p></div></aside>'
+_LINK = re.compile(r"\[(?P<words>[^][]*)\]\((?P<target>[^()#\s]+)[^()]*\)(?:\{[^{}%]*\})?")
 
 
 class Content:
@@ -90,6 +95,8 @@ class Content:
     made: tuple[File, ...] = ()
     """The generated pages and files."""
     places = Places()
+    unpublished = frozenset[str]()
+    """Paths of the owner's pages that this build leaves out; set by `begin`."""
     given: Content | None = None
     """The main site, whose facts a translation uses."""
     _read_at: datetime | None = None
@@ -135,6 +142,8 @@ class Content:
             self._read_if_changed()
         else:
             self.read()
+        shows_drafts = self.policy.is_serving and read_overrides().get("edition") != "public"
+        self.unpublished = list_unpublished(file, shows_drafts=shows_drafts)
         measured = steps.measure_site(setup, self.edition, self._read_at)
         self._keep(measured)
         self.subject = measured.subject
@@ -240,7 +249,7 @@ class Content:
 
     def finish(self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str) -> WrittenSite:
         """Check the claims, read the projects, and render what is generated, for a site of this name and address."""
-        pages = OwnPages(written, find_file, self.refer)
+        pages = OwnPages(written, find_file, self.refer, self.unpublished)
         original = read_language(read_config((self.given or self).config_file))
         result = steps.read_written(self.measured, pages, name, address, original)
         self.results = (self.measured, result)
@@ -254,6 +263,17 @@ class Content:
             self._give_way(written)
         self._add_redirects(written)
         return result
+
+    def leave_out_unpublished(self, path: str, markdown: str) -> str:
+        """Return a page's text without its `TODO:` paragraphs, which the log lists, and without links to drafts."""
+
+        def unlink(link: re.Match[str]) -> str:
+            target = posixpath.normpath(posixpath.join(posixpath.dirname(path), unquote(link["target"])))
+            return link["words"] if target in self.unpublished else link[0]
+
+        for line in list_todos(markdown):
+            self._note(f"docs/{path}: left out: {line}")
+        return _LINK.sub(unlink, blank_todos(markdown))
 
     def _choose_places(self, written: Sequence[SiteFile], find_file: FindFile) -> Places:
         """Return the pages to generate. A translation, such as `metrics.es.md`, is known by its URL."""

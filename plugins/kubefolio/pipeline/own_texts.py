@@ -5,7 +5,7 @@ from __future__ import annotations
 import codecs
 import os
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
@@ -13,6 +13,8 @@ import yaml
 
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
+from kubefolio.pipeline.todos import blank_todos
+from kubefolio.pipeline.written import list_unpublished
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
 from kubefolio.privacy.gate import Search
@@ -66,10 +68,11 @@ def read_own_texts(config_file: Path, settings: Settings, site: Path) -> Iterato
 def read_prose(config_file: Path) -> Iterator[str]:
     """Yield what the owner wrote for readers: pages with their paths and snippets, and the titles in the menu."""
     docs = find_published_folders(config_file)[0]
-    for path, text in _read_published(docs, config_file.parent):
+    unpublished = {docs / path for path in list_unpublished(config_file)}
+    for path, text in _read_published(docs, config_file.parent, unpublished):
         if path.suffix in _PROSE:
             yield os.path.relpath(path, docs)
-            yield _INSTRUCTIONS.sub("", text)
+            yield _INSTRUCTIONS.sub("", blank_todos(text))
     config = read_config(config_file)
     for option in ("site_name", "site_description", "copyright", "nav"):
         yield re.sub(r"[\w/-]+\.md\b", "", str(config.get(option) or ""))
@@ -127,10 +130,10 @@ def _list_settings(base: Path) -> list[Path]:
     return [path for path in files if (text := _read_text(path)) and not _MANIFEST.search(text)]
 
 
-def _read_published(folder: Path, base: Path) -> Iterator[tuple[Path, str]]:
+def _read_published(folder: Path, base: Path, skipped: Collection[Path] = ()) -> Iterator[tuple[Path, str]]:
     """Yield the text files in a folder, and those that its pages include with pymdownx.snippets."""
     for path in sorted(folder.rglob("*")):
-        if text := _read_text(path):
+        if path not in skipped and (text := _read_text(path)):
             yield path, text
             for snippet in _SNIPPET.findall(text):
                 yield base / snippet, _read_text(base / snippet)

@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Sequence
-from datetime import date
+from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
 
 from kubefolio.core.errors import PageError
 from kubefolio.core.front_matter import find_front_mistakes, parse_front_matter
+from kubefolio.pipeline.todos import blank_todos
+from kubefolio.pipeline.written import find_post_day as find_post_day  # noqa: PLC0414  # released here
 from kubefolio.pipeline.written import read_title, split_front
 from kubefolio.rendering.portfolio.home import Note
 from kubefolio.rendering.portfolio.incidents import Incident, parse_incident
-from kubefolio.rendering.portfolio.projects import PageLink, Project, parse_project
+from kubefolio.rendering.portfolio.projects import UNPUBLISHED, PageLink, Project, parse_project
 from kubefolio.rendering.portfolio.written import is_blank
 
 T = TypeVar("T")
@@ -22,7 +23,7 @@ T = TypeVar("T")
 POSTS = "blog/posts/"
 """The folder of posts, below docs/."""
 _MEASURE = re.compile(r"""\bmeasure(?::\s*|\(["'])([a-z][\w./@-]*\w)""")
-_COMMENT = re.compile(r"^[ \t]*#.*\bmeasure: .*|(?s:<!--.*?-->|\{#\s.*?#\})", re.MULTILINE)
+_COMMENT = re.compile(r"""^[ \t]*#.*\bmeasure: .*|: ["']?TODO:.*|(?s:<!--.*?-->|\{#\s.*?#\})""", re.MULTILINE)
 """Of YAML, HTML and Jinja. A measure that's only named there isn't shown, and may be private."""
 
 
@@ -43,19 +44,23 @@ FindFile = Callable[[str], SiteFile | None]
 """Returns the file at a path below docs/."""
 
 
-def find_post_day(front: dict[str, Any]) -> date | None:
-    """Return the day of a post. Material takes a date or a time, alone or under `created`."""
-    created = front.get("date")
-    if isinstance(created, dict):
-        created = created.get("created")
-    return date(created.year, created.month, created.day) if isinstance(created, date) else None
+def find_measures(page: str) -> list[str]:
+    """Return the names of the measures that a page shows."""
+    return _MEASURE.findall(_COMMENT.sub("", blank_todos(page)))
 
 
 class OwnPages:
     """The hand-written pages of a site."""
 
-    def __init__(self, pages: Sequence[SiteFile], find_file: FindFile, refer: Callable[[str], str]) -> None:
+    def __init__(
+        self,
+        pages: Sequence[SiteFile],
+        find_file: FindFile,
+        refer: Callable[[str], str],
+        unpublished: Collection[str] = (),
+    ) -> None:
         """Take the pages; `refer` returns the name that an application has in this edition."""
+        self._unpublished = unpublished
         self._pages = pages
         self._find_file = find_file
         self._refer = refer
@@ -73,11 +78,13 @@ class OwnPages:
         names = []
         for page in self._pages:
             if not self._fronts[page.src_uri].get("draft"):
-                names += _MEASURE.findall(_COMMENT.sub("", page.content_string))
+                names += find_measures(page.content_string)
         return tuple(dict.fromkeys(names))
 
     def find_link(self, path: str) -> PageLink | None:
         """Return title and address of the file at a path below docs/."""
+        if path in self._unpublished:
+            return UNPUBLISHED
         file = self._find_file(path)
         if file is None:
             return None

@@ -18,6 +18,7 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
+from pathspec import GitIgnoreSpec
 
 from kubefolio.compat.addresses import upgrade_links, upgrade_nav
 from kubefolio.config.mkdocs_yml import GATE_PLUGIN, PLUGIN
@@ -48,6 +49,7 @@ from kubefolio.pipeline.address import choose_address
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages, prune_nav
 from kubefolio.pipeline.rules import Problem, Severity
+from kubefolio.pipeline.written import spell_patterns
 from kubefolio.privacy.gate import parse_exempt
 from kubefolio.rendering import markdown_extension
 from kubefolio.rendering.components.links import Places, is_listed_elsewhere
@@ -108,6 +110,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         config.nav = upgrade_nav(
             config.nav, Path(config.docs_dir), self.content.moved, has_metrics=self.content.has_metrics
         )
+        self._exclude_unpublished(config)
         for extension in (markdown_extension, home_map):
             if extension.__name__ not in config.markdown_extensions:
                 config.markdown_extensions.append(extension.__name__)
@@ -164,6 +167,13 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if read_at and read_at < started_at and not content.given:
             log.info(self._key.format_cache_notice(read_at, read_at + read_duration(content.settings.refresh)))
 
+    def _exclude_unpublished(self, config: MkDocsConfig) -> None:
+        """Have MkDocs exclude drafts too, before any plugin sees them, and take them out of the menu."""
+        paths = self.content.unpublished
+        ours = GitIgnoreSpec.from_lines(spell_patterns(paths))
+        config.exclude_docs = config.exclude_docs + ours if config.exclude_docs else ours
+        config.nav = prune_nav(config.nav, paths)
+
     def _check_gate(self, config: MkDocsConfig) -> None:
         """Object to a site that could be published unscanned; `kubefolio build` adds the gate itself."""
         content = self.content
@@ -185,7 +195,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
 
     def on_files(self, files: Files, *, config: MkDocsConfig) -> Files:
         """Check the claims, read the projects, and add the generated pages."""
-        written = list(files.documentation_pages())
+        written = list(files.documentation_pages(inclusion=InclusionLevel.is_in_serve))
         for file in written:
             if find_listing(file, self.content):
                 file.inclusion = InclusionLevel.NOT_IN_NAV
@@ -246,11 +256,13 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
 
     @event_priority(100)  # before mkdocs-macros, which renders the macros in them
     def on_page_markdown(self, markdown: str, *, page: Page, config: MkDocsConfig, files: Files) -> str:  # noqa: ARG002
-        """Append the texts of the front matter to the page."""
+        """Append the texts of the front matter to the page, and leave out what isn't public."""
         path = page.file.src_uri
         if self.content.portfolio.is_laid_out(path):
             page.meta["prose"] = False
             markdown = self.content.portfolio.join(path, markdown)
+        if not isinstance(page, GeneratedPage):
+            markdown = self.content.leave_out_unpublished(path, markdown)
         if path in self._empty:
             page.meta.update(EMPTY_META)
         if page.meta.get("prose") is False:

@@ -19,6 +19,7 @@ from kubefolio.engines.zensical.extensions import prepare_extensions, prepare_pl
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.workspace import link_other_files, name_docs
 from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.written import spell_patterns
 from kubefolio.rendering.look import SCRIPT, STYLESHEET
 
 THEME = package_path("theme")
@@ -41,6 +42,7 @@ def write_configuration(project: Project, folder: Path, main_url: str) -> None:
         "site_url": project.url or None,
         "strict": False,  # the pipeline's rules decide
         "watch": [],
+        "exclude_docs": "\n".join((str(own.get("exclude_docs") or ""), *spell_patterns(project.content.unpublished))),
         "docs_dir": name_docs(own),
         "site_dir": "site",
         "markdown_extensions": prepare_extensions(project, folder),

@@ -52,9 +52,9 @@ class Language:
         if unused and self.content.site.look:
             self.content.report([Problem(Severity.ADVICE, f"{unused}: {UNUSED}")])
         nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved, has_metrics=self.content.has_metrics)
-        self.nav = translate_titles(nav, extra.get("nav_titles") or {})
+        self.nav = translate_titles(prune_nav(nav, self.content.unpublished), extra.get("nav_titles") or {})
         blog = read_options(file, "blog") or read_options(file, "material/blog")
-        self.written = read_pages(self.docs, self.code, self.codes, blog)
+        self.written = read_pages(self.docs, self.code, self.codes, blog, self.content.unpublished)
         self.content.prose.original = main.code if main else ""
         self.content.prose.translated = frozenset(path for path, page in self.written.items() if page.is_translated)
         self.content.finish(list(self.written.values()), self.find_file, str(self.config.get("site_name")), self.url)

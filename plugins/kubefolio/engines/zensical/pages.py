@@ -18,7 +18,7 @@ from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_chan
 from kubefolio.engines.zensical.source import Source, find_address
 from kubefolio.pipeline.empty_pages import EMPTY_META
 from kubefolio.pipeline.stories import POSTS
-from kubefolio.pipeline.written import split_front
+from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.rendering.components.encode import decode_punctuation
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, ENVIRONMENTS
 from kubefolio.rendering.markdown_extension import folder_of
@@ -53,6 +53,9 @@ def write_docs(project: Project, docs: Path) -> None:
     content = project.content
     _refuse_replacing(project)
     shutil.copytree(project.docs, docs, ignore=shutil.ignore_patterns("*.md"), dirs_exist_ok=True)
+    for path in list_unpublished(content.config_file, shows_drafts=True):  # pages may include an excluded one
+        if (project.docs / path).is_file():
+            write_if_changed(docs / path, (project.docs / path).read_bytes())
     hooks = _load_hooks(project)
     for file in project.written.values():
         page = _prepare(project, file, hooks)
@@ -110,6 +113,7 @@ def _prepare(project: Project, file: Source, hooks: Sequence[Hook]) -> Page:
     if portfolio.is_laid_out(file.src_uri):
         page.meta["prose"] = False
         page.markdown = portfolio.join(file.src_uri, page.markdown)
+    page.markdown = project.content.leave_out_unpublished(file.src_uri, page.markdown)
     page.markdown = upgrade_links(
         page.markdown, file.src_uri, project.docs, project.content.moved, has_metrics=project.content.has_metrics
     )

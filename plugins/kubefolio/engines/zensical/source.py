@@ -11,8 +11,8 @@ from typing import Any
 from babel.dates import format_date
 from pymdownx.slugs import slugify  # type: ignore[import-untyped]
 
-from kubefolio.pipeline.stories import POSTS, find_post_day
-from kubefolio.pipeline.written import read_title, read_written, split_front
+from kubefolio.pipeline.stories import POSTS
+from kubefolio.pipeline.written import find_post_day, read_title, read_written, split_front
 from kubefolio.rendering.markdown_extension import folder_of
 
 _BLOG_DEFAULTS = {
@@ -36,7 +36,11 @@ class Source:
 
 
 def read_pages(
-    docs: Path, language: str, languages: Collection[str], blog: Mapping[str, Any] | None = None
+    docs: Path,
+    language: str,
+    languages: Collection[str],
+    blog: Mapping[str, Any] | None = None,
+    unpublished: Collection[str] = (),
 ) -> dict[str, Source]:
     """Return the pages of one of the site's languages by path: `about.es.md` replaces `about.md` in `es`."""
     pages = {}
@@ -44,7 +48,7 @@ def read_pages(
         path = file.relative_to(docs).as_posix()
         name, _, code = path.removesuffix(".md").rpartition(".")
         is_translated = bool(name) and code in languages
-        if is_translated and code != language:
+        if path in unpublished or (is_translated and code != language):
             continue
         if is_translated:
             path = f"{name}.md"

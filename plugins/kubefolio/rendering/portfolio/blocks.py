@@ -42,7 +42,7 @@ from kubefolio.rendering.portfolio.home import (
 from kubefolio.rendering.portfolio.incident_charts import draw_bars
 from kubefolio.rendering.portfolio.incidents import Incident, say_day
 from kubefolio.rendering.portfolio.profile import Profile
-from kubefolio.rendering.portfolio.projects import FindPage, Project, list_unknown, read_status
+from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, Project, list_unknown, read_status
 from kubefolio.rendering.portfolio.skills import Entry, list_outcomes, list_skills
 from kubefolio.rendering.portfolio.written import join_texts, read_heading, split_texts
 from kubefolio.rendering.readme.regions import check_view
@@ -105,7 +105,7 @@ class Portfolio:
         if not path:
             return ""
         if target := self.find_page(path):
-            return relative(page, target.link)
+            return "" if target is UNPUBLISHED else relative(page, target.link)
         raise PageError(f"there's no file docs/{path}")
 
     def link_cv(self, page: str) -> str:

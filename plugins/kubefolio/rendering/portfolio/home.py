@@ -99,7 +99,8 @@ def _goal(world: World, target: Target, verdict: Verdict, page: str, find: FindP
     expect = format_target(verdict)
     assert taken  # noqa: S101  # a target has a measure
     why, address = _explain(world, target, taken)
-    if explained := find(target.page) if target.page else None:
+    explained = find(target.page) if target.page else None
+    if explained and explained.title:
         why = why or explained.title
         address = explained.link
     return Goal(

@@ -112,6 +112,8 @@ class PageLink:
     """Whether the owner has yet to write it."""
 
 
+UNPUBLISHED = PageLink("", "", is_blank=True)
+"""A draft or an excluded page. What refers to it gets no link."""
 FindPage = Callable[[str], PageLink | None]
 """Returns the title and URL of a page by its path in docs/."""
 

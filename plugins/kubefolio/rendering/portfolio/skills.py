@@ -16,7 +16,7 @@ from kubefolio.model.software import plain
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.components.verdict import render_measure
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.portfolio.projects import FindPage, PageLink
+from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, PageLink
 
 T = TypeVar("T")
 
@@ -111,5 +111,6 @@ def _link_pages(paths: tuple[str, ...], page: str, find_page: FindPage) -> tuple
         target = find_page(path)
         if target is None:
             raise PageError(f"front matter: there's no page docs/{path}")
-        links.append(PageLink(target.title, relative(page, target.link)))
+        if target is not UNPUBLISHED:
+            links.append(PageLink(target.title, relative(page, target.link)))
     return tuple(links)

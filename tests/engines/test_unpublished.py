@@ -1,0 +1,227 @@
+"""Nothing from a draft, an excluded page or a TODO paragraph is published, or stops a build."""
+
+from __future__ import annotations
+
+import gzip
+import re
+
+import pytest
+import yaml
+
+from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.todos import blank_todos
+from kubefolio.pipeline.written import list_unpublished
+from tests.engines.sites import ENGINES, SmallSite
+from tests.scenarios.small_example import SMALL, write_small_example
+
+MARKER = re.compile(rb"quill\w*|scorecard\.share|failure\.critical_nodes", re.IGNORECASE)
+TABLE = """\
+| What | Target | Value |
+|---|---|---|
+| Quillrow | >= 90 % | [1](result:scorecard.share) |
+| Quilltyped | < 1 h | 9 h |
+"""
+MISTAKES = '[1](measure:quill.none), [2](claim:quillnone), [3](measure:pods.restarts@quillapp) {{ quill("a") }}\n'
+FRONT = """\
+title: Quilltitle
+description: Quilldescription
+summary: Quillsummary
+categories: [Quillcategory]
+technologies: [Quilltechnology]
+claims:
+  - {id: quillclaim, says: Quillsays, measure: nodes.total, expect: "> 99"}
+"""
+TODO = f"## Quillheading\n\nTODO: Quilltodo [1](measure:failure.critical_nodes)\n{MISTAKES}{TABLE}\n"
+HOME = """\
+---
+skills:
+  - {domain: GitOps, level: Expert, technologies: [Argo CD], pages: [projects/quillproject.md, kept.md]}
+---
+# Home
+
+{{ portfolio("hero") }}
+
+{{ portfolio("targets") }}
+
+{{ portfolio("projects") }}
+
+{{ portfolio("incidents") }}
+
+{{ portfolio("skills") }}
+"""
+PROJECT = f"""\
+---
+title: Kept project
+decisions:
+  - {{title: Network, chose: Cilium, why: "TODO: Quillwhy [1](measure:scorecard.share)"}}
+lessons:
+  - {{title: A lesson, page: incidents/2026-01-02.md}}
+---
+Kepttext.
+
+{TODO}"""
+
+
+def unfinished(front=""):
+    return f"---\n{front}{FRONT}---\n# Quilltitle\n\n[1](measure:failure.critical_nodes) {MISTAKES}\n{TABLE}"
+
+
+DRAFT = "draft: true\n"
+PAGES = {
+    "index.md": HOME,
+    "kept.md": f'# Kept\n\n[3](measure:nodes.total) nodes\n\n--8<-- "docs/parts/footer.md"\n\n{TODO}',
+    "kept.es.md": unfinished(DRAFT),
+    "parts/footer.md": "Keptfooter\n",
+    "projects/kept.md": PROJECT,
+    "projects/quillproject.md": unfinished(DRAFT),
+    "projects/quillproject.es.md": unfinished(),
+    "projects/quillbroken.md": unfinished(f"{DRAFT}order: [\n"),
+    "projects/quillexcluded.md": unfinished("order: first\n"),
+    "incidents/2026-01-02.md": unfinished(DRAFT),
+    "incidents/quillundated.md": unfinished(DRAFT),
+    "blog/index.md": "# Notes\n",
+    "blog/posts/kept.md": f"---\ndate: 2026-01-01\n---\n# Kept post\n\n{TODO}",
+    "blog/posts/quillpost.md": unfinished(f"{DRAFT}date: 2026-01-05\n"),
+    "blog/posts/quillpost.es.md": unfinished("date: 2026-01-05\n"),
+    "blog/posts/quillundated.md": unfinished(DRAFT),
+    "blog/posts/quillfuture.md": unfinished("date: 2999-01-05\n"),
+    "blog/posts/ideas/.meta.yml": DRAFT,
+    "blog/posts/ideas/quillidea.md": unfinished("date: 2026-01-05\n"),
+    "notes/quillapp.md": unfinished(DRAFT),
+    "quill [1].md": unfinished(DRAFT).replace("\n", "\r\n"),
+    "cv.md": unfinished(DRAFT),
+    "later/quilllater.md": unfinished(),
+    "later/quillpicture.txt": "Quillpicture",
+    "quillnever.md": unfinished(),
+    "quillnever.es.md": unfinished(),
+    "quillnever.txt": "Quillfile",
+    "templates/quilltemplate.md": unfinished(),
+    ".trash/quilltrash.md": unfinished(),
+}
+
+
+def write_site(folder, engine):
+    site = SmallSite(folder, engine)
+    target = {"measure": "nodes.total", "target": "3", "page": "projects/quillproject.md"}
+    portfolio = {"name": "Ana", "cv": "cv.md", "targets": [target]}
+    config = {
+        "site_name": "Ana",
+        "site_url": "https://ana.example.org/",
+        "theme": {"name": "material", "font": False},
+        "draft_docs": "later/",
+        "exclude_docs": "quillnever.md\n*never.txt\nquillexcluded.md\nparts/",
+        "markdown_extensions": ["tables", {"pymdownx.snippets": {"base_path": ["."]}}],
+        "nav": [
+            "index.md",
+            "kept.md",
+            "blog/index.md",
+            {"Quillsection": ["later/quilllater.md", {"Quillentry": "quillnever.md"}]},
+            {"Quillmenu": "projects/quillproject.md"},
+        ],
+        "plugins": [
+            "search",
+            "meta",
+            {"blog": {"draft_if_future_date": True}},
+            {"kubefolio": {"engine": engine, "portfolio": portfolio, **SMALL}},
+            {"kubefolio/languages": {"also": ["es"]}},
+            {"macros": {"on_undefined": "strict", "on_error_fail": True}},
+            "kubefolio/gate",
+        ],
+    }
+    site.write("mkdocs.yml", yaml.safe_dump(config))
+    site.write("mkdocs.es.yml", "INHERIT: mkdocs.yml\ntheme:\n  language: es\n")
+    site.write("public.yml", "audit: hide\n")
+    write_small_example(folder)
+    for path, text in PAGES.items():
+        site.write(f"docs/{path}", text)
+    (folder / "docs/quilllatin.md").write_bytes(unfinished(DRAFT).encode() + b"\xe9\n<<<<<<< HEAD\n")
+    return site
+
+
+def find_markers(folder):
+    found = {}
+    for file in filter(lambda path: path.is_file(), folder.rglob("*")):
+        name = file.relative_to(folder).as_posix()
+        data = gzip.decompress(file.read_bytes()) if file.suffix == ".gz" else file.read_bytes()
+        if markers := set(MARKER.findall(name.encode() + data)):
+            found[name] = markers
+    return found
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ENGINES)
+def test_no_file_of_a_site_has_unpublished_text(tmp_path, engine):
+    site = write_site(tmp_path, engine)
+    site.succeed("build")
+    assert find_markers(tmp_path / "site") == {}
+    assert "Kepttext" in site.read("site/projects/kept/index.html")
+    assert "Keptfooter" in site.read("site/kept/index.html")
+    assert "Keptfooter" in site.read("site/es/kept/index.html"), "the original stands in for a draft of its translation"
+
+
+@pytest.mark.slow
+def test_pages_for_another_site_and_the_check_have_no_unpublished_text(tmp_path):
+    site = write_site(tmp_path, "mkdocs")
+    site.succeed("build", "--markdown", str(tmp_path / "pages"))
+    assert (tmp_path / "pages/evidence/index.md").exists()
+    assert find_markers(tmp_path / "pages") == {}
+    assert not MARKER.findall(site.succeed("check").encode())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_link_to_a_draft_becomes_text(tmp_path, engine):
+    site = SmallSite(tmp_path, engine)
+    site.configure_small()
+    site.write("public.yml", "audit: hide\n")
+    site.write("docs/about/index.md", "# About\n\nMore [soon](../projects/quill.md#why).\n")
+    site.write("docs/projects/quill.md", unfinished(DRAFT))
+    site.succeed("build")
+    assert find_markers(tmp_path / "site") == {}
+    assert "More soon." in site.read("site/about/index.html")
+    site.write("docs/about/index.md", "# About\n\n[Soon](../projects/quill.md) [Gone](../projects/gone.md)\n")
+    assert "gone.md" in site.refuse("build")
+
+
+@pytest.mark.parametrize(("edition", "left_out"), [("private", {"b.md"}), ("public", {"a.md", "b.md", "c.md"})])
+def test_a_preview_shows_drafts_unless_it_shows_what_visitors_get(tmp_path, monkeypatch, edition, left_out):
+    site = SmallSite(tmp_path)
+    site.configure_small()
+    site.write("mkdocs.yml", f"{site.read('mkdocs.yml')}exclude_docs: b.md\ndraft_docs: c.md\n")
+    for name, front in (("a", DRAFT), ("b", ""), ("c", "")):
+        site.write(f"docs/{name}.md", unfinished(front))
+    monkeypatch.setenv("KUBEFOLIO_EDITION", edition)
+    content = Content(Policy(is_serving=True))
+    content.begin(tmp_path / "mkdocs.yml", None, "en", ())
+    assert content.unpublished == left_out
+
+
+def test_a_blog_that_publishes_its_drafts_keeps_them(tmp_path):
+    site = SmallSite(tmp_path)
+    site.write("mkdocs.yml", "plugins:\n  - material/blog: {blog_dir: ., draft: true}\n")
+    for path in ("posts/a.md", "projects/b.md"):
+        site.write(f"docs/{path}", unfinished(DRAFT))
+    assert list_unpublished(tmp_path / "mkdocs.yml") == {"projects/b.md"}
+
+
+@pytest.mark.parametrize(
+    ("page", "public"),
+    [
+        ("A\n\nTODO: b\nc\n\nD", "A D"),
+        ("A\r\n\r\nTODO: b\r\n\r\nD", "A D"),
+        ("TODO: b\n  \nD", "D"),
+        ("## A\n\nTODO: b\n\nTODO: c\n\n## D\n\nE", "## D E"),
+        ("## A\n\nTODO: b\n\n### D\n\nE", "## A ### D E"),
+        ("## A\n\nTODO: b\n\nE", "## A E"),
+        ("---\nTODO: key\ntitle: A\n---\nB", "--- TODO: key title: A --- B"),
+        ("<!--\nTODO: a\n-->\nB", "<!-- TODO: a --> B"),
+        ("````\n```\nTODO: a\n````", "```` ``` TODO: a ````"),
+        ("{% if a %}\nTODO: b\n{% endif %}", "{% if a %} {% endif %}"),
+        ("TODO: a\n```\nb\n\nc\n```", "``` b c ```"),
+    ],
+)
+def test_only_todo_paragraphs_are_blanked_and_other_text_keeps_its_place(page, public):
+    blanked = blank_todos(page)
+    assert " ".join(blanked.split()) == public
+    assert list(map(len, blanked.split("\n"))) == list(map(len, page.split("\n")))
