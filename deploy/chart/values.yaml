@@ -79,6 +79,8 @@ ingressRoute:
   entryPoints: []
   # Such as external-dns.alpha.kubernetes.io/target
   annotations: {}
+  # Such as {name: crowdsec, namespace: traefik}. For another namespace, Traefik needs allowCrossNamespace.
+  middlewares: []
   # Only answer HTTPS, with a certificate that Traefik has.
   tls: false
   # Only answer HTTPS, with a certificate from this resolver.

@@ -56,6 +56,9 @@ spec:
   routes:
     - kind: Rule
       match: Host(`{{ required "host: what's the site's address? Write it as in portfolio.example.net" .Values.host }}`)
+      {{- with .Values.ingressRoute.middlewares }}
+      middlewares: {{ toJson . }}
+      {{- end }}
       services:
         - name: {{ .Release.Name }}
           port: 80
