@@ -20,5 +20,11 @@ def write_html(diagram: Diagram, world: World, page: str) -> Markup:
         return relative(page, address) if address else ""
 
     template = page_environment("rendering/diagram").get_template("diagram.html.j2")
-    html = template.render(diagram=diagram, layers=list_layers(diagram), link=link, is_declared=not world.has_cluster)
+    html = template.render(
+        diagram=diagram,
+        layers=list_layers(diagram),
+        link=link,
+        is_declared=not world.has_cluster,
+        read_at=world.applications_checked_at,
+    )
     return Markup(remove_blank_lines(html))  # noqa: S704  # everything printed was encoded
