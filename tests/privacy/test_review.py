@@ -233,3 +233,24 @@ def test_a_review_without_answers_keeps_a_pattern_for_a_name_of_a_public_reposit
     before = Decisions(objects="alias", names=Choice(("wib*",)))
     names = Redactor(before, KEY, [facts], approved=["wibble"]).names
     assert make_decisions(list_groups(names, [facts]), names).names.publish == ("wib*",)
+
+
+def test_the_owners_comments_stay_with_their_entries(tmp_path):
+    file = tmp_path / "public.yml"
+    file.write_text(
+        "# Ask Bo first\nnames:\n  publish:\n    # for the family\n    - photos  # since May\n"
+        "    - zebra  # Zebra is fine\n    - wiki  # ask again in June\n"
+        "nodes: publish  # only birds\ntext: ['a #b']  # not mine\n# the end\n"
+    )
+    decisions = Decisions(names=Choice(("chat", "photos")), nodes="publish", text=("a #b",))
+    write_decisions(decisions, tmp_path)
+    text = file.read_text()
+    assert read_decisions(tmp_path) == decisions
+    assert "# Ask Bo first\nnames:" in text
+    assert "    # for the family\n    - photos  # since May\n" in text
+    assert "nodes: publish  # only birds\n" in text
+    assert "text:  # not mine\n" in text
+    assert text.endswith("# ask again in June\n# the end\n")
+    assert "zebra" not in text.lower(), "the name is private now"
+    write_decisions(decisions, tmp_path)
+    assert file.read_text() == text

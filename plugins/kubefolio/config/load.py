@@ -52,8 +52,10 @@ def load_settings(file: Path, options: Mapping[str, Any] | None = None, site_url
         notify_objectives(settings.measures)
     public = read_decisions(file.parent)
     presumed = read_publish(options, is_reviewed=public is not None)
-    if public and public.audit != "ask" and public == Decisions(audit=public.audit, protections=public.protections):
-        public, presumed = None, public  # as `init` writes it: no name is reviewed yet
+    if public and (public.audit != "ask" or public.deployment):
+        unreviewed = Decisions(audit=public.audit, protections=public.protections, deployment=public.deployment)
+        if public == unreviewed:
+            public, presumed = None, public  # as `init` writes it: no name is reviewed yet
     address = urlsplit(site_url or str(read_config(file).get("site_url") or "")).hostname or ""
     history = settings.history or str(file.parent / "history.jsonl")
     return msgspec.structs.replace(settings, public=public, presumed=presumed, address=address, history=history)

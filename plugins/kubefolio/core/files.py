@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import os
+import stat
 import tempfile
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 _PACKAGE = Path(__file__).parents[1]
@@ -15,6 +16,21 @@ def write_whole(path: Path, data: bytes, *, mode: int = 0o600, is_durable: bool 
     """Replace a file atomically: readers see the old or the new content; if it's durable, even after a crash."""
     with _write_beside(path, data, mode, is_durable=is_durable) as temporary:
         temporary.replace(path)
+
+
+def write_together(files: Mapping[Path, bytes]) -> None:
+    """Write all of a site's files, or none if the disk is full. Permissions and symbolic links stay."""
+    with ExitStack() as stack:
+        temporaries = {}
+        for path, data in files.items():
+            target = path.resolve()
+            mode = stat.S_IMODE(target.stat().st_mode) if target.exists() else 0o644
+            try:
+                temporaries[target] = stack.enter_context(_write_beside(target, data, mode))
+            except OSError as error:
+                raise OSError(error.errno, f"{error.strerror}. Correct that, and run this again", str(path)) from error
+        for target, temporary in temporaries.items():
+            temporary.replace(target)
 
 
 def create_whole(path: Path, data: bytes, *, mode: int = 0o600) -> None:

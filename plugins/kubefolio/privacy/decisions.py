@@ -1,13 +1,16 @@
 """`public.yml`: the owner's decisions on what the public site may show. It contains no private names."""
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Literal
 
 import msgspec
 import yaml
 
-from kubefolio.core.files import write_whole
+from kubefolio.core.files import write_together
 from kubefolio.core.owner_file import read_owner_file
+from kubefolio.core.text import read_text
+from kubefolio.core.yaml_comments import add_comments, read_comments
 
 FILE = "public.yml"
 """In the folder of `mkdocs.yml`."""
@@ -67,6 +70,8 @@ class Decisions(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Protections that stay public when the audit is hidden, whether they work or not."""
     traffic: Literal["internet", "publish", "hide"] = "internet"
     """Daily totals of requests: of what the internet reaches, of everything, or of nothing."""
+    deployment: tuple[str, ...] = ()
+    """What `init --deploy` created. Its name is public; its image and repository are aliases, unless published."""
 
     def __post_init__(self) -> None:
         """Refuse answers that contradict each other."""
@@ -92,31 +97,56 @@ def read_decisions(folder: Path) -> Decisions | None:
     return read_owner_file(path, Decisions).content if path.exists() else None
 
 
+_HEADINGS = (
+    "# What the public site may show. Edit it here, or with `kubefolio review`.",
+    "# What the public site may show. `kubefolio review` adds your names, and the protections that you pick.",
+)
+"""Of a file that `review` wrote, and of the starter's."""
+
+
 def write_decisions(decisions: Decisions, folder: Path) -> None:
-    lines = [
-        f"# What the public site may show. Edit it here, or with `kubefolio review`.\nsoftware: {decisions.software}"
+    """Save the decisions, with the comments that the owner has in the file."""
+    file = folder / FILE
+    ours = {*_HEADINGS, *(f"# {comment}" for comment in COMMENTS.values())}
+    comments = [
+        comment for comment in read_comments(read_text(file) if file.exists() else "") if comment.text not in ours
     ]
+    itemized = {comment.keys[:-1] for comment in comments}
+    lines = [f"software: {decisions.software}"]
     for key, choice in (("domains", decisions.domains), ("names", decisions.names)):
         lines.append(f"{key}:")
         for name in ("publish", "alias", "hide"):
             if names := sorted(set(getattr(choice, name))):
-                listed = yaml.safe_dump(names, default_flow_style=True, width=110).strip().replace("\n", "\n   ")
-                lines.append(f"  {name}: {listed}")
+                lines += _write_list(f"  {name}", names, is_block=(key, name) in itemized)
         lines.append(f"  others: {choice.others}")
     questions = ("nodes", "objects", "commits", "readmes", "traffic", "gaps", "audit")
     answers = {name: getattr(decisions, name) for name in questions}
     lines += [f"{name}: {answer}" for name, answer in answers.items() if answer != "ask"]
     if decisions.audit == "hide" or decisions.protections:
-        lines.append(f"protections: [{', '.join(decisions.protections)}]")
+        lines += _write_list("protections", decisions.protections, is_block=("protections",) in itemized)
+    if decisions.deployment:
+        lines += _write_list("deployment", decisions.deployment, is_block=True)
     if decisions.key:
         lines.append(f"key: {decisions.key}")
     if decisions.text:
-        lines.append("text:")
-        lines += [f"  {line}" for line in yaml.safe_dump(list(decisions.text), allow_unicode=True).splitlines()]
+        lines += _write_list("text", decisions.text, is_block=True)
     for at, line in enumerate(lines):
         if comment := COMMENTS.get(line.partition(":")[0]):
             lines[at] = f"{line:<31} # {comment}"
-    write_whole(folder / FILE, "\n".join((*lines, "")).encode(), mode=0o644)
+    text = add_comments("\n".join((*lines, "")), comments)
+    write_together({file: f"{_HEADINGS[0]}\n{text}".encode()})
+
+
+def _write_list(key: str, items: Sequence[str], *, is_block: bool) -> list[str]:
+    """Return the lines of a list: in brackets, or with one item on a line, where a comment can follow it."""
+    if is_block and items:
+        indent = key.removesuffix(key.lstrip())
+        return [
+            f"{key}:",
+            *(f"{indent}  {line}" for line in yaml.safe_dump(list(items), allow_unicode=True).splitlines()),
+        ]
+    listed = yaml.safe_dump(list(items), default_flow_style=True, width=110).strip().replace("\n", "\n   ")
+    return [f"{key}: {listed}"]
 
 
 COMMENTS = {
@@ -129,5 +159,6 @@ COMMENTS = {
     "readmes": "the README beside each application's manifests",
     "objects": "volumes, certificates, policies",
     "text": "looks private, but is in your own pages on purpose",
+    "deployment": "the site itself, which needs no review",
     "key": "the alias key that these aliases are from",
 }

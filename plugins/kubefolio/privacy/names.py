@@ -182,7 +182,8 @@ class Names:
         self._suffixes = _list_suffixes(found["objects"])
         self._says_nothing = remember_recent(self._is_common)
         self._show_part = remember_recent(self._show_slug)
-        self._patterns = frozenset(pattern.lower() for pattern in decisions.names.publish)
+        release = (name for name in decisions.deployment if "/" not in name)
+        self._patterns = frozenset(pattern.lower() for pattern in (*decisions.names.publish, *release))
         self._wildcards = tuple(filter(_WILDCARD.search, self._patterns))
 
         listed = (*decisions.names.alias, *decisions.names.hide)
@@ -297,7 +298,7 @@ class Names:
         """Return the owner's names that nobody has decided on."""
         if self.decisions.names.others != "ask":
             return ()
-        names = self.list_reviewable()
+        names = (name for name in self.list_reviewable() if name not in self.decisions.deployment)
         return tuple(name for name in names if not (self.is_kept_private(name) or self.is_approved(name)))
 
     def list_reviewable(self) -> list[str]:

@@ -49,6 +49,8 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
                 answers[name] = "publish"
             elif decided != "ask":
                 answers[name] = decided
+            elif name in decisions.deployment and name not in published:
+                answers[name] = "alias"
             else:
                 answers[name] = "publish" if name in published else suggestion
                 new.add(name)
