@@ -1,5 +1,6 @@
 """`init --deploy` beside what the owner already has."""
 
+import json
 import subprocess
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from kubefolio.cli.deploy.argocd import check_application, read_application
 from kubefolio.scaffold.own_build import list_line_changes
 from kubefolio.scaffold.release import choose_image
 from kubefolio.scaffold.repository import find_repository, name_image
+from tests.model import reach
 from tests.model.manifests import deployment, thing
 from tests.real.servers import helm
 from tests.real.servers.programs import find_program
@@ -275,3 +277,56 @@ def test_doctor_ticks_only_our_application_at_the_last_commit():
     assert "at an older commit" in check(synced_to("HEAD~")).text
     assert "doesn't have" in check(synced_to("a" * 40)).text
     assert check(synced_to("HEAD")).level == "ok"
+
+
+def test_the_middlewares_of_the_old_route_are_named_until_the_new_one_has_them():
+    cluster = TargetCluster(read_objects([reach.ingress_route("crowdsec")]))
+    assert "middlewares: shop-crowdsec." in str(add_deploy("argocd", reach.HOST, cluster, asks=False))
+    values = load("deploy/values.yaml")
+    values["ingressRoute"]["middlewares"] = [{"name": "crowdsec", "namespace": "shop"}]
+    Path("deploy/values.yaml").write_text(yaml.safe_dump(values))
+    assert "shop-crowdsec" not in str(add_deploy("argocd", reach.HOST, cluster, asks=False))
+    manifests = yaml.safe_load_all(helm.template(Path("vendor/kubefolio"), values, name="a", namespace="a"))
+    [route] = (manifest for manifest in manifests if manifest and manifest["kind"] == "IngressRoute")
+    assert route["spec"]["routes"][0]["middlewares"] == values["ingressRoute"]["middlewares"]
+
+
+def test_the_url_follows_the_remote_until_the_owner_sets_their_own():
+    init()
+    moved, inside = "https://github.com/me/moved", "http://forgejo.forgejo.svc:3000/me/notes.git"
+    git("remote", "set-url", "origin", moved)
+    assert f"to your Git remote, {moved}" in init()
+    files = [Path("deploy/application.yaml"), Path("deploy/values.yaml")]
+    for file in files:
+        file.write_text(file.read_text().replace(moved, inside))
+    assert "Kept your repository" in init()
+    git("remote", "set-url", "origin", REMOTE)
+    init()
+    assert [file.read_text().count(inside) for file in files] == [2, 1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("first", ["review", "deploy"])
+def test_what_the_deployment_creates_needs_no_second_review(first):
+    def run(*arguments):
+        return CliRunner().invoke(main, arguments).output
+
+    def save(*objects):
+        Path("../dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+
+    git("remote", "set-url", "origin", "https://github.com/ottilie/heron")
+    objects = [deployment("argocd/argocd-server", "quay.io/argoproj/argocd:v3.0.0")]
+    objects.append(thing(ARGOCD, "AppProject", "argocd/default", {}))
+    save(*objects)
+    run("init", "--from", "../dump.json")
+    steps = [lambda: run("review", "--yes"), init]
+    for step in steps if first == "review" else reversed(steps):
+        step()
+    name = read_application().name
+    rendered = helm.template(Path("vendor/kubefolio"), load("deploy/values.yaml"), name=name, namespace=name)
+    objects += filter(None, yaml.safe_load_all(rendered + "\n---\n" + Path("deploy/application.yaml").read_text()))
+    save(*objects, thing("v1", "Namespace", f"/{name}"))
+    assert "No new names" in run("review")
+    assert "shows aliases" not in run("build", "--no-strict")
+    assert Path(f"site/cluster/applications/{name}/index.html").exists()
+    assert not [page for page in Path("site").rglob("*.html") if "ottilie" in page.read_text("utf-8")]

@@ -7,16 +7,18 @@ from dataclasses import field, replace
 from pathlib import Path
 
 from kubefolio.config.load import load_settings
-from kubefolio.core.files import write_whole
+from kubefolio.core.files import write_together
 from kubefolio.core.frozen import frozen
 from kubefolio.scaffold import layout, vendor
 from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_lock, render_requirements
 from kubefolio.scaffold.pipelines import render_pipelines
-from kubefolio.scaffold.record import Record, digest_of, read_record, write_record
+from kubefolio.scaffold.record import RECORD, Record, digest_of, encode_record, read_record
 from kubefolio.scaffold.release import choose_image, name_release
 from kubefolio.scaffold.repository import find_repository, name_image, run, to_https
 from kubefolio.scaffold.starter import read_support_files
 from kubefolio.scaffold.values import Target, render_settings
+
+_NO_ACCOUNT = "your-name"
 
 
 @frozen
@@ -29,6 +31,8 @@ class Changes:
     """Kept, because the owner changed them."""
     unrelated: list[str] = field(default_factory=list)
     """Kept, because they were there before kubefolio."""
+    repository: str = ""
+    """The Git remote, if it replaced the URL in `deploy/`."""
 
 
 def build_files(way: str, target: Target) -> dict[str, bytes]:
@@ -79,7 +83,7 @@ def is_up_to_date(wheel: Path) -> bool:
 
 def _guess_remote(root: Path) -> str:
     """Return the URL that `gh repo create` will give a folder."""
-    account = run("gh", "api", "user", "--jq", ".login") or "your-name"
+    account = run("gh", "api", "user", "--jq", ".login") or _NO_ACCOUNT
     return f"https://github.com/{account}/{root.resolve().name}"
 
 
@@ -89,16 +93,21 @@ def update_site(files: dict[str, bytes]) -> Changes:
     vendored = [path for path in files if path.startswith("vendor/")]
     others = {path: content for path, content in files.items() if path not in vendored}
     changes = _compare(others, record)
-    for path in (*vendored, *changes.added, *changes.refreshed):
-        write_whole(Path(path), files[path], mode=0o644)
-    vendor.remove_stale(files)
+    written = {Path(path): files[path] for path in (*vendored, *changes.added, *changes.refreshed)}
+    application = Path(layout.find_application())
+    followed = _follow_remote(written)
+    written |= followed
+    url = _find_url(written.get(application, b"").decode()) or record.repository
+    if not url and _is_remote(current := _find_url(layout.read_if_there(application))):
+        url = current  # an earlier release wrote it
 
     merged = {layout.find_application(), layout.find_values(), REQUIREMENTS}
     digests = {digest_of(others[path]) for path in others.keys() - merged}
     requirements = tuple(line.requirement for line in read_lock())
-    write_record(Record(tuple(sorted(digests.union(record.digests))), requirements))
-    _follow_remote()
-    return changes
+    written[RECORD] = encode_record(Record(tuple(sorted(digests.union(record.digests))), requirements, url))
+    write_together(written)
+    vendor.remove_stale(files)
+    return replace(changes, repository=url) if followed else changes
 
 
 def _compare(files: dict[str, bytes], record: Record) -> Changes:
@@ -122,24 +131,41 @@ def _compare(files: dict[str, bytes], record: Record) -> Changes:
     return changes
 
 
-def _follow_remote() -> None:
-    """Set the repository URL in `deploy/` to this folder's Git remote, which may be newer than the files."""
+def _find_url(application: str) -> str:
+    """Return the repository in the text of an Application; empty unless it has exactly one."""
+    urls = re.findall(r"repoURL: [\"']?([^\s\"']+)", application)
+    return urls[0] if len(urls) == 1 else ""
+
+
+def _is_remote(url: str) -> bool:
+    return to_https(url) == to_https(find_repository().url)
+
+
+def is_owners_url(url: str) -> bool:
+    """Return whether the owner put this repository into the Application, perhaps because a pod needs another."""
+    is_placeholder = url.startswith(f"https://github.com/{_NO_ACCOUNT}/")
+    return not is_placeholder and to_https(url) != to_https(read_record().repository)
+
+
+def _follow_remote(written: dict[Path, bytes]) -> dict[Path, bytes]:
+    """Return the files of `deploy/` with this folder's Git remote, if that's newer than the URL that we wrote."""
     repository = find_repository()
-    files = (Path(layout.find_application()), Path(layout.find_values()))
-    if not (repository.url.startswith("http") and all(file.exists() for file in files)):
-        return
-    urls = re.findall(r"repoURL: [\"']?([^\s\"']+)", files[0].read_text("utf-8"))
-    if len(urls) != 1:
-        return
-    lacks_suffix = repository.is_gitlab and f"{urls[0]}.git" == repository.url
-    if to_https(urls[0]) == to_https(repository.url) and not lacks_suffix:
-        return
+    files = [Path(layout.find_application()), Path(layout.find_values())]
+    url = _find_url(layout.read_if_there(files[0]))
+    if not (url and repository.url.startswith("http")):
+        return {}
+    lacks_suffix = repository.is_gitlab and f"{url}.git" == repository.url
+    if not lacks_suffix and (_is_remote(url) or is_owners_url(url)):
+        return {}
     replacements = {
-        rf"{re.escape(urls[0])}(?![\w./-])": repository.url,
-        rf"(?<!/){re.escape(name_image(urls[0]))}(?![\w.-])": name_image(repository.url),
+        rf"{re.escape(url)}(?![\w./-])": repository.url,
+        rf"(?<!/){re.escape(name_image(url))}(?![\w.-])": name_image(repository.url),
     }
+    followed = {}
     for file in files:
-        text = file.read_text("utf-8")
-        for old, new in replacements.items():
-            text = re.sub(old, new.replace("\\", r"\\"), text)
-        write_whole(file, text.encode(), mode=0o644)
+        if file.exists() and file not in written:
+            text = file.read_text("utf-8")
+            for old, new in replacements.items():
+                text = re.sub(old, new.replace("\\", r"\\"), text)
+            followed[file] = text.encode()
+    return followed

@@ -8,7 +8,7 @@ from pathlib import Path
 import msgspec
 
 from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import package_path, write_whole
+from kubefolio.core.files import package_path, write_together
 from kubefolio.core.text import TextError, decode
 
 RECORD = Path("vendor/kubefolio.json")
@@ -19,6 +19,8 @@ class Record(msgspec.Struct, frozen=True):
 
     digests: tuple[str, ...]
     requirements: tuple[str, ...]
+    repository: str = ""
+    """The URL that kubefolio put into the Application; empty if that wasn't recorded."""
 
 
 def digest_of(content: bytes) -> str:
@@ -37,5 +39,9 @@ def read_record() -> Record:
 
 def write_record(record: Record) -> None:
     """Save the record of this folder's site."""
-    content = msgspec.json.format(msgspec.json.encode(record))
-    write_whole(RECORD, content + b"\n", mode=0o644)
+    write_together({RECORD: encode_record(record)})
+
+
+def encode_record(record: Record) -> bytes:
+    """Return the content of a record's file."""
+    return msgspec.json.format(msgspec.json.encode(record)) + b"\n"

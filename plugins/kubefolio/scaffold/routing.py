@@ -17,6 +17,7 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 from kubefolio.sources.kubernetes.dump_objects import find_dumped
 
 CLUSTER_ISSUER = "cert-manager.io/cluster-issuer"
+MIDDLEWARES = "traefik.ingress.kubernetes.io/router.middlewares"
 SHARED_ANNOTATIONS = (
     CLUSTER_ISSUER,
     "alb.ingress.kubernetes.io/scheme",
@@ -54,7 +55,8 @@ def plan_routing(entrance: Entrance, address: str, namespace: str, cluster: Kube
     if entrance.kind == "Gateway":
         gateway = _read_object(cluster, "Gateway", *entrance.name.split("/"))
         return _plan_http_route(entrance, gateway, address, namespace)
-    model = (entrance.list_neighbours(address) or entrance.routes)[0]
+    replaced = [route for route in entrance.routes if address in route.hosts]
+    model = (replaced or entrance.list_neighbours(address) or entrance.routes)[0]
     manifest = _read_object(cluster, entrance.kind, model.namespace, model.name)
     if entrance.kind == "Ingress":
         return _plan_ingress(model, manifest, namespace)

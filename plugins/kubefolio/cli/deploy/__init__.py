@@ -30,6 +30,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
+from kubefolio.scaffold.deploy import is_owners_url
 from kubefolio.scaffold.layout import find_values
 from kubefolio.scaffold.repository import find_remote
 from kubefolio.sources import kubernetes
@@ -79,7 +80,8 @@ def _check_argocd(settings: Settings, remote: str) -> Iterator[Finding]:
     yield from check_values(application, facts, settings.sources, cluster)
     if mode != "collector":
         yield from check_build(settings, values)
-    yield check_pushed(remote, application.repository, may_be_public=mode == "live" or settings.publishes_gaps)
+    wanted = remote if is_owners_url(application.repository) else application.repository
+    yield check_pushed(remote, wanted, may_be_public=mode == "live" or settings.publishes_gaps)
     if mode == "image":
         yield from check_tag()
     yield from check_application(application, facts, kubectl)

@@ -8,7 +8,9 @@ from pathlib import Path
 from textwrap import indent
 from urllib.parse import urlsplit
 
-from kubefolio.cli.deploy.argocd import read_application
+import msgspec
+
+from kubefolio.cli.deploy.argocd import SiteApplication, read_application
 from kubefolio.cli.deploy.files import check_history, check_pipeline, check_settings, find_way
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.disclosure import warn_of_disclosure
@@ -26,6 +28,8 @@ from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import is_failure
+from kubefolio.privacy.decisions import Decisions, read_decisions, write_decisions
+from kubefolio.privacy.names import name_repository
 from kubefolio.scaffold.deploy import Changes, build_files, update_site
 from kubefolio.scaffold.entrances import Entrance, is_ambiguous, list_entrances
 from kubefolio.scaffold.layout import find_pipeline, find_values
@@ -33,9 +37,9 @@ from kubefolio.scaffold.own_build import list_line_changes
 from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_own_requirements
 from kubefolio.scaffold.pipelines import name_build
 from kubefolio.scaffold.release import name_release
-from kubefolio.scaffold.repository import REGISTRIES, find_repository
+from kubefolio.scaffold.repository import REGISTRIES, find_repository, to_https
 from kubefolio.scaffold.routing import Routing, plan_routing
-from kubefolio.scaffold.values import PLACEHOLDER_ADDRESS, Target
+from kubefolio.scaffold.values import PLACEHOLDER_ADDRESS, Target, read_section
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 
@@ -87,10 +91,14 @@ def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, im
 
     problems = [Finding("warning", doubt, file=values) for doubt in doubts]
     if way != "pages":
-        problems += check_values(read_application(), cluster.facts, settings.sources, cluster.connection)
+        application = read_application()
+        _save_own_names(application, settings)
+        problems += check_values(application, cluster.facts, settings.sources, cluster.connection)
     own_build = list(_describe_own_build(settings))
-    if way != "argocd" or own_build:  # the owner's pipeline builds from a snapshot too
+    if way != "argocd":
         problems += warn_of_disclosure(settings)
+    elif own_build:
+        own_build += warn_of_disclosure(settings, "the snapshot that your own build needs")
     problems += check_history(settings)
     problems += check_pipeline(way)
     problems += check_settings(settings)
@@ -98,6 +106,19 @@ def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, im
     problems += own_build
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
     return [_summarize(way, changes, settings), *warnings]
+
+
+def _save_own_names(application: SiteApplication, settings: Settings) -> None:
+    """Put the names of the site's deployment into `public.yml`, so that no review has to ask about them."""
+    decisions = read_decisions(Path())
+    if decisions is None and settings.presumed:  # a new file would replace the option 'publish'
+        return
+    decisions = decisions or Decisions()
+    image = read_section(read_config(Path(find_values())), "image").get("repository") or ""
+    names = (application.name, application.namespace, name_repository(application.repository), str(image))
+    own = tuple(sorted(set(filter(None, names))))
+    if own != tuple(sorted(decisions.deployment)):
+        write_decisions(msgspec.structs.replace(decisions, deployment=own), Path())
 
 
 def _doubt_code_host() -> Iterator[str]:
@@ -148,6 +169,10 @@ def _summarize(way: str, changes: Changes, settings: Settings) -> Finding:
         text = "Everything is there, and vendor/ is up to date"
     if changes.refreshed:
         text += f"\nUpdated {', '.join(changes.refreshed)}"
+    if changes.repository:
+        text += f"\nSet the repository in {Path(values).parent}/ to your Git remote, {changes.repository}"
+    elif way != "pages" and repository.url and (own := read_application().repository) != to_https(repository.url):
+        text += f"\nKept your repository in {Path(values).parent}/, {own}, which isn't your Git remote"
     if way == "pages":
         is_reviewed = bool(settings.decisions.key)  # a review saves the key
         review = "" if is_reviewed else "kubefolio review  # choose what's public\n"

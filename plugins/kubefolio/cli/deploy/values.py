@@ -15,11 +15,13 @@ from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
+from kubefolio.facts.network import Route
+from kubefolio.integrations.traefik.middlewares import split_middlewares
 from kubefolio.scaffold.cluster import find_argocd_namespace, is_ambient
 from kubefolio.scaffold.entrances import list_entrances
 from kubefolio.scaffold.layout import find_application, find_values
 from kubefolio.scaffold.pipelines import keeps_cache
-from kubefolio.scaffold.routing import plan_routing
+from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
 from kubefolio.scaffold.values import (
     can_pod_read,
     choose_gitops,
@@ -47,7 +49,7 @@ def check_values(
         yield Finding("warning", text, file=find_application())
     if values.get("mode") != "collector":
         yield from _check_route(values, site, facts, cluster)
-        yield from _check_host(str(values.get("host")), site, facts)
+        yield from _check_host(values, site, facts)
     if values.get("mode", "live") == "live":
         yield from _check_builder(values, sources.kubernetes or KubernetesSettings())
         yield from _check_gitops(values, sources)
@@ -76,12 +78,28 @@ def _check_route(
         yield Finding("warning", warning, file=find_values())
 
 
-def _check_host(host: str, site: SiteApplication, facts: FactSet) -> Iterator[Finding]:
+def _check_host(values: dict[str, Any], site: SiteApplication, facts: FactSet) -> Iterator[Finding]:
+    host = str(values.get("host"))
     for route in seen(facts.http_routes, facts.ingresses, facts.ingress_routes):
         if host in route.hosts and route.namespace != site.namespace:
             other = f"{route.kind} {route.namespace}/{route.name}"
             text = f"{other} already serves {host}.\nRemove it once the new site is healthy, or set another host."
-            yield Finding("warning", text, "Route")
+            yield Finding("warning", f"{text}\n{_describe_lost(route, host, values)}", "Route")
+
+
+def _describe_lost(route: Route, host: str, values: dict[str, Any]) -> str:
+    """Return what stands in front of an old route, and not in front of the site's."""
+    ingress = read_section(values, "ingress")
+    own = read_section(values, "ingressRoute").get("middlewares") or ()
+    kept: list[str] = [*split_middlewares((ingress.get("annotations") or {}).get(MIDDLEWARES))]
+    kept += (f"{entry.get('namespace')}-{entry.get('name')}" for entry in own if isinstance(entry, dict))
+    kept += (str(entry.get("name")) for entry in own if isinstance(entry, dict))
+    rules = (rule for rule in route.rules if host in (rule.hosts or route.hosts))
+    lost = dict.fromkeys(name for rule in rules for name in rule.middlewares if name not in kept)
+    if not lost:
+        return "Other filters and annotations of the old route, such as a login, aren't copied."
+    place = f"{MIDDLEWARES} in ingress.annotations" if ingress.get("enabled") else "ingressRoute.middlewares"
+    return f"The new route lacks the old one's middlewares: {', '.join(lost)}.\nTo keep them, set {place}."
 
 
 def _check_builder(values: dict[str, Any], cluster: KubernetesSettings) -> Iterator[Finding]:
