@@ -1,6 +1,7 @@
 """`init` asks what only the owner knows, once and on every path, and what it tells them to type or paste works."""
 
 import re
+import socket
 import subprocess
 from pathlib import Path
 
@@ -13,7 +14,9 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.facts.snapshot import write_snapshot
 from tests.cli.test_exposure import HIDDEN
+from tests.model.manifests import thing
 from tests.model.reach import HOST, cluster
+from tests.scenarios.deployed_cluster import write_deployed_cluster
 
 pytestmark = pytest.mark.usefixtures("own_cache")
 
@@ -150,7 +153,7 @@ def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_publ
     subprocess.run(["git", "init", "--quiet"], check=True)
     said = run("init", "--deploy", "argocd", "--address", "lab.example.org")
     assert "kubefolio build --from snapshot.json" in said
-    assert "In a public repository, snapshot.json would reveal" in said
+    assert "In a public repository, the snapshot that your own build needs would reveal" in said
 
 
 def test_pages_begin_with_a_review_unless_there_was_one():
@@ -174,3 +177,65 @@ def test_pages_begin_with_a_review_unless_there_was_one():
 def test_the_address_on_github_pages(remote, url):
     write({"mkdocs.yml": "site_url: http://localhost:8000/\n"})
     assert find_pages_url(remote) == url
+
+
+@pytest.fixture
+def git_server():
+    """Yield a port that accepts connections, and never answers."""
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.setblocking(False)
+        yield listener
+
+
+@pytest.mark.parametrize("answers", [None, [""]], ids=["script", "Enter"])
+@pytest.mark.parametrize("site", ["new", "tables"])
+def test_the_repository_of_argo_cd_is_offered_without_its_password_and_not_contacted(site, answers, git_server):
+    write(SITES[site])
+    place = f"127.0.0.1:{git_server.getsockname()[1]}/lab.git"
+    write_deployed_cluster(Path("../dump.json"), f"http://ann:hunter2@{place}")
+    said = run("init", ".", "--name", "Ann", "--from", "../dump.json", "--address", "a.example.org", answers=answers)
+    assert f"kubefolio init --from http://{place}\n" in said
+    assert "hunter2" not in said
+    assert load_settings(CONFIG).sources.gitops is None
+    with pytest.raises(BlockingIOError):
+        git_server.accept()
+
+    run("init", "--from", f"http://{place}")
+    assert load_settings(CONFIG).sources.gitops.url == f"http://{place}"
+
+
+def test_the_repository_of_flux_is_offered_and_no_path_on_this_computer():
+    url = "ssh://git@git.example.com/ann/lab"
+    source = thing("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system/lab", {"url": url})
+    spec = {"path": "./apps", "sourceRef": {"kind": "GitRepository", "name": "lab"}}
+    kustomization = thing("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "flux-system/apps", spec)
+    write_deployed_cluster(Path("../dump.json"), "file:///srv/lab", source, kustomization)
+    assert f"kubefolio init --from {url}\n" in run("init", ".", "--name", "Ann", "--from", "../dump.json")
+
+
+def test_a_repository_that_cannot_be_read_is_not_saved(git_server):
+    write_deployed_cluster(Path("../dump.json"), f"http://127.0.0.1:{git_server.getsockname()[1]}/lab.git")
+    git_server.close()
+    said = run("init", ".", "--name", "Ann", "--from", "../dump.json", answers=["y", ""])
+    assert "Clone it yourself" in said
+    assert load_settings(CONFIG).sources.gitops is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("site", ["block", "flow", "inherited", "tables"])
+def test_the_stack_goes_above_the_first_section_of_an_existing_home_page(site):
+    Path("docs").mkdir()
+    write(SITES[site] | {"docs/index.md": "# Mío\n\nHola\n\n## Proyectos\n", "docs/helm.md": "`{{ .Values.x }}`\n"})
+    run("init", "--from", "../my home.json", answers=["2", "a.example.org", ""])
+    run("build")
+    assert re.search("Hola.*Read from the cluster on.*Proyectos", Path("site/index.html").read_text("utf-8"), re.DOTALL)
+    assert "{{ .Values.x }}" in Path("site/helm/index.html").read_text("utf-8")
+    assert "already has a site" in run("init", answers=[], code=2)
+
+
+@pytest.mark.parametrize(("page", "answers"), [("# Mío\n", ["n"]), ("# Mío\n\n`{{ .Values.x }}`\n", [])])
+def test_a_home_page_stays_after_a_no_and_if_macros_would_break_it(page, answers):
+    Path("docs").mkdir()
+    write(SITES["block"] | {"docs/index.md": page})
+    run("init", "--from", "../my home.json", answers=["2", "a.example.org", *answers])
+    assert Path("docs/index.md").read_text("utf-8") == page

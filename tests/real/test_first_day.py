@@ -12,12 +12,10 @@ from pathlib import Path
 import pytest
 import urllib3
 
-from kubefolio.facts.snapshot import write_snapshot
-from tests.cli.test_exposure import HIDDEN
 from tests.installing import ROOT
-from tests.model.reach import cluster
 from tests.real.servers.process import wait_until
 from tests.scaffold.join.existing import copy_existing_site
+from tests.scenarios.deployed_cluster import write_deployed_cluster
 
 MAX_COMMANDS, MAX_ANSWERS = 5, 8
 SILENCE_S = 240
@@ -28,7 +26,8 @@ ANSWERS = {
     r"Your name +$": ["Ann Example\n"],
     r"Internet +$": ["2\n"],
     r"Address +$": ["ann.example.org\n"],
-    r"Run it now\? \[Y/n\]: $": ["\n"],
+    r"(Run it now|stack to \S+)\? \[Y/n\]: $": ["\n"],
+    r"repository too\? \[y/N\]: $": ["\n"],
     r"p publish  a alias  h hide  s save  q quit\n$": ["p", "s"],
     r"\? \[(yes|no)\] +$": ["yes\n"],
     r"all, none, or [^\n]*\] +$": ["all\n"],
@@ -149,7 +148,7 @@ def copy_site(folder, configs, files):
 def test_five_commands_and_eight_answers_lead_to_a_public_site(configs, files, installs, home, tmp_path):
     if configs:
         copy_site(tmp_path, configs, files)
-    write_snapshot(cluster(*HIDDEN), tmp_path / "home.json")
+    write_deployed_cluster(tmp_path / "home.json", "https://git.example.com/ann/lab.git")
     (tmp_path / "clone").mkdir()
     map_page = "cluster/architecture/" if configs else "architecture/"
 
@@ -164,6 +163,7 @@ def test_five_commands_and_eight_answers_lead_to_a_public_site(configs, files, i
     with open_shell(tmp_path / "clone", home) as shell:
         said = shell.run(init)
         assert serve in said
+        assert "Read that repository too?" in said
         assert "Not answered" not in said, said
         assert f"✓ Installed {installs}\n" in said if installs else "Installed" not in said
         shell.run(serve, look_at)
@@ -173,5 +173,8 @@ def test_five_commands_and_eight_answers_lead_to_a_public_site(configs, files, i
     assert 1 + len(shell.commands) <= MAX_COMMANDS
 
     site = tmp_path / "portfolio/site"
+    assert "Read from the cluster on" in (site / "index.html").read_text("utf-8").replace(
+        "Leído del clúster el", "Read from the cluster on"
+    )
     assert "shop" in (site / map_page / "index.html").read_text("utf-8")
     assert [page for page in site.rglob("*.html") if "127.0.0.1" in page.read_text("utf-8")] == []

@@ -23,6 +23,7 @@ from tests.real.conftest import pod, skip_or_fail_without_server
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.prometheus import running_prometheus
 from tests.real.servers.tunnel import running_tunnel
+from tests.scenarios.clone import clone_demo, edit_config
 
 POD_ADDRESS = "192.0.2.1"
 """Never dialled: the API server's tunnel leads to the test's Prometheus."""
@@ -76,6 +77,24 @@ def test_init_takes_the_store_that_answers_and_doctor_names_its_failed_query(clu
     assert "too many samples" in said
     assert "✓ Prometheus" not in said
     assert doctor.exit_code == 1
+
+
+@pytest.mark.parametrize("path", ["team", "existing", "later", "clone", "edited clone"])
+def test_every_path_through_init_connects_it(path, cluster, tmp_path, monkeypatch):
+    monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    folder = clone_demo(tmp_path) if "clone" in path else tmp_path
+    monkeypatch.chdir(folder)
+    init = ["init", ".", "--name", "Ann"]
+    if path == "existing":
+        Path("mkdocs.yml").write_text("site_name: Mine\n")
+    elif path == "later":
+        CliRunner().invoke(main, init)
+    elif path == "edited clone":
+        edit_config(folder, "  - kubefolio:\n", "  - kubefolio:\n      sources: {kubernetes: '-'}\n")
+    flags = {"team": ["--team", "--from", "-"], "edited clone": []}.get(path, ["--from", "-"])
+    assert USING in CliRunner().invoke(main, [*init, *flags]).output
+    assert read_options(Path("mkdocs.yml"))["sources"]["prometheus"] == "http://prometheus-server.default.svc:80"
 
 
 @pytest.mark.nightly

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+
+import pytest
 import yaml
 
 from kubefolio.facts.factset import FactSet
@@ -9,8 +12,8 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.audit import PublicMeasurements
 from kubefolio.pipeline.read import read_example
-from kubefolio.scaffold.starter import Answers, build_starter
-from kubefolio.scaffold.targets import propose_targets
+from kubefolio.scaffold.starter import PROJECT, Answers, build_starter
+from kubefolio.scaffold.targets import propose_results, propose_targets
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment
 from tests.model.reach import cluster
@@ -66,3 +69,21 @@ def test_a_share_gets_the_highest_target_that_it_meets_and_none_publishes_the_au
 
 def test_without_a_cluster_the_usual_targets_stay():
     assert propose_targets(CONFIG, FactSet()) == CONFIG
+
+
+@pytest.mark.slow
+def test_the_first_project_has_a_result_that_is_missed_and_none_without_a_verdict(tmp_path):
+    site = make_site(tmp_path, deployment("broken/broken", ready=0))
+    site.succeed("build")
+    project = site.read("site/projects/cluster/index.html")
+    assert "Missed" in project
+    assert not re.search("t tell|not measured|TODO", project)
+    assert "Read from the cluster on" in site.read("site/index.html")
+
+
+def test_the_proposed_results_are_no_part_of_the_audit_and_need_a_cluster():
+    page = build_starter(Answers("Ann"))[PROJECT]
+    names = re.findall(r"result:([\w.]+)", propose_results(page, read_example()))
+    assert len(names) >= 3
+    assert {*names} <= {*PublicMeasurements(measure_all(read_example()), CATALOGUE, ())}
+    assert propose_results(page, FactSet()) == page

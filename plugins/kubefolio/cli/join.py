@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+import click
+
 from kubefolio.cli.engine import ENGINES
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, choose
@@ -13,12 +15,14 @@ from kubefolio.cli.own_options import describe_edit, list_origins, to_option
 from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
+from kubefolio.config.settings import Settings
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.core.files import package_path
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.privacy.decisions import FILE
-from kubefolio.scaffold.join import Edit, choose_prefix, plan_edits
+from kubefolio.scaffold.join import Edit, choose_prefix, plan_edits, save_edits
 from kubefolio.scaffold.join.engine import find_engines
+from kubefolio.scaffold.join.home import plan_stack
 from kubefolio.scaffold.starter import name_cluster
 
 _MENU_FILES = {"awesome-nav": ".nav.yml", "awesome-pages": ".pages", "literate-nav": "SUMMARY.md"}
@@ -58,8 +62,7 @@ def join_site(
     edits = plan_edits(folder, options)
     if not (folder / FILE).exists():
         edits.append(Edit.keeping_form(folder / FILE, package_path(f"assets/starter/{FILE}").read_text("utf-8")))
-    for edit in edits:
-        edit.save()
+    save_edits(edits)
     steps = (
         f"{enter}kubefolio serve  # preview the site\n"
         "kubefolio review  # choose what may be public\n"
@@ -70,6 +73,15 @@ def join_site(
     if len(files) == 1 and engine != "zensical":
         findings.append(Finding("skipped", f"{GUARD} only stops `zensical build`, which would skip both plugins"))
     return [*findings, *(Finding("warning", text) for text in _list_warnings(folder, config, options))]
+
+
+def offer_stack(settings: Settings) -> list[Finding]:
+    """Add the picture of the stack to the home page of the owner's site in this folder, if they agree."""
+    edits = [] if settings.look or settings.is_example else plan_stack(Path(), settings.engine)
+    if not (edits and click.confirm(f"\n  Add a picture of your stack to {edits[0].file}?", default=True)):
+        return []
+    save_edits(edits)
+    return list(map(describe_edit, edits))
 
 
 def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:

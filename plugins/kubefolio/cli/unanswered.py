@@ -10,11 +10,13 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.exposure import ask_exposure, has_question
+from kubefolio.cli.more_sources import find_more_sources
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, count, show
 from kubefolio.cli.own_options import describe_edit, list_origins, to_option
 from kubefolio.cli.questions import ask, ask_address, ask_sources
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.tunnels import ask_tunnels
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import (
     PLUGIN,
@@ -39,19 +41,48 @@ from kubefolio.scaffold.values import is_loopback
 
 def complete_site(address: str, *, asks: bool) -> list[Finding]:
     """Save what the site in this folder lacks and the owner now tells; return the changes."""
-    changes = []
-    if read_own_settings().is_example:
-        about = shlex.join(read_overrides().get("sources", ())) or (ask_sources() if asks else "")
-        origins = list_origins(Path(), about)
-        for kind, source in origins.pop("sources", {}).items():
-            changes.append(_save_option(("sources", kind), source))
-        if origins:
-            changes.append(_save_option(("snapshot",), origins["snapshot"]))
+    changes = complete_sources(asks=asks)
     if asks and _lacks_exposure() and (stated := ask_exposure(read_facts(), ask)):
         changes.append(_save_option(("exposure",), to_option(stated)))
     if asks and not address and lacks_address(CONFIG):
         address = ask_address()
     return [*changes, *save_address(address)]
+
+
+def complete_sources(*, asks: bool, is_new: bool = False) -> list[Finding]:
+    """Save the sources that the site in this folder lacks: those that are named, and those that its cluster leads to.
+
+    A Prometheus that the owner may have removed only comes back if they say so.
+    """
+    before = read_own_settings()
+    if before.clusters:
+        return []
+    about = shlex.join(read_overrides().get("sources", ()))
+    if asks and before.is_example and not about:
+        about = ask_sources()
+    origins = list_origins(Path(), about)
+    named = origins.get("sources", {}) if before.is_example or before.sources.is_live else {}
+    changes = [_save_option(("sources", kind), named[kind]) for kind in named if not getattr(before.sources, kind)]
+    if before.is_example and "snapshot" in origins:
+        changes.append(_save_option(("snapshot",), origins["snapshot"]))
+
+    sources = read_own_settings().sources
+    is_new = is_new or not before.sources.kubernetes
+    if not sources.kubernetes or not (asks or is_new):
+        return changes
+    with override(sources=[]):
+        facts = read_facts()
+    urls, findings = find_more_sources(facts, sources, asks=asks)
+    question = "\n  Connect your cluster's Prometheus?"
+    if "prometheus" in urls and not is_new and not click.confirm(question, default=True):
+        del urls["prometheus"]
+        findings = findings[1:]
+    changes += (_save_option(("sources", kind), url) for kind, url in urls.items())
+    if is_new and not sources.kubernetes.tunnels:
+        tunnels = ask_tunnels(facts, sources.kubernetes)
+        changes += [_save_in_cluster("tunnels", list(tunnels.urls))] if tunnels.urls else []
+        findings += tunnels.findings
+    return [*changes, *findings]
 
 
 def read_own_settings() -> Settings:
@@ -98,10 +129,15 @@ def save_kubeconfig() -> list[Finding]:
     if not file or not cluster or Path(find_values()).exists():
         return []
     click.get_current_context().meta.pop("first_steps", None)
+    return [_save_in_cluster("kubeconfig", file)]
+
+
+def _save_in_cluster(option: str, value: object) -> Finding:
+    cluster = read_cluster_option(Path())
     if isinstance(cluster, dict):
-        return [_save_option(("sources", "kubernetes", "kubeconfig"), file)]
+        return _save_option(("sources", "kubernetes", option), value)
     context = {} if cluster == "-" else {"context": cluster}
-    return [_save_option(("sources", "kubernetes"), context | {"kubeconfig": file})]
+    return _save_option(("sources", "kubernetes"), context | {option: value})
 
 
 def save_pulling() -> Finding:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import textwrap
 from collections.abc import Sequence
 from dataclasses import asdict
@@ -12,7 +13,7 @@ from string import Template
 
 from kubefolio.config.demo import find_needed, list_demo_files, locate_demo_text, read_demo_config
 from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import find_asset, package_path, write_whole
+from kubefolio.core.files import find_asset, package_path, write_together
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.reach.statements import format_option
@@ -22,6 +23,7 @@ from kubefolio.scaffold.edits import keep_edits
 _FOLDER = package_path("assets/starter")
 POST = "docs/blog/posts/first.md"
 """A draft of the first post, dated on the day the site is created."""
+PROJECT = "docs/projects/cluster.md"
 _OPTIONS_OF_FILES = {
     "measures.yml": ("      measures: measures.yml\n", "      engine:"),
     "mkdocs.es.yml": ("  - kubefolio/languages:\n      also: [es]\n", "  - macros:"),
@@ -109,7 +111,7 @@ def _add_edits(folder: Path, demo: set[str], config: str) -> str:
 
 
 def _replace_demo(folder: Path, demo: set[str], files: dict[str, str]) -> list[str]:
-    """Write a new site's configuration, and remove the demo's files that nothing needs; return what to tell."""
+    """Write a new site's files, and remove those of the demo that nothing needs; return what to tell."""
     config = files["mkdocs.yml"]
     pages = {path: files[path] for path in demo & files.keys() if path.endswith(".md")}
     needed = find_needed(folder, demo, pages | {"mkdocs.yml": _add_edits(folder, demo, config)})
@@ -117,10 +119,11 @@ def _replace_demo(folder: Path, demo: set[str], files: dict[str, str]) -> list[s
     for path, (option, next_line) in _OPTIONS_OF_FILES.items():
         if path not in removed and (folder / path).exists():
             config = config.replace(next_line, option + next_line, 1)
-    config = _add_edits(folder, demo, config)
-    write_whole(folder / "mkdocs.yml", config.encode(), mode=0o644)  # a preview stops watching a file that was removed
+    new = {path: text for path, text in files.items() if path in removed or not (folder / path).exists()}
+    _write_files(new | {"mkdocs.yml": _add_edits(folder, demo, config)}, folder)
     for path in removed:
-        (folder / path).unlink()
+        if path not in new:
+            (folder / path).unlink()
 
     listed = textwrap.fill(", ".join(removed), 100, break_on_hyphens=False)
     notes = [f"Removed the demo's options in mkdocs.yml, and its files. To get one back: git restore FILE\n{listed}"]
@@ -137,20 +140,23 @@ def write_starter(files: dict[str, str], folder: Path) -> list[str]:
 
     An existing `.gitignore` is extended.
     """
-    ignored = folder / ".gitignore"
-    notes = []
     if demo := list_demo_files(folder):
-        notes = _replace_demo(folder, demo, files)
-        files = {path: text for path, text in files.items() if not (folder / path).exists()}
+        return _replace_demo(folder, demo, files)
     if (folder / FILE).exists():  # from a review for a README
         files = {path: text for path, text in files.items() if path != FILE}
+    ignored = folder / ".gitignore"
     if taken := [path for path in files if (folder / path).exists() and path != ignored.name]:
         raise SettingsError(f"{folder} already has {taken[0]}, so nothing was written. Choose another folder")
+    if ignored.name in files and ignored.exists():
+        before = ignored.read_text(encoding="utf-8").removesuffix("\n")
+        files = files | {ignored.name: f"{before}\n{files[ignored.name]}"}
+    _write_files(files, folder)
+    return []
+
+
+def _write_files(files: dict[str, str], folder: Path) -> None:
     try:
-        before = ignored.read_text(encoding="utf-8") if ignored.exists() else ""
-        for path, text in files.items():
-            (folder / path).parent.mkdir(parents=True, exist_ok=True)
-            (folder / path).write_text(before + text if path == ignored.name else text, "utf-8", newline="\n")
+        write_together({folder / path: text.encode() for path, text in files.items()})
     except OSError as error:
-        raise SettingsError(f"{folder} can't be written ({error.strerror}). Choose another folder") from error
-    return notes
+        reason = os.strerror(error.errno or 0)
+        raise SettingsError(f"{folder} can't be written ({reason}). Correct that, or choose another folder") from error

@@ -1,4 +1,4 @@
-"""The targets of a new site: those that its cluster meets today."""
+"""The targets on a new site's home page, and the results of its first project."""
 
 from __future__ import annotations
 
@@ -21,6 +21,17 @@ _CANDIDATES = {
     "api.availability.30d": _NINES,
 }
 """Measure → its targets, the highest first. None is about the audit, which a target would publish."""
+_RESULTS = {
+    "applications.out_of_sync": "= 0",
+    "delivery.deployments": ">= 4",
+    "delivery.lead_time": "< 1 h",
+    "delivery.failure_rate": "< 15 %",
+    "applications.degraded": "= 0",
+    "memory.requested_share": "< 80 %",
+    "cpu.requested_share": "< 80 %",
+}
+"""Measure → its target, which is the same for every cluster. None is about the audit, or among the candidates."""
+_MAX_RESULTS = 5
 _LIST = re.compile(r"^( +)targets:\n(?:\1 +- .*\n)+", re.MULTILINE)
 
 
@@ -35,6 +46,22 @@ def propose_targets(config: str, facts: FactSet) -> str:
         comment = "" if measure in met else "# "
         lines.append(f"  {comment}- {{measure: {measure}, target: {met.get(measure, targets[0])}}}")
     return _LIST.sub(lambda listed: "".join(f"{listed[1]}{line}\n" for line in lines), config, count=1)
+
+
+def propose_results(page: str, facts: FactSet) -> str:
+    """Return the starter's project with a table of the results that have an exact value today, met or missed."""
+    measured = measure_all(facts)
+    names = [name for name in _RESULTS if _is_exact(measured[name])][:_MAX_RESULTS]
+    if not names:
+        return page
+    rows = "".join(
+        f"| {measured[name].measure.title} | {_RESULTS[name]} | [today](result:{name}) |\n" for name in names
+    )
+    return page.replace("## Results\n\n", f"## Results\n\n| What | Target | Today |\n|---|---|---|\n{rows}\n")
+
+
+def _is_exact(taken: Measurement) -> bool:
+    return not (isinstance(taken.value, Missing) or taken.gap or taken.doubt or taken.bounds or taken.qualifier)
 
 
 def _list_met(measured: Mapping[str, Measurement]) -> Iterator[Target]:

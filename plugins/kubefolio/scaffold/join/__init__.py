@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import difflib
-import stat
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -21,7 +20,7 @@ from kubefolio.config.mkdocs_yml import (
 )
 from kubefolio.core import bounded_yaml
 from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import package_path, write_whole
+from kubefolio.core.files import package_path, write_together
 from kubefolio.core.frozen import frozen
 from kubefolio.core.yaml_nodes import child
 from kubefolio.pipeline.content import walk_nav
@@ -62,9 +61,12 @@ class Edit:
 
     def save(self) -> None:
         """Replace the file, and keep its permissions and any link to it."""
-        target = self.file.resolve()
-        mode = stat.S_IMODE(target.stat().st_mode) if target.exists() else 0o644
-        write_whole(target, self.after.encode(), mode=mode)
+        save_edits([self])
+
+
+def save_edits(edits: Iterable[Edit]) -> None:
+    """Save all of these edits, or none."""
+    write_together({edit.file: edit.after.encode() for edit in edits})
 
 
 def choose_prefix(folder: Path, config: Mapping[str, Any]) -> str:
