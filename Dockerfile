@@ -58,6 +58,13 @@ ENV KUBEFOLIO_FROM=${SNAPSHOT} KUBEFOLIO_EDITION=${EDITION} SITE_URL=${SITE_URL}
 # Strict, with the gate: what must not be published ends the build here.
 RUN kubefolio build --into /srv/kubefolio
 
+# A configuration that nginx refuses stops the build. Its access log is /dev/stdout, which this user may not open in CI.
+# hadolint ignore=DL3006
+FROM ${NGINX_IMAGE} AS checked
+COPY nginx.conf /etc/nginx/nginx.conf
+USER 10101:10101
+RUN nginx -e stderr -t >/dev/null
+
 # hadolint ignore=DL3006
 FROM ${NGINX_IMAGE} AS site
 ARG VERSION=unknown
@@ -69,7 +76,7 @@ LABEL org.opencontainers.image.title="kubefolio site" \
   org.opencontainers.image.version="${VERSION}" \
   org.opencontainers.image.revision="${REVISION}" \
   org.opencontainers.image.source="${SOURCE}"
-COPY nginx.conf /etc/nginx/nginx.conf
+COPY --from=checked /etc/nginx/nginx.conf /etc/nginx/nginx.conf
 COPY --from=install /opt/kubefolio/sbom.cdx.json /usr/share/doc/kubefolio/
 COPY --from=build /srv/kubefolio /srv/kubefolio
 USER 10101:10101

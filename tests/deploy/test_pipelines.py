@@ -90,7 +90,19 @@ def test_base_images_are_pinned_by_digest_or_exact_version() -> None:
     written = "".join(one.read_text() for one in TEMPLATES.iterdir())
     assert set(re.findall(r"(?:_IMAGE=|image: )(docker\.io/\S+)", written)) == set(pins)
     assert set(re.findall(r"^FROM (\S+)", text, re.MULTILINE)) == {"${PYTHON_IMAGE}", "${NGINX_IMAGE}", "install"}
-    assert re.findall(r"^USER (.+)", text, re.MULTILINE) == ["10101:10101", "10101:10101"]
+    assert re.findall(r"^USER (.+)", text, re.MULTILINE) == ["10101:10101"] * 3
+
+
+SITE_DOCKERFILES = {name: WRITTEN[name] for name in fnmatch.filter(WRITTEN, "*site.Dockerfile")}
+
+
+@pytest.mark.parametrize("name", ["Dockerfile", *SITE_DOCKERFILES])
+def test_an_image_takes_nginx_conf_from_a_stage_in_which_nginx_has_tested_it(name):
+    """BuildKit skips a stage from which nothing is taken."""
+    *stages, image = (SITE_DOCKERFILES.get(name) or (ROOT / name).read_text("utf-8")).split("\nFROM ")
+    (source,) = re.findall(r"^COPY --from=(\w+) /etc/nginx/nginx.conf /etc/nginx/nginx.conf$", image, re.MULTILINE)
+    (stage,) = (stage for stage in stages if f"${{NGINX_IMAGE}} AS {source}\n" in stage)
+    assert re.search(r"(?s)nginx.conf /etc/nginx/nginx.conf\n.*RUN nginx -e stderr -t\b", stage)
 
 
 NGINX = "docker.io/nginxinc/nginx-unprivileged"
