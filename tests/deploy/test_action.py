@@ -12,6 +12,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.guide_workflows import list_examples
+from tests.model.manifests import thing
 from tests.real.certificates import write_chain
 from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.httpserver import serving
@@ -64,6 +66,23 @@ def test_a_site_without_mistakes_passes(repository: Path) -> None:
     done = run("Check", repository / "site", "")
     assert done.returncode == 0, done.stderr
     assert "::" not in done.stdout
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("example", list_examples("check"))
+def test_the_guides_check_reads_the_committed_snapshot_on_a_runner_without_a_kubeconfig(example, repository):
+    site = repository / "site"
+    (site / "docs").mkdir()
+    (site / "mkdocs.yml").write_text("site_name: Ann\nplugins: [kubefolio: {sources: {kubernetes: {context: lab}}}]\n")
+    (site / "claims.yml").write_text("- {id: a, says: Some nodes, measure: nodes.total, expect: '> 0'}\n")
+    node = thing("v1", "Node", "/one", uid="a", resourceVersion="1")
+    (site / "cluster.yaml").write_text(yaml.safe_dump({"apiVersion": "v1", "kind": "List", "items": [node]}))
+    for command in (("review", "--yes"), ("snapshot",)):
+        kubefolio = Path(sys.executable).with_name("kubefolio")
+        subprocess.run([kubefolio, *command, "--from=cluster.yaml"], cwd=site, check=True)
+    done = run("Check", site, example.arguments, KUBECONFIG=str(site / "none"))
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "1 passed" in done.stdout
 
 
 def test_an_unknown_command_fails(repository):
