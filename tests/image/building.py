@@ -78,14 +78,9 @@ class Workshop:
         assert done.returncode == 0, done.stderr[-4000:]
         return done
 
-    def make_base(self) -> None:
-        """Make the base image from Debian's packages, once for all runs."""
-        rootfs = _CACHE / f"{SUITE}.tar"
-        if not rootfs.exists():
-            _CACHE.mkdir(parents=True, exist_ok=True)
-            command = ["mmdebstrap", "--variant=minbase", f"--include={_PACKAGES}", SUITE, f"{rootfs}.new.tar"]
-            subprocess.run(command, check=True, capture_output=True, timeout=_LIMIT_S)
-            Path(f"{rootfs}.new.tar").rename(rootfs)
+    def make_base(self, *more_packages: str) -> None:
+        """Make the base image from Debian's packages."""
+        rootfs = make_rootfs(*more_packages)
         (self.folder / "Base").write_text(f"FROM scratch\nADD {rootfs.name} /\nRUN python3 -m venv /usr/local\n")
         self.buildah("bud", "--isolation=chroot", "-q", "-f", self.folder / "Base", "-t", "localhost/base", _CACHE)
 
@@ -120,6 +115,18 @@ class Workshop:
         told = self.buildah("inspect", "--type", "image", tag)
         root = Path(self.buildah("mount", container))
         return Image(json.loads(told)["OCIv1"]["config"], root, log + told)
+
+
+def make_rootfs(*more_packages: str) -> Path:
+    """Return the archive of the base image's files, which is made once for all runs."""
+    rootfs = _CACHE / f"{'-'.join((SUITE, *more_packages))}.tar"
+    if not rootfs.exists():
+        _CACHE.mkdir(parents=True, exist_ok=True)
+        packages = ",".join((_PACKAGES, *more_packages))
+        command = ["mmdebstrap", "--variant=minbase", f"--include={packages}", SUITE, f"{rootfs}.new.tar"]
+        subprocess.run(command, check=True, capture_output=True, timeout=_LIMIT_S)
+        Path(f"{rootfs}.new.tar").rename(rootfs)
+    return rootfs
 
 
 def choose_workshop(folder: Path) -> Workshop:

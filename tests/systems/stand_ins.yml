@@ -1,0 +1,45 @@
+# Composite actions that stand in for other people's: the inputs and outputs that our workflows use, and one script each.
+# A script has each input as $INPUT_NAME. $FORGE is the folder of what GitHub would keep.
+actions/checkout:
+  inputs: {fetch-depth: "1", persist-credentials: "true"}
+  run: |
+    depth=()
+    [ "$INPUT_FETCH_DEPTH" = 0 ] || depth=(--depth "$INPUT_FETCH_DEPTH")
+    git init --quiet
+    git remote add origin "file://$FORGE/origin"
+    git fetch --quiet "${depth[@]}" origin "$GITHUB_REF"
+    git checkout --quiet FETCH_HEAD
+actions/setup-python:
+  inputs: {python-version: "", update-environment: "true"}
+  outputs: [python-path]
+  run: |
+    "python$INPUT_PYTHON_VERSION" -m venv "$RUNNER_TEMP/python"
+    echo "python-path=$RUNNER_TEMP/python/bin/python" >>"$GITHUB_OUTPUT"
+    [ "$INPUT_UPDATE_ENVIRONMENT" = false ] || echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
+actions/configure-pages:
+  outputs: [base_url]
+  run: echo "base_url=$PAGES_URL" >>"$GITHUB_OUTPUT"
+actions/upload-pages-artifact:
+  inputs: {path: ""}
+  run: cp -R "$INPUT_PATH" "$FORGE/artifact"
+actions/deploy-pages:
+  outputs: [page_url]
+  run: |
+    mv "$FORGE/artifact" "$FORGE/pages"
+    echo "page_url=$PAGES_URL/" >>"$GITHUB_OUTPUT"
+docker/setup-qemu-action:
+  inputs: {platforms: ""}
+  run: "true"
+docker/setup-buildx-action:
+  run: "true"
+docker/login-action:
+  inputs: {registry: "", username: "", password: ""}
+  run: buildah login --username "$INPUT_USERNAME" --password-stdin "$INPUT_REGISTRY" <<<"$INPUT_PASSWORD"
+docker/build-push-action:
+  inputs: {context: "", file: "", build-args: "", platforms: "", push: "false", tags: ""}
+  outputs: [digest]
+  run: |
+    buildah bud --file "$INPUT_FILE" ${INPUT_BUILD_ARGS:+--build-arg "$INPUT_BUILD_ARGS"} --tag "$INPUT_TAGS" "$INPUT_CONTEXT"
+    [ "$INPUT_PUSH" = true ] || exit 0
+    buildah push --digestfile "$RUNNER_TEMP/digest" "$INPUT_TAGS"
+    echo "digest=$(cat "$RUNNER_TEMP/digest")" >>"$GITHUB_OUTPUT"
