@@ -15,7 +15,7 @@ RUN python3 -m venv /opt/uv \
   && python3 -m venv --without-pip /opt/kubefolio \
   && /opt/uv/bin/uv pip install --python /opt/kubefolio --require-hashes -r requirements/site.txt \
   && /opt/uv/bin/uv pip install --python /opt/uv --require-hashes -r requirements/sbom.txt
-COPY pyproject.toml README.md LICENSE nginx.conf ./
+COPY pyproject.toml README.md LICENSE ./
 COPY plugins plugins
 COPY hooks hooks
 COPY tools/project.py tools/
