@@ -1,14 +1,18 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
+.PHONY: new-venv engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
 
-PYTHON ?= python3
+# Of the Pythons in the first argument, those that are new enough and have the module in the second.
+suitable = $(shell for python in $(1); do \
+  if $$python -c 'import sys, $(2); sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then echo $$python; fi; done)
+PYTHON ?= python3 python3.15 python3.14 python3.13 python3.12 python3.11 python
+NO_PYTHON := kubefolio needs Python 3.11 or later (on Debian, with python3-venv). Install it, or name it: make $(MAKECMDGOALS) PYTHON=/path/to/python3
 BIN := .venv/bin
 install = $(BIN)/uv pip install --quiet --python $(1)
 COMPILE := $(BIN)/uv pip compile --quiet --universal --generate-hashes --no-header --no-annotate --no-emit-index-url $(if $(UPGRADE),--upgrade)
 # The wheel of pip that comes with Python.
-PIP_WHEEL = $(shell $(PYTHON) -c 'import ensurepip, pathlib, sysconfig; \
+PIP_WHEEL = $(shell $(BIN)/python -c 'import ensurepip, pathlib, sysconfig; \
   print(max(pathlib.Path(sysconfig.get_config_var("WHEEL_PKG_DIR") or ensurepip.__path__[0]).rglob("pip-*.whl")))')
 ADDRESS ?= 127.0.0.1:8000
 PYTEST := $(BIN)/python -m pytest --maxprocesses 4 --dist loadgroup --no-loadscope-reorder
@@ -42,7 +46,7 @@ build: .venv/site ## build the site into site/, strictly
 	$(BIN)/kubefolio build
 
 quick: .venv/test ## run the short tests that need no server, browser or other process
-	$(PYTEST) -n logical -p tests.quick -W ignore::ResourceWarning -rfE
+	PYTHONWARNDEFAULTENCODING=1 $(PYTEST) -n logical -p tests.quick -W ignore::ResourceWarning -rfE
 
 SEED ?= 1
 mutations: .venv/test ## see how many of 40 random mistakes the quick tests notice (SEED=2: others)
@@ -121,6 +125,7 @@ world: .venv/test servers ## save a snapshot of the cluster whose objects are in
 	$(BIN)/python -m tools.world $(OBJECTS)
 
 generated: messages reference schemas ## write all files that follow from the code, also the golden pages
+	cp nginx.conf deploy/chart/nginx.conf
 	$(BIN)/python -m pytest --quiet --update-golden tests/rendering/pages/test_golden.py
 
 messages: .venv/test ## bring the catalogues of other languages up to date with the code
@@ -169,8 +174,11 @@ sbom: .venv/site .venv/sbom ## write the SBOM of what is installed to .cache/sbo
 	.venv/sbom/bin/cyclonedx-py environment .venv --output-reproducible --of JSON -o .cache/sbom.cdx.json
 
 # pip isn't installed: that takes longer than all that uv installs.
-$(BIN)/uv: requirements/uv.txt
-	$(PYTHON) -m venv --without-pip .venv
+new-venv:
+	$(or $(firstword $(call suitable,$(PYTHON),ensurepip)),$(error $(NO_PYTHON))) -m venv --clear --without-pip .venv
+
+# An environment whose Python is too old, or is gone after an upgrade, is made again.
+$(BIN)/uv: requirements/uv.txt $(if $(call suitable,$(BIN)/python,os),,new-venv)
 	$(BIN)/python $(PIP_WHEEL)/pip install --quiet --disable-pip-version-check --require-hashes -r $<
 	@touch $@
 
