@@ -45,7 +45,7 @@ def offer_packages(findings: list[Finding], engine: str, enter: str, *, asks: bo
         click.echo(f"\n  {plain(text)} This adds it:\n  {plain(shlex.join(remedy))}\n", err=True)
         if click.confirm("  Run it now?", default=True):
             with working("Installing"):
-                process = subprocess.run(remedy, capture_output=True, errors="replace", check=False)  # noqa: S603  # as shown
+                process = subprocess.run(remedy, capture_output=True, encoding="utf-8", errors="replace", check=False)  # noqa: S603  # as shown
             if process.returncode == 0:
                 return [*findings, Finding("ok", f"Installed {', '.join(missing)}")]
             text += f" Installing it failed:\n{process.stderr.strip()}"
