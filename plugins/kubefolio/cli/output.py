@@ -32,6 +32,7 @@ __all__ = [
     "exit_code",
     "is_uvx",
     "mark_commands",
+    "read_key",
     "shorten",
     "show",
     "show_error",
@@ -50,6 +51,7 @@ MARKS: dict[Level, tuple[str, str | None]] = {
 CHOSEN = "\N{HEAVY RIGHT-POINTING ANGLE QUOTATION MARK ORNAMENT}"
 SPINNER = "⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏"
 _PLACE = re.compile(r"(\S+\.(?:ya?ml|toml|md)):(\d+): ")
+_WINDOWS_ARROWS = {"H": "\x1b[A", "P": "\x1b[B", "M": "\x1b[C", "K": "\x1b[D"}
 COMMANDS = "try|init|doctor|serve|review|check|diff|build|readme|snapshot"
 
 
@@ -150,6 +152,14 @@ def mark_commands(text: str) -> str:
     return add_uvx(re.sub(rf"(?<![\w'`])((?:uvx --from .*)?kubefolio (?:{COMMANDS})\b.*)", bold, text))
 
 
+def read_key() -> str:
+    """Wait for a key. Windows' arrows get a terminal's codes, and its other special keys are empty."""
+    key = click.getchar()
+    if key.startswith(("\x00", "\xe0")):
+        return _WINDOWS_ARROWS.get(key[1:], "")
+    return key
+
+
 def choose(question: str, rows: Sequence[tuple[str, str]]) -> int:
     """Ask the user to choose a row (name, text) with the arrow keys and Enter; return its index."""
     width = max(len(name) for name, _ in rows)
@@ -160,7 +170,7 @@ def choose(question: str, rows: Sequence[tuple[str, str]]) -> int:
             mark = CHOSEN if index == at else " "
             shown = f"{plain(name):{width}}"
             click.echo(f"{mark} {click.style(shown, bold=index == at)}  {text}", err=True)
-        key = click.getchar()
+        key = read_key()
         if key in ("\r", "\n"):
             return at
         at = (at + {"A": -1, "B": 1}.get(key[-1:], 0)) % len(rows)

@@ -17,7 +17,7 @@ import msgspec
 
 from kubefolio.cli.check import find_private_names
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
-from kubefolio.cli.output import CHOSEN, Finding, count, show
+from kubefolio.cli.output import CHOSEN, Finding, count, read_key, show
 from kubefolio.cli.review_audit import review_audit
 from kubefolio.cli.review_labels import explain_labels
 from kubefolio.cli.review_text import Manner, review_text
@@ -141,7 +141,8 @@ def _count_waiting(rows: Sequence[Row]) -> list[Finding]:
 def _decide(rows: Sequence[Row], names: Names) -> None:
     """Ask about the rows, and end the command if the owner quits."""
     number = sum(len(row.names) for row in rows)
-    if number <= FEW or os.environ.get("TERM", "dumb") == "dumb":
+    terminal = os.environ.get("TERM", "console" if sys.platform == "win32" else "dumb")
+    if number <= FEW or terminal == "dumb":
         _ask(rows, number, names)
         return
     click.echo(f"\n  {count(number, 'name')}. Nothing is public until you save.\n", err=True)
@@ -208,7 +209,7 @@ def reading_keys() -> Iterator[Callable[[], str]]:
         import termios  # noqa: PLC0415  # not on Windows
         import tty  # noqa: PLC0415
     except ImportError:
-        yield click.getchar
+        yield read_key
         return
     terminal = sys.stdin.fileno()
     before = termios.tcgetattr(terminal)
