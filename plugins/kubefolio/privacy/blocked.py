@@ -83,7 +83,7 @@ class _Page(HTMLParser):
 
 
 def find_blocked(site: Path, host: str, allowed: Mapping[str, list[str]]) -> dict[str, list[str]]:
-    """Return the sources that each directive lacks, for a site from `build --into` at a host."""
+    """Return the sources that each directive lacks, for a built site that nginx serves at a host."""
     loads = trace_blocked(site, host, add_sources(allowed, [("style-src", INLINE)]))
     return add_sources({}, loads)
 

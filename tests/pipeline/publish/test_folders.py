@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import subprocess
+import tempfile
 import time
 from pathlib import Path
 
@@ -48,6 +49,25 @@ def test_a_failed_build_leaves_the_old_site_and_nothing_else(tmp_path: Path) -> 
         stop(folder)
     assert (tmp_path / "site/index.html").read_text() == "good"
     assert list(tmp_path.iterdir()) == [tmp_path / "site"]
+
+
+def test_a_site_is_published_where_the_system_finds_a_path_with_dots(tmp_path, monkeypatch):
+    (tmp_path / "real/site").mkdir(parents=True)
+    (tmp_path / "link").symlink_to("real/site")
+    make_folder = tempfile.mkdtemp
+    monkeypatch.setattr(tempfile, "mkdtemp", lambda **place: os.path.normpath(make_folder(**place)))  # as since 3.12
+    with add_generation(tmp_path / "link/../www") as folder:
+        write(folder, "new")
+    assert served(tmp_path / "real/www") == "new"
+
+
+def test_without_the_right_to_make_links_one_line_says_what_to_do(tmp_path, monkeypatch):
+    def refuse(*_):
+        raise OSError(22, "No privilege")
+
+    monkeypatch.setattr(os, "symlink", refuse)
+    with pytest.raises(PublishError, match=r"No privilege\. On Windows, use WSL"), add_generation(tmp_path) as folder:
+        write(folder, "new")
 
 
 def test_the_git_folder_of_a_work_tree_stays(tmp_path: Path) -> None:

@@ -11,9 +11,12 @@ from typing import Any
 
 import yaml
 
+from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, working
+from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import export_overrides, override
 from kubefolio.config.settings import Settings
+from kubefolio.pipeline.publish.committed_history import copy_committed_history
 from kubefolio.privacy.blocked import find_blocked
 from kubefolio.scaffold.layout import find_values
 from kubefolio.scaffold.pipelines import list_snapshots, name_build
@@ -47,13 +50,14 @@ def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[Finding]
             yield Finding("skipped", "not checked: it needs the build", "Policy")
             return
         yield Finding("ok", "the public site builds on this computer", "Build")
-        yield _check_policy(Path(folder, "www/current/site"), values, settings)
+        yield _check_policy(Path(folder, "site"), values, settings)
 
 
 def _build(command: str, folder: str) -> bool:
     """Return whether a build succeeds. The owner's site and history stay as they are."""
-    arguments = [sys.executable, "-m", *command.split(), f"--into={folder}/www"]
+    arguments = [sys.executable, "-m", *command.split(), f"--site-dir={folder}/site"]
     with working("Building the site"), override(edition="public", history=f"{folder}/history.jsonl"):
+        copy_committed_history(load_settings(CONFIG), CONFIG)
         build = subprocess.run(arguments, env=export_overrides(), capture_output=True, check=False)  # noqa: S603  # ours
     return build.returncode == 0
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
@@ -16,6 +17,8 @@ GIT_PLUGINS = ("git-revision-date-localized", "git-authors")
 INCLUDES = "kubefolio-includes"
 _OURS = ("site", "theme", "mkdocs.yml", INCLUDES, ZENSICAL_FILE)
 """Names in the project that can't be the owner's."""
+_INSTALLED = ("venv", "node_modules")
+"""Folders that are too large to copy."""
 
 
 @contextmanager
@@ -51,5 +54,15 @@ def link_other_files(own: Path, project: Path) -> None:
     """Let plugins find the owner's files beside the pages, such as a README or a table that a page includes."""
     for path in own.resolve().glob("[!.]*"):
         if path.name not in _OURS:
-            with suppress(OSError):  # it's there already, or Windows allows no link
-                (project / path.name).symlink_to(path)
+            with suppress(OSError):  # it's there already, or can't be read
+                _link_or_copy(path, project / path.name)
+
+
+def _link_or_copy(source: Path, target: Path) -> None:
+    try:
+        target.symlink_to(source)
+    except OSError:  # Windows allows links only in Developer Mode
+        if target.exists() or source.name in _INSTALLED:
+            return
+        copy = shutil.copytree if source.is_dir() else shutil.copy2
+        copy(source, target)

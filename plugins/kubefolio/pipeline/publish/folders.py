@@ -83,7 +83,7 @@ def add_generation(into: Path) -> Iterator[Path]:
 @contextmanager
 def _new_folder(parent: Path, prefix: str) -> Iterator[Path]:
     """Yield a new folder, which is removed if the block fails. Git ignores it, in case the process is killed."""
-    folder = Path(tempfile.mkdtemp(prefix=prefix, dir=parent))
+    folder = parent / Path(tempfile.mkdtemp(prefix=prefix, dir=parent)).name  # Python 3.12 drops a `..` from the path
     try:
         (folder / ".gitignore").write_text("*\n", "utf-8")
         yield folder
@@ -102,5 +102,9 @@ def _link(link: Path, target: Path) -> None:
     """Change a link atomically."""
     new = link.with_name(f".{link.name}-{os.getpid()}")
     new.unlink(missing_ok=True)
-    new.symlink_to(target)
-    new.replace(link)
+    try:
+        new.symlink_to(target)
+        new.replace(link)
+    except OSError as error:
+        advice = "On Windows, use WSL, or build without --into"
+        raise PublishError(f"{link} can't be made a symbolic link: {error.strerror}. {advice}") from error

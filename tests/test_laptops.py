@@ -1,0 +1,133 @@
+"""What differs on Windows and macOS, imitated. `make systems-test` runs Windows' Python and other real ones."""
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import click
+import pytest
+
+from kubefolio.cli.deploy.trial import check_build
+from kubefolio.cli.output import choose, read_key
+from kubefolio.cli.questions import ask
+from kubefolio.config.load import load_settings
+from tests.engines.sites import SmallSite
+from tests.installing import ROOT, run
+from tests.scenarios.small_example import SMALL, write_small_example
+
+NO_LINKS = """import os
+def refuse(*_, **__):
+    raise OSError(22, "A required privilege is not held by the client")
+os.symlink = refuse
+"""
+
+
+def test_a_checkout_on_windows_has_the_same_files_as_one_on_linux(tmp_path):
+    for name, (links, crlf) in {"linux": ("true", "false"), "windows": ("false", "true")}.items():
+        git = ("git", "-C", ROOT, "-c", f"core.symlinks={links}", "-c", f"core.autocrlf={crlf}")
+        run(*git, "checkout-index", "--all", f"--prefix={tmp_path / name}/")
+    run("diff", "--recursive", "--brief", "--no-dereference", tmp_path / "linux", tmp_path / "windows")
+
+
+def test_the_chart_has_the_nginx_conf_of_the_image():
+    assert (ROOT / "deploy/chart/nginx.conf").read_text() == (ROOT / "nginx.conf").read_text(), "make generated"
+
+
+def test_every_text_file_is_opened_with_an_encoding():
+    run(sys.executable, "-m", "ruff", "check", "--preview", "--select=PLW1514", ROOT / "plugins", ROOT / "hooks")
+
+
+@pytest.mark.parametrize("start", ["\xe0", "\x00"])
+def test_the_arrows_of_windows_move_and_its_other_special_keys_are_no_letters(start, monkeypatch):
+    keys = iter([*(start + code for code in "KMsPPH"), "\r"])
+    monkeypatch.setattr(click, "getchar", lambda: next(keys))
+    assert [read_key(), read_key(), read_key()] == ["\x1b[D", "\x1b[C", ""]
+    assert choose("Which?", [("a", ""), ("b", ""), ("c", "")]) == 1
+
+
+def test_without_readline_a_question_shows_what_enter_answers(monkeypatch):
+    monkeypatch.setitem(sys.modules, "readline", None)
+    monkeypatch.setattr("builtins.input", lambda prompt: prompt)
+    assert ask("Read from", "homelab") == "Read from [homelab]"
+
+
+@pytest.fixture
+def on_windows(tmp_path_factory, monkeypatch):
+    """Return a function that runs a command without links, into a pipe in cp1252, and returns what it prints."""
+    imitation = tmp_path_factory.mktemp("imitation")
+    (imitation / "sitecustomize.py").write_text(NO_LINKS)
+    monkeypatch.setenv("PYTHONPATH", str(imitation))
+    monkeypatch.setenv("PYTHONIOENCODING", "cp1252")
+    monkeypatch.setenv("KUBECONFIG", os.devnull)
+
+    def run_command(*arguments):
+        command = [sys.executable, "-X", "warn_default_encoding", "-m", "kubefolio", *arguments]
+        done = subprocess.run(command, input=b"", capture_output=True, check=False)
+        shown = (done.stdout + done.stderr).decode()
+        assert [line for line in shown.splitlines() if "EncodingWarning" in line and "site-packages" not in line] == []
+        return shown
+
+    return run_command
+
+
+@pytest.mark.slow
+def test_a_site_that_git_gave_crlf_is_built_and_examined_without_links(tmp_path, monkeypatch, on_windows):
+    monkeypatch.chdir(tmp_path)
+    write_small_example(tmp_path)
+    assert "✓" in on_windows("init", "-y", "site", "--name=Łucja", f"--from={SMALL['snapshot']}")
+    monkeypatch.chdir("site")
+    assert "✗ " in on_windows("build", "--from=missing.json")  # on stderr
+    for file in (tmp_path / "site").rglob("*"):
+        if file.is_file() and ".git" not in file.parts and b"\0" not in file.read_bytes():
+            file.write_bytes(file.read_bytes().replace(b"\n", b"\r\n"))
+    assert "✓ Built" in on_windows("build")
+    assert "Łucja" in Path("site/index.html").read_text("utf-8")
+    findings = check_build(load_settings(Path("mkdocs.yml")), {})
+    assert {finding.area: finding.level for finding in findings} == {"Build": "ok", "Policy": "ok"}
+
+
+@pytest.mark.slow
+def test_without_links_zensical_includes_files_beside_the_pages(tmp_path, on_windows):
+    site = SmallSite(tmp_path, "zensical")
+    site.configure_small()
+    site.write("mkdocs.yml", site.read("mkdocs.yml") + "markdown_extensions: [pymdownx.snippets]\n")
+    site.write("docs/index.md", '# Home\n\n--8<-- "README.md"\n\n--8<-- "notes/more.md"\n')
+    site.write("README.md", "From the README\n")
+    site.write("notes/more.md", "From the notes\n")
+    assert "✓ Built" in on_windows("build", "-C", tmp_path)
+    assert "<p>From the README</p>\n<p>From the notes</p>" in site.read("site/index.html")
+
+
+@pytest.fixture
+def make(tmp_path):
+    """Return a function that runs make in a small clone, where `python3` is too old. It installs nothing."""
+    shutil.copy(ROOT / "Makefile", tmp_path)
+    (tmp_path / "bin").mkdir()
+    old = f'#!/bin/sh\nexec {sys.executable} -c "import sys; sys.version_info = (3, 9); $2"\n'
+    (tmp_path / "bin/python3").write_text(old)
+    (tmp_path / "bin/python3").chmod(0o755)
+    (tmp_path / "requirements").symlink_to(ROOT / "requirements")
+
+    def run_make(*arguments):
+        command = [shutil.which("make"), *arguments, ".venv/bin/uv"]
+        variables = {"PATH": str(tmp_path / "bin")}
+        return subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
+
+    return run_make
+
+
+def test_make_says_in_one_line_that_python_is_too_old(tmp_path, make):
+    (line,) = make().stderr.splitlines()
+    assert "needs Python 3.11 or later" in line
+    assert not (tmp_path / ".venv").exists()
+
+
+@pytest.mark.parametrize(("used", "is_replaced"), [("python3", True), ("uninstalled", True), ("python3.12", False)])
+def test_make_replaces_an_environment_without_a_suitable_python(tmp_path, make, used, is_replaced):
+    (tmp_path / "bin/python3.12").symlink_to(sys.executable)
+    (tmp_path / ".venv/bin").mkdir(parents=True)
+    (tmp_path / ".venv/bin/python").symlink_to(tmp_path / "bin" / used)
+    (tmp_path / ".venv/bin/uv").touch()
+    assert make("--dry-run").stdout.startswith("python3.12 -m venv --clear") == is_replaced
