@@ -94,7 +94,7 @@ def router(case, count, seconds=0.04, skip=(), route=("blog", PUBLIC), **labels)
 
 
 def write_traefik():
-    for case in ("healthy", "hang", "chat", "errors", "gap", "labels", "home", "closed"):
+    for case in ("healthy", "hang", "chat", "errors", "gap", "labels", "home", "closed", "endpoints", "slices", "old"):
         labels = {"cluster": case, "instance": "traefik"}
         yield samples("traefik_config_reloads_total", always, labels, GAP if case == "gap" else ())
     yield from router("healthy", lambda at: always(at) * 3)
@@ -119,6 +119,22 @@ def write_traefik():
         yield samples("probe_success", lambda at, case=case: int(case != "closed" or at not in BAD), labels)
 
 
+def write_unready_services():
+    """Yield three days without a ready pod of the blog, whose requests Traefik answers without a router."""
+    for case in ("endpoints", "slices", "old"):
+        yield from router(case, except_bad if case != "old" else always)
+    for case in ("endpoints", "slices", "old", "errors"):
+        for name, unready in (("blog", BAD), ("wiki", ())):
+            labels = {"cluster": case, "namespace": name, "service": "kube-state-metrics", "endpoint": name}
+            known, ready = "kube_endpoint_info", "kube_endpoint_address"
+            if case == "slices":
+                labels |= {"endpoint": "http", "endpointslice": f"{name}-x7k2p"}
+                known, ready = "kube_endpointslice_info", "kube_endpointslice_endpoints"
+            yield samples(known, lambda _: 1, labels)
+            if case != "old":
+                yield samples(ready, lambda _: 1, labels | {"ready": "true"}, skip=unready)
+
+
 def write_envoys():
     labels = {"cluster": "envoy", "instance": "envoy", "envoy_cluster_name": "httproute/blog/outer/rule/0"}
     yield samples("envoy_cluster_upstream_rq_total", always, labels)
@@ -137,7 +153,8 @@ def write_envoys():
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
-    text = "".join(sorted([*write_traefik(), *write_envoys()], key=lambda series: series.partition("{")[0]))
+    written = [*write_traefik(), *write_unready_services(), *write_envoys()]
+    text = "".join(sorted(written, key=lambda series: series.partition("{")[0]))
     with running_prometheus(tmp_path_factory.mktemp("prometheus"), f"{text}# EOF\n") as running:
         yield running
 
@@ -251,6 +268,17 @@ def test_a_failing_probe_shows_failures_that_no_router_counted(publish):
     facts = publish("closed")
     assert measure(facts, "success_rate").value == pytest.approx(0.9, abs=0.002)
     assert stays_under(facts, "requests", 40_000) is None
+
+
+@pytest.mark.parametrize("case", ["endpoints", "slices"])
+def test_a_service_without_a_ready_pod_shows_failures_that_no_router_counted(publish, case):
+    facts = publish(case)
+    assert measure(facts, "success_rate").value == pytest.approx(0.9, abs=0.002)
+    assert reaches(facts, "success_rate", 0.999) is None
+
+
+def test_an_exporter_that_knows_no_ready_endpoint_shows_no_failures(publish):
+    assert reaches(publish("old"), "success_rate", 0.999) is True
 
 
 def test_a_private_route_to_a_public_service_stays_private(publish, tmp_path):

@@ -15,6 +15,7 @@ from kubefolio.facts.series import PROBE_LABELS
 from kubefolio.facts.traffic import TRAFFIC, WINDOW_DAYS, Audience, Served, Tally, Traffic, add_by_day
 from kubefolio.facts.uptime_history import Memory
 from kubefolio.integrations import INTEGRATIONS
+from kubefolio.sources.prometheus.endpoints import read_unready
 from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
 from kubefolio.sources.prometheus.requests import Backends, Gateway, ask_whole
 from kubefolio.sources.prometheus.store import QueryError, Store
@@ -145,19 +146,28 @@ class _Ledger:
                 (self._tallies[owner, audience][day],) = add_by_day(of_account)
         self.observed[day] = minutes
 
-    def add_caveats(self, day: date, probes: Iterable[tuple[set[str], float, float]]) -> None:
-        """Add each probe's hosts, checks and share of failures. Those and a rejected route show uncounted failures."""
+    def add_caveats(
+        self, day: date, probes: Iterable[tuple[set[str], float, float]], unready: Mapping[Backend, float]
+    ) -> None:
+        """Add the failures that no gateway counted: a failing probe, an unready Service or a rejected route shows them.
+
+        Each probe has its hosts, its checks and its share of failures. Each Service has its unready share of the day.
+        """
         checks = defaultdict[_Account, float](float)
         down = defaultdict[_Account, float](float)
         for hosts, sent, share in probes:
             for account in self._find_accounts(stream for stream in self._accounts if stream.hosts & hosts):
                 checks[account] += sent
                 down[account] = max(down[account], share)
+        for backend, share in unready.items():
+            for account in self._find_accounts(stream for stream in self._accounts if backend in stream.backends):
+                down[account] = max(down[account], share)
         rejected = self._find_accounts(stream for stream in self._accounts if not stream.audience)
-        for account in {*checks, *rejected}:
+        for account in {*down, *rejected}:
             if tally := self._tallies.get(account, {}).get(day):
                 caveats = tally.known_caveats
-                explained = max(tally.errors or 0, caveats.failed, caveats.unanswered) / max(1, checks[account])
+                failures = max(tally.errors or 0, caveats.failed, caveats.unanswered)
+                explained = failures / max(1, checks[account] or tally.requests)
                 is_closed = account in rejected and (day == self._yesterday or not tally.requests)
                 blind = 1 if is_closed else round(max(0, down[account] - explained), 6)
                 sent = min(tally.requests, round(checks[account]))
@@ -198,13 +208,14 @@ def _read_days(
         if minutes > known_minutes or (is_changed and minutes == known_minutes):
             counted = {gateway: list(gateway.read_day(day)) for gateway in by_gateway}
             probes = list(_read_probes(store, services, day))
+            unready = read_unready(store, day)
             ledger.gateways.update(
                 gateways[gateway]
                 for gateway, tallies in counted.items()
                 if any(stream.backends for stream, _ in tallies)
             )
             ledger.add_day(day, minutes, [tally for tallies in counted.values() for tally in tallies])
-            ledger.add_caveats(day, probes)
+            ledger.add_caveats(day, probes, unready)
 
 
 def _read_probes(store: Store, services: PublicServices, day: date) -> Iterator[tuple[set[str], float, float]]:
