@@ -183,6 +183,16 @@ def test_a_failed_sync_counts_once_and_stays_after_the_fix() -> None:
     assert measure("failure_rate", fixed, record(failing, failing)).value == 1 / 3
 
 
+def test_a_degraded_application_may_have_been_broken_by_its_last_change() -> None:
+    times = (at(1, "12:00"), at(12, "12:00"), at(13, "12:00"))
+    healthy = deployed(*times, versions="abb")
+    assert measure("failure_rate", healthy).decide(lambda value: value < 0.1) is True
+    degraded = changed(healthy, health=U("Degraded"))
+    assert measure("failure_rate", degraded).bounds == (0, 1 / 2)
+    fixed = deployed(*times, at(20, "12:00"), versions="abbc")
+    assert measure("failure_rate", fixed, record(degraded)).bounds == (0, 1 / 3)
+
+
 def test_a_commit_that_waits_counts_in_the_lead_time() -> None:
     facts = with_commits(
         deployed(at(1, "12:00"), at(2, "12:00")), at(2, "11:50"), EXAMPLE.observed_at - timedelta(days=1)

@@ -101,6 +101,8 @@ def list_cases():
         yield from list_database("shop", {WEEK: 0}, {WEEK: 1, 9 * HOUR: 0, 8 * HOUR: 1}, cluster=case)
     yield series("cnpg_collector_up", {WEEK: 1, 2 * DAY + 720: 0, 2 * DAY: 1}, **BLOG_POD, cluster="stopped")
     yield from list_database("wiki", {WEEK: 0, 2 * DAY + 725: None, 2 * DAY: 0, DAY: None}, cluster="deleted")
+    yield series("up", {WEEK: 1}, job="node", cluster="away")
+    yield from list_database("blog", {8 * DAY: 0, WEEK: None}, cluster="away")
     yield series(f"{STARTED}_sum", {DAY: 50}, cluster="troubled")
     yield series(f"{STARTED}_count", {DAY: 5}, cluster="troubled")
     yield series("traefik_service_requests_total", {HOUR: 1}, cluster="troubled")
@@ -246,6 +248,12 @@ def test_twelve_hours_without_a_database_are_downtime_while_prometheus_runs(url,
 def test_database_that_vanished_may_have_been_down_until_its_deletion(url):
     measured = measure_all(read(url, "deleted"))
     assert judge(measured, "databases.availability", ">= 90%") == "cannot-tell"
+
+
+def test_only_database_that_was_down_all_week_misses_its_target(url):
+    measured = measure_all(read(url, "away"))
+    assert measured["databases.availability"].value == 0
+    assert judge(measured, "databases.availability", ">= 90%") == "fails"
 
 
 def test_replica_that_was_cut_off_earlier_fell_behind(url):

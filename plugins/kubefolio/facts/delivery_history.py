@@ -5,6 +5,7 @@ The group `deployments` has times, and no names:
 - `deployed TIME`: how many applications got a new revision then; 0 for a sync of the same revision.
 - `committed TIME TIME`: how many applications got a commit of the first time at the second.
 - `failed TIME`: when a failed sync was first seen after the deployment of that time.
+- `degraded TIME`: 1 if an application was seen to be degraded while it had the revision of that time.
 - `forgotten`: the time until which deployments may be missing.
 """
 
@@ -80,6 +81,16 @@ def _count_events(
                 yield f"committed {_write(committed_at, sync.at)}", 1
 
 
+def _find_last_change(application: GitopsApplication) -> datetime | None:
+    """Return when an application got the revision that it has now. Later syncs only repeated it."""
+    changed_at = None
+    for sync in reversed(application.history):
+        if changed_at and not (sync.revision and sync.revision == application.history[-1].revision):
+            break
+        changed_at = sync.at
+    return changed_at
+
+
 def record_deployments(facts: FactSet, applications: Sequence[GitopsApplication], recorded: Values | None) -> Values:
     """Return what was recorded, with what these applications list now. Nothing is taken out."""
     record = dict(recorded or {})
@@ -98,6 +109,9 @@ def record_deployments(facts: FactSet, applications: Sequence[GitopsApplication]
         if application.last_sync == "failed" and application.sync != "Synced":
             after = application.deployed_at or application.created_at
             record.setdefault(f"failed {_write(after)}" if isinstance(after, datetime) else "failed", _write(now))
+        changed_at = _find_last_change(application)
+        if application.health == "Degraded" and changed_at and changed_at > now - WINDOW:
+            counts[f"degraded {_write(changed_at)}"] = 1
     for key, count in counts.items():
         known = record.get(key)
         record[key] = max(count, known) if isinstance(known, int) else count

@@ -122,9 +122,9 @@ def _list_former(facts: FactSet, application: Application | None, seen: Iterable
 
 def _read_weeks(facts: FactSet, running: Collection[_Key]) -> dict[_Key, _Week]:
     """Return each database's week. From its first sign on, it's down whenever Prometheus ran and didn't see it up."""
-    observed = _read_scraped(facts)
-    up = _read(facts, _UP)
     first_seen = _read_optional(facts, _FIRST_SEEN)
+    observed = _read(facts, _OBSERVED) if first_seen else _read_scraped(facts)
+    up = _read(facts, _UP)
     last_seen = _read_optional(facts, _LAST_SEEN)
     watched = attempt(lambda: (latest(facts, _WATCHED), latest(facts, _WATCHED_SINCE)))
     watched_min, watched_since_min = (0, inf) if isinstance(watched, Missing) else watched
