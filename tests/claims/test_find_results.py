@@ -28,6 +28,7 @@ HEAD = "| Métrica | Objetivo | Actual |\n|--|--|--|\n"
         ("Mi blog", "Disponibilidad", "probes.availability.30d"),
         ("Chat", "Tiempo de respuesta", "traffic.response_time"),
         ("Chat", "Response time (p95)", ""),
+        ("Asistente con RAG", "Avg Response Time", ""),
         ("DORA", "MTTR", ""),
         ("DORA", "Recovery time", "delivery.recovery_time"),
         ("Alerts", "MTTR", ""),
@@ -92,7 +93,7 @@ def test_a_response_time_is_offered_for_the_application_of_its_page(tmp_path):
     ],
 )
 def test_the_owner_says_which_application_a_response_time_is_about(tmp_path, answers, value):
-    site = write_chat_page(tmp_path, "My assistant")
+    site = write_chat_page(tmp_path, "My code")
     assert "Say which application it's about" in site.succeed("check", "--suggest")
 
     answer(site, answers)

@@ -121,6 +121,8 @@ def settle(target, unit, heading="Target", language="en", title="Row"):
         ("< 2 s", "seconds", {"heading": "Target (ms)"}, "<", "2"),
         ("> 200", "count", {"heading": "Target (ms)"}, ">", "200"),
         ("99.9", "ratio", {"heading": "SLO %"}, ">=", "0.999"),
+        ("> 99.9", "ratio", {}, ">", "0.999"),
+        ("< 5", "ratio", {}, "<", "0.05"),
         ("< 1", "ratio", {"heading": "Target (%)"}, "<", "0.01"),
         ("1 s or less", "seconds", {}, "<=", "1"),
         ("> 50", "count", {"title": "Requests (thousands)"}, ">", "50000"),

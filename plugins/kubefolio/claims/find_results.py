@@ -28,11 +28,14 @@ _POSTGRES = r"postgres\w*|cnpg|cloudnative-?pg"
 _METRICS = r"prometheus|observab\w+|monitori\w+"
 _UPTIME = r"^(uptime|availability|disponibilidad)$"
 _QUERY_TIME = r"query (performance|time|latency)|(rendimiento|tiempo) de (las )?consultas?"
+_RESPONSE_TIME = r"response time|tiempo (medio )?de respuesta"
+_ASSISTANT = r"ai|ia|llms?|rag|chatbots?|assistant|asistente|inferenc\w+"
 _RECOVERY_POINT = r"rpo|recovery point|punto de recuperación"
 _MEASURES = (
     (r"p\d\d|percentile?|median|mediana", "", NO_MEASURE),  # ours are means
-    (r"response time|tiempo (medio )?de respuesta", OTHER_SYSTEM, NO_MEASURE),
-    (r"response time|tiempo (medio )?de respuesta", "", "traffic.response_time"),
+    (_RESPONSE_TIME, OTHER_SYSTEM, NO_MEASURE),
+    (_RESPONSE_TIME, _ASSISTANT, NO_MEASURE),  # its answers are a few of the requests in our mean
+    (_RESPONSE_TIME, "", "traffic.response_time"),
     (_RECOVERY_POINT, OTHER_SYSTEM, NO_MEASURE),  # a database's is a setting
     (_RECOVERY_POINT, "", "backups.longest_gap"),
     (r"restore (time|duration)|tiempo de restauración", r"backups?|velero|disaster|copias?", "restores.duration"),

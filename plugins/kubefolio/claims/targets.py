@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 
 from babel import Locale, UnknownLocaleError
 from babel.numbers import get_decimal_symbol, get_group_symbol
@@ -15,6 +16,7 @@ from kubefolio.claims.ledger import Claim, TypedTarget
 _BARE_NUMBER = re.compile(r"[-+]?[\d.,' _]*\d")
 _ONE_GROUP = re.compile(r"(?<![\d.,])([1-9]\d{0,2})([.,])(\d{3})(?![\d.,])")
 """A number like `1.500`, which is 1500 or 1.5."""
+_ONE_PERCENT = Decimal("0.01")
 _SYMBOLS = {"seconds": "s", "minutes": "min", "days": "d", "bytes": "B"}
 """The units that a reader can't guess, and the symbol of each."""
 
@@ -61,6 +63,8 @@ def _settle_amount(amount: str, typed: TypedTarget, unit: str) -> tuple[str, boo
             parse_amount(f"{amount} {symbol}", unit)
             return f"{amount} {symbol}", is_clear
     with suppress(ValueError):  # the check of the claim reports it
+        if unit == "ratio" and _ONE_PERCENT < parse_amount(f"{amount} %", unit) <= 1:
+            return f"{amount} %", is_clear
         value = parse_amount(amount, unit)
         if value and unit == "ratio":
             return f"{(value * 100).normalize():f} %", False

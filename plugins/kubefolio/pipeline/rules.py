@@ -142,7 +142,9 @@ def judge_claims(verdicts: Sequence[Verdict], *, is_demo: bool = False) -> Itera
         is_expected = claim.is_target or (claim.is_result and is_demo)  # the demo misses some on purpose
         if verdict.stops:
             yield Problem(Severity.FAULT, describe(verdict), summary)
-        elif (verdict.outcome == "fails" or has_no_value) and not is_expected:
+        elif has_no_value and not is_expected:
+            yield Problem(Severity.ADVICE, f"{describe(verdict)}. To see what's missing: kubefolio doctor")
+        elif verdict.outcome == "fails" and not is_expected:
             yield Problem(Severity.ADVICE, describe(verdict))
         elif verdict.outcome in ("fails", "cannot-tell"):
             yield Problem(Severity.NOTE, describe(verdict))
