@@ -1,5 +1,6 @@
 """Bad news never improves a result about traffic. Each case is a cluster of its own in one real Prometheus."""
 
+import re
 from datetime import timedelta
 from math import inf
 
@@ -194,10 +195,9 @@ def test_a_healthy_site_with_a_probe_and_impatient_visitors_meets_its_targets(pu
         assert reaches(facts, "success_rate", 0.999) is True
         assert reaches(facts, "requests", 100_000) is True
         assert stays_under(facts, "response_time", 0.05) is True
-        assert (
-            measure(facts, "success_rate").text
-            == "99.97% or more, with up to 6.7% from probes, for all public applications"
-        )
+        # Prometheus 2 counts a probe at midnight on both days, and 3 on one.
+        expected = r"99\.97% or more, with up to 6\.[67]% from probes, for all public applications"
+        assert re.fullmatch(expected, measure(facts, "success_rate").text)
 
 
 def test_a_hang_is_neither_a_success_nor_fast(publish):
@@ -211,7 +211,7 @@ def test_probes_do_not_meet_a_target(publish):
     facts = publish("chat")
     assert measure(facts, "requests").bounds == pytest.approx((600, 9240), abs=30)
     assert measure(facts, "response_time").bounds.high == pytest.approx(6, rel=0.1)
-    assert "with up to 93.83% from probes" in measure(facts, "response_time@blog").text
+    assert re.search(r"with up to 93\.(83|50)% from probes", measure(facts, "response_time@blog").text)  # on 2, on 3
 
 
 def test_errors_are_not_fast_answers(publish):

@@ -29,6 +29,8 @@ class Row:
     truth: Callable[[Month, int], float]
     is_about_now: bool = False
     """Whether it's a state at the time of the build, and not about a period."""
+    window_min: int = WEEK
+    """The window of a share, if it's shorter than a week."""
 
     @property
     def target(self) -> str:
@@ -44,8 +46,8 @@ class Row:
         return self.gain(value, self.limit / 100 if self.unit == "%" else self.limit) >= 0
 
     def tolerance(self, value: float) -> float:
-        """Return what sampling and rounding may cost: two minutes of a week for a share, else 1%."""
-        return 2 / WEEK if self.unit == "%" else max(abs(value), self.limit) / 100
+        """Return what sampling and rounding may cost: two minutes of its window for a share, else 1%."""
+        return 2 / self.window_min if self.unit == "%" else max(abs(value), self.limit) / 100
 
 
 def _last(minutes: int, now: int) -> range:
@@ -245,7 +247,7 @@ ROWS = (
     Row("crowdsec.decisions", ">=", 10, "", _bans, is_about_now=True),
     Row("network_policies.refused", ">=", 1200, "", _refused_packets),
     Row("mesh.encrypted", ">=", 2400, "", _encrypted_connections),
-    Row("mesh.mutual_tls", ">=", 99, "%", _mutual_tls),
+    Row("mesh.mutual_tls", ">=", 99, "%", _mutual_tls, window_min=DAY),
 )
 
 GROUPS = (
