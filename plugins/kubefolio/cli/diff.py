@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
@@ -96,6 +97,9 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     if len({before.cluster, after.cluster} - {""}) > 1:
         raise SnapshotError(f"{a} and {b or 'now'} are from different clusters.")
     differences = _compare(read[0], read[1], str(choose_texts(settings.network, "en")) or "Private network")
+    is_for_owner = not (ctx.meta.get("form") or os.environ.get("CI"))
+    if not (is_for_owner or settings.decisions.audit == "publish" or settings.decisions.gaps == "publish"):
+        differences = (row for row in differences if row.name != SHARES["scorecard.share"])  # it's part of the audit
     rows = sorted(differences, key=lambda row: AREAS.index(row.area))
     nothing = f"No changes in {count(len(after.applications or ()), 'application')}."
     if ctx.meta.get("form") == "markdown":

@@ -6,7 +6,8 @@ import logging
 import re
 import socket
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
+from pathlib import Path
 
 import click
 
@@ -16,7 +17,10 @@ from kubefolio.cli.output import Finding, show, working
 from kubefolio.cli.port import hold_port, port_option
 from kubefolio.cli.signals import stopping_once
 from kubefolio.config.load import load_settings
-from kubefolio.config.overrides import override
+from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.overrides import override, read_overrides
+from kubefolio.core.errors import SettingsError
+from kubefolio.scaffold.layout import find_values
 
 
 @click.command("serve")
@@ -33,7 +37,24 @@ def serve_command(ctx: click.Context, port: int | None = None, *, public: bool =
     need_site()
     ctx.with_resource(override(edition="public" if public else "private"))
     load_settings(CONFIG)  # report mistakes before anything starts
+    _mention_pods_history()
     serve(listener=ctx.with_resource(hold_port(port)))
+
+
+def _mention_pods_history() -> None:
+    """Say that a site in the cluster has a history of its own, and how to preview with that."""
+    with suppress(SettingsError):  # `doctor --deploy` reports it
+        if read_config(Path(find_values())).get("mode") == "live" and "history" not in read_overrides():
+            from kubefolio.cli.deploy.argocd import read_application  # noqa: PLC0415  # slow to import
+
+            site = read_application()
+            pod = f"kubectl exec -n {site.namespace} deploy/{site.name} -c builder"
+            steps = (
+                f"{pod} -- sh -c 'cat $KUBEFOLIO_HISTORY' > ~/pod-history.jsonl",
+                "KUBEFOLIO_HISTORY=~/pod-history.jsonl kubefolio serve",
+            )
+            text = "The site in your cluster has its own history, so uptime and trends may differ here. To use it:"
+            show([Finding("skipped", text, next="\n".join(steps))], err=True)
 
 
 def show_address(url: str) -> None:

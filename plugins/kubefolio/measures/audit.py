@@ -17,6 +17,11 @@ _WHAT_RUNS = (
 """Every other built-in measure is part of the audit, so a new one is private until it's added here."""
 
 
+def is_about_what_runs(measure: str) -> bool:
+    """Return whether the built-in measure with this ID is public without being named."""
+    return any(fnmatchcase(measure, pattern) for pattern in _WHAT_RUNS)
+
+
 class PublicMeasurements(Mapping[str, Measurement]):
     """The measurements of what runs, the owner's own, and those that the owner chose by name."""
 
@@ -29,7 +34,7 @@ class PublicMeasurements(Mapping[str, Measurement]):
         measure = parse_measure_name(name).id
         if name in self._chosen or measure in self._own:
             return True
-        return any(fnmatchcase(measure, pattern) for pattern in _WHAT_RUNS)
+        return is_about_what_runs(measure)
 
     def __getitem__(self, name: str) -> Measurement:
         if not self._is_public(name):

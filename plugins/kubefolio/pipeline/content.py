@@ -198,6 +198,7 @@ class Content:
             warn=lambda text: self.report([rules.judge_warning(text, self.policy)]),
             records=self.policy.leaves_traces,
             policy=self.policy,
+            config_file=self.config_file,
         )
         self._read_at = now
 

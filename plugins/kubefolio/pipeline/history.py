@@ -22,25 +22,27 @@ from kubefolio.facts.history import (
     skip_misdated,
     unfold,
 )
+from kubefolio.facts.history_parts import IsPublic, join_private, select_public, update_private
 from kubefolio.facts.uptime_history import record_all_uptime
 from kubefolio.measures import CATALOGUE, Catalogue
 
 MAX_HISTORY_BYTES = 64 * 1024 * 1024
 CLOCK_SKEW = timedelta(minutes=5)
 """How far the clocks of two machines may differ."""
+_PRIVATE_FOLDER = ".kubefolio"
 Show = Callable[[str], str]
 """Returns the public name of something."""
 
 
 def read_history(path: str | Path, show: Show = str) -> History:
     """Return the states in a history file, oldest first, with their public names; empty if there's no file."""
-    lines = (rename(line, show) for line in _read_lines(Path(path)))
+    lines = (rename(line, show) for line in _read_whole(Path(path)))
     return History(skip_misdated(list(unfold(lines))))
 
 
 def skim_history(path: str | Path, show: Show = str) -> History:
     """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`."""
-    lines = [rename(line, show) for line in _read_lines(Path(path))]
+    lines = [rename(line, show) for line in _read_whole(Path(path))]
     return History(skip_misdated(skim(lines)))
 
 
@@ -70,7 +72,17 @@ def is_writable(path: str | Path) -> bool:
     return os.access(folder, os.W_OK | os.X_OK) and folder.is_dir() and not Path(path).is_dir()
 
 
-def _read_lines(path: Path) -> list[State]:
+def locate_private(path: Path) -> Path:
+    """Return the file with the values that a history keeps out of Git."""
+    return path.parent / _PRIVATE_FOLDER / path.name
+
+
+def _read_whole(path: Path) -> list[State]:
+    return join_private(read_lines(path), read_lines(locate_private(path)))
+
+
+def read_lines(path: Path) -> list[State]:
+    """Return the lines of one file of a history; none if it isn't there."""
     try:
         if not path.is_file():
             return []
@@ -90,11 +102,15 @@ def write_history(
     show: Show = str,
     *,
     rebuilt_from: Collection[str] = (),
+    is_public: IsPublic | None = None,
 ) -> None:
-    """Append the cluster's current state to its history file, atomically; private names in it get aliases."""
+    """Append the cluster's current state to its history file, atomically; private names in it get aliases.
+
+    With `is_public`, all other values are only in the history's private file.
+    """
     from kubefolio.pipeline.states import take_state  # noqa: PLC0415  # slow to import
 
-    _append(path, partial(take_state, facts, catalogue), show, rebuilt_from)
+    _append(path, partial(take_state, facts, catalogue), show, rebuilt_from, is_public)
 
 
 def write_uptime(path: str | Path, facts: FactSet, *, rebuilt_from: Collection[str] = ()) -> None:
@@ -110,11 +126,17 @@ def write_uptime(path: str | Path, facts: FactSet, *, rebuilt_from: Collection[s
 
 
 def _append(
-    path: str | Path, take: Callable[[State | None], State | None], show: Show, rebuilt_from: Collection[str]
+    path: str | Path,
+    take: Callable[[State | None], State | None],
+    show: Show,
+    rebuilt_from: Collection[str],
+    is_public: IsPublic | None = None,
 ) -> None:
     """Append the state that `take` returns for the last one."""
-    stored = _read_lines(Path(path))
-    lines = [rename(line, show) for line in stored]
+    stored = read_lines(Path(path))
+    private_file = locate_private(Path(path))
+    private = read_lines(private_file) if is_public else []
+    lines = [rename(line, show) for line in join_private(stored, private)]
     past = skim(lines)
     state = take(past[-1] if past else None)
     if state:
@@ -123,10 +145,14 @@ def _append(
             raise SnapshotError(describe_other_history(path, last.cluster))
         if _is_latest(state, past):
             lines = add_state(lines, last, state)
-    if lines == stored:
+    public = [select_public(line, is_public) for line in lines] if is_public else lines
+    if public == stored:
         return
     try:
-        write_whole(Path(path), encode_lines(lines), mode=0o644)
+        if public != lines:  # first, so that a full disk loses nothing
+            write_whole(private_file.with_name(".gitignore"), b"*\n", mode=0o644)
+            write_whole(private_file, encode_lines(update_private(private, stored, lines)))
+        write_whole(Path(path), encode_lines(public), mode=0o644)
     except OSError as error:
         raise SnapshotError(f"{path}: can't be written ({error.strerror}). Set another path: 'history'") from error
 

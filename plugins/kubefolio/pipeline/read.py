@@ -20,7 +20,8 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
-from kubefolio.facts.history import NO_HISTORY
+from kubefolio.facts.history import NO_HISTORY, History
+from kubefolio.facts.history_parts import select_public
 from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
@@ -53,9 +54,11 @@ from kubefolio.pipeline.name_filter import ALL_NAMES, NameFilter
 from kubefolio.pipeline.options import CollectingOptions
 from kubefolio.pipeline.own_pods import finish_own_start
 from kubefolio.pipeline.policy import DEFAULT, Policy
+from kubefolio.pipeline.public_history import choose_public_values, describe_committed, is_traffic, may_be_committed
 from kubefolio.pipeline.rules import judge_sources, list_blockers
 from kubefolio.pipeline.statements import add_statements
 from kubefolio.pipeline.traffic import keep_traffic
+from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.privacy.redact import Redactor
 
 NO_SNAPSHOT = Missing("the cluster's snapshot could not be read", "failed")
@@ -84,6 +87,7 @@ def read_site(
     warn: Warn = ignore,
     records: bool = False,
     policy: Policy = DEFAULT,
+    config_file: Path = Path("mkdocs.yml"),
 ) -> Edition:
     """Return the facts of a site: live, from a snapshot, live with a snapshot as the fallback, or the example's.
 
@@ -110,11 +114,16 @@ def read_site(
         edition = Edition(edition.clusters, redactor.known_values, redactor.names, redactor.recall)
         if not edition.facts.example:
             write_aliases(settings, redactor, warn)
-    is_refused = bool(list_blockers(judge_sources(edition), policy))
+    records = records and not list_blockers(judge_sources(edition), policy)
+    is_live = any(cluster.is_live for cluster in edition.clusters)
+    changed_key = describe_changed_key(edition.names)
+    if records and is_live and changed_key and may_be_committed(Path(settings.history), config_file):
+        warn(f"{Path(settings.history).name}: nothing is recorded. {changed_key}")
+        records = False
     clusters = []
     for cluster in edition.clusters:
         own = _settings_of(settings, cluster.name)
-        clusters.append(_add_history(cluster, own, edition, catalogue, warn, records=records and not is_refused))
+        clusters.append(_add_history(cluster, own, edition, catalogue, warn, config_file, records=records))
     return replace(edition, clusters=tuple(clusters))
 
 
@@ -142,7 +151,14 @@ def _prepare(read: _Unredacted, redactor: Redactor | None, software: tuple[Softw
 
 
 def _add_history(
-    cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, *, records: bool
+    cluster: Cluster,
+    settings: Settings,
+    edition: Edition,
+    catalogue: Catalogue,
+    warn: Warn,
+    config_file: Path,
+    *,
+    records: bool,
 ) -> Cluster:
     """Return the cluster with its history. `records` adds a live state; of a private one, the uptime."""
     facts = cluster.facts
@@ -155,7 +171,7 @@ def _add_history(
         has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
         try:
             if is_worth_recording(facts):
-                write_history(path, facts, edition.adapt(catalogue), edition.recall, rebuilt_from=settings.rebuilt_from)
+                record_state(cluster, settings, edition, catalogue, warn, config_file)
                 past = skim_history(path, edition.recall)
             elif facts.edition == "public":
                 warn(f"{path}: nothing is recorded while a source can't be read")
@@ -163,7 +179,23 @@ def _add_history(
                 write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
         except SnapshotError as error:
             warn(Fault(error))
+    if settings.edition == "public" and settings.decisions.traffic == "hide":
+        past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
     return replace(cluster, past=past)
+
+
+def record_state(
+    cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, config_file: Path
+) -> None:
+    """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
+    catalogue = edition.adapt(catalogue)
+    is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
+    path = Path(settings.history)
+    write_history(
+        path, cluster.facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public
+    )
+    if committed := describe_committed(path, is_public):
+        warn(committed)
 
 
 def is_worth_recording(facts: FactSet) -> bool:

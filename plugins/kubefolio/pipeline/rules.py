@@ -13,7 +13,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.problems import list_failed_queries, list_problems
+from kubefolio.facts.problems import failed_sources, list_failed_queries, list_problems
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Remark
 from kubefolio.pipeline.edition import Edition
@@ -22,6 +22,10 @@ from kubefolio.pipeline.policy import Policy
 from kubefolio.privacy.gate import SHOWN, Report, summarise
 from kubefolio.rendering.components.notice import Site, describe_old_facts, has_old_dump
 from kubefolio.rendering.components.unread import explain_no_applications
+
+WITHOUT_CLUSTER = (
+    "Where the cluster is out of reach, as in CI, add --from snapshot.json. To save that file: kubefolio snapshot"
+)
 
 
 class Severity(IntEnum):
@@ -90,8 +94,9 @@ def judge_sources(edition: Edition) -> Iterator[Problem]:
             failures |= dict.fromkeys(failed_queries, Severity.ADVICE)
         if is_locked_out(facts):
             failures[NOTHING_LISTED] = Severity.FAULT
+        summary = WITHOUT_CLUSTER if "kubernetes" in failed_sources(facts) else ""
         for failure, severity in failures.items():
-            yield Problem(severity, f"{prefix}{failure}. To see why: kubefolio doctor")
+            yield Problem(severity, f"{prefix}{failure}. To see why: kubefolio doctor", summary)
     yield from judge_empty(edition)
 
 

@@ -24,12 +24,14 @@ from kubefolio.cli.deploy.files import (
 from kubefolio.cli.deploy.online import check_online, find_pages_url
 from kubefolio.cli.deploy.trial import check_build
 from kubefolio.cli.deploy.values import check_values
+from kubefolio.cli.disclosure import examine_histories
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.output import Finding, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.scaffold.deploy import is_owners_url
 from kubefolio.scaffold.layout import find_values
 from kubefolio.scaffold.repository import find_remote
@@ -53,7 +55,9 @@ def _check_steps() -> Iterator[Finding]:
         return
     settings = load_settings(CONFIG)
     remote = find_remote(Path())
-    yield from check_files(settings)
+    unsafe = [finding for finding in examine_histories(settings) if finding.next]
+    for finding in check_files(settings):  # an error holds back the command that would commit it
+        yield replace(finding, level="error") if finding in unsafe else finding
     yield from check_pipeline(way)
     yield from check_settings(settings)
     if way != "argocd":
@@ -81,7 +85,8 @@ def _check_argocd(settings: Settings, remote: str) -> Iterator[Finding]:
     if mode != "collector":
         yield from check_build(settings, values)
     wanted = remote if is_owners_url(application.repository) else application.repository
-    yield check_pushed(remote, wanted, may_be_public=mode == "live" or settings.publishes_gaps)
+    may_be_public = settings.publishes_gaps or (mode == "live" and not Path(settings.snapshot or PUBLIC_FILE).exists())
+    yield check_pushed(remote, wanted, may_be_public=may_be_public)
     if mode == "image":
         yield from check_tag()
     yield from check_application(application, facts, kubectl)

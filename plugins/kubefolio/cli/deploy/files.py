@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from importlib import metadata
 from pathlib import Path
 
+from kubefolio.cli.disclosure import ONLY_PRIVATE, examine_histories
 from kubefolio.cli.output import Finding
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
@@ -69,7 +70,8 @@ def _check_vendor() -> Iterator[Finding]:
 
 
 def check_history(settings: Settings) -> Iterator[Finding]:
-    """Yield a warning if the deployed site would lose its history. A collector keeps it on its branch."""
+    """Yield a warning if the history tells too much, or would be lost. A collector keeps it on its branch."""
+    yield from examine_histories(settings)
     values = read_config(Path(find_values()))
     if read_mode() == "live":
         if not values.get("history") and not read_section(values, "persistence").get("enabled"):
@@ -166,6 +168,7 @@ def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Fin
         return Finding("error", text, "Git", next=f"kubefolio init --deploy {find_way()}\n{COMMIT}\ngit push")
     if steps or run("git", "rev-list", "--count", "@{push}..HEAD") != "0":
         steps.append("git push" if run("git", "rev-parse", "@{push}") else "git push --set-upstream origin HEAD")
+        steps[-1] += "" if may_be_public else ONLY_PRIVATE
         return Finding("error", "your last changes aren't pushed", "Git", next="\n".join(steps))
     if run("git", "rev-list", "origin/HEAD..HEAD"):
         return Finding("warning", "your last changes aren't on the default branch, which CI builds", "Git")

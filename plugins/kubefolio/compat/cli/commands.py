@@ -26,8 +26,9 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.measures import load_catalogue
 from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.history import skim_history, write_history
+from kubefolio.pipeline.history import skim_history
 from kubefolio.pipeline.publish.loop import build_again
+from kubefolio.pipeline.read import record_state
 from kubefolio.rendering.pages.layout import write_tree
 from kubefolio.sources.kubernetes.rbac import render_rbac
 
@@ -52,7 +53,7 @@ def collect_command(ctx: click.Context, output: Path | None, history: Path | Non
     if history and not facts.example:
         public = make_public(settings, facts, lambda _: None)
         catalogue = load_catalogue(settings.measures, settings.standard)
-        write_history(history, public.facts, public.adapt(catalogue), public.recall)
+        record_state(public.clusters[0], settings, public, catalogue, lambda _: None, CONFIG)
     show([Finding("ok", f"Saved {file}, with {edition} data")], err=True)
 
 
