@@ -30,6 +30,7 @@ HEAD = "| Métrica | Objetivo | Actual |\n|--|--|--|\n"
         ("Chat", "Response time (p95)", ""),
         ("Asistente con RAG", "Avg Response Time", ""),
         ("DORA", "MTTR", ""),
+        ("DORA", "Change Failure Rate", ""),
         ("DORA", "Recovery time", "delivery.recovery_time"),
         ("Alerts", "MTTR", ""),
         ("Seguridad", "Amenazas bloqueadas al día", ""),

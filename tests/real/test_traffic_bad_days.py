@@ -124,6 +124,8 @@ def write_unready_services():
     """Yield three days without a ready pod of the blog, whose requests Traefik answers without a router."""
     for case in ("endpoints", "slices", "old"):
         yield from router(case, except_bad if case != "old" else always)
+    last_minutes = range(BAD.start, BAD.start + 5)
+    yield from router("slices", during(last_minutes), code="500")  # they don't explain the rest of their day
     for case in ("endpoints", "slices", "old", "errors"):
         for name, unready in (("blog", BAD), ("wiki", ())):
             labels = {"cluster": case, "namespace": name, "service": "kube-state-metrics", "endpoint": name}

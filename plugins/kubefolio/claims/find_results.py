@@ -49,7 +49,6 @@ _MEASURES = (
     (_UPTIME, "", "probes.availability.30d"),
     (r"deploy(ment)? frequency|frecuencia de despliegues?", "", "delivery.deployments"),
     (r"lead time|tiempo de entrega", "", "delivery.lead_time"),
-    (r"change failure|cambios fallidos|fallos? (de|en|por) (los )?cambios?", "", "delivery.failure_rate"),
     (r"^(recovery time|tiempo de recuperación)$", r"dora|lead time|change failure", "delivery.recovery_time"),
     (r"pod start-?(up)?|(arranque|inicio) de (los )?pods?", "", "pods.startup_time"),
     (r"(storage|volume) latency|latencia del? (almacenamiento|volumen)", "", "storage.latency"),
@@ -58,7 +57,8 @@ _MEASURES = (
 )
 """Words in a row's title, words in the titles around it, and the measure. The first match counts.
 
-A measure that says less than a row isn't here: one restore is no RTO, and our median is no MTTR.
+A measure that says less than a row isn't here: one restore is no RTO, our median is no MTTR, and our rate of
+failed changes lacks rollbacks.
 """
 _PERIODS = {r"daily|diari[oa]": 1, r"weekly|semanal": 7, r"monthly|mensual": 31}
 """How often → the days between two times."""

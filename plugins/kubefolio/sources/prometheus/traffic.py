@@ -167,7 +167,8 @@ class _Ledger:
             if tally := self._tallies.get(account, {}).get(day):
                 caveats = tally.known_caveats
                 failures = max(tally.errors or 0, caveats.failed, caveats.unanswered)
-                explained = failures / max(1, checks[account] or tally.requests)
+                busiest = max(other.requests for other in self._tallies[account].values())
+                explained = failures / max(1, checks[account] or busiest)
                 is_closed = account in rejected and (day == self._yesterday or not tally.requests)
                 blind = 1 if is_closed else round(max(0, down[account] - explained), 6)
                 sent = min(tally.requests, round(checks[account]))
