@@ -7,6 +7,8 @@ import yaml
 
 from tests.installing import ROOT
 
+OWN_ACTION = yaml.safe_load((ROOT / "deploy/chart/Chart.yaml").read_bytes())["home"].removeprefix("https://github.com/")
+
 
 class Example(NamedTuple):
     """An example as a whole workflow, and what it gives the action."""
@@ -20,7 +22,7 @@ def list_examples(command):
     """Return the examples that run this command of the action; there's at least one."""
     pages = (page.read_text("utf-8") for page in sorted((ROOT / "guide/docs").rglob("*.md")))
     blocks = (block for page in pages for block in re.findall(r"(?ms)^```yaml\n(.*?)^```", page))
-    examples = [_read_example(block) for block in blocks if "uses: example/kubefolio" in block]
+    examples = [_read_example(block) for block in blocks if f"uses: {OWN_ACTION}" in block]
     chosen = [example for example in examples if example.command == command]
     assert chosen, f"the guide has no example of {command}"
     return chosen

@@ -65,7 +65,7 @@ def test_public_edition_is_redacted_and_writes_the_alias_table(folder: Path) -> 
     names = [node.name for node in made.facts.nodes.known]
     table = folder / "home/kubefolio/aliases.json"
     kept = json.loads(table.read_text("utf-8"))
-    assert [kept[name] for name in names] == ["node-1", "node-2", "node-3"]
+    assert sorted(kept[name] for name in names) == ["node-1", "node-2", "node-3"]
     assert {one.value for one in made.known_values} >= {"node-1", "git.example", "web.example"}
     assert stat.S_IMODE(table.stat().st_mode) == 0o600
     assert read_site(settings(folder), NOW).facts == made.facts

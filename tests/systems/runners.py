@@ -10,6 +10,7 @@ from pathlib import Path
 
 import yaml
 
+from tests.guide_workflows import OWN_ACTION
 from tests.image.building import Workshop, choose_workshop, make_rootfs
 from tests.installing import ROOT, run
 from tests.real.servers.network import require_isolation
@@ -64,7 +65,7 @@ class Forge:
         command += ["--secret=GITHUB_TOKEN=invented"]
         for action in re.findall(r"uses: (\S+)", workflow + (kubefolio / "action.yml").read_text("utf-8")):
             name = action.partition("@")[0]
-            folder = kubefolio if name == "example/kubefolio" else _write_stand_in(name, work.parent)
+            folder = kubefolio if name == OWN_ACTION else _write_stand_in(name, work.parent)
             command.append(f"--local-repository={action}={folder}")
         variables |= {"FORGE": str(self.folder), "PAGES_URL": PAGES_URL, "ACT_DISABLE_VERSION_CHECK": "1"}
         return self._run(command, work, variables)

@@ -15,9 +15,6 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.measures import Catalogue
 from kubefolio.measures.audit import is_about_what_runs
-from kubefolio.pipeline.stories import find_measures
-from kubefolio.pipeline.written import read_claims, read_pages
-from kubefolio.rendering.portfolio.profile import parse_profile
 from kubefolio.sources.gitops.files import git
 
 _RECOVERY = ("backups", "restores")
@@ -67,6 +64,11 @@ def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: 
 
 def _list_named(settings: Settings, config_file: Path) -> Collection[str]:
     """Return the measures that the owner names in a badge, a target, a public page or a claim."""
+    # These import the pages, which a collector doesn't need.
+    from kubefolio.pipeline.stories import find_measures  # noqa: PLC0415
+    from kubefolio.pipeline.written import read_claims, read_pages  # noqa: PLC0415
+    from kubefolio.rendering.portfolio.profile import parse_profile  # noqa: PLC0415
+
     names = set(settings.badges or ())
     for target in parse_profile(choose_texts(settings.portfolio, "")).targets:
         names.update(target.names)

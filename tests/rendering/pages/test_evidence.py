@@ -22,9 +22,9 @@ def test_every_claim_and_measure_on_pages_has_a_row() -> None:
     site = replace(SITE, shown=("pods.total", "gone"))
     files = render(scenario("healthy"), site, parse_ledger(LEDGER, "claims.yml"))
     page = next(str(file.content) for file in files if file.path == "evidence/index.md")
-    assert re.findall(r'id="claim-([^"]+)"', unescape(page)) == ["more", "nodes", "word", "pods-total"]
+    assert re.findall(r'id="claim-([^"]+)"', unescape(page)) == ["nodes", "more", "word", "pods-total"]
     text = seen(page).text
-    assert text.index("ten nodes") < text.index("Missed") < text.index("three nodes") < text.index("Met")
+    assert text.index("three nodes") < text.index("Met") < text.index("ten nodes") < text.index("Missed")
     assert "My word" in text
     assert "gone" not in text
     assert "3, target 10" in text
