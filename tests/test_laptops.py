@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 
 import click
 import pytest
@@ -13,6 +14,7 @@ from kubefolio.cli.deploy.trial import check_build
 from kubefolio.cli.output import choose, read_key
 from kubefolio.cli.questions import ask
 from kubefolio.config.load import load_settings
+from kubefolio.engines.mkdocs.files import generate_file
 from tests.engines.sites import SmallSite
 from tests.installing import ROOT, run
 from tests.scenarios.small_example import SMALL, write_small_example
@@ -51,6 +53,16 @@ def test_without_readline_a_question_shows_what_enter_answers(monkeypatch):
     monkeypatch.setitem(sys.modules, "readline", None)
     monkeypatch.setattr("builtins.input", lambda prompt: prompt)
     assert ask("Read from", "homelab") == "Read from [homelab]"
+
+
+def test_generated_text_has_lf_where_files_get_crlf(tmp_path, monkeypatch):
+    def open_on_windows(path, mode, **options):
+        return Path(path).open(mode, newline=None if "b" in mode else "\r\n", **options)
+
+    monkeypatch.setattr("mkdocs.structure.files.open", open_on_windows, raising=False)
+    config = SimpleNamespace(site_dir=tmp_path, use_directory_urls=True, plugins=SimpleNamespace(_current_plugin=""))
+    generate_file(config, "llms.txt", "Łucja\n").copy_file()
+    assert (tmp_path / "llms.txt").read_bytes() == "Łucja\n".encode()
 
 
 @pytest.fixture

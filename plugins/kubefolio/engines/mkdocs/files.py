@@ -24,6 +24,11 @@ class _GeneratedFile(File):
         path.write_bytes(self.content_bytes)
         return str(path)
 
+    def copy_file(self, dirty: bool = False) -> None:  # noqa: FBT001, FBT002  # as in MkDocs
+        """Write the file as bytes: on Windows, MkDocs would give text CRLF."""
+        self._content = self.content_bytes
+        super().copy_file(dirty)
+
 
 def generate_file(config: MkDocsConfig, path: str, content: str | bytes) -> File:
     """Return a new file of the site, for a path below docs/."""
