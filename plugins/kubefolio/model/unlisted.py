@@ -5,6 +5,7 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import takewhile
 from typing import NamedTuple
 
 from kubefolio.facts.factset import FactSet
@@ -166,13 +167,18 @@ def _is_program_chart(chart: Chart, draft: Draft) -> bool:
     return _is_new_name(chart.name) and (is_similar_name(chart.name, draft.name) or is_of_project)
 
 
+def _find_common_start(names: set[str]) -> str:
+    shared = takewhile(lambda letters: len(set(letters)) == 1, zip(*names, strict=False))
+    return "".join(letters[0] for letters in shared)
+
+
 def _name_program(images: Sequence[Image], draft: Draft) -> str:
     """Return a program's name from its images' common prefix or folder: `tidewatch` for `tidewatch/server`.
 
     Empty unless that name resembles the application's, or a prefix resembles the account that publishes the images.
     """
     names = {_ARCHITECTURE.sub("", image.name) for image in images}
-    shared = min(names) if len(names) == 1 else re.sub(r"[-_]?[^-_]*$", "", posixpath.commonprefix(list(names)))
+    shared = min(names) if len(names) == 1 else re.sub(r"[-_]?[^-_]*$", "", _find_common_start(names))
     folder = posixpath.basename(posixpath.dirname(images[0].repository))
     has_same_words = sorted(shared.split("-")) == sorted(draft.name.split("-"))
     is_its_database = is_store(shared) and is_store(draft.name) and folder in draft.name.split("-")
