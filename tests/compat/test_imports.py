@@ -2,6 +2,7 @@
 
 import re
 import subprocess
+from enum import EnumType
 from importlib import import_module
 from operator import attrgetter
 from pathlib import Path
@@ -53,10 +54,13 @@ def test_every_released_call_still_fits(release):
         imported = import_module(f"kubefolio.{module}")
         for name, released in names.items():
             try:
-                today = describe_parameters(attrgetter(name)(imported))
+                found = attrgetter(name)(imported)
             except AttributeError:
                 problems.append(f"{module}.{name} is gone")
                 continue
+            if isinstance(found, EnumType):  # its parameters are Python's, and differ between versions
+                continue
+            today = describe_parameters(found)
             calls = f"* {released}" if name in REORDERED.get((release, module), ()) else released
             if not accepts(today, calls):
                 problems.append(f"{module}.{name} took ({released}), and now takes ({today})")
