@@ -32,13 +32,17 @@ def may_be_committed(history: Path, config_file: Path) -> bool:
     return config_file.resolve().parent in folders or any((folder / ".git").exists() for folder in folders)
 
 
+def _keep_all(_group: str, _key: str) -> bool:
+    return True
+
+
 def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: Path, cluster: str = "") -> IsPublic:
     """Return which values stay in a cluster's history file. All do beside a committed snapshot, which tells more."""
     history = Path(settings.history)
     decisions = settings.decisions
     hides = "hide" in (decisions.audit, decisions.traffic) and may_be_committed(history, config_file)
     if not hides or _read_committed(history.with_name(PUBLIC_FILE), "-t"):
-        return lambda _group, _key: True
+        return _keep_all
     chosen = {"day", *(measure.id for measure in catalogue.own_measures)}
     recovered = {""} if set(decisions.protections) & set(_RECOVERY) else set()
     for name in map(parse_measure_name, _list_named(settings, config_file)):
@@ -93,6 +97,8 @@ def has_private_values(lines: Collection[State], is_public: IsPublic) -> bool:
 
 def describe_committed(history: Path, is_public: IsPublic) -> str:
     """Return what to do if the last commit has a history with private values; else nothing."""
+    if is_public is _keep_all:  # then no build has to ask Git, or decode its history a second time
+        return ""
     with suppress(SnapshotError):
         if has_private_values(list(decode_lines(_read_committed(history), history.name)), is_public):
             return (

@@ -24,14 +24,11 @@ _CANDIDATES = {
 _RESULTS = {
     "applications.out_of_sync": "= 0",
     "delivery.deployments": ">= 4",
-    "delivery.lead_time": "< 1 h",
-    "delivery.failure_rate": "< 15 %",
     "applications.degraded": "= 0",
     "memory.requested_share": "< 80 %",
     "cpu.requested_share": "< 80 %",
 }
 """Measure → its target, which is the same for every cluster. None is about the audit, or among the candidates."""
-_MAX_RESULTS = 5
 _LIST = re.compile(r"^( +)targets:\n(?:\1 +- .*\n)+", re.MULTILINE)
 
 
@@ -51,13 +48,13 @@ def propose_targets(config: str, facts: FactSet) -> str:
 def propose_results(page: str, facts: FactSet) -> str:
     """Return the starter's project with a table of the results that have an exact value today, met or missed."""
     measured = measure_all(facts)
-    names = [name for name in _RESULTS if _is_exact(measured[name])][:_MAX_RESULTS]
+    names = [name for name in _RESULTS if _is_exact(measured[name])]
     if not names:
         return page
     rows = "".join(
         f"| {measured[name].measure.title} | {_RESULTS[name]} | [today](result:{name}) |\n" for name in names
     )
-    return page.replace("## Results\n\n", f"## Results\n\n| What | Target | Today |\n|---|---|---|\n{rows}\n")
+    return page.replace("## Results\n\n", f"## Results\n\n| What | Target | Value |\n|---|---|---|\n{rows}\n")
 
 
 def _is_exact(taken: Measurement) -> bool:

@@ -6,10 +6,9 @@ from kubefolio.facts.base import Untrusted
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.traffic import TRAFFIC
+from kubefolio.facts.uptime import DAY_MIN
 from kubefolio.sources.prometheus.requests import ask_whole
 from kubefolio.sources.prometheus.store import Store
-
-_DAY_MIN = 1440
 
 
 def _group_services(of_endpoints: str, of_slices: str) -> str:
@@ -34,5 +33,5 @@ def read_unready(store: Store, day: date) -> dict[Backend, float]:
         labels = dict[str, str](series.labels)
         if series.points and "namespace" in labels and "service" in labels:
             backend = Backend(Untrusted(labels["namespace"]), Untrusted(labels["service"]))
-            shares[backend] = series.points[0].value / _DAY_MIN
+            shares[backend] = series.points[0].value / DAY_MIN
     return shares
