@@ -18,7 +18,7 @@ import click
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 
-from kubefolio.cli import COMMANDS, load_command
+from kubefolio.cli import COMMANDS, load_command, main
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.measures import MEASURES
 from kubefolio.measures.base import Measure
@@ -61,7 +61,8 @@ def row(*cells: str) -> str:
 def list_commands() -> Iterator[str]:
     """Yield the page of the commands. Options that all but `try` have are listed once."""
     commands = [load_command(name) for name in COMMANDS]
-    contexts = [click.Context(command, info_name=f"kubefolio {command.name}") for command in commands]
+    settings = main.context_settings  # a command keeps the help option of its first context
+    contexts = [click.Context(command, info_name=f"kubefolio {command.name}", **settings) for command in commands]
     rows = {context.command.name: list(_list_options(context)) for context in contexts}
     common = [line for line in rows["build"] if all(line in rows[name] for name in rows if name != "try")]
     text = "Also available with `--help`. Options override [`mkdocs.yml`](options.md). All commands but `try` take:"
