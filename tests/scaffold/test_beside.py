@@ -291,6 +291,18 @@ def test_the_middlewares_of_the_old_route_are_named_until_the_new_one_has_them()
     assert route["spec"]["routes"][0]["middlewares"] == values["ingressRoute"]["middlewares"]
 
 
+@pytest.mark.parametrize(
+    ("name", "is_kept"), [("shop-crowdsec@kubernetescrd", True), ("shop-crowdsec", False), ("crowdsec", False)]
+)
+def test_a_middleware_without_a_namespace_is_one_of_the_site(name, is_kept):
+    cluster = TargetCluster(read_objects([reach.ingress_route("crowdsec")]))
+    add_deploy("argocd", reach.HOST, cluster, asks=False)
+    values = load("deploy/values.yaml")
+    values["ingressRoute"]["middlewares"] = [{"name": name}]
+    Path("deploy/values.yaml").write_text(yaml.safe_dump(values))
+    assert ("lacks the old one" not in str(add_deploy("argocd", reach.HOST, cluster, asks=False))) == is_kept
+
+
 def test_the_url_follows_the_remote_until_the_owner_sets_their_own():
     init()
     moved, inside = "https://github.com/me/moved", "http://forgejo.forgejo.svc:3000/me/notes.git"
@@ -327,6 +339,6 @@ def test_what_the_deployment_creates_needs_no_second_review(first):
     objects += filter(None, yaml.safe_load_all(rendered + "\n---\n" + Path("deploy/application.yaml").read_text()))
     save(*objects, thing("v1", "Namespace", f"/{name}"))
     assert "No new names" in run("review")
-    assert "shows aliases" not in run("build", "--no-strict")
+    assert "may be public" not in run("build", "--no-strict")
     assert Path(f"site/cluster/applications/{name}/index.html").exists()
     assert not [page for page in Path("site").rglob("*.html") if "ottilie" in page.read_text("utf-8")]

@@ -16,7 +16,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route
-from kubefolio.integrations.traefik.middlewares import split_middlewares
+from kubefolio.integrations.traefik.middlewares import name_middleware, split_middlewares
 from kubefolio.scaffold.cluster import find_argocd_namespace, is_ambient
 from kubefolio.scaffold.entrances import list_entrances
 from kubefolio.scaffold.layout import find_application, find_values
@@ -84,16 +84,16 @@ def _check_host(values: dict[str, Any], site: SiteApplication, facts: FactSet) -
         if host in route.hosts and route.namespace != site.namespace:
             other = f"{route.kind} {route.namespace}/{route.name}"
             text = f"{other} already serves {host}.\nRemove it once the new site is healthy, or set another host."
-            yield Finding("warning", f"{text}\n{_describe_lost(route, host, values)}", "Route")
+            yield Finding("warning", f"{text}\n{_describe_lost(route, host, values, site.namespace)}", "Route")
 
 
-def _describe_lost(route: Route, host: str, values: dict[str, Any]) -> str:
-    """Return what stands in front of an old route, and not in front of the site's."""
+def _describe_lost(route: Route, host: str, values: dict[str, Any], namespace: str) -> str:
+    """Return what stands in front of an old route, and not in front of the site's, which is in `namespace`."""
     ingress = read_section(values, "ingress")
     own = read_section(values, "ingressRoute").get("middlewares") or ()
     kept: list[str] = [*split_middlewares((ingress.get("annotations") or {}).get(MIDDLEWARES))]
-    kept += (f"{entry.get('namespace')}-{entry.get('name')}" for entry in own if isinstance(entry, dict))
-    kept += (str(entry.get("name")) for entry in own if isinstance(entry, dict))
+    references = (entry for entry in own if isinstance(entry, dict))
+    kept += (name_middleware(str(entry.get("name")), entry.get("namespace") or namespace) for entry in references)
     rules = (rule for rule in route.rules if host in (rule.hosts or route.hosts))
     lost = dict.fromkeys(name for rule in rules for name in rule.middlewares if name not in kept)
     if not lost:

@@ -137,11 +137,7 @@ def _read_class(name: str | None, annotation: str | None) -> str:
 
 
 def _name_middlewares(namespace: str | None, references: list[NamedWire] | None) -> tuple[Text, ...]:
-    names = []
-    for reference in references or ():
-        prefix = "" if "@" in reference.name else f"{reference.namespace or namespace}-"
-        names.append(Text(prefix + reference.name.removesuffix(middlewares.OF_CRD)))
-    return tuple(names)
+    return tuple(middlewares.name_middleware(entry.name, entry.namespace or namespace) for entry in references or ())
 
 
 def _crosses_namespaces(namespace: str | None, references: list[NamedWire] | None) -> bool:

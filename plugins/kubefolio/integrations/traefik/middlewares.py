@@ -38,6 +38,11 @@ def split_middlewares(annotation: str | None) -> tuple[Text, ...]:
     return tuple(Text(name.removesuffix(OF_CRD) if "@" in name else name + OF_INGRESS) for name in names)
 
 
+def name_middleware(name: str, namespace: str | None) -> Text:
+    """Return a middleware of an IngressRoute or a chain, named as in `RouteRule`."""
+    return Text(name.removesuffix(OF_CRD) if "@" in name else f"{namespace}-{name}")
+
+
 def asks_for_oidc(plugin: str, settings: object) -> bool:
     """Return whether a plugin sends visitors to an OpenID provider, and doesn't let them in without."""
     if not _OIDC_PLUGIN.search(plugin) or not isinstance(settings, dict):
