@@ -14,7 +14,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.cv import build_sheet
 from kubefolio.rendering.portfolio.incidents import build_view, list_all, parse_incident
 from kubefolio.rendering.portfolio.projects import parse_project
-from kubefolio.rendering.portfolio.written import join_texts, split_texts
+from kubefolio.rendering.portfolio.written import join_texts, read_text, split_texts
 from tests.scenarios import SITE
 
 EXAMPLE = World(read_example(), replace(SITE, past=read_example_history()))
@@ -27,6 +27,14 @@ NIGHT = {
     ],
     "promises": [{"what": "I wait."}, {"what": "More nodes.", "measure": "nodes.total", "target": "5"}],
 }
+
+
+@pytest.mark.parametrize("tag", ["section", "div", "details", "blockquote"])
+def test_a_heading_inside_a_block_starts_no_section(tag):
+    block = f"<{tag}><div><h2>Inside</h2></div><p>Text</p></{tag}>"
+    text = read_text(f"{block}<h2>Then</h2>{block}<h2>Last</h2>")
+    assert text.intro == block
+    assert [(one.heading, one.body) for one in text.sections] == [("<h2>Then</h2>", block), ("<h2>Last</h2>", "")]
 
 
 def test_texts_of_the_front_matter_go_through_markdown_with_the_page() -> None:

@@ -26,7 +26,8 @@ TEXTS = {
 _NEXT = "<!-- kubefolio: next -->"
 _PARAGRAPH = re.compile(r"\s*<p>((?:(?!</p>).)*)</p>\s*", re.DOTALL)
 _TITLE = re.compile(r"<h1\b[^>]*>(.*?)(?:<a class=\"headerlink\".*?)?</h1>\s*", re.DOTALL)
-_HEADING = re.compile(r"(<h2\b.*?</h2>)", re.DOTALL)
+_OUTLINE = re.compile(r"(?P<heading><h2\b.*?</h2>)|<(?P<end>/)?(?:section|div|details|blockquote)\b", re.DOTALL)
+"""A heading, or the start or end of an element that can have one."""
 _NOT_WRITTEN = re.compile(r"<!--[\s\S]*?-->|^#+ .*|^TODO:.*(?:\n[^\n#].*)*", re.MULTILINE)
 """Comments, headings, and the hints of a new site."""
 
@@ -82,10 +83,24 @@ def read_heading(html: str) -> Markup:
 
 def read_text(html: str) -> Text:
     """Return the sections of a page, without its title."""
-    intro, *rest = _HEADING.split(_TITLE.sub("", html, count=1))
+    intro, *rest = _split_at_headings(_TITLE.sub("", html, count=1))
     pairs = zip(rest[::2], rest[1::2], strict=True)
     sections = tuple(Section(from_page(heading), from_page(text)) for heading, text in pairs)
     return Text(from_page(intro.strip()), sections)
+
+
+def _split_at_headings(html: str) -> Iterator[str]:
+    """Yield text and headings in turn. A heading inside a block, such as the map, stays in its text."""
+    depth = 0
+    done = 0
+    for tag in _OUTLINE.finditer(html):
+        if not tag["heading"]:
+            depth += -1 if tag["end"] else 1
+        elif depth <= 0:
+            yield html[done : tag.start()]
+            yield tag["heading"]
+            done = tag.end()
+    yield html[done:]
 
 
 def _fill(item: msgspec.Struct, fields: tuple[str, ...], texts: Iterator[str]) -> msgspec.Struct:
