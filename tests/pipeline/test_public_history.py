@@ -129,6 +129,7 @@ def test_a_build_without_a_cluster_suggests_a_snapshot():
         Path("mkdocs.yml").read_text().replace('"dump": "dump.json"', '"kubeconfig": "empty"')
     )
     assert "--from snapshot.json" in " ".join(run("build", code=1).split())
+    assert "--from snapshot.json" in " ".join(run("check", code=3).split())
 
 
 def test_a_comment_has_the_share_of_passed_checks_only_if_the_audit_is_public():

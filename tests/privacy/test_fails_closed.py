@@ -238,7 +238,7 @@ def test_check_points_at_an_unapproved_name_in_an_own_page(folder):
     (folder / "docs/index.md").write_text("# Home\n\nI run Zebra.\n")
     result = CliRunner().invoke(main, ["check"])
     assert result.exit_code == 0
-    assert "! docs/index.md:3: has a name that generated pages show as an alias" in result.output
+    assert "! docs/index.md:3: has a name that generated pages keep private" in result.output
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])

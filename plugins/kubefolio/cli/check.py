@@ -29,6 +29,7 @@ from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.pipeline.application_measures import find_unknown_applications
 from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.rules import WITHOUT_CLUSTER
 from kubefolio.pipeline.written import read_pages
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.decoding import list_pages
@@ -95,6 +96,7 @@ def check_command(
                     replace(problem, level="unverified") if problem.text in unread else problem
                     for problem in site.problems
                 ),
+                *_suggest_snapshot(site.edition),
                 *_find_broken_pages(),
                 *check_own_claims(site, is_private=private or is_for_owner),
                 *reviewed,
@@ -104,6 +106,11 @@ def check_command(
             ]
         )
     )
+
+
+def _suggest_snapshot(edition: Edition) -> Iterator[Finding]:
+    if any("kubernetes" in failed_sources(cluster.facts) for cluster in edition.clusters):
+        yield Finding("skipped", WITHOUT_CLUSTER)
 
 
 def _find_broken_pages() -> Iterator[Finding]:
@@ -183,7 +190,7 @@ def find_private_names(known: Iterable[KnownValue]) -> Iterator[Finding]:
 
 def _find_unapproved_names(edition: Edition) -> Iterator[Finding]:
     names = (value for value in edition.list_searched(()) if value.origin == UNAPPROVED)
-    return _find_in_pages(names, "warning", "has a name that generated pages show as an alias")
+    return _find_in_pages(names, "warning", "has a name that generated pages keep private")
 
 
 def _find_in_pages(names: Iterable[KnownValue], level: Level, problem: str) -> Iterator[Finding]:
@@ -204,7 +211,7 @@ def check_names(names: Names, *, strict: bool = False) -> Iterator[Finding]:
         yield from [Finding("ok", f"all {total} have a decision", "Names")] if total else []
         return
     level: Level = "error" if strict else "warning"
-    yield Finding(level, f"{new} to review; until then the site shows aliases", "Names", next="kubefolio review")
+    yield Finding(level, f"{new} to review; until then they stay private", "Names", next="kubefolio review")
     codes = [names.alias_of(name) for group in groups if group.kind == "names" for name in sorted(group.new)]
     if codes and new < total:
         yield Finding("skipped", ", ".join(codes[:SHOWN]), "Names")

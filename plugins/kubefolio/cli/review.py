@@ -72,7 +72,7 @@ class Row:
 def review_command(
     ctx: click.Context, *, everything: bool, yes: bool, accept_text: bool = False, labels: bool = False
 ) -> None:
-    """Choose which names may be public, and save that in public.yml. All other names are shown as aliases.
+    """Choose which names may be public, and save that in public.yml. All other names stay private.
 
     Then go through what looks private in your own text, such as host names and email addresses,
     and pick the protections that visitors see.

@@ -21,7 +21,7 @@ _NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
 """Matches an email address too, but no measure has its name."""
 _COMMENT = re.compile(r"(?m)(^| )#.*")
 _ADVICE = {
-    NOT_LISTED: "Write its name as the page Applications shows it in your preview",
+    NOT_LISTED: "Write its name as the Applications page shows it in your preview",
     NAMESAKES: "Rename one with the option 'applications'",
 }
 

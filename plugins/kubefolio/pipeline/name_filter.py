@@ -40,7 +40,7 @@ class NameFilter:
         for namespace, name in known:
             if self.may_say(namespace):
                 names += [name, f"{namespace}/{name}"]
-        return self.explain_unknown("application", written, names, "the Applications page")
+        return self.explain_unknown("application", written, names, "the Applications page of your preview")
 
 
 NO_NAMES = NameFilter()

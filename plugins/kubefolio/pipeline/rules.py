@@ -119,7 +119,7 @@ def judge_names(edition: Edition) -> Iterator[Problem]:
     if edition.facts.example:
         yield Problem(Severity.NOTE, "no cluster is configured, so this is the demo")
     elif edition.names and (undecided := edition.names.list_undecided()):
-        text = f"the site shows aliases instead of your own names ({len(undecided)})"
+        text = f"the site keeps your own names private ({len(undecided)})"
         yield Problem(Severity.ADVICE, f"{text}. To choose which may be public: kubefolio review")
 
 
