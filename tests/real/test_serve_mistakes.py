@@ -90,6 +90,18 @@ def test_a_page_that_is_deleted_is_gone(preview: Preview) -> None:
     assert not preview.has_said("Traceback|No issues found")
 
 
+def test_pages_that_are_deleted_while_they_are_built_stop_nothing(preview: Preview) -> None:
+    pages = [f"docs/short-lived-{number}.md" for number in range(60)]
+    for page in pages:
+        preview.write(page, "# Long\n\n" + "Some *text*.\n\n" * 300)
+    until(lambda: any(preview.shows(f"short-lived-{number}/", "Long") for number in range(0, 60, 10)))
+    for page in pages:
+        (preview.folder / page).unlink()
+    preview.write("docs/rack.md", "# Rack\n\nStill served.\n")
+    until(lambda: preview.shows("rack/", "Still served."))
+    assert not preview.has_said("Traceback|has stopped")
+
+
 def test_a_claim_that_is_taken_from_the_ledger_is_named_on_the_page_that_has_it(preview: Preview) -> None:
     preview.write("docs/rack.md", "# Rack\n\nIt has [some nodes](claim:nodes).\n")
     until(lambda: preview.shows("rack/", "some nodes"))
