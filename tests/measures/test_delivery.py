@@ -193,6 +193,17 @@ def test_a_degraded_application_may_have_been_broken_by_its_last_change() -> Non
     assert measure("failure_rate", fixed, record(degraded)).bounds == (0, 1 / 3)
 
 
+@pytest.mark.parametrize("minutes_ago", [20, 200])
+def test_a_degraded_application_improves_neither_failure_rate_nor_recovery_time(minutes_ago: int) -> None:
+    healthy = deployed(at(1, "12:00"), at(8, "03:05"), EXAMPLE.observed_at - timedelta(minutes=minutes_ago))
+    degraded = changed(healthy, health=U("Degraded"))
+    before = measure("failure_rate", healthy)
+    after = measure("failure_rate", degraded)
+    assert after.value == after.bounds.low == before.value
+    assert after.bounds.high == 2 / 3
+    assert measure("recovery_time", degraded).text == measure("recovery_time", healthy).text
+
+
 def test_a_commit_that_waits_counts_in_the_lead_time() -> None:
     facts = with_commits(
         deployed(at(1, "12:00"), at(2, "12:00")), at(2, "11:50"), EXAMPLE.observed_at - timedelta(days=1)

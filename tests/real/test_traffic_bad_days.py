@@ -138,6 +138,19 @@ def write_unready_services():
                 yield samples(ready, lambda _: 1, labels | {"ready": "true"}, skip=unready)
 
 
+def write_short_outage():
+    """Yield five hours without a ready pod of a busy blog, with as many errors as its probe sent requests."""
+    hours = range(BAD.start, BAD.start + 5 * HOUR)
+    labels = {"cluster": "probed", "namespace": "blog", "endpoint": "blog"}
+    yield samples("traefik_config_reloads_total", always, {"cluster": "probed", "instance": "traefik"})
+    yield from router("probed", lambda at: 100 * (always(at) - during(hours)(at)))
+    yield from router("probed", during(hours), code="503")
+    yield samples("probe_success", lambda at: int(at not in hours), {"cluster": "probed", "instance": PUBLIC})
+    yield samples("kube_endpoint_info", lambda _: 1, labels)
+    yield samples("kube_endpoint_address", lambda _: 1, labels | {"ready": "true"}, skip=hours)
+    yield samples("kube_endpoint_address", lambda _: 1, labels | {"ready": "true", "endpoint": "other"})
+
+
 def write_envoys():
     labels = {"cluster": "envoy", "instance": "envoy", "envoy_cluster_name": "httproute/blog/outer/rule/0"}
     yield samples("envoy_cluster_upstream_rq_total", always, labels)
@@ -156,7 +169,7 @@ def write_envoys():
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
-    written = [*write_traefik(), *write_unready_services(), *write_envoys()]
+    written = [*write_traefik(), *write_unready_services(), *write_short_outage(), *write_envoys()]
     text = "".join(sorted(written, key=lambda series: series.partition("{")[0]))
     with running_prometheus(tmp_path_factory.mktemp("prometheus"), f"{text}# EOF\n") as running:
         yield running
@@ -277,6 +290,10 @@ def test_a_service_without_a_ready_pod_shows_failures_that_no_router_counted(pub
     facts = publish(case)
     assert measure(facts, "success_rate").value == pytest.approx(0.9, abs=0.002)
     assert reaches(facts, "success_rate", 0.999) is None
+
+
+def test_the_errors_of_a_probe_do_not_explain_the_lost_requests_of_visitors(publish):
+    assert measure(publish("probed"), "success_rate").value == pytest.approx(1 - 5 * HOUR / MONTH, abs=0.001)
 
 
 def test_an_exporter_that_knows_no_ready_endpoint_shows_no_failures(publish):

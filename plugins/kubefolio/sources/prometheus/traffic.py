@@ -159,18 +159,20 @@ class _Ledger:
             for account in self._find_accounts(stream for stream in self._accounts if stream.hosts & hosts):
                 checks[account] += sent
                 down[account] = max(down[account], share)
+        without_pods = defaultdict[_Account, float](float)
         for backend, share in unready.items():
             for account in self._find_accounts(stream for stream in self._accounts if backend in stream.backends):
-                down[account] = max(down[account], share)
+                without_pods[account] = max(without_pods[account], share)
         rejected = self._find_accounts(stream for stream in self._accounts if not stream.audience)
-        for account in {*down, *rejected}:
+        for account in {*down, *without_pods, *rejected}:
             if tally := self._tallies.get(account, {}).get(day):
                 caveats = tally.known_caveats
                 failures = max(tally.errors or 0, caveats.failed, caveats.unanswered)
                 busiest = max(other.requests for other in self._tallies[account].values())
-                explained = failures / max(1, checks[account] or busiest)
+                of_probes = down[account] - failures / max(1, checks[account] or busiest)
+                of_visitors = without_pods[account] - failures / max(1, busiest)
                 is_closed = account in rejected and (day == self._yesterday or not tally.requests)
-                blind = 1 if is_closed else round(max(0, down[account] - explained), 6)
+                blind = 1 if is_closed else round(max(0, of_probes, of_visitors), 6)
                 sent = min(tally.requests, round(checks[account]))
                 self._tallies[account][day] = replace(tally, caveats=replace(caveats, probes=sent, blind=blind))
 
