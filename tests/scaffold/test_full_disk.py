@@ -7,6 +7,7 @@ from contextlib import chdir
 from pathlib import Path
 
 import pytest
+import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
@@ -31,6 +32,11 @@ def prepare(parent, kind):
         for command in ("init --quiet", "remote add origin https://git.example.com/ann/site"):
             subprocess.run(["git", *command.split()], cwd=folder, check=True)
     return folder
+
+
+def list_keys(content):
+    """Return the keys at the top of a YAML file, which must be whole."""
+    return {key.value for key, _ in yaml.compose(content).value}
 
 
 def init(folder, kind, limit=None):
@@ -60,6 +66,10 @@ def test_init_finishes_after_a_full_disk(kind, tmp_path):
     for size in sizes[:: 6 if kind == "deploy" else 1]:
         assert init(folder, kind, size - 1) in (1, 2)
         for path, content in read_tree(folder).items():
-            assert content in (before.get(path), expected.get(path)) or path in (Path("mkdocs.yml"), Path("public.yml"))
+            if path in (Path("mkdocs.yml"), Path("public.yml")):  # they're edited in several steps
+                kept = list_keys(before.get(path, expected[path])) & list_keys(expected[path])
+                assert list_keys(content) >= kept
+            else:
+                assert content in (before.get(path), expected.get(path))
     assert init(folder, kind) == 0
     assert read_tree(folder) == expected
