@@ -67,7 +67,7 @@ def test_init_finishes_after_a_full_disk(kind, tmp_path):
         assert init(folder, kind, size - 1) in (1, 2)
         for path, content in read_tree(folder).items():
             if path in (Path("mkdocs.yml"), Path("public.yml")):  # they're edited in several steps
-                kept = list_keys(before.get(path, expected[path])) & list_keys(expected[path])
+                kept = list_keys(before.get(path, b"{}")) & list_keys(expected[path])
                 assert list_keys(content) >= kept
             else:
                 assert content in (before.get(path), expected.get(path))
