@@ -30,7 +30,7 @@ ANSWERS = {
     r"repository too\? \[y/N\]: $": ["\n"],
     r"p publish  a alias  h hide  s save  q quit\n$": ["p", "s"],
     r"\? \[(yes|no)\] +$": ["yes\n"],
-    r"all, none, or [^\n]*\] +$": ["all\n"],
+    r"all, none, or [^\n]*\] +$": ["\n"],
 }
 """Each question, and the answers that it takes."""
 _ESCAPE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]|\r")

@@ -94,7 +94,8 @@ def review_command(
 
     known = make_redactor(load_settings(CONFIG), shown, lambda _: None).known_values if has_names else ()
     was_just_joined = bool(settings.prefix) and not settings.look and settings.public is None
-    manner = Manner(asks, accepts_in_bulk=accept_text or (yes and was_just_joined), repeats=everything)
+    in_bulk = accept_text or (yes and was_just_joined)
+    manner = Manner(asks, accepts_in_bulk=in_bulk, repeats=everything, suggests_all=was_just_joined)
     findings += review_text(known, manner)
     about_audit = review_audit(site, asks=asks, repeats=everything)
     if not findings and not (asks and about_audit):

@@ -48,6 +48,8 @@ class Manner:
     """Everything but credentials is accepted without a question."""
     repeats: bool
     """What was accepted earlier is asked about again."""
+    suggests_all: bool = False
+    """Enter accepts everything but credentials: the owner's site had this text before it had kubefolio."""
 
 
 def review_text(known: Sequence[KnownValue], manner: Manner) -> list[Finding]:
@@ -101,13 +103,13 @@ def _choose(leaks: Sequence[Leak], earlier: Collection[str], manner: Manner) -> 
     if manner.accepts_in_bulk:
         chosen = values
     elif manner.asks and values:
-        chosen = _ask_about_values(values, earlier)
+        chosen = _ask_about_values(values, earlier, suggests_all=manner.suggests_all)
     if manner.asks:
         chosen += [leak for leak in leaks if leak.is_credential and _ask_about_credential(leak, earlier)]
     return chosen
 
 
-def _ask_about_values(leaks: Sequence[Leak], earlier: Collection[str]) -> list[Leak]:
+def _ask_about_values(leaks: Sequence[Leak], earlier: Collection[str], *, suggests_all: bool) -> list[Leak]:
     """List the findings by kind, and ask once about all of them."""
     groups = defaultdict(list)
     for leak in leaks:
@@ -119,12 +121,14 @@ def _ask_about_values(leaks: Sequence[Leak], earlier: Collection[str]) -> list[L
             click.echo(plain(f"    {_show_value(leak):{width}}  {leak.finding.place}"), err=True)
     answer = "each"
     if len(leaks) > 1:
-        answer = input("\n  Publish all, none, or choose each? [each]  ").strip().lower()
+        default = "all" if suggests_all else "each"
+        answer = input(f"\n  Publish all, none, or choose each? [{default}]  ").strip().lower() or default
     if answer in ("a", "all"):
         return list(leaks)
     if answer in ("n", "none"):
         return []
-    return [leak for leak in leaks if _confirm(f"Publish {_show_value(leak)}?", default=leak.entry in earlier)]
+    suggested = [leak.entry for leak in leaks] if suggests_all and len(leaks) == 1 else earlier
+    return [leak for leak in leaks if _confirm(f"Publish {_show_value(leak)}?", default=leak.entry in suggested)]
 
 
 def _ask_about_credential(leak: Leak, earlier: Collection[str]) -> bool:

@@ -131,6 +131,7 @@ def _doubt_code_host() -> Iterator[str]:
 def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tuple[Routing, list[str]]:
     """Return how to expose the site, and what the owner has to check."""
     doubts = []
+    question = f"How do visitors reach {address or 'your site'}?"
     if not address:
         address = PLACEHOLDER_ADDRESS
         doubts.append(f"{address} is only an example. Set host to your site's address")
@@ -140,7 +141,7 @@ def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tupl
     chosen = entrances[0]
     if is_ambiguous(entrances) and asks:
         rows = [(entrance.label, _list_hosts(entrance)) for entrance in entrances]
-        chosen = entrances[choose(f"How do visitors reach {address}?", rows)]
+        chosen = entrances[choose(question, rows)]
     elif is_ambiguous(entrances):
         others = ", ".join(entrance.label for entrance in entrances[1:])
         doubts.append(f"check that visitors come through {chosen.label}. The cluster also has: {others}")
