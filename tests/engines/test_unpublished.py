@@ -9,6 +9,7 @@ import pytest
 import yaml
 
 from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.draft_links import unlink_drafts
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.todos import blank_todos
 from kubefolio.pipeline.written import list_unpublished
@@ -53,6 +54,8 @@ skills:
 PROJECT = f"""\
 ---
 title: Kept project
+summary: "TODO: Quillsummary"
+description: "TODO: Quilldescription"
 decisions:
   - {{title: Network, chose: Cilium, why: "TODO: Quillwhy [1](measure:scorecard.share)"}}
 lessons:
@@ -70,7 +73,8 @@ def unfinished(front=""):
 DRAFT = "draft: true\n"
 PAGES = {
     "index.md": HOME,
-    "kept.md": f'# Kept\n\n[3](measure:nodes.total) nodes\n\n--8<-- "docs/parts/footer.md"\n\n{TODO}',
+    "kept.md": '---\ndescription: "TODO: Quill"\n---\n'
+    f'# Kept\n\n[3](measure:nodes.total) nodes\n\n--8<-- "docs/parts/footer.md"\n\n{TODO}',
     "kept.es.md": unfinished(DRAFT),
     "parts/footer.md": "Keptfooter\n",
     "projects/kept.md": PROJECT,
@@ -81,7 +85,7 @@ PAGES = {
     "incidents/2026-01-02.md": unfinished(DRAFT),
     "incidents/quillundated.md": unfinished(DRAFT),
     "blog/index.md": "# Notes\n",
-    "blog/posts/kept.md": f"---\ndate: 2026-01-01\n---\n# Kept post\n\n{TODO}",
+    "blog/posts/kept.md": f"---\ndate: 2026-01-01\ndescription: 'TODO: Quill'\n---\n# Kept post\n\n{TODO}",
     "blog/posts/quillpost.md": unfinished(f"{DRAFT}date: 2026-01-05\n"),
     "blog/posts/quillpost.es.md": unfinished("date: 2026-01-05\n"),
     "blog/posts/quillundated.md": unfinished(DRAFT),
@@ -175,13 +179,28 @@ def test_a_link_to_a_draft_becomes_text(tmp_path, engine):
     site = SmallSite(tmp_path, engine)
     site.configure_small()
     site.write("public.yml", "audit: hide\n")
-    site.write("docs/about/index.md", "# About\n\nMore [soon](../projects/quill.md#why).\n")
+    links = "[soon](../projects/quill.md#why), [in][Q] [other][] [forms], [too](<../projects/quill.md>)"
+    targets = '[q]: ../projects/quill.md "Quill"\n[other]: <../projects/quill.md>\n[forms]:\n    ../projects/quill.md'
+    site.write("docs/about/index.md", f"# About\n\nMore {links}.\n\n{targets}\n")
     site.write("docs/projects/quill.md", unfinished(DRAFT))
     site.succeed("build")
     assert find_markers(tmp_path / "site") == {}
-    assert "More soon." in site.read("site/about/index.html")
+    assert "More soon, in other forms, too." in site.read("site/about/index.html")
     site.write("docs/about/index.md", "# About\n\n[Soon](../projects/quill.md) [Gone](../projects/gone.md)\n")
     assert "gone.md" in site.refuse("build")
+
+
+@pytest.mark.parametrize(
+    "page",
+    [
+        "`[a](b.md)`",
+        "```\n[a](b.md)\n[c]: b.md\n```",
+        "[a][c] [d] - [x] [b.md] [^1]\n\n[c]: c.md",
+        "[a](https://example.org/b.md)",
+    ],
+)
+def test_code_and_other_links_stay_beside_a_draft(page):
+    assert unlink_drafts(f"[`Soon`](b.md)\n\n{page}", "a.md", {"b.md"}) == f"`Soon`\n\n{page}"
 
 
 @pytest.mark.parametrize(("edition", "left_out"), [("private", {"b.md"}), ("public", {"a.md", "b.md", "c.md"})])
@@ -219,6 +238,12 @@ def test_a_blog_that_publishes_its_drafts_keeps_them(tmp_path):
         ("````\n```\nTODO: a\n````", "```` ``` TODO: a ````"),
         ("{% if a %}\nTODO: b\n{% endif %}", "{% if a %} {% endif %}"),
         ("TODO: a\n```\nb\n\nc\n```", "``` b c ```"),
+        ("- A\n- TODO: b\n  c\n- D", "- A - D"),
+        ("1. A\n\n    TODO: b\n    c\n2. D", "1. A 2. D"),
+        ("> A\n>\n> TODO: b\n> c\n>\n> D", "> A > > > D"),
+        ("!!! note\r\n    TODO: b\r\n\r\n    C", "!!! note C"),
+        ("!!! note\n    TODO: b\nC", "!!! note C"),
+        ("- A\n\n    ```\n    TODO: b\n    ```", "- A ``` TODO: b ```"),
     ],
 )
 def test_only_todo_paragraphs_are_blanked_and_other_text_keeps_its_place(page, public):

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import dataclasses
 import gc
-import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
-from urllib.parse import unquote
 
 from markupsafe import Markup
 
@@ -31,6 +29,7 @@ from kubefolio.measures import Catalogue
 from kubefolio.pipeline import rules, steps
 from kubefolio.pipeline.application_measures import find_unknown_applications
 from kubefolio.pipeline.content_security import judge_blocked, render_preview_policy, show_to_scan
+from kubefolio.pipeline.draft_links import unlink_drafts
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
 from kubefolio.pipeline.inputs import WatchedFiles, describe_inputs, stamp
@@ -42,7 +41,7 @@ from kubefolio.pipeline.scan import find_leaks, judge_leaks, render_in_each_lang
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
-from kubefolio.pipeline.todos import blank_todos, list_todos
+from kubefolio.pipeline.todos import blank_todos, drop_todos, list_todos
 from kubefolio.pipeline.unchecked import find_unchecked
 from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.privacy.aliases import key_path
@@ -68,7 +67,6 @@ from kubefolio.rendering.portfolio.seo import FEED, LLMS, Entry, build_feed, bui
 
 NO_INDEX = '<head>\n<meta name="robots" content="noindex, nofollow">'
 BANNER = '<aside class="kf-demo"><div class="kf-in"><p><strong>{}</strong> {}</p></div></aside>'
-_LINK = re.compile(r"\[(?P<words>[^][]*)\]\((?P<target>[^()#\s]+)[^()]*\)(?:\{[^{}%]*\})?")
 
 
 class Content:
@@ -267,14 +265,9 @@ class Content:
 
     def leave_out_unpublished(self, path: str, markdown: str) -> str:
         """Return a page's text without its `TODO:` paragraphs, which the log lists, and without links to drafts."""
-
-        def unlink(link: re.Match[str]) -> str:
-            target = posixpath.normpath(posixpath.join(posixpath.dirname(path), unquote(link["target"])))
-            return link["words"] if target in self.unpublished else link[0]
-
         for line in list_todos(markdown):
             self._note(f"docs/{path}: left out: {line}")
-        return _LINK.sub(unlink, blank_todos(markdown))
+        return unlink_drafts(blank_todos(markdown), path, self.unpublished)
 
     def _choose_places(self, written: Sequence[SiteFile], find_file: FindFile) -> Places:
         """Return the pages to generate. A translation, such as `metrics.es.md`, is known by its URL."""
@@ -435,7 +428,7 @@ class Content:
         entries = list[Entry]()
         for section, title, path in walk_nav(nav):
             if file := find_file(path):
-                front = split_front(file.content_string)[0]
+                front = drop_todos(split_front(file.content_string)[0])
                 name = title or str(front.get("title") or Path(path).stem)
                 text = str(front.get("description") or "")
                 url = f"{self.portfolio.site_url or '/'}{file.url.removeprefix('./')}"

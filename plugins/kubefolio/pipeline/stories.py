@@ -10,7 +10,7 @@ from typing import Any, Protocol, TypeVar
 
 from kubefolio.core.errors import PageError
 from kubefolio.core.front_matter import find_front_mistakes, parse_front_matter
-from kubefolio.pipeline.todos import blank_todos
+from kubefolio.pipeline.todos import blank_todos, drop_todos
 from kubefolio.pipeline.written import find_post_day as find_post_day  # noqa: PLC0414  # released here
 from kubefolio.pipeline.written import read_title, split_front
 from kubefolio.rendering.portfolio.home import Note
@@ -67,7 +67,7 @@ class OwnPages:
 
     @cached_property
     def _fronts(self) -> dict[str, dict[str, Any]]:
-        return {page.src_uri: split_front(page.content_string)[0] for page in self._pages}
+        return {page.src_uri: drop_todos(split_front(page.content_string)[0]) for page in self._pages}
 
     def list_paths(self) -> list[Path]:
         """Return where the pages are on disk."""

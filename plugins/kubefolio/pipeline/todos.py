@@ -1,13 +1,21 @@
 """Paragraphs that begin with `TODO:`. They're the owner's notes, which visitors don't get."""
 
 import re
+from collections.abc import Mapping
+from typing import Any
 
 from kubefolio.core.front_matter import FRONT_MATTER
 
-_STAYS = r"^(?P<fence>`{3,}|~{3,})[\s\S]*?^(?P=fence)|<!--[\s\S]*?-->"
+_STAYS = r"^[ \t>]*(?P<fence>`{3,}|~{3,})[\s\S]*?^[ \t>]*(?P=fence)|<!--[\s\S]*?-->"
 _PARAGRAPH = r"TODO:.*(?:\n(?![^\S\n]*(?:$|#|```|~~~|\{%|</)).*)*"
 """It ends before a line that another block needs, such as `{% endif %}`."""
-_TODO = re.compile(rf"{_STAYS}|^(?P<todo>{_PARAGRAPH})", re.MULTILINE)
+_ITEM = r"(?:[-*+]|\d+\.) +"
+_NESTED = (
+    rf"(?P<indent>[ \t>]*)(?:{_ITEM})?TODO:.*"
+    rf"(?:\n(?P=indent)(?![ \t>\r]*(?:$|#|```|~~~|\{{%|</|!!!|===|\?\?\?|{_ITEM})).*)*"
+)
+"""The same in a list, a quote, an admonition or a tab. It also ends with that item or block."""
+_TODO = re.compile(rf"{_STAYS}|^(?P<todo>{_PARAGRAPH}|{_NESTED})", re.MULTILINE)
 _ONLY_TODO = re.compile(
     rf"{_STAYS}|^(?P<todo>(?P<level>##+) .*(?:\s*\n(?>{_PARAGRAPH}))+)(?=\s*(?:^(?!(?P=level)#)#|\Z))", re.MULTILINE
 )
@@ -28,4 +36,10 @@ def blank_todos(page: str) -> str:
 
 def list_todos(markdown: str) -> list[str]:
     """Return the first line of each `TODO:` paragraph."""
-    return [found["todo"].splitlines()[0] for found in _TODO.finditer(markdown) if found["todo"]]
+    return [found["todo"].splitlines()[0].strip() for found in _TODO.finditer(markdown) if found["todo"]]
+
+
+def drop_todos(front: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a page's front matter without a summary or a description that begins with `TODO:`."""
+    notes = {key for key in ("summary", "description") if str(front.get(key)).startswith("TODO:")}
+    return {key: value for key, value in front.items() if key not in notes}

@@ -49,6 +49,7 @@ from kubefolio.pipeline.address import choose_address
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages, prune_nav
 from kubefolio.pipeline.rules import Problem, Severity
+from kubefolio.pipeline.todos import drop_todos
 from kubefolio.pipeline.written import spell_patterns
 from kubefolio.privacy.gate import parse_exempt
 from kubefolio.rendering import markdown_extension
@@ -262,6 +263,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             page.meta["prose"] = False
             markdown = self.content.portfolio.join(path, markdown)
         if not isinstance(page, GeneratedPage):
+            page.meta = drop_todos(page.meta)
             markdown = self.content.leave_out_unpublished(path, markdown)
         if path in self._empty:
             page.meta.update(EMPTY_META)

@@ -18,6 +18,7 @@ from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_chan
 from kubefolio.engines.zensical.source import Source, find_address
 from kubefolio.pipeline.empty_pages import EMPTY_META
 from kubefolio.pipeline.stories import POSTS
+from kubefolio.pipeline.todos import drop_todos
 from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.rendering.components.encode import decode_punctuation
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, ENVIRONMENTS
@@ -108,7 +109,8 @@ def _load_hooks(project: Project) -> list[Hook]:
 
 def _prepare(project: Project, file: Source, hooks: Sequence[Hook]) -> Page:
     """Return one of the owner's pages with the texts of its front matter, as the hooks leave it."""
-    page = Page(file, *split_front(file.content_string))
+    front, markdown = split_front(file.content_string)
+    page = Page(file, drop_todos(front), markdown)
     portfolio = project.content.portfolio
     if portfolio.is_laid_out(file.src_uri):
         page.meta["prose"] = False
@@ -118,9 +120,9 @@ def _prepare(project: Project, file: Source, hooks: Sequence[Hook]) -> Page:
         page.markdown, file.src_uri, project.docs, project.content.moved, has_metrics=project.content.has_metrics
     )
     for hook in hooks:
-        markdown = hook(page.markdown, page=page, config=project.config, files=None)
-        if markdown is not None:
-            page.markdown = markdown
+        changed = hook(page.markdown, page=page, config=project.config, files=None)
+        if changed is not None:
+            page.markdown = changed
     return page
 
 
