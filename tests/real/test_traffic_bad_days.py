@@ -15,7 +15,7 @@ from kubefolio.integrations.traefik.metrics import hash_match
 from kubefolio.model.zones import locate, state_exposure
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.history import write_history
+from kubefolio.pipeline.history import read_history, write_history
 from kubefolio.pipeline.memory import recall_uptime
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
@@ -181,8 +181,8 @@ def publish(server, tmp_path):
     aliases = AliasSettings(key_file=str(tmp_path / "key"), table=str(tmp_path / "table"))
     usual = Settings(history=str(tmp_path / "history.jsonl"), aliases=aliases, public=EVERYTHING)
 
-    def collect(case, objects=BLOG, now=NOW, exposure=EXPOSURE):
-        settings = replace(usual, exposure=exposure)
+    def collect(case, objects=BLOG, now=NOW, exposure=EXPOSURE, traffic=EVERYTHING.traffic):
+        settings = replace(usual, exposure=exposure, public=replace(EVERYTHING, traffic=traffic))
         read = read_objects(list(objects))
         undated = {name: replace(one, origin=replace(one.origin, observed_at=None)) for name, one in readings(read)}
         cluster = replace(read, **undated)
@@ -294,6 +294,15 @@ def test_a_service_without_a_ready_pod_shows_failures_that_no_router_counted(pub
 
 def test_the_errors_of_a_probe_do_not_explain_the_lost_requests_of_visitors(publish):
     assert measure(publish("probed"), "success_rate").value == pytest.approx(1 - 5 * HOUR / MONTH, abs=0.001)
+
+
+@pytest.mark.parametrize("minutes", [1, 90])
+def test_hiding_the_traffic_keeps_the_recorded_days(publish, tmp_path, minutes):
+    publish("healthy")
+    recorded = read_history(tmp_path / "history.jsonl")[-1].traffic
+    publish("healthy", now=NOW + timedelta(minutes=minutes), traffic="hide")
+    assert recorded
+    assert read_history(tmp_path / "history.jsonl")[-1].traffic == recorded
 
 
 def test_an_exporter_that_knows_no_ready_endpoint_shows_no_failures(publish):

@@ -22,7 +22,9 @@ def withhold_traffic(located: FactSet, decisions: Decisions) -> FactSet:
         public.update(*(way.backends for way in route.ways if way.zone == "internet"))
 
     def keep(traffic: Traffic) -> Traffic:
-        return replace(traffic, served=tuple(_keep(traffic, public)) if decisions.traffic == "internet" else ())
+        if decisions.traffic == "hide":  # without a method, its empty days don't replace those in the history
+            return replace(traffic, served=(), method="")
+        return replace(traffic, served=tuple(_keep(traffic, public)))
 
     kept = (replace(result, traffic=keep(result.traffic)) if result.traffic else result for result in results)
     return replace(located, queries=Reading(tuple(kept), located.queries.origin))
