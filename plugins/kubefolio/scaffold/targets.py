@@ -23,7 +23,6 @@ _CANDIDATES = {
 """Measure → its targets, the highest first. None is about the audit, which a target would publish."""
 _RESULTS = {
     "applications.out_of_sync": "= 0",
-    "delivery.deployments": ">= 4",
     "applications.degraded": "= 0",
     "memory.requested_share": "< 80 %",
     "cpu.requested_share": "< 80 %",
