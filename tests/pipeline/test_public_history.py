@@ -116,14 +116,16 @@ def test_hidden_traffic_is_in_no_chart_and_not_in_git():
     assert "traffic.requests" in list_totals()[0][1]
 
 
-def test_a_computer_with_another_key_records_nothing_and_says_what_to_copy():
+@pytest.mark.parametrize("command", ["build", "snapshot"])
+def test_a_computer_with_another_key_records_nothing_and_says_what_to_copy(command):
     Path("public.yml").write_text(f"{NAMES}key: bcdfghj\n")
     before = HISTORY.read_bytes()
-    assert "alias-key from the other one" in " ".join(run("build").split())
+    assert "alias-key from the other one" in " ".join(run(command).split())
     assert HISTORY.read_bytes() == before
 
 
 def test_a_build_without_a_cluster_suggests_a_snapshot():
+    run("build")
     Path("empty").write_text("")
     Path("mkdocs.yml").write_text(
         Path("mkdocs.yml").read_text().replace('"dump": "dump.json"', '"kubeconfig": "empty"')

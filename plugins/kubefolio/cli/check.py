@@ -230,8 +230,9 @@ def _scan(site: OwnSite, folder: Path) -> Iterator[Finding]:
         return
     pages = [re.sub(r"\.md$", ".html", path) for path in site.list_paths(folder)]
     is_ours = PLUGIN in list_plugins(read_config(CONFIG)) or any((folder / page).exists() for page in pages)
+    is_read = not any(failed_sources(cluster.facts) for cluster in site.edition.clusters)  # else its pages differ
     with working(f"Scanning {folder}"):
-        report = site.scan(folder, pages if is_ours else ())
+        report = site.scan(folder, pages if is_ours and is_read else ())
     if not report.total:
         yield Finding("ok", f"{count(len(list_pages(folder)), 'page')}, nothing private found", "Site")
     for finding in report.findings[:SHOWN]:

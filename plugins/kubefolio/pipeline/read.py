@@ -116,10 +116,7 @@ def read_site(
             write_aliases(settings, redactor, warn)
     records = records and not list_blockers(judge_sources(edition), policy)
     is_live = any(cluster.is_live for cluster in edition.clusters)
-    changed_key = describe_changed_key(edition.names)
-    if records and is_live and changed_key and may_be_committed(Path(settings.history), config_file):
-        warn(f"{Path(settings.history).name}: nothing is recorded. {changed_key}")
-        records = False
+    records = records and is_live and may_record(settings, edition, warn, config_file)
     clusters = []
     for cluster in edition.clusters:
         own = _settings_of(settings, cluster.name)
@@ -182,6 +179,16 @@ def _add_history(
     if settings.edition == "public" and settings.decisions.traffic == "hide":
         past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
     return replace(cluster, past=past)
+
+
+def may_record(settings: Settings, edition: Edition, warn: Warn, config_file: Path) -> bool:
+    """Return whether this computer's aliases are those of a history that others share; if not, warn."""
+    history = Path(settings.history)
+    changed_key = describe_changed_key(edition.names)
+    if changed_key and may_be_committed(history, config_file):
+        warn(f"{history.name}: nothing is recorded. {changed_key}")
+        return False
+    return True
 
 
 def record_state(
