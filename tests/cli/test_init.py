@@ -204,8 +204,8 @@ def test_the_repository_of_argo_cd_is_offered_without_its_password_and_not_conta
     assert load_settings(CONFIG).sources.gitops.url == f"http://{place}"
 
 
-def test_the_repository_of_flux_is_offered_and_no_path_on_this_computer():
-    url = "ssh://git@git.example.com/ann/lab"
+@pytest.mark.parametrize("url", ["ssh://git@git.example.com/ann/lab", "git://git.example.com/ann/lab"])
+def test_the_repository_of_flux_is_offered_and_no_path_on_this_computer(url):
     source = thing("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system/lab", {"url": url})
     spec = {"path": "./apps", "sourceRef": {"kind": "GitRepository", "name": "lab"}}
     kustomization = thing("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "flux-system/apps", spec)

@@ -303,6 +303,14 @@ def test_a_middleware_without_a_namespace_is_one_of_the_site(name, is_kept):
     assert ("lacks the old one" not in str(add_deploy("argocd", reach.HOST, cluster, asks=False))) == is_kept
 
 
+def test_an_ssh_url_that_the_chart_refuses_is_named():
+    init()
+    values = load("deploy/values.yaml")
+    values["git"]["repository"] = "ssh://git@git.example.net/notes.git"
+    Path("deploy/values.yaml").write_text(yaml.safe_dump(values))
+    assert "only clones over HTTPS" in str(add_deploy("argocd", reach.HOST, TargetCluster(), asks=False))
+
+
 def test_the_url_follows_the_remote_until_the_owner_sets_their_own():
     init()
     moved, inside = "https://github.com/me/moved", "http://forgejo.forgejo.svc:3000/me/notes.git"

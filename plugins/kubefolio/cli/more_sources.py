@@ -25,7 +25,7 @@ from kubefolio.integrations.flux import list_deliveries
 from kubefolio.scaffold.vendor import CHART
 from kubefolio.sources.kubernetes import list_services
 
-_GIT_URL = re.compile(r"(https?://|ssh://|git@)\w[\w.-]*[:/][\w.:/~%+-]+", re.ASCII)
+_GIT_URL = re.compile(r"(https?://|ssh://|git://|git@)\w[\w.-]*[:/][\w.:/~%+-]+", re.ASCII)
 """What a cluster may name. A path on this computer is no such thing."""
 
 

@@ -51,6 +51,7 @@ def check_values(
         yield from _check_route(values, site, facts, cluster)
         yield from _check_host(values, site, facts)
     if values.get("mode", "live") == "live":
+        yield from _check_repository(values)
         yield from _check_builder(values, sources.kubernetes or KubernetesSettings())
         yield from _check_gitops(values, sources)
         yield from _check_prometheus(values, sources, facts)
@@ -111,6 +112,12 @@ def _check_builder(values: dict[str, Any], cluster: KubernetesSettings) -> Itera
     for url in cluster.tunnels:
         if has_policy and url not in str(values.get("tunnels")):
             yield Finding("warning", f"the network policy blocks {url}. Add it to tunnels", file=find_values())
+
+
+def _check_repository(values: dict[str, Any]) -> Iterator[Finding]:
+    url = str(read_section(values, "git").get("repository") or "")
+    if url and not url.startswith(("https://", "http://")):
+        yield Finding("error", "the pod only clones over HTTPS. Correct git.repository", file=find_values())
 
 
 def _check_gitops(values: dict[str, Any], sources: SourcesSettings) -> Iterator[Finding]:
