@@ -58,6 +58,7 @@ summary: "TODO: Quillsummary"
 description: "TODO: Quilldescription"
 decisions:
   - {{title: Network, chose: Cilium, why: "TODO: Quillwhy [1](measure:scorecard.share)"}}
+  - {{title: Storage, chose: Longhorn, cost: "See [the plan](quillproject.md)"}}
 lessons:
   - {{title: A lesson, page: incidents/2026-01-02.md}}
 ---
@@ -238,6 +239,7 @@ def test_a_blog_that_publishes_its_drafts_keeps_them(tmp_path):
         ("````\n```\nTODO: a\n````", "```` ``` TODO: a ````"),
         ("{% if a %}\nTODO: b\n{% endif %}", "{% if a %} {% endif %}"),
         ("TODO: a\n```\nb\n\nc\n```", "``` b c ```"),
+        ("A[^1]\n\n[^1]: TODO: b\n    c\n[^2]: D", "A[^1] [^1]: [^2]: D"),
         ("- A\n- TODO: b\n  c\n- D", "- A - D"),
         ("1. A\n\n    TODO: b\n    c\n2. D", "1. A 2. D"),
         ("> A\n>\n> TODO: b\n> c\n>\n> D", "> A > > > D"),

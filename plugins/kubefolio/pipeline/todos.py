@@ -15,7 +15,8 @@ _NESTED = (
     rf"(?:\n(?P=indent)(?![ \t>\r]*(?:$|#|```|~~~|\{{%|</|!!!|===|\?\?\?|{_ITEM})).*)*"
 )
 """The same in a list, a quote, an admonition or a tab. It also ends with that item or block."""
-_TODO = re.compile(rf"{_STAYS}|^(?P<todo>{_PARAGRAPH}|{_NESTED})", re.MULTILINE)
+_IN_FOOTNOTE = r"(?<=\]: )TODO:.*(?:\n[ \t]+\S.*)*"
+_TODO = re.compile(rf"{_STAYS}|(?P<todo>^{_PARAGRAPH}|^{_NESTED}|{_IN_FOOTNOTE})", re.MULTILINE)
 _ONLY_TODO = re.compile(
     rf"{_STAYS}|^(?P<todo>(?P<level>##+) .*(?:\s*\n(?>{_PARAGRAPH}))+)(?=\s*(?:^(?!(?P=level)#)#|\Z))", re.MULTILINE
 )

@@ -18,6 +18,7 @@ from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_chan
 from kubefolio.engines.zensical.source import Source, find_address
 from kubefolio.pipeline.empty_pages import EMPTY_META
 from kubefolio.pipeline.stories import POSTS
+from kubefolio.pipeline.draft_links import unlink_drafts
 from kubefolio.pipeline.todos import drop_todos
 from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.rendering.components.encode import decode_punctuation
@@ -135,7 +136,9 @@ def _write_page(project: Project, docs: Path, page: Page) -> None:
         "head": str(build_head(project.content.portfolio, page.url, page.title, description)),
         "listing": _find_listing(project, page.file),
     }
-    write_if_changed(docs / page.file.src_uri, f"---\n{dump_yaml(front, flow=True)}---\n{page.markdown}")
+    # Zensical checks the links in the front matter too.
+    front_text = unlink_drafts(dump_yaml(front, flow=True), page.file.src_uri, project.content.unpublished)
+    write_if_changed(docs / page.file.src_uri, f"---\n{front_text}---\n{page.markdown}")
 
 
 def _find_listing(project: Project, file: Source) -> str:
