@@ -12,7 +12,7 @@ from typing import NamedTuple
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.history import Values
 from kubefolio.facts.merge import seen
-from kubefolio.facts.storage import Backup
+from kubefolio.facts.storage import Backup, Restore
 
 DAYS = 30
 COUNTED_FROM = "counted_from"
@@ -78,8 +78,7 @@ def record_backups(facts: FactSet, recorded: Values | None) -> Values:
         _record_unseen_runs(record, facts)
         _record_runs(record, seen(facts.backups), facts.backups.origin.observed_at.replace(microsecond=0))
     for restore in seen(facts.restores):
-        if restore.phase in _FAILED:
-            record_latest(record, RESTORE_FAILED_AT, restore.completed_at)
+        record_latest(record, RESTORE_FAILED_AT, _date_failure(restore, facts.restores.origin.observed_at))
         if restore.phase != "Completed" or not restore.completed_at:
             continue
         last = read_last_restore(record)
@@ -88,6 +87,15 @@ def record_backups(facts: FactSet, recorded: Values | None) -> Values:
             record[_RESTORED_AT] = restore.completed_at.isoformat()
             record[_RESTORE_S] = round((restore.completed_at - started_at).total_seconds()) if started_at else ""
     return record
+
+
+def _date_failure(restore: Restore, now: datetime | None) -> datetime | None:
+    """Return when a restore failed; None if it didn't. One that still runs after a day counts from its start."""
+    started_at = restore.started_at if isinstance(restore.started_at, datetime) else None
+    if restore.phase in _FAILED:
+        return restore.completed_at or started_at
+    is_stuck = restore.phase != "Completed" and started_at and now and started_at + _STUCK < now
+    return started_at if is_stuck else None
 
 
 def _list_outcomes(backups: Sequence[Backup], now: datetime) -> Iterator[tuple[datetime, bool]]:

@@ -269,7 +269,7 @@ def _is_selective(labels: SelectorWire | None, alternatives: list[Wire] | None, 
 
 
 def _read_end(phase: str | None, completed: datetime | None, created: datetime | None) -> datetime | None:
-    """Return when a backup ended. One that fails validation, as with an unavailable location, never starts."""
+    """Return when a backup or restore ended. One that fails validation, as with a lost location, never starts."""
     return completed or (created if phase == "FailedValidation" else None)
 
 
@@ -376,6 +376,7 @@ INTEGRATION = Integration(
             "restores",
             f"{VELERO} Restore",
             backup="spec.backupName",
+            completed_at=convert(_read_end, "status.phase", "status.completionTimestamp", "metadata.creationTimestamp"),
             started_at="status.startTimestamp",
             included="spec.includedNamespaces",
             excluded="spec.excludedNamespaces",
