@@ -9,6 +9,7 @@ import pytest
 
 from kubefolio.claims import Verdict, check_claims, parse_ledger
 from kubefolio.claims.check import describe, find_other_numbers
+from kubefolio.claims.results import parse_results
 from kubefolio.core.errors import LedgerError
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet
@@ -106,3 +107,12 @@ def test_verdict_has_the_time_of_its_oldest_fact() -> None:
     taken = verdicts(scenario("healthy"))["share"].taken
     assert taken
     assert taken.observed_at == datetime(2026, 11, 2, 9, 30, tzinfo=UTC)
+
+
+def test_missed_row_stays_missed_while_its_source_is_down() -> None:
+    facts = scenario("healthy")
+    old = msgspec.structs.replace(facts.nodes.origin, from_snapshot=True, failure=Missing("timed out"))
+    two = msgspec.structs.replace(facts, nodes=Reading(facts.nodes.known[:2], old))
+    table = "| What | Target | Value |\n|-|-|-|\n| Nodes | >= 3 | [3](result:nodes.total) |\n"
+    (verdict,) = check_claims(parse_results(table, "docs/a.md"), measure_all(two))
+    assert (verdict.outcome, verdict.stops) == ("fails", False)

@@ -18,7 +18,7 @@ from kubefolio.facts.base import Missing, Origin
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Measurement
 from kubefolio.measures.applications import explain_unknown
-from kubefolio.measures.base import Bounds, Unit, format_bounds, format_value
+from kubefolio.measures.base import STAND_IN, Bounds, Unit, format_bounds, format_value
 from kubefolio.measures.coverage import COVERED, find_least
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
@@ -58,6 +58,7 @@ def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[V
 
     A claim never fails because a value is missing, covers less time than the claim, or comes from an older
     snapshot. Then the outcome is `cannot-tell`, with the reason, unless the missing time couldn't change it.
+    A row of results is judged on an older snapshot as it was then.
     """
     claims = [_settle(claim, measured) for claim in ledger.claims]
     refuse(problem for claim in claims for problem in _find_problems(claim, measured))
@@ -99,6 +100,8 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
         return Verdict(claim, "stated", claim.stated)
     taken = find_measure(claim, measured)
     assert taken  # noqa: S101  # looked for above
+    if claim.is_result and taken.doubt == STAND_IN:  # a row stops no build, so an outage needn't excuse its miss
+        taken = replace(taken, doubt="")
     if isinstance(taken.value, Missing):
         return Verdict(claim, "cannot-tell", taken.value.missing, taken)
     if taken.gap:
