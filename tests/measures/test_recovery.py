@@ -110,7 +110,7 @@ def test_record_that_was_edited_by_hand_is_ignored():
         ([database("a", "True"), database("b")], "at least 5\u00a0min for 1 of 2 databases"),
         ([database("a", "True"), database("b", "False", ago(hours=1), ready=0)], "65\u00a0min"),
         ([database("a", "True", ready=0)], "at least 5\u00a0min"),
-        ([database("a", "True", ago(days=2))], "5\u00a0min now, but archiving didn't work all week"),
+        ([database("a", "True", ago(days=2))], "5\u00a0min now, but archiving was off or failing earlier this week"),
         ([database("a", "True", ago(days=8))], "5\u00a0min"),
         ([database("a")], "not measured"),  # the condition is true even without an archive
     ],
@@ -126,3 +126,18 @@ def test_application_has_the_values_of_its_own_volumes_and_databases():
     assert measured["databases.replication_lag@forgejo"].value.missing == "no database has a replica"
     assert measured["databases.replication_lag@immich"].value < measured["databases.replication_lag"].value
     assert measured["backups.recovery_point@vaultwarden"].text.startswith("1\u00a0d 8\u00a0h")
+
+
+@pytest.mark.parametrize(
+    ("status", "is_met"),
+    [
+        ({"phase": "FailedValidation"}, None),
+        ({"phase": "Failed", "startTimestamp": ago(days=3)}, None),
+        ({"phase": "InProgress", "startTimestamp": ago(days=3)}, None),
+        ({"phase": "InProgress", "startTimestamp": ago(hours=3)}, True),
+        ({"phase": "InProgress", "startTimestamp": ago(days=10)}, True),
+    ],
+)
+def test_later_restore_that_failed_without_an_end_meets_no_limit(status, is_met):
+    later = thing("velero.io/v1", "Restore", "velero/later", status=status, creationTimestamp=ago(days=3))
+    assert measure("restores.age", restore(9), later).decide(lambda days: days < 30) is is_met

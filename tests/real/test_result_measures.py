@@ -250,6 +250,18 @@ def test_database_that_vanished_may_have_been_down_until_its_deletion(url):
     assert judge(measured, "databases.availability", ">= 90%") == "cannot-tell"
 
 
+@pytest.mark.parametrize("has_database", [True, False], ids=["without pods or volumes", "deleted"])
+def test_application_keeps_the_downtime_of_a_database_in_its_namespace(url, has_database):
+    names = ("shop", "blog") if has_database else ("shop",)
+    databases = [thing("postgresql.cnpg.io/v1", "Cluster", f"{name}/{name}-db") for name in names]
+    cluster = read_objects([*databases, *running("blog", "example/blog:1"), *running("shop", "example/shop:1")])
+    measured = measure_all(replace(cluster, queries=read(url, "gone").queries))
+    assert measured["databases.availability@blog"].value == pytest.approx(1 - 720 / (7 * DAY), abs=0.001)
+    assert judge(measured, "databases.availability@blog", ">= 99%") == "fails"
+    assert judge(measured, "databases.availability@blog", ">= 90%") == ("holds" if has_database else "cannot-tell")
+    assert measured["databases.availability@shop"].value == 1
+
+
 def test_only_database_that_was_down_all_week_misses_its_target(url):
     measured = measure_all(read(url, "away"))
     assert measured["databases.availability"].value == 0

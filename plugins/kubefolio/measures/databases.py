@@ -10,7 +10,7 @@ import msgspec
 
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, NotReadError, attempt, need
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.storage import Database, VolumeClaim
 from kubefolio.facts.workloads import Pod
@@ -18,12 +18,13 @@ from kubefolio.measures.base import Bounds, Measure, Windowed, format_bounds
 from kubefolio.measures.coverage import COVERED, qualify_value
 from kubefolio.measures.exporters import explain_no_series
 from kubefolio.measures.promql import known_answer, latest
-from kubefolio.model.applications import Application
+from kubefolio.model.applications import Application, applications
 
 _WEEK = timedelta(days=7)
 _DAY = timedelta(days=1)
 _MINUTE = timedelta(minutes=1)
 _NO_DATABASE = Missing("no database of CloudNativePG runs", "absent")
+_NONE_OF_ITS_OWN = Missing("no database of CloudNativePG is part of this application", "absent")
 _NO_REPLICA = Missing("no database has a replica", "absent")
 _NOT_SCRAPED = Missing("Prometheus doesn't have these metrics for every database", "not-reported")
 _CUT_OFF = Missing("a replica isn't connected to its primary", "undecidable")
@@ -115,9 +116,9 @@ def _read_scraped(facts: FactSet) -> dict[_Key, float]:
 
 def _list_former(facts: FactSet, application: Application | None, seen: Iterable[_Key]) -> list[_Key]:
     """Return the databases that were deleted, renamed or hibernated. An application gets those of its namespaces."""
-    running = _list_keys(_list_databases(facts, None))
-    namespaces = {database.namespace for database in _list_databases(facts, application)} if application else set()
-    return [key for key in seen if key not in running and (not namespaces or key[0] in namespaces)]
+    running = _list_keys(_find_databases(facts, None))
+    namespaces = _list_namespaces(application) if application else None
+    return [key for key in seen if key not in running and (namespaces is None or key[0] in namespaces)]
 
 
 def _read_weeks(facts: FactSet, running: Collection[_Key]) -> dict[_Key, _Week]:
@@ -150,8 +151,20 @@ def _list_lifetimes(facts: FactSet) -> dict[_Key, int]:
     }
 
 
+def _recall_downtime(facts: FactSet, application: Application | None) -> Windowed | None:
+    """Return the uptime of databases that are all gone, which can only miss a target; None if none was down."""
+    weeks = attempt(lambda: _read_weeks(facts, _list_keys(_find_databases(facts, None))))
+    former = [] if isinstance(weeks, Missing) else [weeks[key] for key in _list_former(facts, application, weeks)]
+    if not any(week.down > 0 for week in former):
+        return None
+    most = 1 - max(week.down for week in former) / max(week.age for week in former)
+    return Windowed(most, None, "", Bounds(0, most), tr("at most, for a database that no longer runs"))
+
+
 def _measure_uptime(facts: FactSet, application: Application | None = None) -> Windowed:
     """Return the lowest uptime. Minutes in which Prometheus didn't run only widen the bounds."""
+    if not _find_databases(facts, application) and (recalled := _recall_downtime(facts, application)):
+        return recalled
     databases = _list_databases(facts, application)
     weeks = _read_weeks(facts, _list_keys(_list_databases(facts, None)))
     current = [weeks[key] for key in _list_keys(databases) if key in weeks and weeks[key].up + weeks[key].down]
@@ -233,7 +246,7 @@ def _measure_archiving(facts: FactSet, application: Application | None = None) -
         return Windowed(minutes, None, "", Bounds(minutes, inf), qualifier)
     if most == minutes:
         return Windowed(minutes, None, "")
-    qualifier = "" if most == inf else tr("now, but archiving didn't work all week")
+    qualifier = "" if most == inf else tr("now, but archiving was off or failing earlier this week")
     return Windowed(minutes, None, "", Bounds(minutes, most), qualifier)
 
 
@@ -242,15 +255,33 @@ def _list_keys(databases: Iterable[Database]) -> list[_Key]:
 
 
 def _list_databases(facts: FactSet, application: Application | None) -> list[Database]:
-    """Return the databases that aren't hibernated: all, or those of an application."""
+    """Return what `_find_databases` does, or raise NotReadError if there are none."""
+    return _find_databases(facts, application) or need(_NONE_OF_ITS_OWN if application else _NO_DATABASE)
+
+
+def _find_databases(facts: FactSet, application: Application | None) -> list[Database]:
+    """Return the databases that aren't hibernated. An application has its own, and nobody's in its namespaces."""
     databases = [database for database in facts.databases.known if database.hibernated is not True]
-    if application:
-        parts: tuple[Pod | VolumeClaim, ...] = (*application.pods, *application.claims)
-        owners = {(part.namespace, part.owner.name) for part in parts if part.owner and part.owner.kind == "Cluster"}
-        databases = [database for database in databases if (database.namespace, database.name) in owners]
-    if not databases:
-        raise NotReadError(_NO_DATABASE)
-    return databases
+    if application is None:
+        return databases
+    namespaces = _list_namespaces(application)
+    of_others = _list_all_owned(facts) - _list_owned(application)
+    nearby = (database for database in databases if database.namespace in namespaces)
+    return [database for database in nearby if (database.namespace, database.name) not in of_others]
+
+
+def _list_owned(application: Application) -> set[_Key]:
+    parts: tuple[Pod | VolumeClaim, ...] = (*application.pods, *application.claims)
+    return {(part.namespace, part.owner.name) for part in parts if part.owner and part.owner.kind == "Cluster"}
+
+
+@once
+def _list_all_owned(facts: FactSet) -> frozenset[_Key]:
+    return frozenset(key for application in applications(facts) for key in _list_owned(application))
+
+
+def _list_namespaces(application: Application) -> set[str]:
+    return {application.namespace, *(namespace for namespace, _ in _list_owned(application))}
 
 
 MEASURES = (
