@@ -6,6 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, QueryResult, Series
 from kubefolio.facts.uptime import HostUptime, Span, Uptime, minute_of
@@ -165,6 +166,27 @@ def test_the_history_knows_of_days_that_a_collection_does_not_read(memory, is_ol
 def test_a_renamed_host_is_not_young():
     facts = observed((40 * DAY, 0, 1), hosts={"": [(40 * DAY, 5 * DAY, 0)], "new": [(5 * DAY, 0, 1)]})
     assert PROBES.is_met(measure_hosts(facts, PROBES, ["new"], 30)) is None
+
+
+@pytest.mark.parametrize(
+    ("created_min", "text", "is_met"),
+    [
+        (5 * DAY + 90, "100% in the first 5 days on record", True),
+        (10 * DAY, "100% when observed, 50% to 100% in the first 10 days on record", None),
+        (50 * DAY, "100% in the 5 days observed", None),
+        (4 * DAY, "100% in the first 5 days on record", True),  # traffic is dated by its day
+        (2 * DAY, "100% in the 5 days observed", None),
+    ],
+)
+def test_an_application_is_as_young_as_its_namespace(created_min, text, is_met):
+    namespace = Namespace("shop", "Active", "", "", "", created_at=NOON - timedelta(minutes=created_min))
+    facts = replace(observed((40 * DAY, 0, 1), hosts={"new": [(5 * DAY, 0, 1)]}), namespaces=found(namespace))
+    taken = measure_hosts(facts, PROBES, ["new"], 30, "shop")
+    assert (taken.text, PROBES.is_met(taken)) == (text, is_met)
+
+
+def test_a_host_without_a_probe_says_so():
+    assert "no probe" in measure_hosts(observed((DAY, 0, 1)), PROBES, ["new"], 30).value.missing
 
 
 def test_a_prober_that_stops_during_an_outage_leaves_the_miss_and_both_bounds():

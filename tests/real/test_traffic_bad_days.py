@@ -95,7 +95,20 @@ def router(case, count, seconds=0.04, skip=(), route=("blog", PUBLIC), **labels)
 
 
 def write_traefik():
-    for case in ("healthy", "hang", "chat", "errors", "gap", "labels", "home", "closed", "endpoints", "slices", "old"):
+    for case in (
+        "healthy",
+        "hang",
+        "chat",
+        "errors",
+        "gap",
+        "labels",
+        "home",
+        "closed",
+        "endpoints",
+        "slices",
+        "old",
+        "new",
+    ):
         labels = {"cluster": case, "instance": "traefik"}
         yield samples("traefik_config_reloads_total", always, labels, GAP if case == "gap" else ())
     yield from router("healthy", lambda at: always(at) * 3)
@@ -115,6 +128,8 @@ def write_traefik():
     yield from router("home", lambda at: always(at) * 7, route=("home", "blog.lan"))
     yield from router("home", lambda at: always(at) * 7, service="wiki-wiki-80@kubernetes")
     yield from router("closed", except_bad)
+    yield from router("new", during(range(MIDNIGHT - 4 * DAY + HOUR, END)))
+    yield from router("new", always, service="wiki-wiki-80@kubernetes")
     for case in ("healthy", "chat", "closed"):
         labels = {"cluster": case, "instance": f"https://{PUBLIC}"}
         yield samples("probe_success", lambda at, case=case: int(case != "closed" or at not in BAD), labels)
@@ -264,6 +279,15 @@ def test_a_young_gateway_is_judged_on_its_days(publish):
     assert measure(facts, "success_rate@blog").text == "100% in the first 15 days on record"
     assert reaches(facts, "success_rate", 0.999) is True
     assert stays_under(facts, "requests", 100_000) is None
+
+
+@pytest.mark.parametrize(("created_days", "is_met"), [(4, True), (10, None), (90, None)])
+def test_an_application_in_a_new_namespace_is_judged_on_its_days(publish, created_days, is_met):
+    created_at = NOW.replace(hour=0, minute=30) - timedelta(days=created_days)
+    namespace = thing("v1", "Namespace", "/blog", creationTimestamp=created_at.isoformat())
+    facts = publish("new", (*BLOG, *WIKI, namespace))
+    assert reaches(facts, "success_rate@blog", 0.999) is is_met
+    assert (measure(facts, "success_rate@blog").text == "100% in the first 4 days on record") is bool(is_met)
 
 
 def test_errors_in_a_gap_around_midnight_count(publish):

@@ -63,7 +63,8 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
     application = attempt(lambda: _find_application(facts, name))
     if isinstance(application, Missing):
         return replace(measure, id=f"{measure.id}@{_NAMELESS}", compute=compute)
-    title = Message("{title} ({application})", title=_as_message(measure.title), application=application.name)
+    subject = _as_message(measure.application_title or measure.title)
+    title = Message("{title} ({application})", title=subject, application=application.name)
     definition = Message(
         "Only for {application}. {definition}", application=application.name, definition=_as_message(measure.definition)
     )

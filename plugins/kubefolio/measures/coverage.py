@@ -1,12 +1,14 @@
 """Say how much of its window a value covers."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from math import ceil, floor
 
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import NOT_RECORDED, Missing
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.measures.base import DAY_MIN, Measurement, Windowed, describe_minutes
 
@@ -42,6 +44,17 @@ def describe_part(observed_min: float, window_min: float, slack_min: float = 0) 
 def is_young(age: timedelta, window: timedelta) -> bool:
     """Return whether records that began so long ago are judged on their own time, instead of the whole window."""
     return _LEAST_AGE <= age < window
+
+
+def find_beginning(facts: FactSet, namespace: str, first_record: datetime) -> datetime | None:
+    """Return since when an application is judged; None if its records are older than its namespace.
+
+    Its host or Service may have had another name before, so the time since the namespace was created counts.
+    """
+    created_at = next((known.created_at for known in seen(facts.namespaces) if known.name == namespace), None)
+    if created_at is None or created_at - first_record > _LEAST_AGE:
+        return None
+    return first_record if first_record - created_at < _LEAST_AGE else created_at
 
 
 def describe_age(age: timedelta) -> str:

@@ -88,14 +88,16 @@ def _measure_application(
     hosts = list_own_hosts(facts, application)
     if not hosts:
         return Missing("it has no host name of its own that a probe could watch", "undecidable")
-    return _describe_share(read_host_window(facts, objective, hosts, days))
+    return _describe_share(read_host_window(facts, objective, hosts, days, application.namespace))
 
 
-def measure_hosts(facts: FactSet, objective: Objective, hosts: Collection[str], days: int) -> Measurement:
+def measure_hosts(
+    facts: FactSet, objective: Objective, hosts: Collection[str], days: int, namespace: str = ""
+) -> Measurement:
     """Return the availability of something that's down while one of these hosts is."""
 
     def compute(facts: FactSet) -> Windowed:
-        return _describe_share(read_host_window(facts, objective, hosts, days))
+        return _describe_share(read_host_window(facts, objective, hosts, days, namespace))
 
     return take(Measure("hosts.availability", objective.title, objective.down, compute, "ratio"), facts)
 
@@ -131,6 +133,7 @@ def _build_measures(objective: Objective, days: int) -> tuple[Measure, Measure]:
         query=objective.uptime,
         window=f"{days}d",
         per_application=partial(_measure_application, objective, days) if objective.id == "probes" else None,
+        application_title=Message("Availability, {days} days", days=days),
     )
     budget = Measure(
         f"{objective.id}.error_budget.{days}d",

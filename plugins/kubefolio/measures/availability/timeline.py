@@ -6,6 +6,8 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import timedelta
 
+import msgspec
+
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import NO_SERIES
@@ -23,10 +25,11 @@ from kubefolio.facts.uptime import (
 )
 from kubefolio.measures.availability import summaries
 from kubefolio.measures.availability.periods import DAYS_SHOWN, SLACK_MIN, Day, Outage, Watched, Window, merge_outages
-from kubefolio.measures.coverage import is_young
+from kubefolio.measures.coverage import find_beginning, is_young
 from kubefolio.measures.promql import find_result
 
 NOT_OBSERVED = Missing("there's no data for these days", "not-reported")
+_NOT_PROBED = Missing("no probe of its hosts is on record", "not-reported")
 
 
 def _read_uptime(facts: FactSet, objective: Watched) -> Uptime | None:
@@ -48,17 +51,23 @@ def read_window(facts: FactSet, objective: Watched, days: int) -> Window:
     return _cut_window(objective, uptime.spans, uptime, days)
 
 
-def read_host_window(facts: FactSet, objective: Watched, hosts: Collection[str], days: int) -> Window:
+def read_host_window(
+    facts: FactSet, objective: Watched, hosts: Collection[str], days: int, namespace: str = ""
+) -> Window:
     """Return the last days of something that's down while one of its hosts is, or raise NotReadError."""
     uptime = _read_uptime(facts, objective)
     if uptime is None:
         raise NotReadError(NOT_OBSERVED)
     timeline = combine((probed.spans for probed in uptime.hosts if probed.host in hosts), min)
+    if not timeline:
+        raise NotReadError(_NOT_PROBED)
+    if beginning := find_beginning(facts, namespace, time_of(timeline[0].start)):
+        uptime = msgspec.structs.replace(uptime, watched_since=max(uptime.began, minute_of(beginning)))
     return _cut_window(objective, timeline, uptime, days)
 
 
 def _cut_window(objective: Watched, timeline: Timeline, uptime: Uptime, days: int) -> Window:
-    """Return a window of a timeline. A host is as old as all records: it may be an older one under a new name."""
+    """Return a window of a timeline. It's as old as the uptime's records: a host may have had another name."""
     end = minute_of(uptime.until)
     start = end - days * DAY_MIN
     spans = clip(timeline, start, end)

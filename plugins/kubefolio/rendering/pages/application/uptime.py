@@ -18,7 +18,7 @@ def describe_uptime(world: World, application: Application) -> str:
     services = next((objective for objective in world.site.catalogue.objectives if objective.id == "probes"), None)
     if not hosts or services is None:
         return ""
-    taken = measure_hosts(world.facts, services, hosts, DAYS)
+    taken = measure_hosts(world.facts, services, hosts, DAYS, application.namespace)
     if isinstance(taken.value, Missing):
         return ""
     if taken.qualifier:
