@@ -2,8 +2,11 @@
 
 import pytest
 
+from benchmarks.facts import read_objects
 from kubefolio.claims.find_results import _MEASURES, find_rows
-from kubefolio.measures import MEASURES
+from kubefolio.cli.scraping import advise_on_value
+from kubefolio.facts.metrics import NO_SERIES
+from kubefolio.measures import MEASURES, Measurement, measure_all
 from tests.claims.test_suggest import answer
 from tests.engines.sites import SmallSite
 
@@ -16,6 +19,19 @@ HEAD = "| Métrica | Objetivo | Actual |\n|--|--|--|\n"
         ("Backups", "**RPO**", "backups.longest_gap"),
         ("PostgreSQL", "**RPO**", ""),
         ("Backups", "RTO", ""),
+        ("Backups", "RPO (Recovery Point Objective)", "backups.longest_gap"),
+        ("Backups", "Off-site RPO", ""),
+        ("Backups", "Backup Success Rate", "backups.success_rate"),
+        ("Backups with Longhorn", "Longhorn backup success rate", ""),
+        ("Backups", "Backup success rate (last year)", ""),
+        ("PostgreSQL", "Database uptime", "databases.availability"),
+        ("PostgreSQL", "Replication lag (ms)", "databases.replication_lag"),
+        ("PostgreSQL", "MySQL replication lag", ""),
+        ("PostgreSQL", "Average replication lag", ""),
+        ("Forgejo", "Forgejo response time", "traffic.response_time"),
+        ("Forgejo", "Max response time", ""),
+        ("Forgejo", "Requests in a month", "traffic.requests"),
+        ("Kubernetes", "Shop API uptime", ""),
         ("Backups", "Restore time", "restores.duration"),
         ("Backups", "Restore tests", ""),
         ("Prometheus, Loki and Tempo", "Query performance", ""),
@@ -111,3 +127,10 @@ def test_a_row_without_a_value_stays_the_owners_word_and_gets_advice(tmp_path):
 
     assert "no value today: Prometheus isn't connected. To connect it, set sources.prometheus" in listed
     assert site.read("docs/index.md").endswith("| < 3s | 2.8s |\n")
+
+
+def test_the_owner_learns_which_tool_a_row_needs():
+    facts = read_objects([])
+    taken = Measurement(measure_all(facts)["storage.latency"].measure, NO_SERIES, ())
+
+    assert list(advise_on_value(facts, taken)) == ["It needs Longhorn, which wasn't found in the cluster."]

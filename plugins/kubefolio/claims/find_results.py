@@ -28,38 +28,42 @@ _POSTGRES = r"postgres\w*|cnpg|cloudnative-?pg"
 _METRICS = r"prometheus|observab\w+|monitori\w+"
 _UPTIME = r"^(uptime|availability|disponibilidad)$"
 _QUERY_TIME = r"query (performance|time|latency)|(rendimiento|tiempo) de (las )?consultas?"
-_RESPONSE_TIME = r"response time|tiempo (medio )?de respuesta"
+_MEAN = r"((mean|average|avg) )?"
+_RESPONSE_TIME = rf"{_MEAN}response time|tiempo ((pro)?medio )?de respuesta"
+_LAG = r"replication lag|(lag|retraso|retardo) de (la )?r[eé]plica(ción)?"
 _ASSISTANT = r"ai|ia|llms?|rag|chatbots?|assistant|asistente|inferenc\w+"
-_RECOVERY_POINT = r"rpo|recovery point|punto de recuperación"
+_RECOVERY_POINT = r"rpo|recovery point( objective)?|punto de recuperación"
 _MEASURES = (
-    (r"p\d\d|percentile?|median|mediana", "", NO_MEASURE),  # ours are means
     (_RESPONSE_TIME, OTHER_SYSTEM, NO_MEASURE),
     (_RESPONSE_TIME, _ASSISTANT, NO_MEASURE),  # its answers are a few of the requests in our mean
     (_RESPONSE_TIME, "", "traffic.response_time"),
+    (r"requests (per|in a|a) month|peticiones (al|por) mes", "", "traffic.requests"),
     (_RECOVERY_POINT, OTHER_SYSTEM, NO_MEASURE),  # a database's is a setting
     (_RECOVERY_POINT, "", "backups.longest_gap"),
     (r"restore (time|duration)|tiempo de restauración", r"backups?|velero|disaster|copias?", "restores.duration"),
-    (r"backups? success|successful backups|éxito de (l[oa]s )?(backups|copias)", "", "backups.success_rate"),
+    (r"(velero )?backups? success|successful backups|éxito de (l[oa]s )?(backups|copias)", "", "backups.success_rate"),
     (r"^(last restore|última restauración)$", "", "restores.age"),
-    (r"replication lag|(lag|retraso|retardo) de (la )?r[eé]plica(ción)?", _POSTGRES, "databases.replication_lag"),
-    (r"api (uptime|availability)|disponibilidad de la api", CLUSTER, "api.availability.30d"),
-    (_UPTIME, _POSTGRES, "databases.availability"),
+    (rf"(({_POSTGRES}|max\w*) )?({_LAG})", _POSTGRES, "databases.replication_lag"),
+    (r"(kubernetes )?api (uptime|availability)|disponibilidad de la api", CLUSTER, "api.availability.30d"),
+    (rf"{_UPTIME}|(database|{_POSTGRES}) (uptime|availability)", _POSTGRES, "databases.availability"),
     (_UPTIME, OTHER_SYSTEM, NO_MEASURE),
     (_UPTIME, CLUSTER, NO_MEASURE),  # a cluster is more than its API
     (_UPTIME, "", "probes.availability.30d"),
     (r"deploy(ment)? frequency|frecuencia de despliegues?", "", "delivery.deployments"),
-    (r"lead time|tiempo de entrega", "", "delivery.lead_time"),
+    (r"lead time( for changes)?|tiempo de entrega", "", "delivery.lead_time"),
     (r"^(recovery time|tiempo de recuperación)$", r"dora|lead time|change failure", "delivery.recovery_time"),
-    (r"pod start-?(up)?|(arranque|inicio) de (los )?pods?", "", "pods.startup_time"),
-    (r"(storage|volume) latency|latencia del? (almacenamiento|volumen)", "", "storage.latency"),
+    (rf"{_MEAN}pod start-?(up)?|(arranque|inicio) de (los )?pods?", "", "pods.startup_time"),
+    (rf"{_MEAN}(storage|volume) latency|latencia del? (almacenamiento|volumen)", "", "storage.latency"),
     (r"scrape success|successful scrapes", _METRICS, "prometheus.scrape_success"),
-    (rf"(?=.*(prometheus|promql)).*({_QUERY_TIME})", "", "prometheus.query_time"),
+    (rf"(prometheus|promql) ({_QUERY_TIME})|({_QUERY_TIME}) (de|en) prometheus", "", "prometheus.query_time"),
 )
 """Words in a row's title, words in the titles around it, and the measure. The first match counts.
 
 A measure that says less than a row isn't here: one restore is no RTO, our median is no MTTR, and our rate of
 failed changes lacks rollbacks.
 """
+_NEUTRAL = frozenset(("rate", "time", "tasa", "tiempo", "de", "ms", "s", "min", "h"))
+"""Words that don't change what a title means."""
 _PERIODS = {r"daily|diari[oa]": 1, r"weekly|semanal": 7, r"monthly|mensual": 31}
 """How often → the days between two times."""
 
@@ -100,16 +104,17 @@ def find_rows(text: str, file: str) -> Iterator[TypedRow]:
             continue
         titles = [strip_markup(row[0].text) for row in table.rows]
         context = "\n".join((sections, *titles))
+        headings = f"{sections} {PurePosixPath(file).stem}"
         is_linked = any("(result:" in row[value_column].text for row in table.rows)
         for title, row in zip(titles, table.rows, strict=True):
             value = row[value_column]
             target = row[target_column] if target_column else Cell("", 0)
-            measure = _choose_measure(title, context) if strip_markup(target.text).strip("-") else NO_MEASURE
+            measure = _choose_measure(title, context, headings) if strip_markup(target.text).strip("-") else NO_MEASURE
             is_typed = value.text and not ("](" in value.text or is_checked_otherwise(value.text))
             if is_typed and (measure or not is_linked):
                 place = Place(file, line_at(text, value.start))
                 units = find_units(title, table.headings[target_column or 0], table.headings[value_column])
-                subjects = _list_words(f"{title} {sections} {PurePosixPath(file).stem}")
+                subjects = _list_words(f"{title} {headings}")
                 new_target = _compare_period(measure, target.text)
                 yield TypedRow(place, title, value, target, measure, new_target, units, subjects)
 
@@ -123,10 +128,13 @@ def _find_value_column(table: Table) -> int | None:
     return next((index for index, heading in enumerate(headings) if index and has_words(_VALUE, heading)), None)
 
 
-def _choose_measure(title: str, context: str) -> str:
+def _choose_measure(title: str, context: str, headings: str) -> str:
+    """Return the measure for a title. Any other word in it, like `off-site` or `p95`, may ask for something else."""
     for words, around, measure in _MEASURES:
         if has_words(words, title) and has_words(around, context):
-            return measure
+            others = set(_list_words(re.sub(rf"\b(?:{words})\b", " ", title, flags=re.IGNORECASE))) - _NEUTRAL
+            applications = _list_words(headings) if measure.startswith("traffic.") else ()
+            return measure if others.issubset(applications) else NO_MEASURE
     return NO_MEASURE
 
 

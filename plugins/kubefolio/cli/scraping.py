@@ -49,9 +49,12 @@ def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:
         return
     name = parse_measure_name(taken.measure.id).id
     scraped = {result.id for result in seen(facts.queries) if result.series}
-    for exporter in EXPORTERS:
-        is_expected = not exporter.images or exporter.is_running(facts)
-        if exporter.is_needed_for(name) and is_expected and exporter.query.id not in scraped:
+    needed = [exporter for exporter in EXPORTERS if exporter.is_needed_for(name)]
+    expected = [exporter for exporter in needed if not exporter.images or exporter.is_running(facts)]
+    if needed and not expected:
+        yield f"It needs {' or '.join(exporter.name for exporter in needed)}, which wasn't found in the cluster."
+    for exporter in expected:
+        if exporter.query.id not in scraped:
             yield from _explain_unscraped(facts, exporter)
 
 

@@ -100,6 +100,7 @@ def propose_rows(rows: Sequence[TypedRow]) -> Iterator[Finding]:
         yield Finding("skipped", "\n".join((f'"{row.title}"', *lines)), "Results", row.place.file, row.place.line)
     if rows:
         yield Finding("skipped", _EFFECT)
+        yield Finding("skipped", "Rows are matched by keywords. You can link any measure of the Measures page yourself")
 
 
 def _propose_row(row: TypedRow, site: OwnSite) -> list[str]:
