@@ -34,10 +34,10 @@ _STATUS = re.compile(r"status|state|met\??|estado|cumplido|", re.IGNORECASE)
 _HIGH_SHARE = re.compile(r"(100|9\d)(\.\d+)? ?%")
 _COMPARISON = re.compile(r"[<>=!~]|in ?\[|contains ")
 _IN_WORDS = {
-    "<=": r"at most|max(imum|\.)?|up to|within|como (mucho|máximo)|máx(imo|\.)?|hasta",
-    "<": r"under|below|(less|fewer) than|menos de",
-    ">=": r"at least|min(imum|\.)?|al menos|(como )?mín(imo|\.)?",
-    ">": r"over|above|more than|más de",
+    "<=": r"at most|max(imum|\.)?|up to|within|no more than|no más de|como (mucho|máximo)|máx(imo|\.)?|hasta",
+    "<": r"under|below|(less|fewer) than|menos de|(inferior|menor) (a|de|que)",
+    ">=": r"at least|no (less|fewer) than|no menos de|min(imum|\.)?|al menos|(como )?mín(imo|\.)?",
+    ">": r"over|above|(more|greater) than|más de|(superior|mayor) (a|de|que)",
 }
 _AFTERWARDS = {"<=": r"or (less|fewer)|o menos|max\.?", ">=": r"or more|o más"}
 _AMOUNT = re.compile(r"[\d.,]+ ?[^\d\s+-]*")

@@ -21,7 +21,7 @@ from kubefolio.claims.results import (
 from kubefolio.core.errors import PageError
 from kubefolio.core.files import package_path
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr_known
+from kubefolio.core.language import localise, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.history import History
 from kubefolio.facts.measure_name import parse_measure_name
@@ -37,6 +37,7 @@ _ROW = re.compile(r"<tr\b[^>]*>(.*?)</tr>", re.DOTALL)
 _CELL = re.compile(r"<t[hd]\b[^>]*>(.*?)</t[hd]>", re.DOTALL)
 _LINK = re.compile(r"""<a\s[^>]*?href=["']?result:[^>]*>(.*?)</a>""", re.DOTALL)
 _FINAL_UNIT = re.compile(r" [^\d\s]+$")
+_DECIMAL_POINT = re.compile(r"\.(?=\d)")
 _NOTES = re.compile(r"(notes?|comments?|details?|notas?|comentarios?|detalles?)", re.IGNORECASE)
 """Headings that a note needn't repeat."""
 
@@ -115,7 +116,7 @@ class Results:
             title=cells[0],
             notes=notes,
             value=Markup(self.adapt(link, self.page)),  # noqa: S704  # it was HTML before
-            target=_spell_target(verdict.claim, target),
+            target=_spell_target(verdict.claim, target, taken.measure.unit),
             state=word_verdict(verdict),
             reason="" if verdict.reason == NO_DATA else tr_known(verdict.reason),
             observed_at=None if isinstance(taken.value, Missing) else taken.observed_at,
@@ -142,12 +143,13 @@ def _has_target(claim: Claim, target: str) -> bool:
         return False
 
 
-def _spell_target(claim: Claim, typed: str) -> str:
+def _spell_target(claim: Claim, typed: str, unit: str) -> str:
     """Return a target in the owner's words, with the direction and the unit that were read into it."""
     if claim.remark or (typed[:1].isdigit() and "+" not in typed):
-        return _use_signs(claim.expect)
-    unit = _FINAL_UNIT.search(claim.expect)
-    return f"{typed}{unit[0]}" if unit and typed[-1].isdigit() else typed
+        read = _use_signs(claim.expect)
+        return read if unit == "text" else _DECIMAL_POINT.sub(localise("."), read)
+    symbol = _FINAL_UNIT.search(claim.expect)
+    return f"{typed}{symbol[0]}" if symbol and typed[-1].isdigit() else typed
 
 
 def _use_signs(target: str) -> str:
