@@ -15,6 +15,7 @@ from kubefolio.measures import measure_all
 from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.result_days import read_days
 from tests.engines.sites import SmallSite
+from tests.model.manifests import deployment
 
 PAGE = """# Results
 
@@ -79,6 +80,38 @@ def test_visitors_get_the_result_and_the_owner_gets_the_diagnosis(tmp_path):
         assert reason not in html.unescape(site.read(f"site/{path}"))
     site.succeed("build", "--private", "-d", str(tmp_path / "private"))
     assert reason in html.unescape(site.read("private/talks/results/index.html"))
+
+
+def test_only_the_owner_learns_which_kind_a_dump_lacks(tmp_path):
+    (tmp_path / "dump.json").write_text(json.dumps({"kind": "List", "items": [deployment("shop/shop")]}))
+    site = SmallSite(tmp_path)
+    site.configure(sources={"kubernetes": {"dump": "dump.json"}})
+    site.write("docs/index.md", "| What | Target | Value |\n|-|-|-|\n| Apps | > 0 | [1](result:applications.total) |\n")
+
+    log = " ".join(site.succeed("build").split())
+
+    assert "result 'Apps' couldn't be checked: the dump has" in log
+    results = BeautifulSoup(site.read("site/index.html"), "html.parser").select_one(".kf-results")
+    assert "only a part of its data is known" in results.text
+    assert "dump" not in results.text
+
+
+def test_the_uptime_of_one_application_is_not_called_public():
+    assert (
+        measure_all(read_example())["probes.availability.30d@forgejo"].measure.title
+        == "Availability, 30 days (forgejo)"
+    )
+
+
+def test_a_target_without_a_sign_keeps_the_languages_decimal_mark(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure_small()
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("name: material", "name: material\n  language: es"))
+    site.write("docs/index.md", "| Qué | Objetivo | Valor |\n|-|-|-|\n| Git | 99,9 % | [1](result:gitops.share) |\n")
+
+    site.succeed("build")
+
+    assert "objetivo ≥ 99,9 %" in BeautifulSoup(site.read("site/index.html"), "html.parser").text
 
 
 def test_a_table_has_its_date_and_the_unit_that_was_read_into_a_target(tmp_path):

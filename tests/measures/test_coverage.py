@@ -77,3 +77,12 @@ def test_a_shown_value_never_contradicts_its_verdict(value, unit, expect, text, 
 )
 def test_rounding_never_turns_something_into_nothing(value, unit, text):
     assert format_value(value, unit).replace("\u00a0", " ") == text
+
+
+def test_a_claim_with_a_value_and_no_verdict_is_not_called_unmeasured():
+    verdict = judge(Windowed(0.07, None, "", Bounds(0.07, 8)), "< 200 ms", "seconds")
+    assert render_caveat(verdict).striptags() == "(can't tell)"
+
+
+def test_many_seconds_read_as_hours():
+    assert format_value(86_340, "seconds") == "23\u00a0h 59\u00a0min"

@@ -143,12 +143,18 @@ def judge_claims(verdicts: Sequence[Verdict], *, is_demo: bool = False) -> Itera
         claim = verdict.claim
         if claim.remark:
             yield Problem(Severity.ADVICE, f"{claim.place}: {claim.says}: {claim.remark}")
-        has_no_value = verdict.taken is not None and isinstance(verdict.taken.value, Missing)
+        taken = verdict.taken
+        lack = taken and (taken.value if isinstance(taken.value, Missing) else taken.gap)
         is_expected = claim.is_target or (claim.is_result and is_demo)  # the demo misses some on purpose
         if verdict.stops:
             yield Problem(Severity.FAULT, describe(verdict), summary)
-        elif has_no_value and not is_expected:
-            yield Problem(Severity.ADVICE, f"{describe(verdict)}. To see what's missing: kubefolio doctor")
+        elif lack and not is_expected:
+            step = (
+                "public.yml decides what's public"
+                if lack.cause == "withheld"
+                else "To see what's missing: kubefolio doctor"
+            )
+            yield Problem(Severity.ADVICE, f"{describe(verdict)}. {step}")
         elif verdict.outcome == "fails" and not is_expected:
             yield Problem(Severity.ADVICE, describe(verdict))
         elif verdict.outcome in ("fails", "cannot-tell"):

@@ -8,6 +8,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
 
 NO_DATA = Message("there's no data for it")
+_PARTLY_READ = Message("only a part of its data is known")
 _FOR_ALL = ("failed", "withheld")
 """A source that's down, and a value that the owner keeps private."""
 
@@ -20,8 +21,10 @@ def hide_diagnosis(taken: Measurement) -> Measurement:
 
 
 def word_for_visitors(verdict: Verdict) -> Verdict:
-    """Return a verdict whose reason doesn't say why its value is missing."""
-    taken = verdict.taken and hide_diagnosis(verdict.taken)
-    if taken is None or not isinstance(taken.value, Missing):
+    """Return a verdict whose reason doesn't say why its value is missing or partial."""
+    if verdict.taken is None:
         return verdict
-    return replace(verdict, taken=taken, reason=taken.value.missing)
+    taken = hide_diagnosis(verdict.taken)
+    if isinstance(taken.value, Missing):
+        return replace(verdict, taken=taken, reason=taken.value.missing)
+    return replace(verdict, reason=_PARTLY_READ) if taken.gap else verdict

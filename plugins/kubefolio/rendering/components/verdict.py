@@ -110,7 +110,9 @@ def render_caveat(verdict: Verdict) -> Markup:
     if verdict.is_so_far and verdict.taken:
         return fill(' <span class="kf-caveat">({})</span>', encode(tr("met so far: {value}", value=verdict.taken.text)))
     if verdict.outcome == "cannot-tell":
-        return fill(' <span class="kf-caveat kf-old">({})</span>', encode(tr("not measured")))
+        has_value = verdict.taken and not isinstance(verdict.taken.value, Missing)
+        caveat = tr("can't tell") if has_value else tr("not measured")
+        return fill(' <span class="kf-caveat kf-old">({})</span>', encode(caveat))
     return Markup()
 
 
