@@ -5,13 +5,14 @@ from __future__ import annotations
 import gzip
 import re
 
+import markdown
 import pytest
 import yaml
 
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.draft_links import unlink_drafts
 from kubefolio.pipeline.policy import Policy
-from kubefolio.pipeline.todos import blank_todos
+from kubefolio.pipeline.todos import blank_todos, remove_todos
 from kubefolio.pipeline.written import list_unpublished
 from tests.engines.sites import ENGINES, SmallSite
 from tests.scenarios.small_example import SMALL, write_small_example
@@ -198,6 +199,8 @@ def test_a_link_to_a_draft_becomes_text(tmp_path, engine):
         "```\n[a](b.md)\n[c]: b.md\n```",
         "[a][c] [d] - [x] [b.md] [^1]\n\n[c]: c.md",
         "[a](https://example.org/b.md)",
+        "[^1]: b.md is a draft",
+        "\\[a](b.md)",
     ],
 )
 def test_code_and_other_links_stay_beside_a_draft(page):
@@ -252,3 +255,34 @@ def test_only_todo_paragraphs_are_blanked_and_other_text_keeps_its_place(page, p
     blanked = blank_todos(page)
     assert " ".join(blanked.split()) == public
     assert list(map(len, blanked.split("\n"))) == list(map(len, page.split("\n")))
+
+
+@pytest.mark.parametrize(
+    ("page", "same_as"),
+    [
+        ("!!! note\n    ```a``` b\n\nTODO: c\n\n```\nd\n```", "!!! note\n    ```a``` b\n\n```\nd\n```"),
+        ("- A\n    - TODO: b\n    - C\n- D", "- A\n    - C\n- D"),
+        ("- TODO: b\n    - child\n- [ ] TODO: c\n- D", "- D"),
+        ("> TODO: a\nlazy\n\nB", "B"),
+        ("A\n\n  TODO: b\n\nC", "A\n\nC"),
+        ("Code:\n\n    TODO: a\n    x = 1\n    TODO: b", None),
+        ("- About the\n  TODO: marker\n  text.", None),
+        ("<div>\n  TODO: a\n  <p>Public</p>\n</div>", None),
+    ],
+)
+def test_markdown_renders_a_page_as_if_its_todos_had_never_been_there(page, same_as):
+    render = markdown.Markdown(extensions=["admonition", "fenced_code"]).convert
+    assert render(remove_todos(page)) == render(same_as or page)
+
+
+@pytest.mark.parametrize(
+    ("link", "text"),
+    [
+        ("[![a](p.png)](b.md)", "![a](p.png)"),
+        ("[a [1] b](b.md#c)", "a [1] b"),
+        ('[a](b.md "T (x)"){ .button }', "a"),
+        ("> [c]\n> [c]: b.md#d 'T'", "> c\n"),
+    ],
+)
+def test_each_form_of_link_to_a_draft_leaves_its_text(link, text):
+    assert unlink_drafts(link, "a.md", {"b.md"}) == text

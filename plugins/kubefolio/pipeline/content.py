@@ -41,7 +41,7 @@ from kubefolio.pipeline.scan import find_leaks, judge_leaks, render_in_each_lang
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
-from kubefolio.pipeline.todos import blank_todos, drop_todos, list_todos
+from kubefolio.pipeline.todos import drop_todos, list_todos, remove_todos
 from kubefolio.pipeline.unchecked import find_unchecked
 from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.privacy.aliases import key_path
@@ -267,7 +267,7 @@ class Content:
         """Return a page's text without its `TODO:` paragraphs, which the log lists, and without links to drafts."""
         for line in list_todos(markdown):
             self._note(f"docs/{path}: left out: {line}")
-        return unlink_drafts(blank_todos(markdown), path, self.unpublished)
+        return unlink_drafts(remove_todos(markdown), path, self.unpublished)
 
     def _choose_places(self, written: Sequence[SiteFile], find_file: FindFile) -> Places:
         """Return the pages to generate. A translation, such as `metrics.es.md`, is known by its URL."""

@@ -7,15 +7,15 @@ from urllib.parse import unquote
 
 from kubefolio.core.text import blank_code_blocks
 
-_TARGET = r"(?:<(?P<spaced>[^<>#\n]+)[^<>\n]*>|(?P<target>[^()#\s]+))"
-_DEFINITION = re.compile(
-    rf"""^[ ]*\[(?P<label>[^][]+)\]:[ ]*\n?[ ]*{_TARGET}.*(?:\n[ ]*["'(].*["')]$)?""", re.MULTILINE
-)
+_TARGET = r"(?:<(?P<spaced>[^<>#\n]+)[^<>\n]*>|(?P<target>[^()#\s]+)(?:#[^()\s]*)?)"
+_TITLE = r"""(?:\s+(?:"[^\n]*?"|'[^\n]*?'|\([^()\n]*\)))?"""
+_DEFINITION = re.compile(rf"^[ >]*\[(?!\^)(?P<label>[^][]+)\]: *\n? *{_TARGET}{_TITLE} *\r?$", re.MULTILINE)
 _LINK = re.compile(
-    rf"(?<!`)(?P<ticks>`+)[^\n]+?(?P=ticks)"
-    rf"|\[(?P<words>[^][]*)\](?:\(\s*{_TARGET}[^()]*\)|\[(?P<label>[^][]*)\])?(?:\{{[^{{}}%]*\}})?"
+    r"\\.|(?<!`)(?P<ticks>`+)[^\n]+?(?P=ticks)"
+    r"|\[(?P<words>[^][]*|(?:[^][]|\[[^][]*\])*(?=\][(\[]))\]"
+    rf"(?:\(\s*{_TARGET}{_TITLE}\s*\)|\[(?P<label>[^][]*)\])?(?:\{{[^{{}}%]*\}})?"
 )
-"""Inline code, or a link in one of its forms: `[a](b.md)`, `[a][b]`, `[a][]` and `[a]`."""
+"""An escape, inline code, or a link in one of its forms: `[a](b.md)`, `[a][b]`, `[a][]` and `[a]`."""
 
 
 def unlink_drafts(markdown: str, path: str, unpublished: Collection[str]) -> str:
@@ -32,7 +32,7 @@ def unlink_drafts(markdown: str, path: str, unpublished: Collection[str]) -> str
         labels.add(_normalise(definition["label"]))
         markdown = _replace(markdown, definition, "")
     for link in reversed(list(_LINK.finditer(blank_code_blocks(markdown)))):
-        is_reference = not (link["ticks"] or link["spaced"] or link["target"])
+        is_reference = link["words"] and not (link["spaced"] or link["target"])
         if is_unpublished(link) or (is_reference and _normalise(link["label"] or link["words"]) in labels):
             markdown = _replace(markdown, link, link["words"])
     return markdown

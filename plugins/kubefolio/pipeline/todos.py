@@ -1,43 +1,68 @@
 """Paragraphs that begin with `TODO:`. They're the owner's notes, which visitors don't get."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from kubefolio.core.front_matter import FRONT_MATTER
 
-_STAYS = r"^[ \t>]*(?P<fence>`{3,}|~{3,})[\s\S]*?^[ \t>]*(?P=fence)|<!--[\s\S]*?-->"
+_STAYS = r"^(?P<margin>[ \t>]*)(?P<fence>`{3,}|~{3,})[^`\n]*\n[\s\S]*?^(?P=margin)(?P=fence)|<!--[\s\S]*?-->"
 _PARAGRAPH = r"TODO:.*(?:\n(?![^\S\n]*(?:$|#|```|~~~|\{%|</)).*)*"
 """It ends before a line that another block needs, such as `{% endif %}`."""
-_ITEM = r"(?:[-*+]|\d+\.) +"
-_NESTED = (
-    rf"(?P<indent>[ \t>]*)(?:{_ITEM})?TODO:.*"
-    rf"(?:\n(?P=indent)(?![ \t>\r]*(?:$|#|```|~~~|\{{%|</|!!!|===|\?\?\?|{_ITEM})).*)*"
+_BULLET = r"(?:[-*+]|\d+\.) +"
+_BOX = r"!!!|===|\?\?\?"
+"""Begins an admonition or a tab."""
+_GOES_ON = rf"(?![ \t>\r]*(?:$|#|```|~~~|\{{%|</|{_BOX}|{_BULLET}))"
+_FORMS = (
+    rf"^{_PARAGRAPH}",
+    rf"^(?P<item>[ \t>]*){_BULLET}(?:\[.\] +)?TODO:.*(?:\n(?P=item)(?:[ \t]+\S|{_GOES_ON}).*)*\n?",  # with its children
+    rf"^ *>[ >]*TODO:.*(?:\n{_GOES_ON}.*)*",
+    rf"^(?P<indent>[ \t]+)TODO:.*(?:\n(?P=indent){_GOES_ON}.*)*",
+    r"(?<=\]: )TODO:.*(?:\n[ \t]+\S.*)*",  # in a footnote
 )
-"""The same in a list, a quote, an admonition or a tab. It also ends with that item or block."""
-_IN_FOOTNOTE = r"(?<=\]: )TODO:.*(?:\n[ \t]+\S.*)*"
-_TODO = re.compile(rf"{_STAYS}|(?P<todo>^{_PARAGRAPH}|^{_NESTED}|{_IN_FOOTNOTE})", re.MULTILINE)
+_TODO = re.compile(rf"{_STAYS}|(?P<todo>{'|'.join(_FORMS)})", re.MULTILINE)
 _ONLY_TODO = re.compile(
     rf"{_STAYS}|^(?P<todo>(?P<level>##+) .*(?:\s*\n(?>{_PARAGRAPH}))+)(?=\s*(?:^(?!(?P=level)#)#|\Z))", re.MULTILINE
 )
 """A heading with nothing else below it."""
 
 
-def blank_todos(page: str) -> str:
-    """Return a page with spaces in place of its `TODO:` paragraphs, so that all other text keeps its position."""
+def _is_todo(found: re.Match[str]) -> bool:
+    """Return whether a match is a note. An indented one may be code, or the middle of a paragraph."""
+    indent = found.groupdict().get("indent")
+    if not indent:
+        return bool(found["todo"])
+    above = ["", *found.string[: found.start()].splitlines()]
+    begins_paragraph = re.match(rf"\s*(?:$|{_BOX})", above[-1])
+    outermost = next((line for line in reversed(above) if line[:1].strip()), "")
+    is_code = indent.expandtabs(4).startswith("    ") and not re.match(rf"{_BULLET}|{_BOX}|\[\^", outermost)
+    return bool(begins_paragraph) and not is_code
+
+
+def _replace_todos(page: str, replace: Callable[[re.Match[str]], str]) -> str:
     if "TODO:" not in page:
         return page
     front = FRONT_MATTER.match(page)
     start = front.end() if front else 0
     body = page[start:]
     for pattern in (_ONLY_TODO, _TODO):
-        body = pattern.sub(lambda found: re.sub(".", " ", found[0]) if found["todo"] else found[0], body)
+        body = pattern.sub(lambda found: replace(found) if _is_todo(found) else found[0], body)
     return page[:start] + body
+
+
+def blank_todos(page: str) -> str:
+    """Return a page with spaces in place of its `TODO:` paragraphs, so that all other text keeps its position."""
+    return _replace_todos(page, lambda found: re.sub(".", " ", found[0]))
+
+
+def remove_todos(page: str) -> str:
+    """Return a page for visitors. Markdown would take spaces for code, and split a list at an empty line."""
+    return _replace_todos(page, lambda _: "")
 
 
 def list_todos(markdown: str) -> list[str]:
     """Return the first line of each `TODO:` paragraph."""
-    return [found["todo"].splitlines()[0].strip() for found in _TODO.finditer(markdown) if found["todo"]]
+    return [found["todo"].splitlines()[0].strip() for found in _TODO.finditer(markdown) if _is_todo(found)]
 
 
 def drop_todos(front: Mapping[str, Any]) -> dict[str, Any]:

@@ -31,7 +31,7 @@ NIGHT = {
 
 @pytest.mark.parametrize("tag", ["section", "div", "details", "blockquote"])
 def test_a_heading_inside_a_block_starts_no_section(tag):
-    block = f"<{tag}><div><h2>Inside</h2></div><p>Text</p></{tag}>"
+    block = f"<{tag}><div><h2>Inside</h2></div><p>Text</p></{tag}><!-- <{tag}> -->"
     text = read_text(f"{block}<h2>Then</h2>{block}<h2>Last</h2>")
     assert text.intro == block
     assert [(one.heading, one.body) for one in text.sections] == [("<h2>Then</h2>", block), ("<h2>Last</h2>", "")]

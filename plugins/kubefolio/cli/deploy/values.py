@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -116,8 +117,9 @@ def _check_builder(values: dict[str, Any], cluster: KubernetesSettings) -> Itera
 
 def _check_repository(values: dict[str, Any]) -> Iterator[Finding]:
     url = str(read_section(values, "git").get("repository") or "")
-    if url and not url.startswith(("https://", "http://")):
-        yield Finding("error", "the pod only clones over HTTPS. Correct git.repository", file=find_values())
+    if url and not re.fullmatch(r"https?://[^/@]+(/.*)?", url):  # as in the chart's schema
+        text = "the pod only clones over HTTPS, without a user in the URL. Correct git.repository"
+        yield Finding("error", text, file=find_values())
 
 
 def _check_gitops(values: dict[str, Any], sources: SourcesSettings) -> Iterator[Finding]:

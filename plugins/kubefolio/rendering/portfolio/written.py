@@ -26,8 +26,10 @@ TEXTS = {
 _NEXT = "<!-- kubefolio: next -->"
 _PARAGRAPH = re.compile(r"\s*<p>((?:(?!</p>).)*)</p>\s*", re.DOTALL)
 _TITLE = re.compile(r"<h1\b[^>]*>(.*?)(?:<a class=\"headerlink\".*?)?</h1>\s*", re.DOTALL)
-_OUTLINE = re.compile(r"(?P<heading><h2\b.*?</h2>)|<(?P<end>/)?(?:section|div|details|blockquote)\b", re.DOTALL)
-"""A heading, or the start or end of an element that can have one."""
+_OUTLINE = re.compile(
+    r"<!--.*?-->|(?P<heading><h2\b.*?</h2>)|<(?P<end>/)?(?P<block>section|div|details|blockquote)\b", re.DOTALL
+)
+"""A comment, a heading, or the start or end of an element that can have one."""
 _NOT_WRITTEN = re.compile(r"<!--[\s\S]*?-->|^#+ .*|^TODO:.*(?:\n[^\n#].*)*", re.MULTILINE)
 """Comments, headings, and the hints of a new site."""
 
@@ -94,9 +96,9 @@ def _split_at_headings(html: str) -> Iterator[str]:
     depth = 0
     done = 0
     for tag in _OUTLINE.finditer(html):
-        if not tag["heading"]:
+        if tag["block"]:
             depth += -1 if tag["end"] else 1
-        elif depth <= 0:
+        elif tag["heading"] and depth <= 0:
             yield html[done : tag.start()]
             yield tag["heading"]
             done = tag.end()
