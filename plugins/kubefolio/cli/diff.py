@@ -17,6 +17,7 @@ from kubefolio.cli.output import Finding, count, shorten, show, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings, SourcesSettings, choose_texts
 from kubefolio.core.errors import SettingsError, SnapshotError, SourceError
+from kubefolio.core.programs import run
 from kubefolio.core.terminal import plain
 from kubefolio.core.versions import find_direction
 from kubefolio.facts.base import Missing
@@ -199,8 +200,9 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
 
 
 def _read_commit(settings: Settings, commit: str | None) -> FactSet:
-    """Return what a commit would deploy, of the site's GitOps repository or the one in this folder."""
-    source = msgspec.structs.replace(settings.sources.gitops or GitopsSettings(url="."), ref=commit)
+    """Return what a commit would deploy, of the site's GitOps repository or the one that this folder is in."""
+    around = GitopsSettings(url=run("git", "rev-parse", "--show-cdup") or ".")
+    source = msgspec.structs.replace(settings.sources.gitops or around, ref=commit)
     only = Settings(sources=SourcesSettings(gitops=source), applications=settings.applications)
     told = list[str]()
     facts = collect(only, datetime.now(UTC), warn=told.append)

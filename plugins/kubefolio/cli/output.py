@@ -65,7 +65,7 @@ def show(findings: Sequence[Finding], *, code: int | None = None, err: bool = Fa
     """Print findings in the chosen format, and return the exit code, by default that of the findings."""
     meta = click.get_current_context().meta
     code = exit_code(findings) if code is None else code
-    if form := meta.get("form"):
+    if form := _find_format():
         from kubefolio.cli.formats import FORMATS  # noqa: PLC0415  # only needed for formats
 
         click.echo(plain_lines(FORMATS[form](findings, code)))
@@ -93,6 +93,12 @@ def show(findings: Sequence[Finding], *, code: int | None = None, err: bool = Fa
     return code
 
 
+def _find_format() -> str:
+    """Return the chosen format of findings; empty for plain text. Markdown is only for the changes of `diff`."""
+    form: str = click.get_current_context().meta.get("form") or ""
+    return "" if form == "markdown" else form
+
+
 def show_error(error: KubefolioError | OSError) -> int:
     """Print an error and return its exit code: 2 for a mistake in a file, 3 for a failed source, else 1."""
     text = str(error)
@@ -107,7 +113,7 @@ def show_error(error: KubefolioError | OSError) -> int:
         file, line = (place[1], int(place[2])) if place else ("", 0)
         findings.append(Finding("error", message[place.end() :] if place else message, file=file, line=line))
     code = 2 if isinstance(error, SettingsError | LedgerError) else 3 if isinstance(error, SourceError) else 1
-    return show(findings, code=code, err=not click.get_current_context().meta.get("form"))
+    return show(findings, code=code, err=not _find_format())
 
 
 def show_next(steps: Sequence[str], *, err: bool = False) -> None:

@@ -66,6 +66,23 @@ def test_a_repository_without_applications_is_not_unchanged(tmp_path: Path) -> N
     assert "✗ Found no applications of Argo CD or Flux. Name your GitOps" in diff(repository, "HEAD")
 
 
+def test_an_error_is_no_part_of_the_markdown(tmp_path: Path) -> None:
+    GitFolder(tmp_path).commit({"values.yaml": "a: b\n"}, "Base")
+    result = CliRunner().invoke(main, ["diff", "-C", str(tmp_path), "-o", "markdown", "HEAD^1", "HEAD"])
+    assert (result.exit_code, result.stdout) == (1, "")
+    assert "fetch-depth: 0" in result.stderr
+
+
+def test_a_folder_of_the_repository_compares_its_commits(tmp_path: Path) -> None:
+    repository = GitFolder(tmp_path)
+    for version in ("0.9.0", "0.10.0"):
+        source = {"repoURL": "https://charts.example.net", "chart": "immich", "targetRevision": version}
+        spec = {"source": source, "destination": {"namespace": "immich", "server": "https://kubernetes.default.svc"}}
+        application = thing("argoproj.io/v1alpha1", "Application", "argocd/immich") | {"spec": spec}
+        repository.commit({"cluster/immich.yaml": json.dumps(application)}, version)
+    assert "0.10.0" in CliRunner().invoke(main, ["diff", "-C", str(tmp_path / "cluster"), "HEAD^1", "HEAD"]).stdout
+
+
 @pytest.mark.comparison
 def test_a_commit_missing_from_a_shallow_clone_says_what_to_set(repository: GitFolder) -> None:
     said = "This checkout doesn't have the commit release. In GitHub Actions, set\n    fetch-depth: 0 for actions/"
