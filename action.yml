@@ -51,10 +51,13 @@ runs:
         code=0
         # shellcheck disable=SC2086  # several words
         "$RUNNER_TEMP/kubefolio/bin/kubefolio" "${command[@]}" -o json $ARGUMENTS >"$RUNNER_TEMP/found.json" || code=$?
-        folder=$(git rev-parse --show-prefix) jq --raw-output '.findings[]
-          | (.text | gsub("%"; "%25") | gsub("\n"; "%0A")) as $text
+        # An annotation must begin its line, and on a runner with a terminal, the progress is still on this one.
+        echo
+        folder=$(git rev-parse --show-prefix) jq --raw-output 'def escape: gsub("%"; "%25") | gsub("\n"; "%0A");
+          .findings[]
+          | (env.folder + (.file // "mkdocs.yml") | escape | gsub(","; "%2C") | gsub(":"; "%3A")) as $file
           | {error: "error", warning: "warning", unverified: "warning"}[.level] as $level
-          | if $level then "::\($level) file=\(env.folder)\(.file // "mkdocs.yml"),line=\(.line // 1)::\($text)"
+          | if $level then "::\($level) file=\($file),line=\(.line // 1)::\(.text | escape)"
             else "\(.area // ""): \(.text)" end' "$RUNNER_TEMP/found.json"
         exit "$code"
     # Needs the whole history (fetch-depth: 0). With pull-requests: write, it becomes a comment, which each push updates.
