@@ -138,3 +138,48 @@ def test_deploying_later_gives_the_pod_the_remote_of_a_local_checkout(site, tmp_
     init()
     values = yaml.safe_load((site / "deploy/values.yaml").read_text())
     assert values["gitops"] == "https://github.com/example/homelab"
+
+
+def test_a_checkout_on_windows_has_the_same_vendor_folder(site, tmp_path):
+    init("image")
+    subprocess.run(["git", "add", "."], check=True)
+    checkout = ["git", "-c", "core.autocrlf=true", "checkout-index", "--all", f"--prefix={tmp_path}/windows/"]
+    subprocess.run(checkout, check=True)
+    assert b"\r\n" in (tmp_path / "windows/mkdocs.yml").read_bytes()
+    subprocess.run(["diff", "-r", "--exclude=.gitattributes", site / "vendor", tmp_path / "windows/vendor"], check=True)
+
+
+@pytest.mark.usefixtures("site")
+def test_the_owners_attributes_in_vendor_stay():
+    attributes = Path("vendor/.gitattributes")
+    attributes.parent.mkdir()
+    attributes.write_text("* linguist-vendored\n")
+    init()
+    assert attributes.read_text() == "* linguist-vendored\n"
+
+
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize("encoding", ["utf-16", "cp1252"])
+def test_settings_that_helm_cannot_read_are_refused_and_get_no_twin(encoding):
+    init("image")
+    for file in Path("deploy").iterdir():
+        file.write_text(f"# Café\n{file.read_text()}", encoding)
+    for command in (["init", "--deploy", "image"], ["doctor"]):
+        assert "deploy/values.yaml:1: isn't UTF-8 text" in CliRunner().invoke(main, command).output
+    assert not Path("kubefolio-deploy").exists()
+
+
+@pytest.mark.usefixtures("site")
+def test_a_workflow_with_a_byte_order_mark_gets_no_twin():
+    init("pages")
+    workflow = Path(".github/workflows/site.yml")
+    workflow.write_text(workflow.read_text(), "utf-8-sig")
+    init("pages")
+    assert list(workflow.parent.iterdir()) == [workflow]
+
+
+def test_the_guessed_repository_has_no_space(site, monkeypatch):
+    monkeypatch.setenv("PATH", "")  # neither a remote nor an account
+    monkeypatch.chdir(site.rename(site.with_name("my site")))
+    init()
+    assert "repoURL: https://github.com/your-name/my-site\n" in Path("deploy/application.yaml").read_text()

@@ -59,10 +59,14 @@ def read_text(path: Path) -> str:
 
 def decode(data: bytes) -> str:
     """Return UTF-8, or UTF-16 as PowerShell writes it, with Unix line ends and without a merge conflict."""
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = decode_as(data, "utf-16" if is_utf16 else "utf-8")
+    text = decode_as(data, find_encoding(data))
     refuse_conflict(text)
     return text
+
+
+def find_encoding(data: bytes) -> str:
+    """Return UTF-16 if the data begins with its byte order mark, else UTF-8."""
+    return "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
 
 
 def decode_as(data: bytes, encoding: str) -> str:

@@ -19,6 +19,12 @@ from kubefolio.scaffold.starter import read_support_files
 from kubefolio.scaffold.values import Target, render_settings
 
 _NO_ACCOUNT = "your-name"
+_ATTRIBUTES = "vendor/.gitattributes"
+_KEEP_LF = """# kubefolio's script and chart need LF, whatever core.autocrlf says.
+/kubefolio* text=auto eol=lf
+/kubefolio/** text=auto eol=lf
+/requirements.txt text=auto eol=lf
+"""
 
 
 @frozen
@@ -37,6 +43,7 @@ class Changes:
 
 def build_files(way: str, target: Target) -> dict[str, bytes]:
     """Return the files that deploy the site in this folder, with kubefolio itself in `vendor/`."""
+    layout.refuse_other_encodings()
     repository = find_repository()
     repository = replace(repository, url=repository.url or _guess_remote(repository.root))
     wheel_path, wheel = vendor.pack_wheel()
@@ -49,6 +56,8 @@ def build_files(way: str, target: Target) -> dict[str, bytes]:
     if Path(".schemas").is_dir() or Path("hooks/todo.py").exists():  # other sites have hooks of their own
         texts |= {path: text for path, text in read_support_files().items() if Path(path).parent.is_dir()}
     texts[find_requirements()] = requirements
+    if not Path(_ATTRIBUTES).exists():  # vendor/ may have the owner's files too
+        texts[_ATTRIBUTES] = _KEEP_LF
     if way != "pages":
         target = replace(target, image=target.image or choose_image(repository))
         texts |= render_settings(target, name_release(target.facts), repository.url, repository.folder, way)
@@ -84,7 +93,8 @@ def is_up_to_date(wheel: Path) -> bool:
 def _guess_remote(root: Path) -> str:
     """Return the URL that `gh repo create` will give a folder."""
     account = run("gh", "api", "user", "--jq", ".login") or _NO_ACCOUNT
-    return f"https://github.com/{account}/{root.resolve().name}"
+    name = re.sub(r"[^A-Za-z0-9._-]+", "-", root.resolve().name)
+    return f"https://github.com/{account}/{name}"
 
 
 def update_site(files: dict[str, bytes]) -> Changes:

@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 
 from kubefolio.core.errors import SettingsError
+from kubefolio.core.text import decode_as, find_encoding, naming
 from kubefolio.scaffold.repository import Repository
 
 GITLAB_CI = ".gitlab-ci.yml"
@@ -23,7 +24,16 @@ _OUR_FILE = re.compile(
 def read_if_there(path: str | Path) -> str:
     """Return the text of a file, to search it; empty if there's none."""
     file = Path(path)
-    return file.read_text("utf-8", "replace") if file.is_file() else ""
+    if not file.is_file():
+        return ""
+    return file.read_text(find_encoding(file.read_bytes()), "replace").removeprefix("\ufeff")
+
+
+def refuse_other_encodings() -> None:
+    """Raise SettingsError unless the values and the Application are UTF-8, which Helm and CI's script need."""
+    for file in filter(Path.is_file, (Path(find_values()), Path(find_application()))):
+        with naming(file):
+            decode_as(file.read_bytes(), "utf-8")
 
 
 def find_values() -> str:

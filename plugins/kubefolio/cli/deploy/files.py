@@ -21,6 +21,7 @@ from kubefolio.scaffold.layout import (
     find_values,
     list_own_pipelines,
     read_if_there,
+    refuse_other_encodings,
 )
 from kubefolio.scaffold.packages import find_requirements
 from kubefolio.scaffold.pipelines import list_snapshots
@@ -34,6 +35,7 @@ _PUBLISHES_PAGES = re.compile(r"actions/deploy-pages|actions-gh-pages|gh-deploy|
 
 def read_mode() -> str:
     """Return the chart's mode; empty if the site has no values."""
+    refuse_other_encodings()
     values = read_config(Path(find_values()))
     return str(values.get("mode", "live")) if values else ""
 
@@ -82,8 +84,8 @@ def check_history(settings: Settings) -> Iterator[Finding]:
 
 
 def _check_committed_history(history: Path) -> Iterator[Finding]:
-    root = run("git", "rev-parse", "--show-toplevel")
-    if root and not history.resolve().is_relative_to(root):
+    root = find_repository().root.resolve()
+    if run("git", "rev-parse", "--git-dir") and not history.resolve().is_relative_to(root):
         text = f"{history} is outside the repository, so CI builds without it. Remove the option 'history'"
         yield Finding("warning", text, "History")
     elif run("git", "check-ignore", str(history)):
