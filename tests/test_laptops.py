@@ -1,6 +1,7 @@
 """What differs on Windows and macOS, imitated. `make systems-test` runs Windows' Python and other real ones."""
 
 import os
+import shlex
 import shutil
 import subprocess
 import sys

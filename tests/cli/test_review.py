@@ -86,6 +86,14 @@ def test_names_are_decided_in_a_list_and_one_by_one(folder: Path) -> None:
     assert "smith" not in (folder / "public.yml").read_text("utf-8")
 
 
+def test_keys_that_arrive_at_once_all_count_and_those_of_the_keypad_are_no_letters(folder: Path) -> None:
+    keypad_zero = "\x1bOp"
+    type_in(f"\r{keypad_zero}\x1b[Bp\x1b[Ds")
+    made = read_decisions(folder)
+    assert made
+    assert made.names.publish == ("blog",)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(("terminal", "keys"), [("xterm", ["s"]), ("dumb", ["\n"] * 4)])
 def test_each_host_that_a_suggestion_publishes_is_shown(folder: Path, terminal: str, keys: list[str]) -> None:

@@ -37,6 +37,7 @@ __all__ = [
     "show",
     "show_error",
     "show_next",
+    "split_keys",
     "working",
 ]
 
@@ -51,6 +52,7 @@ MARKS: dict[Level, tuple[str, str | None]] = {
 CHOSEN = "\N{HEAVY RIGHT-POINTING ANGLE QUOTATION MARK ORNAMENT}"
 SPINNER = "⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏"
 _PLACE = re.compile(r"(\S+\.(?:ya?ml|toml|md)):(\d+): ")
+_KEY = re.compile(r"\x1b\[[\d;]*.|\x1bO.|.", re.DOTALL)
 _WINDOWS_ARROWS = {"H": "\x1b[A", "P": "\x1b[B", "M": "\x1b[C", "K": "\x1b[D"}
 COMMANDS = "try|init|doctor|serve|review|check|diff|build|readme|snapshot"
 
@@ -166,17 +168,24 @@ def read_key() -> str:
     return key
 
 
+def split_keys(read: Callable[[], str]) -> Iterator[str]:
+    """Yield each key that is read, also if several arrive at once. A key's escape sequence stays whole."""
+    while True:
+        yield from _KEY.findall(read())
+
+
 def choose(question: str, rows: Sequence[tuple[str, str]]) -> int:
     """Ask the user to choose a row (name, text) with the arrow keys and Enter; return its index."""
     width = max(len(name) for name, _ in rows)
     at = 0
+    pressed = split_keys(read_key)
     click.echo(f"\n  {question}\n", err=True)
     while True:
         for index, (name, text) in enumerate(rows):
             mark = CHOSEN if index == at else " "
             shown = f"{plain(name):{width}}"
             click.echo(f"{mark} {click.style(shown, bold=index == at)}  {text}", err=True)
-        key = read_key()
+        key = next(pressed)
         if key in ("\r", "\n"):
             return at
         at = (at + {"A": -1, "B": 1}.get(key[-1:], 0)) % len(rows)

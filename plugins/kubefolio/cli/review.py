@@ -17,7 +17,7 @@ import msgspec
 
 from kubefolio.cli.check import find_private_names
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
-from kubefolio.cli.output import CHOSEN, Finding, count, read_key, show
+from kubefolio.cli.output import CHOSEN, Finding, count, read_key, show, split_keys
 from kubefolio.cli.review_audit import review_audit
 from kubefolio.cli.review_labels import explain_labels
 from kubefolio.cli.review_text import Manner, review_text
@@ -43,7 +43,6 @@ FEW = 3
 """Up to this many new names are asked one by one."""
 MANY, SHARED_BY = 40, 3
 """More names than `MANY` are grouped by first word, if at least `SHARED_BY` share it."""
-_KEY = re.compile(r"\x1b[\[O][A-D]|.", re.DOTALL)
 
 
 @dataclass
@@ -148,7 +147,7 @@ def _decide(rows: Sequence[Row], names: Names) -> None:
         return
     click.echo(f"\n  {count(number, 'name')}. Nothing is public until you save.\n", err=True)
     with reading_keys() as read:
-        last_key = _edit(rows, KEYS, read)
+        last_key = _edit(rows, KEYS, split_keys(read))
     if last_key != "s":
         click.get_current_context().exit(show([Finding("skipped", "Nothing was saved")]))
 
@@ -216,12 +215,12 @@ def reading_keys() -> Iterator[Callable[[], str]]:
     before = termios.tcgetattr(terminal)
     tty.setcbreak(terminal)
     try:
-        yield lambda: os.read(terminal, 64).decode(errors="ignore") or "q"
+        yield lambda: os.read(terminal, 4096).decode(errors="ignore") or "q"
     finally:
         termios.tcsetattr(terminal, termios.TCSADRAIN, before)
 
 
-def _edit(rows: Sequence[Row], keys: str, read: Callable[[], str]) -> str:
+def _edit(rows: Sequence[Row], keys: str, pressed: Iterator[str]) -> str:
     """Let the user move through the rows and decide; return the key that ended it: s, q, or an arrow."""
     at = 0
     top = 0
@@ -237,20 +236,20 @@ def _edit(rows: Sequence[Row], keys: str, read: Callable[[], str]) -> str:
         lines = [line for block in blocks[top:] for line in block][: max(height - 5, 1)]
         click.echo(f"\033[{drawn}A\033[J" * bool(drawn) + "\n".join((*lines, "", f"  {keys}"[: width - 1])), err=True)
         drawn = len(lines) + 2
-        for key in _KEY.findall(re.sub(r"[\r\n]", "\x1b[C" if keys == KEYS else "\x1b[D", read())):
-            if key in ANSWERS:
-                rows[at].group.decide(ANSWERS[key], rows[at].names)
-            elif key in "sq" or (keys != KEYS and key[-1] == "D"):
-                click.echo(f"\033[{drawn}A\033[J", err=True, nl=False)
-                return str(key)
-            elif key[-1] == "C" and keys == KEYS:
-                click.echo(f"\033[{drawn}A\033[J", err=True, nl=False)
-                drawn = 0
-                inside = [Row(rows[at].group, name, [name]) for name in rows[at].names]
-                if (end := _edit(inside, KEYS_OF_GROUP, read)) in "sq":
-                    return end
-            elif key[0] == "\x1b":
-                at = (at + {"A": -1, "B": 1}.get(key[-1], 0)) % len(rows)
+        key = re.sub(r"[\r\n]", "\x1b[C" if keys == KEYS else "\x1b[D", next(pressed))
+        if key in ANSWERS:
+            rows[at].group.decide(ANSWERS[key], rows[at].names)
+        elif key in "sq" or (keys != KEYS and key[-1] == "D"):
+            click.echo(f"\033[{drawn}A\033[J", err=True, nl=False)
+            return key
+        elif key[-1] == "C" and keys == KEYS:
+            click.echo(f"\033[{drawn}A\033[J", err=True, nl=False)
+            drawn = 0
+            inside = [Row(rows[at].group, name, [name]) for name in rows[at].names]
+            if (end := _edit(inside, KEYS_OF_GROUP, pressed)) in "sq":
+                return end
+        elif key[0] == "\x1b":
+            at = (at + {"A": -1, "B": 1}.get(key[-1], 0)) % len(rows)
 
 
 def _name_hosts(row: Row) -> str:
