@@ -3,10 +3,11 @@
 .DEFAULT_GOAL := help
 .PHONY: new-venv engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
 
-# Of the Pythons in the first argument, those that are new enough and have the module in the second.
-suitable = $(shell for python in $(1); do \
-  if $$python -c 'import sys, $(2); sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then echo $$python; fi; done)
-PYTHON ?= python3 python3.15 python3.14 python3.13 python3.12 python3.11 python
+escape_spaces = $(subst $() ,\ ,$(1))
+# Of the Pythons in the first argument, the first that is new enough and has the module in the second.
+suitable = $(call escape_spaces,$(shell for python in $(1); do \
+  if "$$python" -c 'import sys, $(2); sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then echo "$$python"; break; fi; done))
+PYTHONS := $(or $(call escape_spaces,$(PYTHON)),python3 python3.15 python3.14 python3.13 python3.12 python3.11 python)
 NO_PYTHON := kubefolio needs Python 3.11 or later (on Debian, with python3-venv). Install it, or name it: make $(MAKECMDGOALS) PYTHON=/path/to/python3
 BIN := .venv/bin
 install = $(BIN)/uv pip install --quiet --python $(1)
@@ -175,11 +176,11 @@ sbom: .venv/site .venv/sbom ## write the SBOM of what is installed to .cache/sbo
 
 # pip isn't installed: that takes longer than all that uv installs.
 new-venv:
-	$(or $(firstword $(call suitable,$(PYTHON),ensurepip)),$(error $(NO_PYTHON))) -m venv --clear --without-pip .venv
+	$(or $(call suitable,$(PYTHONS),ensurepip),$(error $(NO_PYTHON))) -m venv --clear --without-pip .venv
 
 # An environment whose Python is too old, or is gone after an upgrade, is made again.
 $(BIN)/uv: requirements/uv.txt $(if $(call suitable,$(BIN)/python,os),,new-venv)
-	$(BIN)/python $(PIP_WHEEL)/pip install --quiet --disable-pip-version-check --require-hashes -r $<
+	$(BIN)/python "$(PIP_WHEEL)/pip" install --quiet --disable-pip-version-check --require-hashes -r $<
 	@touch $@
 
 .venv/site .venv/test: .venv/%: requirements/%.txt requirements/build.txt pyproject.toml deploy/chart/Chart.yaml $(BIN)/uv

@@ -144,3 +144,17 @@ def test_make_replaces_an_environment_without_a_suitable_python(tmp_path, make, 
     (tmp_path / ".venv/bin/python").symlink_to(tmp_path / "bin" / used)
     (tmp_path / ".venv/bin/uv").touch()
     assert make("--dry-run").stdout.startswith("python3.12 -m venv --clear") == is_replaced
+
+
+def test_make_takes_a_python_whose_path_has_a_space(tmp_path, make):
+    python = tmp_path / "My Python"
+    python.symlink_to(sys.executable)
+    assert shlex.split(make("--dry-run", f"PYTHON={python}").stdout)[:3] == [str(python), "-m", "venv"]
+
+
+def test_make_finds_the_pip_of_a_python_whose_path_has_a_space(tmp_path, make):
+    python = tmp_path / ".venv/bin/python"
+    python.parent.mkdir(parents=True)
+    python.write_text('#!/bin/sh\ncase $2 in *pip-*) echo "/My Python/pip-1.whl"; esac\n')
+    python.chmod(0o755)
+    assert shlex.split(make("--dry-run").stdout)[1] == "/My Python/pip-1.whl/pip"
