@@ -15,7 +15,13 @@ from kubefolio.cli.deploy.trial import check_build
 from kubefolio.cli.output import choose, read_key
 from kubefolio.cli.questions import ask
 from kubefolio.config.load import load_settings
+from kubefolio.core.errors import SettingsError
+from kubefolio.core.files import cache_folder
 from kubefolio.engines.mkdocs.files import generate_file
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.pipeline.losses import read_replaced
+from kubefolio.privacy.aliases import data_folder
 from tests.engines.sites import SmallSite
 from tests.installing import ROOT, run
 from tests.scenarios.small_example import SMALL, write_small_example
@@ -48,6 +54,28 @@ def test_the_arrows_of_windows_move_and_its_other_special_keys_are_no_letters(st
     monkeypatch.setattr(click, "getchar", lambda: next(keys))
     assert [read_key(), read_key(), read_key()] == ["\x1b[D", "\x1b[C", ""]
     assert choose("Which?", [("a", ""), ("b", ""), ("c", "")]) == 1
+
+
+def test_a_menu_takes_keys_that_arrive_at_once(monkeypatch):
+    monkeypatch.setattr(click, "getchar", iter(["\x1b[B\x1b[B\r"]).__next__)
+    assert choose("Which?", [("a", ""), ("b", ""), ("c", "")]) == 2
+
+
+def test_a_user_without_a_home_is_told_to_set_one(monkeypatch):
+    for name in ("HOME", "XDG_CACHE_HOME", "XDG_DATA_HOME"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setattr("pwd.getpwuid", {}.__getitem__)
+    for find_folder in (cache_folder, data_folder):
+        with pytest.raises(SettingsError, match="Set HOME"):
+            find_folder()
+
+
+def test_a_snapshot_in_utf16_may_be_replaced(tmp_path):
+    file = tmp_path / "snapshot.json"
+    write_snapshot(FactSet(), file)
+    outline = read_replaced(file)
+    file.write_text(file.read_text("utf-8"), "utf-16")
+    assert read_replaced(file) == outline
 
 
 def test_without_readline_a_question_shows_what_enter_answers(monkeypatch):

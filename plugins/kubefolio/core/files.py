@@ -9,6 +9,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
+from kubefolio.core.errors import SettingsError
+
 _PACKAGE = Path(__file__).parents[1]
 
 
@@ -80,9 +82,17 @@ def find_asset(installed: str, checked_out: str) -> Path:
     return packaged if (packaged := package / installed).exists() else package.parents[1] / checked_out
 
 
+def home_folder() -> Path:
+    """Return the user's home, or raise SettingsError."""
+    try:
+        return Path.home()
+    except RuntimeError as error:
+        raise SettingsError("This user has no home folder. Set HOME to a folder that you may write to") from error
+
+
 def cache_folder() -> Path:
     """Return the cache folder, in `$XDG_CACHE_HOME` or `~/.cache`."""
-    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "kubefolio"
+    return Path(os.environ.get("XDG_CACHE_HOME") or home_folder() / ".cache") / "kubefolio"
 
 
 def tried_file() -> Path:

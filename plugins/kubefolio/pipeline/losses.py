@@ -102,7 +102,8 @@ def read_replaced(file: Path) -> FactSet | None:
     """
     data = file.read_bytes() if file.is_file() else b""
     is_special = file.exists() and not file.is_file()
-    if is_special or (data.strip() and not all(key in data for key in _SNAPSHOT_KEYS)):
+    letters = data.replace(b"\0", b"")  # UTF-16 has a zero beside each
+    if is_special or (data.strip() and not all(key in letters for key in _SNAPSHOT_KEYS)):
         raise SnapshotError(f"{file}: isn't a snapshot, so it stays as it is. Choose another file, or delete it")
     try:
         replaced = decode_snapshot(data, str(file), Outline)

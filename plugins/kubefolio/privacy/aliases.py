@@ -13,7 +13,7 @@ from typing import Literal, get_args
 import msgspec
 
 from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import create_whole, write_whole
+from kubefolio.core.files import create_whole, home_folder, write_whole
 from kubefolio.core.text import TextError, decode
 
 Kind = Literal["address", "domain", "git", "hidden", "host", "mail", "name", "node", "registry", "secret", "value"]
@@ -95,7 +95,7 @@ MODE = 0o600
 
 
 def data_folder() -> Path:
-    return Path(os.environ.get("XDG_DATA_HOME") or Path.home() / ".local" / "share") / "kubefolio"
+    return Path(os.environ.get("XDG_DATA_HOME") or home_folder() / ".local" / "share") / "kubefolio"
 
 
 def _read_variable(settings: AliasSettings, name: str = KEY) -> str:
