@@ -260,7 +260,7 @@ def _list_databases(facts: FactSet, application: Application | None) -> list[Dat
 
 
 def _find_databases(facts: FactSet, application: Application | None) -> list[Database]:
-    """Return the databases that aren't hibernated. An application has its own, and nobody's in its namespaces."""
+    """Return the databases that aren't hibernated. An application also gets unowned ones in its namespaces."""
     databases = [database for database in facts.databases.known if database.hibernated is not True]
     if application is None:
         return databases

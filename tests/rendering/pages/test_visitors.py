@@ -4,9 +4,12 @@ import re
 from dataclasses import replace
 from functools import cache
 
+import msgspec
 import pytest
 
 from benchmarks.facts import NOW, read_objects
+from kubefolio.facts.base import Reading
+from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from tests.model.manifests import deployment
@@ -47,6 +50,15 @@ def show_dump(site):
 def test_only_the_owner_reads_what_could_still_be_set_up(page, advice):
     assert advice in show_dump(PRIVATE)[page]
     assert advice not in show_dump(PUBLIC)[page]
+
+
+def test_only_the_owner_reads_what_prometheus_lacks():
+    example = read_example()
+    empty = (msgspec.structs.replace(result, series=(), uptime=None, traffic=None) for result in example.queries.known)
+    facts = msgspec.structs.replace(example, queries=Reading(tuple(empty), example.queries.origin))
+    diagnosis = re.compile("no such series|needs kube-state-metrics")
+    assert len({*diagnosis.findall(show(facts, PRIVATE)["metrics"])}) == 2
+    assert [path for path, text in show(facts, PUBLIC).items() if diagnosis.search(text)] == []
 
 
 def test_a_measure_that_the_owner_shows_stays_listed_without_a_value():

@@ -13,11 +13,14 @@ _FOR_ALL = ("failed", "withheld")
 """A source that's down, and a value that the owner keeps private."""
 
 
+def hide_reason(missing: Missing) -> Missing:
+    """Return what visitors learn about a missing value."""
+    return missing if missing.cause in _FOR_ALL else Missing(NO_DATA, missing.cause)
+
+
 def hide_diagnosis(taken: Measurement) -> Measurement:
     """Return a measurement that doesn't say why its value is missing, unless visitors need to know."""
-    if not isinstance(taken.value, Missing) or taken.value.cause in _FOR_ALL:
-        return taken
-    return replace(taken, value=Missing(NO_DATA, taken.value.cause))
+    return replace(taken, value=hide_reason(taken.value)) if isinstance(taken.value, Missing) else taken
 
 
 def word_for_visitors(verdict: Verdict) -> Verdict:

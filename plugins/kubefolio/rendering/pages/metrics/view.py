@@ -10,6 +10,7 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of, observation_times
 from kubefolio.facts.merge import seen
+from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.components.links import APPLICATIONS, METRICS, RELIABILITY, relative
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, Source, format_share
@@ -59,6 +60,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
     source, totals = add_up(world, load)
     volumes, compared_volumes = rank_volumes(world)
     has_prometheus = facts.queries.was_asked
+    lacks_workloads = any(result.id == "workload.memory" and result.series == () for result in seen(facts.queries))
     ranking = rank_applications(world)
     has_full_ranking = (ranking.sources or world.lists_requests) and places.has(APPLICATIONS)
     view = _MetricsView(
@@ -69,7 +71,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         no_pods=facts.pods.gap(),
         totals=totals if any(totals.values()) else {},
         ranking=ranking,
-        lacks_workloads=any(result.id == "workload.memory" and result.series == () for result in seen(facts.queries)),
+        lacks_workloads=lacks_workloads and world.site.is_private,
         has_hidden=bool(world.hidden),
         node_source=load.source,
         node_resources=list(load.shares),
@@ -104,6 +106,8 @@ def _write_headline(source: Source, totals: Mapping[Resource, Total | None]) -> 
     return headline[0].upper() + headline[1:]
 
 
-def _explain_no_charts(world: World) -> Missing:
+def _explain_no_charts(world: World) -> Missing | None:
+    """Return why Prometheus gives no totals; None if that's only for the owner."""
     usage = world.measured["memory.usage"].value
-    return usage if isinstance(usage, Missing) else Missing("Prometheus has no recent value", "not-reported")
+    reason = usage if isinstance(usage, Missing) else Missing("Prometheus has no recent value", "not-reported")
+    return reason if world.site.is_private or hide_reason(reason) == reason else None

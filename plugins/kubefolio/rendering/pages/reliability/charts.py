@@ -8,8 +8,10 @@ from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
+from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.measures.base import format_value
 from kubefolio.measures.promql import answer
+from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.components.sparkline import draw_sparkline
 from kubefolio.rendering.pages.base import World
 
@@ -34,10 +36,14 @@ class OwnChart:
 
 def list_charts(world: World) -> Iterator[OwnChart]:
     """Yield each chart with its lines, or why it has none."""
+
+    def tell(missing: Missing) -> Missing:
+        return missing if world.site.is_private else hide_reason(missing)
+
     for chart in world.site.catalogue.charts:
         result = answer(world.facts, chart.query)
         if isinstance(result, Missing):
-            yield OwnChart(chart.title, chart.definition, result)
+            yield OwnChart(chart.title, chart.definition, tell(result))
             continue
         lines = []
         for series in result.known:
@@ -45,4 +51,4 @@ def list_charts(world: World) -> Iterator[OwnChart]:
                 name = ", ".join(value for _label, value in series.labels)
                 drawing = draw_sparkline(name or chart.title, series.points, chart.unit, result.step_s)
                 lines.append(ChartLine(name, drawing, format_value(series.points[-1].value, chart.unit)))
-        yield OwnChart(chart.title, chart.definition, lines or Missing("Prometheus has no such series", "absent"))
+        yield OwnChart(chart.title, chart.definition, lines or tell(NO_SERIES))
