@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gzip
 import re
+from functools import partial
 
 import markdown
 import pytest
@@ -242,7 +243,6 @@ def test_a_blog_that_publishes_its_drafts_keeps_them(tmp_path):
         ("````\n```\nTODO: a\n````", "```` ``` TODO: a ````"),
         ("{% if a %}\nTODO: b\n{% endif %}", "{% if a %} {% endif %}"),
         ("TODO: a\n```\nb\n\nc\n```", "``` b c ```"),
-        ("A[^1]\n\n[^1]: TODO: b\n    c\n[^2]: D", "A[^1] [^1]: [^2]: D"),
         ("- A\n- TODO: b\n  c\n- D", "- A - D"),
         ("1. A\n\n    TODO: b\n    c\n2. D", "1. A 2. D"),
         ("> A\n>\n> TODO: b\n> c\n>\n> D", "> A > > > D"),
@@ -265,13 +265,19 @@ def test_only_todo_paragraphs_are_blanked_and_other_text_keeps_its_place(page, p
         ("- TODO: b\n    - child\n- [ ] TODO: c\n- D", "- D"),
         ("> TODO: a\nlazy\n\nB", "B"),
         ("A\n\n  TODO: b\n\nC", "A\n\nC"),
+        ("A\n\n1. TODO: b\n\n    c\n\n2. D", "A\n\n2. D"),
+        ("{% if a %}\n  TODO: b\n{% endif %}", "{% if a %}\n\n{% endif %}"),
+        ("A[^1][^2]\n\n[^1]: TODO: b\nc\n[^2]: D", "A[^1][^2]\n\n[^1]: \n[^2]: D"),
+        ("A[^1]\n\n[^1]:\n    TODO: b", "A[^1]\n\n[^1]:\n"),
+        ("Log `[warn]: TODO: a` is public.", None),
+        ("Code:\n\n    - TODO: a\n    - b", None),
         ("Code:\n\n    TODO: a\n    x = 1\n    TODO: b", None),
         ("- About the\n  TODO: marker\n  text.", None),
         ("<div>\n  TODO: a\n  <p>Public</p>\n</div>", None),
     ],
 )
 def test_markdown_renders_a_page_as_if_its_todos_had_never_been_there(page, same_as):
-    render = markdown.Markdown(extensions=["admonition", "fenced_code"]).convert
+    render = partial(markdown.markdown, extensions=["admonition", "fenced_code", "footnotes"])
     assert render(remove_todos(page)) == render(same_as or page)
 
 
@@ -279,6 +285,7 @@ def test_markdown_renders_a_page_as_if_its_todos_had_never_been_there(page, same
     ("link", "text"),
     [
         ("[![a](p.png)](b.md)", "![a](p.png)"),
+        ("[r]\n\n[r]: b.md\n\n(Public)", "r\n\n\n\n(Public)"),
         ("[a [1] b](b.md#c)", "a [1] b"),
         ('[a](b.md "T (x)"){ .button }', "a"),
         ("> [c]\n> [c]: b.md#d 'T'", "> c\n"),

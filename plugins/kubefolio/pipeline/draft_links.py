@@ -8,7 +8,7 @@ from urllib.parse import unquote
 from kubefolio.core.text import blank_code_blocks
 
 _TARGET = r"(?:<(?P<spaced>[^<>#\n]+)[^<>\n]*>|(?P<target>[^()#\s]+)(?:#[^()\s]*)?)"
-_TITLE = r"""(?:\s+(?:"[^\n]*?"|'[^\n]*?'|\([^()\n]*\)))?"""
+_TITLE = r"""(?:(?: +| *\r?\n *)(?:"[^\n]*?"|'[^\n]*?'|\([^()\n]*\)))?"""
 _DEFINITION = re.compile(rf"^[ >]*\[(?!\^)(?P<label>[^][]+)\]: *\n? *{_TARGET}{_TITLE} *\r?$", re.MULTILINE)
 _LINK = re.compile(
     r"\\.|(?<!`)(?P<ticks>`+)[^\n]+?(?P=ticks)"

@@ -12,13 +12,17 @@ _PARAGRAPH = r"TODO:.*(?:\n(?![^\S\n]*(?:$|#|```|~~~|\{%|</)).*)*"
 _BULLET = r"(?:[-*+]|\d+\.) +"
 _BOX = r"!!!|===|\?\?\?"
 """Begins an admonition or a tab."""
+_FOOTNOTE = r"\[\^[^]]+\]:"
 _GOES_ON = rf"(?![ \t>\r]*(?:$|#|```|~~~|\{{%|</|{_BOX}|{_BULLET}))"
 _FORMS = (
     rf"^{_PARAGRAPH}",
-    rf"^(?P<item>[ \t>]*){_BULLET}(?:\[.\] +)?TODO:.*(?:\n(?P=item)(?:[ \t]+\S|{_GOES_ON}).*)*\n?",  # with its children
+    (
+        rf"^(?P<item>[ \t>]*){_BULLET}(?:\[.\] +)?TODO:.*"
+        rf"(?:(?:\n[ \t>\r]*$)*\n(?P=item)[ \t]+\S.*|\n(?P=item){_GOES_ON}.*)*\n?"  # with all that belongs to it
+    ),
     rf"^ *>[ >]*TODO:.*(?:\n{_GOES_ON}.*)*",
     rf"^(?P<indent>[ \t]+)TODO:.*(?:\n(?P=indent){_GOES_ON}.*)*",
-    r"(?<=\]: )TODO:.*(?:\n[ \t]+\S.*)*",  # in a footnote
+    rf"^(?P<footnote>{_FOOTNOTE} *)TODO:.*(?:\n(?!{_FOOTNOTE}){_GOES_ON}.*)*",
 )
 _TODO = re.compile(rf"{_STAYS}|(?P<todo>{'|'.join(_FORMS)})", re.MULTILINE)
 _ONLY_TODO = re.compile(
@@ -30,12 +34,14 @@ _ONLY_TODO = re.compile(
 def _is_todo(found: re.Match[str]) -> bool:
     """Return whether a match is a note. An indented one may be code, or the middle of a paragraph."""
     indent = found.groupdict().get("indent")
-    if not indent:
+    item = found.groupdict().get("item")
+    if not (indent or item):
         return bool(found["todo"])
     above = ["", *found.string[: found.start()].splitlines()]
-    begins_paragraph = re.match(rf"\s*(?:$|{_BOX})", above[-1])
+    begins_paragraph = item or re.match(rf"\s*(?:$|#|\{{%|{_BOX}|{_FOOTNOTE}\s*$)", above[-1])
     outermost = next((line for line in reversed(above) if line[:1].strip()), "")
-    is_code = indent.expandtabs(4).startswith("    ") and not re.match(rf"{_BULLET}|{_BOX}|\[\^", outermost)
+    is_nested = re.match(rf"{_BULLET}|{_BOX}|{_FOOTNOTE}", outermost)
+    is_code = found[0].expandtabs(4).startswith("    ") and not is_nested
     return bool(begins_paragraph) and not is_code
 
 
@@ -57,7 +63,7 @@ def blank_todos(page: str) -> str:
 
 def remove_todos(page: str) -> str:
     """Return a page for visitors. Markdown would take spaces for code, and split a list at an empty line."""
-    return _replace_todos(page, lambda _: "")
+    return _replace_todos(page, lambda found: found.groupdict().get("footnote") or "")
 
 
 def list_todos(markdown: str) -> list[str]:
