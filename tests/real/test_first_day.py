@@ -81,7 +81,11 @@ class Shell:
                 continue
             self.answers += ANSWERS[pattern]
             assert len(self.answers) <= MAX_ANSWERS, said
-            os.write(self.terminal, "".join(ANSWERS[pattern]).encode())
+            *keys, last = ANSWERS[pattern]
+            for key in keys:
+                os.write(self.terminal, key.encode())
+                self.read_until(pattern)  # the list is drawn again, which is no new question
+            os.write(self.terminal, last.encode())
 
 
 @contextmanager
