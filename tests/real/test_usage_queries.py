@@ -1,5 +1,7 @@
 """The Metrics page from a real Prometheus and a real VictoriaMetrics, with gaps and unusual disks."""
 
+import dataclasses
+
 import pytest
 from msgspec.structs import replace
 
@@ -71,7 +73,7 @@ def clusters(request, tmp_path_factory):
     return facts
 
 
-def show(facts):
+def show(facts, site=SITE):
     world = World(facts)
     return render_page(build_pages(world)[0], world).content
 
@@ -101,8 +103,10 @@ def test_an_unscraped_replica_makes_a_lower_bound(clusters, cluster, memory):
     assert row[0] == memory
 
 
-def test_the_page_and_doctor_say_that_usage_needs_kube_state_metrics(clusters):
-    assert "needs kube-state-metrics" in show(clusters["no-owners"])
-    assert "needs kube-state-metrics" not in show(clusters["whole"])
+def test_the_private_page_and_doctor_say_that_usage_needs_kube_state_metrics(clusters):
+    private = dataclasses.replace(SITE, edition="private")
+    assert "needs kube-state-metrics" in show(clusters["no-owners"], private)
+    assert "needs kube-state-metrics" not in show(clusters["no-owners"])
+    assert "needs kube-state-metrics" not in show(clusters["whole"], private)
     findings = examine_prometheus(clusters["no-owners"], "")
     assert any("kube-state-metrics. Not measured: restarts and the usage" in finding.text for finding in findings)
