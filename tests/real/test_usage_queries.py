@@ -1,7 +1,5 @@
 """The Metrics page from a real Prometheus and a real VictoriaMetrics, with gaps and unusual disks."""
 
-import dataclasses
-
 import pytest
 from msgspec.structs import replace
 
@@ -10,6 +8,7 @@ from kubefolio.measures import QUERIES
 from kubefolio.measures.promql import BY_ID, answer
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.read import read_example
+from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.metrics.view import build_pages
@@ -73,8 +72,8 @@ def clusters(request, tmp_path_factory):
     return facts
 
 
-def show(facts, site=SITE):
-    world = World(facts)
+def show(facts, edition="public"):
+    world = World(facts, Site(edition=edition))
     return render_page(build_pages(world)[0], world).content
 
 
@@ -104,9 +103,8 @@ def test_an_unscraped_replica_makes_a_lower_bound(clusters, cluster, memory):
 
 
 def test_the_private_page_and_doctor_say_that_usage_needs_kube_state_metrics(clusters):
-    private = dataclasses.replace(SITE, edition="private")
-    assert "needs kube-state-metrics" in show(clusters["no-owners"], private)
+    assert "needs kube-state-metrics" in show(clusters["no-owners"], "private")
     assert "needs kube-state-metrics" not in show(clusters["no-owners"])
-    assert "needs kube-state-metrics" not in show(clusters["whole"], private)
+    assert "needs kube-state-metrics" not in show(clusters["whole"], "private")
     findings = examine_prometheus(clusters["no-owners"], "")
     assert any("kube-state-metrics. Not measured: restarts and the usage" in finding.text for finding in findings)
