@@ -90,6 +90,15 @@ def test_a_page_that_is_deleted_is_gone(preview: Preview) -> None:
     assert not preview.has_said("Traceback|No issues found")
 
 
+def test_a_page_that_moves_into_a_folder_keeps_its_address(preview: Preview) -> None:
+    preview.write("docs/attic.md", "# Attic\n\nBefore.\n")
+    until(lambda: preview.shows("attic/", "Before."))
+    (preview.folder / "docs/attic").mkdir()
+    (preview.folder / "docs/attic.md").rename(preview.folder / "docs/attic/index.md")
+    preview.write("docs/attic/index.md", "# Attic\n\nMoved.\n")
+    until(lambda: preview.shows("attic/", "Moved."))
+
+
 def test_pages_that_are_deleted_while_they_are_built_stop_nothing(preview: Preview) -> None:
     pages = [f"docs/short-lived-{number}.md" for number in range(60)]
     for page in pages:

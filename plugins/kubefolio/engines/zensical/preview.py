@@ -17,15 +17,16 @@ from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.engines.zensical.command import COLOUR, MACRO
 from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.output import divert_output, list_broken_links
-from kubefolio.engines.zensical.project import dump_yaml, write_if_changed
+from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
 from kubefolio.rendering.markdown_extension import Prose
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
 """Zensical's progress, and its drawings of broken links."""
-_GONE = "---\nsearch: {exclude: true}\n---\n\n# This page is gone\n\nIts address remains until you serve again.\n"
-"""Stands in for a deleted page: Zensical stops for good if a file vanishes before it has read it."""
+_PAUSE_S = 0.5
+_MAX_PAUSES = 120
+_IDLE_CPU_S = 0.02
 
 
 class MistakeLog(logging.Handler):
@@ -93,11 +94,27 @@ def log_mistakes(config_file: Path, docs: Path, on_log: Callable[[int, str], Non
         yield log
 
 
+def remove_gone(project: Path, before: Language, now: Language) -> None:
+    """Remove the pages that are gone. Zensical stops for good if one vanishes before it has read it."""
+    gone = _list_paths(before) - _list_paths(now)
+    if gone:
+        _wait_until_idle()
+    for path in gone:
+        (project / name_docs(now.config) / path).unlink(missing_ok=True)
+
+
+def _wait_until_idle() -> None:
+    """Wait until Zensical's threads, which don't say when they're done, leave this process without work."""
+    for _ in range(_MAX_PAUSES):
+        used = time.process_time()
+        time.sleep(_PAUSE_S)
+        if time.process_time() - used < _IDLE_CPU_S:
+            return
+
+
 def catch_up(project: Path, before: Language, now: Language) -> None:
-    """Empty the pages that are gone, and have the others rendered again if their data or options have changed."""
+    """Have all pages rendered again if their data or options have changed."""
     docs = project / name_docs(now.config)
-    for path in _list_paths(before) - _list_paths(now):
-        write_if_changed(docs / path, _GONE if path.endswith(".md") else "")
     if (before.content.prose.verdicts, before.content.site) != (now.content.prose.verdicts, now.content.site):
         for page in now.written.values():
             with (docs / page.src_uri).open("a", encoding="utf-8") as file:

@@ -23,7 +23,7 @@ from kubefolio.engines.zensical import command
 from kubefolio.engines.zensical.callbacks import answer_from
 from kubefolio.engines.zensical.extensions import watch_macros
 from kubefolio.engines.zensical.language import Language
-from kubefolio.engines.zensical.preview import catch_up, describe_configuration, log_mistakes
+from kubefolio.engines.zensical.preview import catch_up, describe_configuration, log_mistakes, remove_gone
 from kubefolio.engines.zensical.workspace import name_docs, new_project
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.policy import STRICT, Policy
@@ -103,6 +103,7 @@ def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog) -> L
     try:
         language = Language(file, content=content)
         answer_from(content)
+        remove_gone(project, shown, language)  # first: it also stops if two pages have one address
         language.write(project)
         catch_up(project, shown, language)
         content.check_pages()
