@@ -269,6 +269,7 @@ def test_only_todo_paragraphs_are_blanked_and_other_text_keeps_its_place(page, p
         ("{% if a %}\n  TODO: b\n{% endif %}", "{% if a %}\n\n{% endif %}"),
         ("A[^1][^2]\n\n[^1]: TODO: b\nc\n[^2]: D", "A[^1][^2]\n\n[^1]: \n[^2]: D"),
         ("A[^1]\n\n[^1]:\n    TODO: b", "A[^1]\n\n[^1]:\n"),
+        ("- ```\n  a\n  ```\n\nTODO: b\n\n- c\n\n  ```\n  d\n  ```", "- ```\n  a\n  ```\n\n- c\n\n  ```\n  d\n  ```"),
         ("Log `[warn]: TODO: a` is public.", None),
         ("Code:\n\n    - TODO: a\n    - b", None),
         ("Code:\n\n    TODO: a\n    x = 1\n    TODO: b", None),

@@ -27,7 +27,7 @@ from kubefolio.scaffold.layout import find_values
 @site_options()
 @engine_option
 @port_option
-@click.option("--public", is_flag=True, help="Show what visitors get, with aliases and without what's private.")
+@click.option("--public", is_flag=True, help="Show what visitors get, without private names and data.")
 @click.pass_context
 def serve_command(ctx: click.Context, port: int | None = None, *, public: bool = False) -> None:
     """Preview your site while you edit. It shows real names: only this computer can open it.

@@ -6,7 +6,11 @@ from typing import Any
 
 from kubefolio.core.front_matter import FRONT_MATTER
 
-_STAYS = r"^(?P<margin>[ \t>]*)(?P<fence>`{3,}|~{3,})[^`\n]*\n[\s\S]*?^(?P=margin)(?P=fence)|<!--[\s\S]*?-->"
+_STAYS = (
+    r"^(?P<margin>[ \t>]*)(?P<fence>`{3,}|~{3,})[^`\n]*\n(?:(?=(?P=margin)|[ \t>\r]*$).*\n)*?(?P=margin)(?P=fence)"
+    r"|<!--[\s\S]*?-->"
+)
+"""Fenced code, which keeps its margin, or a comment."""
 _PARAGRAPH = r"TODO:.*(?:\n(?![^\S\n]*(?:$|#|```|~~~|\{%|</)).*)*"
 """It ends before a line that another block needs, such as `{% endif %}`."""
 _BULLET = r"(?:[-*+]|\d+\.) +"
