@@ -66,6 +66,9 @@ anchors:
     the-cache: method
     the-first-page-of-a-repository-with-70-applications: benchmarks
 
+  explanation/accuracy.md:
+    only-imitated: what-isnt-tested
+
   explanation/trusting-the-numbers.md:
     worse-data-never-replaces-better: when-data-would-be-lost
 
