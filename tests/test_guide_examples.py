@@ -120,7 +120,7 @@ def test_example_pages_build_strictly(tmp_path: Path) -> None:
             files["docs/projects/cluster.md"] = example.text
         elif "timeline:" in example.text:
             files["docs/incidents/2026-11-08.md"] = example.text
-        else:
+        elif not example.page.endswith("glossary.md"):  # which has its own claims, and its own test
             files[f"docs/{Path(example.page).stem}-{example.line}.md"] = example.text
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
@@ -129,3 +129,20 @@ def test_example_pages_build_strictly(tmp_path: Path) -> None:
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-2000:]
     assert "kube-proxy" in (tmp_path / "site/projects/cluster/index.html").read_text("utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("missed", "code"), [([], 0), (["mkdocs.yml", "docs/index.md"], 0), (["claims.yml"], 1)])
+def test_only_a_missed_claim_fails_the_glossarys_example(missed: list[str], code: int, tmp_path: Path) -> None:
+    """The target is in `mkdocs.yml`, the result in the page, and the claim in `claims.yml`."""
+    options, claims, page = (one.text for one in list_examples("yaml|markdown") if one.page.endswith("glossary.md"))
+    config = f"site_name: Example\ntheme: {{name: material}}\n{options}      only: [applications]\n  - kubefolio/gate\n"
+    (tmp_path / "docs").mkdir()
+    for name, text in {"mkdocs.yml": config, "claims.yml": claims, "docs/index.md": page}.items():
+        (tmp_path / name).write_text(re.sub(r">= \d", ">= 9", text) if name in missed else text, "utf-8")
+    for action in ("build", "check"):
+        command = [sys.executable, "-m", "kubefolio", action]
+        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+        assert done.returncode == code, done.stdout + done.stderr
+    if code == 0:
+        assert ("Missed" in (tmp_path / "site/index.html").read_text("utf-8")) == bool(missed)
