@@ -3,7 +3,9 @@
     python -m tools.screenshots SITE FOLDER [PAGE …]
 
 SITE is a built site. The pictures are `<page>-<width>-<scheme>.png`. Needs Debian's chromium.
-For the README's picture: python -m tools.screenshots --readme site guide/docs/assets/screenshots
+For the README's picture, build a site that `kubefolio init` has just made, then:
+
+    python -m tools.screenshots --readme SITE guide/docs/assets/screenshots
 """
 
 from __future__ import annotations
@@ -51,9 +53,10 @@ PAGES = {
     "cv-es": "es/cv/",
 }
 MAX_HEIGHT = 4000
-README_PARTS = (".kf-layers.is-stack", ".kf-results")
-"""What the README's picture shows of the demo's project, from left to right."""
-README_MARGIN = 32
+README_PAGES = ("architecture/", "applications/", "metrics/")
+"""The pages in the README's picture, from left to right."""
+README_PAGE_SIZE = 1200
+README_MARGIN = 12
 
 
 @click.command()
@@ -61,20 +64,20 @@ README_MARGIN = 32
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 @click.argument("pages", nargs=-1)
 @click.option("--top", is_flag=True, help="Only what a visitor sees first.")
-@click.option("--readme", is_flag=True, help="Only the README's picture: the stack beside the results.")
+@click.option("--readme", is_flag=True, help="Only the README's picture: three pages of a new site.")
 def main(site: Path, folder: Path, pages: tuple[str, ...], *, top: bool, readme: bool) -> None:
     """Save screenshots of a built SITE in FOLDER: of all types of pages, or of PAGES by name or URL."""
     folder.mkdir(parents=True, exist_ok=True)
-    chosen = {name: PAGES.get(name, name) for name in pages} or PAGES
+    chosen = {name: PAGES.get(name, name) for name in (README_PAGES if readme else pages)} or PAGES
     if missing := [address for address in chosen.values() if not (site / address).exists()]:
         raise click.ClickException(f"{site} has no {', '.join(missing)}")
     with _serve(site) as origin, sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path="/usr/bin/chromium", args=["--no-sandbox"])
         if readme:
             for scheme in SCHEMES:
-                picture = _photograph_parts(browser, f"{origin}/{PAGES['project']}", scheme)
+                picture = _photograph_side_by_side(browser, origin, scheme)
                 picture.quantize(method=Image.Quantize.MAXCOVERAGE).save(
-                    folder / f"project-{scheme}.png", optimize=True
+                    folder / f"new-site-{scheme}.png", optimize=True
                 )
         else:
             for name, address in chosen.items():
@@ -102,23 +105,20 @@ def _photograph(browser: Browser, url: str, name: Path, *, top: bool) -> Iterato
             yield file
 
 
-def _photograph_parts(browser: Browser, url: str, scheme: str) -> Image.Image:
-    """Return the README's parts of a page side by side, on the page's background."""
+def _photograph_side_by_side(browser: Browser, origin: str, scheme: str) -> Image.Image:
+    """Return the tops of the README's pages in one row, each in a grey frame."""
     page = browser.new_page(
-        viewport={"width": WIDTHS[-1], "height": MAX_HEIGHT},
+        viewport={"width": README_PAGE_SIZE, "height": README_PAGE_SIZE},
         color_scheme="dark" if scheme == "dark" else "light",
         reduced_motion="reduce",
     )
-    settle(page, url)
-    parts = [Image.open(BytesIO(page.locator(selector).screenshot())) for selector in README_PARTS]
+    step = README_PAGE_SIZE + README_MARGIN
+    size = (step * len(README_PAGES) + README_MARGIN, step + README_MARGIN)
+    picture = Image.new("RGB", size, "#30363d" if scheme == "dark" else "#d0d7de")
+    for index, address in enumerate(README_PAGES):
+        settle(page, f"{origin}/{address}")
+        picture.paste(Image.open(BytesIO(page.screenshot())), (README_MARGIN + index * step, README_MARGIN))
     page.close()
-    width = sum(part.width + README_MARGIN for part in parts) + README_MARGIN
-    height = max(part.height for part in parts) + 2 * README_MARGIN
-    picture = Image.new("RGB", (width, height), parts[0].getpixel((0, 0)))
-    left = README_MARGIN
-    for part in parts:
-        picture.paste(part, (left, (height - part.height) // 2))
-        left += part.width + README_MARGIN
     return picture
 
 
