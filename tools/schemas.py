@@ -109,7 +109,7 @@ def build_measures() -> Schema:
 
 
 def build_options() -> Schema:
-    """Return the schema of the plugin `kubefolio` in `mkdocs.yml`."""
+    """Return the schema of the `kubefolio` plugin in `mkdocs.yml`."""
     schemas = build(Settings)
     options = schemas["Settings"]["properties"]
     sources = schemas["SourcesSettings"]["properties"]

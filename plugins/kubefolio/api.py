@@ -67,7 +67,7 @@ def read_snapshot(path: str | PathLike[str]) -> FactSet:
 
 
 def judge_protections(facts: FactSet, catalogue: Catalogue = CATALOGUE) -> dict[str, Coverage | Missing]:
-    """Return the verdicts of the page Checks by ID, without the protections that don't apply to the cluster."""
+    """Return the verdicts of the Checks page by ID, without the protections that don't apply to the cluster."""
     world = World(facts, Site(catalogue=catalogue), taken=measure_on_demand(facts, catalogue, NO_HISTORY))
     verdicts = {}
     for statement, proof in try_statements(world):

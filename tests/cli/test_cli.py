@@ -190,7 +190,7 @@ def test_a_folder_without_a_site_is_an_error(folder: Path, command: str) -> None
     assert "There's no site in this folder. To start one: kubefolio init" in run(command).stderr
     (folder / "mkdocs.yml").write_text("site_name: x\nplugins: [kubefolo]\n")
     result = run(command)
-    assert (result.exit_code, "the plugin 'kubefolio' is missing" in result.stderr) == (2, True)
+    assert (result.exit_code, "the 'kubefolio' plugin is missing" in result.stderr) == (2, True)
 
 
 def test_two_clusters_cannot_be_combined(folder: Path) -> None:

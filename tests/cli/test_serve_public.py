@@ -21,7 +21,7 @@ def read_page(url):
 
 @contextmanager
 def serving_checks(site, *options):
-    """Yield a function that returns the page Checks."""
+    """Yield a function that returns the Checks page."""
     command = [sys.executable, "-m", "kubefolio", "serve", "--port=0", "-C", site.folder, *options]
     with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as server:
         try:

@@ -58,7 +58,7 @@ def test_old_blocks_links_and_commands_publish_a_site(old_site, caplog):
     assert "miniflux is gone" in (site / "changes/index.html").read_text("utf-8")
     assert "My disks" in (site / "storage/index.html").read_text("utf-8")
     assert (old_site / "csp.conf").read_text() == run("csp", site).stdout
-    assert caplog.text.count("the block 'stack' still works") == 1
+    assert caplog.text.count("the 'stack' block still works") == 1
 
 
 def test_a_mistake_in_a_block_is_named_without_the_hook(old_site):

@@ -21,7 +21,7 @@ from tests.real.servers.programs import find_kubectl
 Command = Sequence[str | Path]
 
 KIND = os.environ.get("KIND", "")
-"""The name of a running cluster of kind to use, instead of starting a node."""
+"""The name of a running kind cluster to use, instead of starting a node."""
 PATIENCE_S = 420
 """How long to wait for a state. The machine may be busy."""
 _SCRIPT = Path(__file__).with_name("node.sh")
@@ -105,7 +105,7 @@ class Cluster:
 
 
 def connect_to_kind(folder: Path) -> Cluster:
-    """Return the cluster of kind that `$KIND` names."""
+    """Return the kind cluster that `$KIND` names."""
     kubeconfig = folder / "kubeconfig"
     kubeconfig.write_text(run("kind", "get", "kubeconfig", f"--name={KIND}"))
     node = ("docker", "exec", "--interactive", f"{KIND}-control-plane")

@@ -170,7 +170,7 @@ start_kubernetes() {
   start containerd --config=containerd.toml
   start coredns -conf Corefile
   start_apiserver
-  # However busy the machine is, or however long the API server is away, the node isn't given up.
+  # However busy the machine is, or however long the API server is unreachable, the node isn't given up.
   start kube-controller-manager \
     --kubeconfig=kubeconfig \
     --secure-port=0 \

@@ -230,9 +230,9 @@ def test_without_the_api_server_a_commit_is_published_with_the_last_data_and_its
     """It comes late: for half a minute afterwards, Kubernetes itself is slow to start a pod."""
     pages = list_pages(site)
     with site.visiting() as visitor, site.cluster.without_apiserver():
-        publish(site, "The API server is away.")
+        publish(site, "The API server is unreachable.")
         status = json.loads(site.fetch("/data/status.json"))
-        publish(site, "The API server is still away.")
+        publish(site, "The API server is still unreachable.")
         assert json.loads(site.fetch("/data/status.json"))["latest"] == status["latest"]
         assert list_pages(site) == pages
     assert visitor.lost == []

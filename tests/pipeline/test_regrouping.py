@@ -1,4 +1,4 @@
-"""The option `applications`, and what becomes of old names."""
+"""The `applications` option, and what becomes of old names."""
 
 import html
 import json

@@ -51,7 +51,7 @@ def probe(cluster, host, down=(), missed=(), every_s=60):
 
 
 def gatus(cluster, checked, restart=END + 1):
-    """Yield an endpoint that fails while Prometheus is away, with the counters of the minutes that were checked."""
+    """Yield an endpoint that fails while Prometheus is down, with the counters of the minutes that were checked."""
     labels = {"name": "blog", "type": "HTTP", "cluster": cluster}
     yield scrape("gatus_results_endpoint_success", lambda _: 1, AWAY, **labels)
     for success in (True, False):

@@ -299,5 +299,5 @@ def test_amounts_print_as_on_generated_pages():
     page = render("{{ (1.5 * 2**30) | bytes }}, {{ (f.time - f.time.replace(hour=11, minute=50)) | duration }}")
     assert page.text.replace("\xa0", " ") == "1.5 GiB, 2 h 15 min"
     assert render("{{ 0.342 | percent }}").text == "34.2%"
-    with pytest.raises(PageError, match="the filter 'bytes' needs a number, not '1Gi'"):
+    with pytest.raises(PageError, match="the 'bytes' filter needs a number, not '1Gi'"):
         render("{{ f.text | bytes }}", "1Gi")

@@ -119,7 +119,7 @@ def examine_guard(folder: Path, engine: str) -> list[Finding]:
         return []
     text = (
         "`zensical build` passes without the cluster's pages and the scan. Use: kubefolio build --engine zensical\n"
-        f"To make it stop, add \"{GUARD}\" to the 'modules' of the plugin 'macros' in {files[-1].name}.\n"
+        f"To make it stop, add \"{GUARD}\" to the 'modules' of the 'macros' plugin in {files[-1].name}.\n"
         "If that plugin is new, also set its 'render_by_default' to false."
     )
     return [Finding("warning", text, "Engine")]

@@ -82,7 +82,7 @@ def examine_prometheus(facts: FactSet, area: str) -> Iterator[Finding]:
         if result.uptime and result.uptime.doubtful:
             names = plain(shorten(result.uptime.doubtful, MAX_NAMED))
             text = f"the exposure of {names} isn't known, so failures there count as time without data"
-            yield Finding("warning", f"{text}. State it with the option 'exposure'", area)
+            yield Finding("warning", f"{text}. State it with the 'exposure' option", area)
         if result.uptime and result.uptime.silent:
             names = plain(shorten(result.uptime.silent, MAX_NAMED))
             text = f"the probes of {names} have stopped. Repair them, or list the others in sources.prometheus.probes"

@@ -39,7 +39,7 @@ def list_origins(folder: Path, about: str) -> dict[str, Any]:
 
 
 def to_option(exposure: StatedExposure) -> dict[str, list[str]]:
-    """Return the owner's answer as the option `exposure`."""
+    """Return the owner's answer as the `exposure` option."""
     return {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
 
 

@@ -18,7 +18,7 @@ class AskedTunnels(NamedTuple):
     facts: FactSet
     """With the rules that they told."""
     urls: tuple[str, ...] = ()
-    """For the option `tunnels`."""
+    """For the `tunnels` option."""
     findings: tuple[Finding, ...] = ()
 
 

@@ -157,7 +157,7 @@ def _redirect(source: str, target: str, paths: Collection[str]) -> Iterator[File
 
 
 def _list_parents(cluster: Cluster) -> dict[str, str]:
-    """Return the pages that each app-of-apps had; the page Delivery shows them now."""
+    """Return the pages that each app-of-apps had; the Delivery page shows them now."""
     applications = seen(*(getattr(cluster.facts, field) for field in APPLICATION_FIELDS))
     names = [application.name for application in applications if application.is_parent]
     return {f"applications/{name}/": "delivery/" for name in names if re.fullmatch(r"(?!hidden-)[a-z0-9-]+", name)}

@@ -69,7 +69,7 @@ def _list_applications(portfolio: Portfolio, page: str) -> Iterator[Row]:
 
 
 OLD_BLOCKS: Mapping[str, tuple[Callable[[Portfolio, str], Iterator[Row]], str]] = {
-    "stack": (_list_stack, "the block 'runs'"),
+    "stack": (_list_stack, "the 'runs' block"),
     "recent": (_list_recent, "the page delivery/index.md"),
     "changes": (_list_changes, "the page delivery/index.md"),
     "applications": (_list_applications, "the list at the end of a project's page"),
@@ -82,7 +82,7 @@ def render_block(portfolio: Portfolio, name: str, page: str, config: Path) -> Ma
     with use_language(portfolio.world.site.language):
         if name in OLD_BLOCKS:
             list_rows, successor = OLD_BLOCKS[name]
-            notify_renamed(f"the block '{name}'", successor)
+            notify_renamed(f"the '{name}' block", successor)
             return _render_table(list(list_rows(portfolio, page)))
         html = portfolio.block(name, page)
         if name == "hero" and (proof := list(_list_proof(portfolio, config))):

@@ -20,7 +20,7 @@ OLD_PLUGINS = {
     "kubefolio/facts": "'kubefolio', with 'redirects: true'",
     "kubefolio/claims": "'kubefolio'",
     "kubefolio/pages": "'kubefolio'",
-    "kubefolio/portfolio": "the option 'portfolio' of 'kubefolio'",
+    "kubefolio/portfolio": "the 'portfolio' option of 'kubefolio'",
 }
 RENAMED = {
     "ledger": "claims",
@@ -65,7 +65,7 @@ def merge_plugins(plugins: Mapping[str, Any]) -> dict[str, Any]:
         if not isinstance(options, Mapping):
             raise SettingsError(f"mkdocs.yml: {name}: write its options as 'key: value'")
         if name in OLD_PLUGINS:
-            notify_renamed(f"the plugin '{name}'", OLD_PLUGINS[name])
+            notify_renamed(f"the '{name}' plugin", OLD_PLUGINS[name])
         _merge_into(merged, {"portfolio": options} if name == "kubefolio/portfolio" else options)
     return {**plugins, "kubefolio": merged}
 
@@ -84,13 +84,13 @@ def upgrade_options(options: Mapping[str, Any]) -> dict[str, Any]:
     upgraded.pop("publish", None)
     for old, new in RENAMED.items():
         if value := _take(upgraded, old):
-            notify_renamed(f"the option '{old}'", f"'{new}'")
+            notify_renamed(f"the '{old}' option", f"'{new}'")
             section, _, key = new.rpartition(".")
             upgraded.get(section, upgraded).setdefault(key, _shorten(value) if key == "lead" else value)
     if _take(upgraded, "portfolio.proof"):  # `compat.blocks` shows it
-        notify_renamed("the option 'portfolio.proof'", "'portfolio.targets', with the block 'targets'")
+        notify_renamed("the 'portfolio.proof' option", "'portfolio.targets', with the 'targets' block")
     if isinstance(aliases := upgraded.get("aliases"), dict) and aliases.get("key_env"):
-        notify_renamed("the option 'aliases.key_env'", f"the environment variable {KEY}")
+        notify_renamed("the 'aliases.key_env' option", f"the environment variable {KEY}")
     _drop_ignored(upgraded)
     if isinstance(clusters := upgraded.get("clusters"), dict):
         for cluster in clusters.values():
@@ -109,7 +109,7 @@ def _take(options: object, path: str) -> object:
 def _drop_ignored(options: object) -> None:
     for path in IGNORED:
         if _take(options, path) is not None:
-            notify_ignored(f"the option '{path}'")
+            notify_ignored(f"the '{path}' option")
 
 
 def _shorten(summary: object) -> object:
@@ -117,19 +117,19 @@ def _shorten(summary: object) -> object:
     if isinstance(summary, dict):
         return {language: _shorten(text) for language, text in summary.items()}
     if isinstance(summary, str) and len(summary) > MAX_LEAD:
-        notify(f"the option 'portfolio.summary' is cut to {MAX_LEAD} characters. Shorten it")
+        notify(f"the 'portfolio.summary' option is cut to {MAX_LEAD} characters. Shorten it")
         return textwrap.shorten(summary, MAX_LEAD, placeholder="…")
     return summary
 
 
 def read_publish(options: Mapping[str, Any], *, is_reviewed: bool) -> Decisions | None:
-    """Return the decisions in the option `publish`; None without it, or once `public.yml` replaces it."""
+    """Return the decisions in the `publish` option; None without it, or once `public.yml` replaces it."""
     if not options.get("publish"):
         return None
     if is_reviewed:
-        notify_ignored("public.yml decides what's public, so the option 'publish'")
+        notify_ignored("public.yml decides what's public, so the 'publish' option")
         return None
-    notify_renamed("the option 'publish'", "public.yml: kubefolio review")
+    notify_renamed("the 'publish' option", "public.yml: kubefolio review")
     try:
         publish = msgspec.convert(options["publish"], _Publish)
     except msgspec.ValidationError as error:
@@ -168,4 +168,4 @@ def notify_objectives(measures: str) -> None:
     """Name the new place of targets, if the owner's file of measures has one."""
     with suppress(OSError):  # its reader reports that
         if re.search(rb"^[^#\n]*\bobjective: *\d", Path(measures).read_bytes(), re.MULTILINE):
-            notify_renamed(f"'objective' in {Path(measures).name}", "the option 'portfolio.targets'")
+            notify_renamed(f"'objective' in {Path(measures).name}", "the 'portfolio.targets' option")

@@ -1,4 +1,4 @@
-"""The file for nginx that the command `csp`, and the gate's option of that name, wrote in 0.1.0."""
+"""The file for nginx that the `csp` command, and the gate's option of that name, wrote in 0.1.0."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Names of the mesh and of the page Checks that the product no longer calls."""
+"""Names of the mesh and of the Checks page that the product no longer calls."""
 
 from markupsafe import Markup
 

@@ -56,7 +56,7 @@ def list_plugins(config: Mapping[str, Any]) -> dict[str, Any]:
     for entry in entries:
         named = entry if isinstance(entry, dict) else {str(entry): None}
         if PLUGIN in named and PLUGIN in plugins:
-            raise SettingsError(f"mkdocs.yml: the plugin '{PLUGIN}' is listed twice. Keep one, with all options")
+            raise SettingsError(f"mkdocs.yml: the '{PLUGIN}' plugin is listed twice. Keep one, with all options")
         plugins |= named
     return merge_plugins(plugins)
 

@@ -118,7 +118,7 @@ class DeclaredClass(msgspec.Struct, frozen=True):
 
 
 class Edge(msgspec.Struct, frozen=True):
-    """An entry of the option `dependencies`, with its names looked up."""
+    """An entry of the `dependencies` option, with its names looked up."""
 
     user: Name[tuple[Untrusted, Untrusted]]
     """Namespace and name, like `used`."""

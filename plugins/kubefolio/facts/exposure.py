@@ -23,7 +23,7 @@ _ENTRY = re.compile(
 
 
 def is_entry(text: str) -> bool:
-    """Return whether a text has one of the forms of the option `exposure`."""
+    """Return whether a text has one of the forms of the `exposure` option."""
     return bool(_ENTRY.fullmatch(text))
 
 

@@ -62,4 +62,4 @@ class Cloudflared(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):
     rules: Private[tuple[TunnelRule, ...] | None] = None
     """None if it wasn't asked, or didn't answer. Empty if its replicas disagree."""
     is_relied_on: Public[bool] = False
-    """Whether the option `tunnels` names it. The owner then has no reason to list its hosts."""
+    """Whether the `tunnels` option names it. The owner then has no reason to list its hosts."""

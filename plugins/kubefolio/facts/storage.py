@@ -30,7 +30,7 @@ class VolumeClaim(Tracked, frozen=True):
     capacity_bytes: Public[int | Missing]
     access_modes: Public[tuple[Untrusted, ...] | Missing] = NOT_RECORDED
     stated_backup: Public[bool] = False
-    """Whether the option `backups` says that it's backed up."""
+    """Whether the `backups` option says that it's backed up."""
     stated_off_cluster: Public[bool] = False
     created_at: Public[datetime | None] = None
     excluded_from_backup: Public[bool | Missing] = NOT_RECORDED

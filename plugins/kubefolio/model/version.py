@@ -94,7 +94,7 @@ def list_all_images(draft: Draft) -> tuple[str, ...]:
 
 
 def _find_stated_image(draft: Draft) -> str:
-    """Return the application's image, with its tag, whose repository the option `applications` names; else empty."""
+    """Return the application's image, with its tag, whose repository the `applications` option names; else empty."""
     if not draft.version_image:
         return ""
     repository = parse_image(draft.version_image).repository

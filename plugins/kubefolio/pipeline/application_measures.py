@@ -22,7 +22,7 @@ _NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
 _COMMENT = re.compile(r"(?m)(^| )#.*")
 _ADVICE = {
     NOT_LISTED: "Write its name as the Applications page shows it in your preview",
-    NAMESAKES: "Rename one with the option 'applications'",
+    NAMESAKES: "Rename one with the 'applications' option",
 }
 
 

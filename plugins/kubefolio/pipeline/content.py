@@ -459,7 +459,7 @@ class Content:
 
         def measure(name: str) -> MeasureInProse:
             with use_language(self.site.language):
-                taken = find(self.prose.measured, name, "measure", "The page Measures lists them")
+                taken = find(self.prose.measured, name, "measure", "The Measures page lists them")
                 return MeasureInProse(taken, Markup(self.prose.link_measure(taken, page())))  # noqa: S704  # ours
 
         def claim(name: str) -> Markup:

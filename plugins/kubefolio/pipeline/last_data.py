@@ -1,6 +1,6 @@
 """The last data of each source, which a site that stays online shows while the source fails.
 
-They're kept with their private values, because the gate must still know what to look for when the cluster is away.
+They're kept with their private values, because the gate must still know what to look for if the cluster is down.
 So they're in the cache or on the pod's volume, for the owner only, and never in the folder that's served.
 """
 

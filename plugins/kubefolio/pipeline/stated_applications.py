@@ -1,4 +1,4 @@
-"""Look up the names in the option `applications`, before redaction replaces them."""
+"""Look up the names in the `applications` option, before redaction replaces them."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence

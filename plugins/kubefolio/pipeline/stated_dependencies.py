@@ -1,4 +1,4 @@
-"""Look up the names in the option `dependencies`, before redaction replaces them."""
+"""Look up the names in the `dependencies` option, before redaction replaces them."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

@@ -54,7 +54,7 @@ def _advise(left: re.Match[str]) -> str:
     if "portfolio" in (left["macro"] or ""):
         return "Write it as a paragraph of its own, between empty lines"
     if left["macro"]:
-        return "It needs the plugin 'macros', and 'render_macros: true' if that's off for this page"
+        return "It needs the 'macros' plugin, and 'render_macros: true' if that's off for this page"
     return (
         "Write [words](claim:id) or [number](measure:id) in the text of a page, not in a title, attribute or template"
     )

@@ -175,7 +175,7 @@ def read_ledger(base: Path, ledger: str | None, pages: Iterable[Path], language:
     """
     file = base / (ledger or LEDGER)
     if ledger and not file.is_file():
-        raise LedgerError(f"there's no file {ledger}. Create it, or correct the option 'claims'")
+        raise LedgerError(f"there's no file {ledger}. Create it, or correct the 'claims' option")
     paths = sorted(pages)
     if file.is_file():
         paths.insert(0, file)

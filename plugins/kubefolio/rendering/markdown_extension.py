@@ -116,7 +116,7 @@ class Prose:
             return f'<span class="kf-word">{words}</span>'
         try:
             if mention.kind != "claim":
-                taken = find(self.measured, name, "measure", "The page Measures lists them")
+                taken = find(self.measured, name, "measure", "The Measures page lists them")
                 return self.link_measure(taken, page) if mention.may_link else encode(taken.text)
             verdict = find(self.verdicts, name, "claim", "Add it to claims.yml")
         except PageError as error:

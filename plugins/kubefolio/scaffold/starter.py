@@ -52,7 +52,7 @@ class Answers:
 
 
 def name_cluster(context: str, tunnels: Sequence[str]) -> dict[str, object]:
-    """Return the option `sources.kubernetes` for a cluster whose tunnels tell their rules."""
+    """Return the `sources.kubernetes` option for a cluster whose tunnels tell their rules."""
     named = {} if context == "-" else {"context": context}
     return {**named, "tunnels": list(tunnels)}
 

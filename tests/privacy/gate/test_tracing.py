@@ -113,7 +113,7 @@ def test_the_gravest_and_plainest_finding_stands_for_a_value():
         ("email", {"can_be_accepted": True, "sources": (Place("a.md", 0),)}, "accept them: kubefolio review --all"),
         ("email", {"can_be_accepted": True}, "accept them: kubefolio review --all"),
         ("name", {}, "publish the names: kubefolio review --all"),
-        ("token", {}, "allow them with the option 'exempt' of kubefolio/gate"),
+        ("token", {}, "allow them with the 'exempt' option of kubefolio/gate"),
     ],
 )
 def test_a_report_ends_with_the_step_that_helps(kind, options, step):

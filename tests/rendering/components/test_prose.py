@@ -64,7 +64,7 @@ def test_hostile_facts_are_escaped_in_macros() -> None:
     assert not {"<", ">", "{", "}", "[", "`", "|", "*", "\x00", "\u202e"} & set(page)
 
 
-HINT = "The page Measures lists them"
+HINT = "The Measures page lists them"
 
 
 def test_measure_is_found_by_its_name() -> None:

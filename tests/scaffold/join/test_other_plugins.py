@@ -52,7 +52,7 @@ def test_a_failing_hook_is_named_in_one_line(tmp_path, code):
     outcome = site.run("build")
     line, _, _last_line = outcome.output.strip().splitlines()
     assert outcome.code == 1
-    assert "The hook 'mine.py' failed" in line
+    assert "The 'mine.py' hook failed" in line
     assert "no luck" in line
 
 
@@ -60,7 +60,7 @@ def test_a_failing_plugin_is_named(tmp_path):
     site = SmallSite(tmp_path)
     site.configure_small()
     site.write("mkdocs.yml", "site_name: a\nplugins: [{macros: {module_name: gone}}, kubefolio]\n")
-    assert "The plugin 'macros' failed with ImportError" in site.refuse("build")
+    assert "The 'macros' plugin failed with ImportError" in site.refuse("build")
 
 
 def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):

@@ -111,7 +111,7 @@ def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, im
 def _save_own_names(application: SiteApplication, settings: Settings) -> None:
     """Put the names of the site's deployment into `public.yml`, so that no review has to ask about them."""
     decisions = read_decisions(Path())
-    if decisions is None and settings.presumed:  # a new file would replace the option 'publish'
+    if decisions is None and settings.presumed:  # a new file would replace the 'publish' option
         return
     decisions = decisions or Decisions()
     image = read_section(read_config(Path(find_values())), "image").get("repository") or ""

@@ -86,7 +86,7 @@ def check_history(settings: Settings) -> Iterator[Finding]:
 def _check_committed_history(history: Path) -> Iterator[Finding]:
     root = find_repository().root.resolve()
     if run("git", "rev-parse", "--git-dir") and not history.resolve().is_relative_to(root):
-        text = f"{history} is outside the repository, so CI builds without it. Remove the option 'history'"
+        text = f"{history} is outside the repository, so CI builds without it. Remove the 'history' option"
         yield Finding("warning", text, "History")
     elif run("git", "check-ignore", str(history)):
         name = os.path.relpath(history)

@@ -41,13 +41,13 @@ OLD_FLAGS = {
     "check": {
         "--format": "-o FORMAT",
         "--output": "> FILE",
-        "--ledger": "the option 'claims'",
+        "--ledger": "the 'claims' option",
         "--baseline": "'severity: warn' on a claim",
         "--update-baseline": "'severity: warn' on a claim",
     },
     "init": {
-        "--role": "the option 'portfolio.role'",
-        "--summary": "the option 'portfolio.lead'",
+        "--role": "the 'portfolio.role' option",
+        "--summary": "the 'portfolio.lead' option",
         "--site-url": "--address HOST",
     },
 }

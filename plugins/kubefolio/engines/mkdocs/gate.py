@@ -88,7 +88,7 @@ class GatePlugin(BasePlugin[GateConfig]):
         with stop_on_error(GATE_PLUGIN):
             plugin.content.check_site(Path(config.site_dir), self.expected)
             if self.config.csp and not self._serving:
-                notify_renamed("the option 'csp'", "kubefolio build, which sets the policy")
+                notify_renamed("the 'csp' option", "kubefolio build, which sets the policy")
                 write_policy(Path(config.site_dir), Path(self.config.csp))
         self._unchecked = False
 

@@ -137,7 +137,7 @@ def _name_failed_plugin(config_file: Path) -> Iterator[None]:
             raise PublishError(describe_macro_mistake(config_file, mistake[1], mistake[2])) from error
         kind = "hook" if name.endswith(".py") else "plugin"
         reason = " ".join(f"{type(cause).__name__}: {cause}".split()).removesuffix(".")
-        raise PublishError(f"The {kind} '{name}' failed with {reason}. For details: {MKDOCS} build") from error
+        raise PublishError(f"The '{name}' {kind} failed with {reason}. For details: {MKDOCS} build") from error
 
 
 @contextmanager

@@ -58,7 +58,7 @@ def read_pages(
 
 
 def find_address(path: str, text: str = "", blog: Mapping[str, Any] | None = None) -> str:
-    """Return the URL of a page; a post's comes from its text, and from the options of the plugin `blog`."""
+    """Return the URL of a page; a post's comes from its text, and from the options of the `blog` plugin."""
     front = split_front(text)[0] if path.startswith(POSTS) else {}
     if day := find_post_day(front):
         options = {**_BLOG_DEFAULTS, **(blog or {})}

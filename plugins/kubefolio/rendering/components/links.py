@@ -47,7 +47,7 @@ PageName = Literal[
     "measures",
     "data",
 ]
-"""The folders in `pages`, in the order in which a cluster's first page lists them; the option `only` names them."""
+"""The folders in `pages`, in the order in which a cluster's first page lists them; the `only` option names them."""
 _PAGES = get_args(PageName)
 _FILES = ("badges", "clusters", "evidence.json", "facts.json", "facts.signature.json")
 _LINK = re.compile(r'<a\b([^>]*?) href="([^"]+)"([^>]*)>(.*?)</a>', re.DOTALL)

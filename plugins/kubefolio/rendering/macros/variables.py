@@ -1,4 +1,4 @@
-"""The variable `facts` with the site's applications, and the filters that print amounts as generated pages do."""
+"""The `facts` variable with the site's applications, and the filters that print amounts as generated pages do."""
 
 from __future__ import annotations
 
@@ -104,7 +104,7 @@ def list_filters(language: str) -> dict[str, Any]:
             return value
         amount = value.total_seconds() if isinstance(value, timedelta) else value
         if not isinstance(amount, int | float):
-            raise PageError(f"the filter {name!r} needs a number, not {str(value)!r}")
+            raise PageError(f"the {name!r} filter needs a number, not {str(value)!r}")
         with use_language(language):
             return formats[name](amount)
 

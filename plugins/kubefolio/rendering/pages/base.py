@@ -103,7 +103,7 @@ class World:
 
     @cached_property
     def checked_at(self) -> datetime | None:
-        """When the oldest facts were read: the last data of a source that's away are older than the others."""
+        """When the oldest facts were read: the last data of a source that's unreachable are older than the others."""
         return min(observation_times(self.facts), default=self.observed_at)
 
     @cached_property
@@ -347,7 +347,7 @@ class PageSpec:
     """What a page's folder adds to the site. Each exports one as `SPEC`."""
 
     address: str
-    """Where its pages are, like `checks/`. The option `only` names it without the slash."""
+    """Where its pages are, like `checks/`. The `only` option names it without the slash."""
     build_pages: BuildPages | None = None
     build_files: BuildFiles | None = None
     stylesheets: tuple[str, ...] = ()

@@ -37,7 +37,7 @@ class Figure(NamedTuple):
 
 @frozen
 class TrafficView:
-    """Data of the macro `traffic`."""
+    """Data of the `traffic` macro."""
 
     gateways: str
     figures: tuple[Figure, ...]

@@ -1,4 +1,4 @@
-"""Settle gaps with Gatus' counter of results, which runs on while Prometheus is away."""
+"""Settle gaps with Gatus' counter of results, which runs on while Prometheus is down."""
 
 import math
 from collections.abc import Mapping

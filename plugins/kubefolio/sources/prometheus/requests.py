@@ -93,7 +93,7 @@ class Gateway:
         return next((self.expected[form] for form in forms if form in self.expected), unrouted)
 
     def _find_lookback(self, day: date) -> int:
-        """Return how many seconds before a day the last scrape can be. Counters run on while Prometheus is away."""
+        """Return how many seconds before a day the last scrape can be. Counters run on while Prometheus is down."""
         last = max((earlier for earlier in self._minutes if earlier < day), default=None)
         return _LOOKBACK_S + ((day - last).days * _DAY_S - self._minutes[last] * 60 if last else 0)
 

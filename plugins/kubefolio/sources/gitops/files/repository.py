@@ -254,7 +254,7 @@ class Repo:
         self.cache = cache
         self.settings = settings
         self.remote_charts = remote_charts
-        """The cache of charts that Helm has rendered; None unless the option `pull_charts` is on."""
+        """The cache of charts that Helm has rendered; None unless the `pull_charts` option is on."""
         self.splits: tuple[Split, ...] = ()
         self._revisions = revisions
         self._by_tree = {tree: self}
