@@ -19,7 +19,7 @@ description: Which tools kubefolio understands, and how far.
 
 # Supported tools
 
-kubefolio reads these tools if your cluster has them. `kubefolio doctor --rbac` prints the resources that it lists.
+kubefolio reads the resources of these tools if your cluster has them. `kubefolio doctor --rbac` lists them all.
 Other software appears as an application, but its custom resources aren't read.
 
 | Tool | What kubefolio understands |

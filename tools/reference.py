@@ -86,9 +86,10 @@ def _list_options(context: click.Context) -> Iterator[str]:
 def list_rules() -> Iterator[str]:
     """Yield the page of the checks."""
     text = (
-        "Every application gets these checks, unless you [change them](../how-to/change-the-checks.md). "
-        "One that doesn't apply, or whose data couldn't be read, counts as neither passed nor failed. "
-        "[Special cases](protections.md#pods) include operators' pods, Calico and Istio."
+        "Every application gets these checks, unless you [change them](../how-to/change-the-checks.md). A check"
+        " that doesn't apply to an application, or whose data couldn't be read, counts as neither passed nor "
+        "failed. [Protections](protections.md#pods) covers special cases, such as pods that operators create, "
+        "Calico and Istio."
     )
     yield from head("Checks", "What each check looks at, why it matters, and how to pass it.", text)
     for rule in RULES:
@@ -96,28 +97,36 @@ def list_rules() -> Iterator[str]:
         yield from (f"**Passes if:** {rule.checked}", "", f"**To fix it:** {rule.fix}")
         if rule.thresholds:
             names = ", ".join(f"`{name}` ({_THRESHOLDS[name]})" for name in sorted(rule.thresholds))
-            yield from ("", f"**In `standard.yml`:** {names}.")
+            yield from ("", f"**Settings for this check in `standard.yml`:** {names}.")
 
 
 _DELIVERY = (
     "Applications only start in a given order if Flux waits for their dependencies, or Argo CD updates an "
     "ApplicationSet with progressive syncs on. Argo CD ignores sync waves between the applications that an "
-    "ApplicationSet generates, so the page Delivery shows the intended order, and says that nothing enforces it."
+    "ApplicationSet generates, so the Delivery page shows the intended order, and says that nothing "
+    "enforces it."
 )
 
 
 def list_statements() -> Iterator[str]:
     """Yield the page of the protections."""
     text = (
-        "kubefolio only says that something works if the cluster has shown it. A policy, a label or a schedule alone "
-        "isn't enough. These are the protections on the page Checks; [exposure](exposure.md), [health](health.md) "
-        "and [uptime](uptime.md) have their own rules."
+        "The Checks page lists protections for the whole cluster, such as backups and mutual TLS. kubefolio "
+        "only says that a protection works if the cluster has shown it working: a policy, a label or a schedule"
+        " alone isn't enough. [Exposure](exposure.md), [health](health.md) and [uptime](uptime.md) have their "
+        "own rules."
     )
     yield from head(
         "Required evidence", "What kubefolio says about security, storage, availability and delivery.", text
     )
     for topic in dict.fromkeys(statement.topic for statement in STATEMENTS):
-        yield from ("", f"## {topic}", "", row("The site says", "Evidence", "Without it"), row(*["---"] * 3))
+        yield from (
+            "",
+            f"## {topic}",
+            "",
+            row("Protection", "Evidence that it works", "What the site says without that evidence"),
+            row(*["---"] * 3),
+        )
         for statement in STATEMENTS:
             if statement.topic == topic:
                 yield row(f"{statement.title} (`{statement.id}`)", statement.evidence, statement.otherwise)

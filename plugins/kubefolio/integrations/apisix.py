@@ -18,7 +18,10 @@ def _read_rules(manifest: Body, namespace: str) -> Iterator[RouteRule]:
 
 INTEGRATION = Integration(
     name="APISIX",
-    understood="The hosts of ApisixRoutes in Git. While it runs, exposure isn't known until you state it.",
+    understood=(
+        "The hosts of ApisixRoutes in Git. If APISIX runs in the cluster, you have to state which applications "
+        "it exposes."
+    ),
     routes_in_git=(RouteInGit("apisix.apache.org", "ApisixRoute", "apisix", _read_rules),),
     forwarders=(describe_forwarder("APISIX", "apache/apisix", "apisix"),),
 )

@@ -64,8 +64,8 @@ def _name_deployment(kind: str | None, name: str | None) -> Text:
 INTEGRATION = Integration(
     name="Argo Rollouts",
     understood=(
-        "Rollouts count and are checked like Deployments, also with a `workloadRef` to one; paused and aborted "
-        "updates show, but not the results of an analysis."
+        "Rollouts, which are counted and checked like Deployments, including those with a `workloadRef`. The "
+        "site shows paused and aborted updates, but not the results of an analysis."
     ),
     kinds=(
         workload_kind(

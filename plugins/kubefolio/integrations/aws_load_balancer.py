@@ -106,8 +106,9 @@ def _describe_bindings(field: str, version: str) -> Kind:
 INTEGRATION = Integration(
     name="AWS Load Balancer Controller",
     understood=(
-        "Scheme and HTTPS in annotations, allow lists of Ingress classes with `alb` in their name, "
-        "and your own TargetGroupBindings, but not IngressClassParams, actions or the rules of security groups."
+        "The annotations for a load balancer's scheme and HTTPS, the allow lists of Ingresses whose class has "
+        "`alb` in its name, and your own TargetGroupBindings. IngressClassParams, actions and the rules of "
+        "security groups aren't read."
     ),
     kinds=(
         _describe_bindings("target_group_bindings", "elbv2.k8s.aws/v1beta1"),

@@ -21,7 +21,10 @@ def _read_rules(manifest: Body, namespace: str) -> Iterator[RouteRule]:
 
 INTEGRATION = Integration(
     name="Contour",
-    understood="The hosts of HTTPProxies in Git. While it runs, exposure isn't known until you state it.",
+    understood=(
+        "The hosts of HTTPProxies in Git. If Contour runs in the cluster, you have to state which applications "
+        "it exposes."
+    ),
     routes_in_git=(RouteInGit("projectcontour.io", "HTTPProxy", "contour", _read_rules),),
     forwarders=(describe_forwarder("Contour", "contour", "contour"),),
 )

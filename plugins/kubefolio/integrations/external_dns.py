@@ -77,7 +77,10 @@ def _index_records(facts: FactSet) -> Mapping[str, list[str]]:
 
 INTEGRATION = Integration(
     name="external-dns",
-    understood="A Service's hosts, and whether a host points to a tunnel or an address, also by DNSEndpoints.",
+    understood=(
+        "The host names of Services, and whether a host's DNS record points to a tunnel or an IP address. "
+        "DNSEndpoints are read too."
+    ),
     kinds=(
         Kind(
             "dns_endpoints", "externaldns.k8s.io/v1alpha1 DNSEndpoint", records=convert(_read_records, "spec.endpoints")

@@ -133,7 +133,9 @@ _CLASS = ChartClass(
 
 INTEGRATION = Integration(
     name="ingress-nginx",
-    understood="Aliases, sign-in and allow lists in annotations, but not its ConfigMaps.",
+    understood=(
+        "The Ingress annotations for server aliases, sign-in and IP allow lists, but not the controller's ConfigMaps."
+    ),
     list_guards=list_guards,
     charts=(KnownChart(name="ingress-nginx", list_proxy_classes=_CLASS),),
 )

@@ -220,8 +220,8 @@ def _list_class_parameters(release: Release) -> Iterator[tuple[str, Body]]:
 INTEGRATION = Integration(
     name="Longhorn",
     understood=(
-        "Volumes, replicas and disks, what it does about a lost node, "
-        "and each volume's last backup while its backup target is available."
+        "Volumes, replicas, disks, and the policy for deleting the pods of a failed node. Each volume's last "
+        "backup is known as long as the backup target is available."
     ),
     kinds=(
         SETTINGS,

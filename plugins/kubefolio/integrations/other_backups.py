@@ -151,8 +151,8 @@ def _is_scheduled(task: Manifest) -> bool:
 INTEGRATION = Integration(
     name="Other backup software",
     understood=(
-        "Only that it runs, which makes backups not known: Kasten, Stash, restic, Kopia and the like, and CronJobs "
-        "with `backup` or `dump` in their name."
+        "kubefolio notices tools such as Kasten, Stash, restic and Kopia, and CronJobs with `backup` or `dump` "
+        'in their name. It can\'t see what they copy, so it says "not known" instead of "no backup".'
     ),
     backup_fields=dict.fromkeys(FIELDS, mark("Workloads")),
     list_backups=list_backups,

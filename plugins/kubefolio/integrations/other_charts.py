@@ -65,6 +65,9 @@ _CHARTS = (
 
 INTEGRATION = Integration(
     name="Other charts",
-    understood="Where the values of some popular charts have their volumes, Services and hosts, without rendering.",
+    understood=(
+        "For some popular Helm charts, which values define volumes, Services and hosts, so that these are known"
+        " without rendering the chart."
+    ),
     charts=_CHARTS,
 )

@@ -23,6 +23,6 @@ _NAMES = ", ".join(forwarder.name for forwarder in FORWARDERS)
 
 INTEGRATION = Integration(
     name="Other tunnels and proxies",
-    understood=f"Only that one runs, so that exposure isn't known until you state it: {_NAMES}.",
+    understood=f"kubefolio notices these, but you have to state which applications they expose: {_NAMES}.",
     forwarders=FORWARDERS,
 )

@@ -302,8 +302,8 @@ BACKUP_NAME = convert(_name_backup, "metadata.ownerReferences", LABELS)
 INTEGRATION = Integration(
     name="Velero",
     understood=(
-        "File-system backups, the data mover, restores and storage locations; snapshots if a backup has one for "
-        "every CSI volume that its namespaces had then."
+        "File-system backups, the data mover, restores and storage locations. Snapshots count if a backup has "
+        "one for every CSI volume that was in its namespaces at the time."
     ),
     kinds=(
         Kind(

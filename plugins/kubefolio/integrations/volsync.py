@@ -64,7 +64,10 @@ def _read_failure(result: str | None, started: str | None, synced: str | None) -
 
 INTEGRATION = Integration(
     name="VolSync",
-    understood="When each volume was last copied and whether the last run failed. Its destination is in a Secret.",
+    understood=(
+        "When each volume was last copied, and whether the last run failed. The destination isn't known, "
+        "because VolSync keeps it in a Secret."
+    ),
     kinds=(
         Kind(
             "replication_sources",

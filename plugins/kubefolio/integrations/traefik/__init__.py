@@ -238,8 +238,8 @@ _RANGES = ("spec.ipAllowList.sourceRange", "spec.ipWhiteList.sourceRange")
 INTEGRATION = Integration(
     name="Traefik",
     understood=(
-        "Entry points and providers in its arguments, the routes that it serves or rejects, sign-in and allow lists, "
-        "but not its files, or what plugins do besides OIDC."
+        "The entry points and providers in Traefik's arguments, which routes it serves or rejects, sign-in and "
+        "IP allow lists. Its configuration files aren't read, and only OIDC plugins are understood."
     ),
     kinds=(
         Kind("ingress_routes", f"{TRAEFIK} IngressRoute", **TRAEFIK_ROUTE),

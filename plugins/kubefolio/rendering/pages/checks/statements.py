@@ -35,7 +35,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Certificates are valid"),
         mark("cert-manager reports the certificate as ready, and it hasn't expired."),
-        "Not verified: a certificate was asked for, and none was issued.",
+        '"Not verified", if a certificate was requested but none was issued.',
         find_certificates,
         ("certificates",),
     ),
@@ -44,7 +44,10 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Secrets are encrypted in Git"),
         mark("Secrets in Git are encrypted with SOPS, Flux decrypts with it, or each SealedSecret was decrypted."),
-        "Not verified: SealedSecrets exist, but none was decrypted. Works partly: Git also has other Secrets.",
+        (
+            '"Not verified", if SealedSecrets exist but none was decrypted. "Works partly", if Git also has other '
+            "Secrets."
+        ),
         find_encrypted_secrets,
         ("sealed_secrets", "documents"),
     ),
@@ -53,7 +56,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Secrets come from a vault"),
         mark("The operator fetched each ExternalSecret from its store."),
-        "Not verified: ExternalSecrets exist, but none was fetched.",
+        '"Not verified", if ExternalSecrets exist but none was fetched.',
         find_external_secrets,
         ("external_secrets",),
     ),
@@ -62,7 +65,10 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("All exposed applications use TLS"),
         mark("Every exposed application uses TLS on all routes, and has no Service of type NodePort or LoadBalancer."),
-        "Works partly, with the number that use TLS, and that have host ports, an exemption or unknown exposure.",
+        (
+            '"Works partly". The site counts the applications that use TLS, and those with host ports, an exemption'
+            " or unknown exposure."
+        ),
         find_ways_in,
         (*WORKLOAD_FIELDS, *ROUTE_FIELDS, "services"),
     ),
@@ -71,7 +77,10 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Known attackers are blocked"),
         mark("In the last 24 hours, a bouncer counted a block, or CrowdSec answered a bouncer with a decision."),
-        "Not verified: the counters that stayed at 0, else the number of addresses that CrowdSec lists.",
+        (
+            '"Not verified". The site names the counters that stayed at 0. Without counters, it shows how many '
+            "addresses CrowdSec lists."
+        ),
         find_blocked_attackers,
     ),
     Statement(
@@ -80,8 +89,8 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("Pods can't reach each other freely"),
         mark("A refused packet, as Cilium's metrics in Prometheus count them."),
         (
-            "Not verified: the number of applications with a default-deny policy, and whether the cluster's network "
-            "enforces policies."
+            '"Not verified". The site shows how many applications have a default-deny policy, and whether the '
+            "network plugin enforces policies."
         ),
         find_isolation,
         (*WORKLOAD_FIELDS, "pods"),
@@ -92,8 +101,8 @@ STATEMENTS: tuple[Statement, ...] = (
         mark("Traffic between pods is encrypted"),
         mark("An encrypted connection, as Istio's metrics in Prometheus count them."),
         (
-            "Not verified: the number of pods that have the mesh's proxy and refuse plain text. In Istio's ambient "
-            "mode, a ztunnel must run on their node. A label alone doesn't count."
+            "\"Not verified\". The site shows how many pods have the mesh's proxy and refuse plain text. In Istio's "
+            "ambient mode, a pod only counts if a ztunnel runs on its node. A label alone doesn't count."
         ),
         find_encryption,
         ("pods",),
@@ -103,7 +112,10 @@ STATEMENTS: tuple[Statement, ...] = (
         "Storage",
         mark("Volumes survive the loss of a disk"),
         mark("Longhorn has all replicas of the volume on at least two nodes, or Ceph has all those of its pool."),
-        "Works partly, with the number of volumes that have all their copies. Other storage isn't known.",
+        (
+            '"Works partly". The site shows how many volumes have all their replicas. For storage other than '
+            "Longhorn and Ceph, the answer is not known."
+        ),
         find_replicas,
         ("volume_claims",),
     ),
@@ -112,7 +124,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Storage",
         mark("Volumes are backed up"),
         mark("A completed backup that includes the volume. A snapshot on the same disks doesn't count."),
-        "Not verified: a schedule exists, but no completed backup.",
+        '"Not verified", if a backup schedule exists but no backup has completed.',
         find_backups,
         ("volume_claims",),
     ),
@@ -121,7 +133,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Storage",
         mark("Backups can be restored"),
         mark("A completed restore of a namespace with its volumes."),
-        "Not verified: backups exist, but no restore is recorded.",
+        '"Not verified", if backups exist but no restore is recorded.',
         find_restores,
     ),
     Statement(
@@ -129,7 +141,10 @@ STATEMENTS: tuple[Statement, ...] = (
         "Availability",
         mark("The control plane survives the loss of a node"),
         mark("Without one of them, the healthy etcd members are still a majority."),
-        "Not verified: three members or more, but too few are healthy. Works partly: only one API server is ready.",
+        (
+            '"Not verified", if etcd has three or more members but too few are healthy. "Works partly", if only one'
+            " API server is ready."
+        ),
         find_quorum,
         ("nodes",),
     ),
