@@ -76,7 +76,7 @@ def main(site: Path, folder: Path, pages: tuple[str, ...], *, top: bool, readme:
         if readme:
             for scheme in SCHEMES:
                 picture = _photograph_side_by_side(browser, origin, scheme)
-                picture.quantize(method=Image.Quantize.MAXCOVERAGE).save(
+                picture.quantize(method=Image.Quantize.FASTOCTREE).save(
                     folder / f"new-site-{scheme}.png", optimize=True
                 )
         else:
