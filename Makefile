@@ -139,8 +139,8 @@ reference: .venv/test ## bring the reference pages of the guide up to date with 
 schemas: .venv/test ## bring the JSON schemas for editors up to date with the code
 	$(BIN)/python -m tools.schemas
 
-benchmark: .venv/test servers ## measure everything beside what one would use instead (QUICK=1: in short)
-	$(BIN)/python -m benchmarks $(if $(QUICK),--quick,--write)
+benchmark: .venv/test servers ## measure everything beside what one would use instead (QUICK=1: in short; ONLY=earlier: a part; AGAINST=commit)
+	$(BIN)/python -m benchmarks $(if $(QUICK),--quick,$(if $(ONLY),,--write)) $(if $(AGAINST),--against $(AGAINST)) $(ONLY)
 
 FUZZ ?= yaml templates expectations history
 FUZZ_S ?= 300

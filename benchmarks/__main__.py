@@ -1,8 +1,7 @@
-"""Run all benchmarks: `python -m benchmarks [--quick] [--write]`.
+"""Run the benchmarks: `python -m benchmarks [--quick] [--write] [--against COMMIT] [PART ...]`.
 
-Worlds of 30, 100 and 1,000 applications are read from a real API server, and built with 10,000 as well. Each command is
-a whole process, measured by what the kernel counted for it: start-up, reading and writing included. With `--write` the
-comparisons go into guide/docs/benchmarks.md. Ends with 1 when a line is missed.
+Each command is a whole process, measured by what the kernel counted for it: start-up, reading and writing included.
+Commands that are compared take turns, and each figure is a median with its spread. Ends with 1 when a target is missed.
 """
 
 from __future__ import annotations
@@ -10,11 +9,16 @@ from __future__ import annotations
 import argparse
 import os
 import tempfile
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
 from pathlib import Path
 
 from benchmarks.building import HUGE, LARGE, hold_building, measure_building
 from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_others
+from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
+from benchmarks.earlier import SIZES, find_last_release, measure_against, resolve_commit
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
@@ -24,49 +28,100 @@ from benchmarks.uptime import measure_uptime
 from benchmarks.visitor import measure_filter, measure_visits
 
 
+@dataclass(frozen=True)
+class Plan:
+    """What a run measures, and how often."""
+
+    sizes: tuple[int, ...]
+    """Numbers of applications."""
+    rounds: Rounds
+    against: str
+    """The earlier commit."""
+
+    def rounds_at(self, size: int) -> int:
+        """Return how often a command is repeated with this many applications."""
+        if size >= HUGE:
+            return 1
+        return self.rounds.long if size >= LARGE else self.rounds.short
+
+
+def _measure_earlier(report: Report, folder: Path, plan: Plan) -> None:
+    sizes = [size for size in plan.sizes if size in SIZES]
+    measure_against(report, plan.against, sizes, folder, plan.rounds)
+
+
+def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
+    loaded = [size for size in plan.sizes if size <= LARGE]
+    program = install(_new(folder, "installed"))
+    for size in loaded:
+        costs = measure_cluster(report, program, size, _new(folder, f"cluster-{size}"), plan.rounds_at(size))
+        if size == LARGE:
+            hold_cluster(report, size, *costs)
+    files = 4000 if LARGE in loaded else 500
+    measure_others(report, loaded[-1], _new(folder, "others"), files, plan.rounds.short)
+
+
+def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
+    built = {}
+    for size in plan.sizes:
+        built[size] = measure_building(report, size, _new(folder, f"site-{size}"), plan.rounds_at(size))
+    hold_building(report, built)
+    if LARGE in built:
+        measure_visits(report, built[min(built)], built[LARGE])
+        measure_filter(report, built[max(built)])
+        measure_serving(report, built[LARGE])
+
+
+PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
+    "earlier": _measure_earlier,
+    "reading": _measure_reading,
+    "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
+    "uptime": lambda report, folder, _: measure_uptime(report, folder),
+    "building": _measure_sites,
+    "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
+    "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
+    "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.short),
+    "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),
+}
+_ONLY_LARGE = ("traffic", "dependencies")
+"""Parts that have no small cluster. A quick run leaves them out, unless they're named."""
+
+
 def main() -> None:
     """Run and print the benchmarks; exit with 1 if a target is missed."""
+    options = _parse_arguments()
+    for name in [name for name in os.environ if name.startswith("KUBEFOLIO_")]:
+        del os.environ[name]
+    parts = options.parts or [part for part in PARTS if not (options.quick and part in _ONLY_LARGE)]
+    against = resolve_commit(options.against or find_last_release()) if "earlier" in parts else ""
+    if options.quick:
+        plan = Plan((30, 100), Rounds(close=1, short=1, long=1), against)
+    else:
+        plan = Plan((30, 100, LARGE, HUGE), Rounds(), against)
+    report = Report()
+    for part in parts:
+        began = time.monotonic()
+        with tempfile.TemporaryDirectory(prefix="kubefolio-benchmarks-") as folder:
+            PARTS[part](report, Path(folder), plan)
+        report.say(f"The part `{part}` took {time.monotonic() - began:.0f} s.\n")
+    report.sum_up()
+    if options.write:
+        report.write()
+    raise SystemExit(1 if any(line.is_missed for line in report.lines) else 0)
+
+
+def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m benchmarks", description=__doc__)
+    parser.add_argument("parts", nargs="*", metavar="PART", help=f"run only these: {', '.join(PARTS)}")
+    parser.add_argument("--against", metavar="COMMIT", help="the earlier commit (default: the last release)")
     parser.add_argument("--quick", action="store_true", help="one round, 30 and 100 applications")
     parser.add_argument("--write", action="store_true", help="put the result into guide/docs/benchmarks.md")
     options = parser.parse_args()
-    for name in [name for name in os.environ if name.startswith("KUBEFOLIO_")]:
-        del os.environ[name]
-    rounds = 1 if options.quick else 3
-    sizes = (30, 100) if options.quick else (30, 100, LARGE, HUGE)
-    report = Report()
-    with tempfile.TemporaryDirectory(prefix="kubefolio-benchmarks-") as folder:
-        measure_all(report, Path(folder), sizes, rounds)
-    for line in report.lines:
-        print(line.row)
-    if options.write:
-        report.write(rounds=rounds)
-    raise SystemExit(0 if all(line.held for line in report.lines) else 1)
-
-
-def measure_all(report: Report, folder: Path, sizes: tuple[int, ...], rounds: int) -> None:
-    """Measure reading, building, page loads and edits at every size."""
-    loaded = [size for size in sizes if size <= LARGE]
-    program = install(_new(folder, "installed"))
-    for size in loaded:
-        costs = measure_cluster(report, program, size, _new(folder, f"cluster-{size}"), rounds)
-        if size == LARGE:
-            hold_cluster(report, size, *costs)
-    measure_others(report, loaded[-1], _new(folder, "others"), files=500 if rounds == 1 else 4000, rounds=rounds)
-    measure_trying(report, _new(folder, "try"), rounds)
-    measure_uptime(report, _new(folder, "uptime"))
-    built = {}
-    for size in sizes:
-        built[size] = measure_building(report, size, _new(folder, f"site-{size}"), rounds if size in loaded else 1)
-    hold_building(report, built)
-    measure_writing(report, _new(folder, "writing"), rounds)
-    measure_publishing(report, _new(folder, "example"), rounds)
-    if LARGE in built:
-        measure_traffic(report, _new(folder, "traffic"), rounds)
-        measure_dependencies(report, _new(folder, "dependencies"), rounds)
-        measure_visits(report, built[sizes[0]], built[LARGE])
-        measure_filter(report, built[sizes[-1]])
-        measure_serving(report, built[LARGE])
+    if unknown := [part for part in options.parts if part not in PARTS]:
+        parser.error(f"there is no part {unknown[0]}. Choose from {', '.join(PARTS)}")
+    if options.write and (options.parts or options.quick):
+        parser.error("the guide's table needs a full run. Leave out --write, or --quick and the parts")
+    return options
 
 
 def _new(folder: Path, name: str) -> Path:

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import gzip
-from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from statistics import median
 
 import yaml
 
-from benchmarks.costs import Cost, measure, middle
+from benchmarks.costs import Cost, Costs, alternate, measure
 from benchmarks.own_site import BIN, create_site, environment_of, without_cache
 from benchmarks.table import Comparison, Line, Report, share
 
@@ -40,7 +40,7 @@ class Built:
     """The cost of each command at one size, and the built site."""
 
     applications: int
-    costs: dict[str, Cost]
+    costs: dict[str, Costs]
     folder: Path
 
     @property
@@ -52,21 +52,19 @@ class Built:
 def measure_building(report: Report, applications: int, folder: Path, rounds: int) -> Built:
     """Measure the builds of a cluster of this size, in alternating rounds. The largest is only built by kubefolio."""
     ours = create_site(applications, folder)
-    commands = {OURS: ([BIN / "kubefolio", "build"], ours)}
+    env = environment_of(folder)
+    build: list[str | Path] = [BIN / "kubefolio", "build"]
+    commands: dict[str, Callable[[], Cost]] = {OURS: partial(measure, build, ours, env)}
     if applications < HUGE:
-        measure(*commands[OURS], environment_of(folder))  # fills the cache
+        commands[OURS]()  # fills the cache
         plain = _create_plain_site(ours, folder)
-        commands[CHECK] = ([BIN / "kubefolio", "check"], ours)
-        commands[PLAIN] = ([BIN / "mkdocs", "build", "--quiet"], plain)
-        commands[ZENSICAL] = ([BIN / "zensical", "build", "--clean"], plain)
-    runs = defaultdict[str, list[Cost]](list)
-    for _ in range(rounds):
-        for name, (command, site) in commands.items():
-            runs[name].append(measure(command, site, environment_of(folder)))
+        commands[PLAIN] = partial(measure, [BIN / "mkdocs", "build", "--quiet"], plain, env)
         if applications in _UNCACHED_AIMS:
-            runs[UNCACHED].append(measure(*commands[OURS], without_cache(folder)))
-    costs = {name: middle(measured) for name, measured in runs.items()}
-    rows = [(name, cost, costs.get(PLAIN)) for name, cost in costs.items()]
+            commands[UNCACHED] = lambda: measure(build, ours, without_cache(folder))
+        commands[CHECK] = partial(measure, [BIN / "kubefolio", "check"], ours, env)
+        commands[ZENSICAL] = partial(measure, [BIN / "zensical", "build", "--clean"], plain, env)
+    costs = dict(zip(commands, alternate(list(commands.values()), rounds), strict=True))
+    rows = [(name, cost, None if name == PLAIN else costs.get(PLAIN)) for name, cost in costs.items()]
     report.table(f"Building, {applications} applications", rows)
     return Built(applications, costs, folder)
 
@@ -90,7 +88,7 @@ def hold_building(report: Report, built: dict[int, Built]) -> None:
     costs = built[LARGE].costs
     ours = costs[OURS]
     smallest = built[min(built)]
-    further_ms = 1000 * (ours.cpu_s - smallest.costs[OURS].cpu_s) / (LARGE - smallest.applications)
+    further_ms = (ours.cpu_s - smallest.costs[OURS].cpu_s) * (1000 / (LARGE - smallest.applications))
     report.hold(
         share(f"Build {LARGE:,} applications: CPU, against plain MkDocs", 100, ours.cpu_s, costs[PLAIN].cpu_s),
         Line(f"Build {LARGE:,} applications: memory", 400, ours.memory_mb, "MB"),

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import sys
+from functools import partial
 from pathlib import Path
 
-from benchmarks.costs import Cost, measure, middle
+from benchmarks.costs import Costs, alternate, gather, measure
 from benchmarks.metrics import write_samples
 from benchmarks.own_site import BIN
 from benchmarks.read_gitops import make, upgrade
 from benchmarks.table import Comparison, Report, share
-from benchmarks.world import CRDS, build_world
+from benchmarks.world import GATEWAY, build_world
 from kubefolio.integrations import KINDS
 from tests.installing import build_wheel, install_with_pip
 from tests.real.servers.apiserver import running_apiserver
+from tests.real.servers.definitions import build_crds
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.prometheus import running_prometheus
 
@@ -29,6 +31,8 @@ custom = client.CustomObjectsApi()
 custom.list_cluster_custom_object("argoproj.io", "v1alpha1", "applications")
 custom.list_cluster_custom_object("gateway.networking.k8s.io", "v1", "httproutes")
 """
+CRDS = build_crds("argoproj.io", GATEWAY)
+"""Projects whose kinds the API server has to know."""
 CPU_AIM, WALL_AIM, MEMORY_AIM = 10, 25, 20
 """Targets for reading a cluster, as a percentage of kubectl's cost."""
 
@@ -38,20 +42,15 @@ def install(folder: Path) -> Path:
     return install_with_pip(build_wheel(folder), folder / "environment", locked=False)
 
 
-def measure_cluster(report: Report, program: Path, applications: int, folder: Path, rounds: int) -> tuple[Cost, Cost]:
+def measure_cluster(report: Report, program: Path, applications: int, folder: Path, rounds: int) -> tuple[Costs, Costs]:
     """Load a cluster into a real API server; return the cost of reading it with kubectl and with kubefolio."""
     with running_apiserver(folder / "apiserver", audit=False, crds=CRDS) as server:
         objects = server.create_many(build_world(applications))
         config = str(server.kubeconfig)
-        kubectl = []
-        ours = []
-        snapshot = [program, "snapshot", "--private", "--from", "-", folder / "cluster.json"]
-        for _ in range(rounds):
-            kubectl.append(measure(_kubectl(server)))
-            ours.append(measure(snapshot, folder, {"KUBECONFIG": config}))
-        typed = measure([sys.executable, "-c", TYPED, config])
-    theirs = middle(kubectl)
-    mine = middle(ours)
+        snapshot: list[str | Path] = [program, "snapshot", "--private", "--from", "-", folder / "cluster.json"]
+        ours = partial(measure, snapshot, folder, {"KUBECONFIG": config})
+        theirs, mine = alternate([partial(measure, _kubectl(server)), ours], rounds)
+        typed = gather([measure([sys.executable, "-c", TYPED, config])])
     report.table(
         f"Reading {applications} applications, {objects} objects",
         [
@@ -63,7 +62,7 @@ def measure_cluster(report: Report, program: Path, applications: int, folder: Pa
     return theirs, mine
 
 
-def hold_cluster(report: Report, applications: int, theirs: Cost, ours: Cost) -> None:
+def hold_cluster(report: Report, applications: int, theirs: Costs, ours: Costs) -> None:
     """Add the lines of reading a cluster."""
     what = f"Read {applications:,} applications"
     report.compare(
@@ -84,7 +83,7 @@ def measure_others(report: Report, applications: int, folder: Path, files: int, 
     """Measure reading Prometheus with this many applications, and a repository with this many files."""
     snapshot: list[str | Path] = [BIN / "kubefolio", "snapshot", "--private", folder / "other.json"]
     with running_prometheus(folder / "prometheus", write_samples(folder / "samples.om", applications)) as server:
-        asked = measure([*snapshot, "--prometheus", server.url], folder)
+        asked = gather([measure([*snapshot, "--prometheus", server.url], folder)])
     first, again = _measure_git(snapshot, folder, files, rounds)
     report.table(
         "Reading Prometheus and Git",
@@ -98,7 +97,7 @@ def measure_others(report: Report, applications: int, folder: Path, files: int, 
     report.hold(share(what, 35, again.cpu_s, first.cpu_s))
 
 
-def _measure_git(snapshot: list[str | Path], folder: Path, files: int, rounds: int) -> tuple[Cost, Cost]:
+def _measure_git(snapshot: list[str | Path], folder: Path, files: int, rounds: int) -> tuple[Costs, Costs]:
     """Return the cost of reading a repository with an empty cache, and again after a new image is committed."""
     repository = folder / "infra"
     repository.mkdir()
@@ -111,4 +110,4 @@ def _measure_git(snapshot: list[str | Path], folder: Path, files: int, rounds: i
         first.append(measure(command, folder, env))
         upgrade(repository, f"app-{number:04}")
         again.append(measure(command, folder, env))
-    return middle(first), middle(again)
+    return gather(first), gather(again)

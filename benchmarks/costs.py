@@ -6,11 +6,15 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
-from statistics import median
+from typing import NamedTuple, TypeVar
+
+from benchmarks.figures import Figure
+
+T = TypeVar("T")
 
 _LAUNCHER = """\
 import json, os, sys, time
@@ -35,18 +39,37 @@ class Cost:
     """Peak memory of its largest process."""
 
 
+@dataclass(frozen=True)
+class Costs:
+    """The cost of a command in several rounds."""
+
+    cpu_s: Figure
+    wall_s: Figure
+    memory_mb: Figure
+
+
+class Rounds(NamedTuple):
+    """How often commands are repeated."""
+
+    close: int = 21
+    """Short commands whose costs differ by a few percent."""
+    short: int = 9
+    long: int = 3
+    """Commands that take ten seconds or more."""
+
+
 def measure(command: Sequence[str | Path], folder: Path | None = None, env: Mapping[str, str] | None = None) -> Cost:
     """Run a process without its output, and return its cost.
 
     Raises:
-        SystemExit: it ended with an error; what it wrote to standard error has been shown.
+        SystemExit: it ended with an error. The message has what it wrote to standard error.
     """
     words = [str(word) for word in command]
     launcher = [sys.executable, "-I", "-S", "-c", _LAUNCHER, *words]
-    done = subprocess.run(launcher, cwd=folder, env={**os.environ, **(env or {})}, stdout=subprocess.PIPE, check=True)
-    code, *figures = json.loads(done.stdout)
+    done = subprocess.run(launcher, cwd=folder, env={**os.environ, **(env or {})}, capture_output=True, check=False)
+    code, *figures = [done.returncode] if done.returncode else json.loads(done.stdout)
     if code:
-        raise SystemExit(f"{' '.join(words)[:200]} ended with {code}")
+        raise SystemExit(f"{done.stderr.decode(errors='replace')}{' '.join(words)[:200]} ended with {code}")
     return Cost(*figures)
 
 
@@ -57,6 +80,26 @@ def measure_together(command: Sequence[str | Path], folders: Sequence[Path], env
         return list(pool.map(lambda folder: measure(pinned, folder, env), folders))
 
 
-def middle(costs: Sequence[Cost]) -> Cost:
-    """Return the median of each figure."""
-    return Cost(*(median(getattr(cost, name) for cost in costs) for name in ("cpu_s", "wall_s", "memory_mb")))
+def take_turns(tasks: Sequence[Callable[[], T]], rounds: int) -> list[list[T]]:
+    """Run each task once a round, and return the results of each. Every second round runs them in reverse order."""
+    results: list[list[T]] = [[] for _ in tasks]
+    turns = list(zip(tasks, results, strict=True))
+    for _ in range(rounds):
+        for task, own_results in turns:
+            own_results.append(task())
+        turns.reverse()
+    return results
+
+
+def alternate(commands: Sequence[Callable[[], Cost]], rounds: int) -> list[Costs]:
+    """Measure commands in turns, and return the costs of each."""
+    return [gather(runs) for runs in take_turns(commands, rounds)]
+
+
+def gather(runs: Sequence[Cost]) -> Costs:
+    """Return the costs of a command, given that of each round."""
+    return Costs(
+        cpu_s=Figure(tuple(run.cpu_s for run in runs)),
+        wall_s=Figure(tuple(run.wall_s for run in runs)),
+        memory_mb=Figure(tuple(run.memory_mb for run in runs)),
+    )

@@ -9,7 +9,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from benchmarks.building import LARGE
-from benchmarks.costs import measure_together, middle
+from benchmarks.costs import gather, measure_together
 from benchmarks.facts import add_usage, read_objects
 from benchmarks.own_site import BIN, create_site_about, environment_of
 from benchmarks.table import Line, Report, share
@@ -31,7 +31,7 @@ def measure_dependencies(report: Report, folder: Path, rounds: int) -> None:
     bare = _create_site(_strip(facts), folder / "without")
     command: list[str | Path] = [BIN / "kubefolio", "build"]
     runs = [measure_together(command, (full, bare), environment_of(folder)) for _ in range(rounds)]
-    with_them, without = map(middle, zip(*runs, strict=True))
+    with_them, without = map(gather, zip(*runs, strict=True))
 
     edges = len(json.loads((full / "site/facts.json").read_bytes())["dependencies"])
     if edges < LARGE:

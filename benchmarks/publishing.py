@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import shutil
+import tempfile
 from pathlib import Path
 
-from benchmarks.costs import measure, middle
+from benchmarks.costs import alternate, measure
 from benchmarks.own_site import BIN, environment_of, without_cache
 from benchmarks.table import Comparison, Line, Report, share
 
@@ -19,16 +20,13 @@ def measure_publishing(report: Report, folder: Path, rounds: int) -> None:
     build: list[str | Path] = [BIN / "kubefolio", "build"]
     publish = [*build, "--into", folder / "published"]
     measure(publish, site, env)
-    runs = [
-        (
-            measure(build, site, without_cache(folder)),
-            measure([*build, "--into", folder / f"new-{number}"], site, without_cache(folder)),
-            measure(build, site, env),
-            measure(publish, site, env),
-        )
-        for number in range(rounds)
+    commands = [
+        lambda: measure(build, site, without_cache(folder)),
+        lambda: measure([*build, "--into", tempfile.mkdtemp(prefix="new-", dir=folder)], site, without_cache(folder)),
+        lambda: measure(build, site, env),
+        lambda: measure(publish, site, env),
     ]
-    uncached, first, built, later = map(middle, zip(*runs, strict=True))
+    uncached, first, built, later = alternate(commands, rounds)
     report.table(
         "Publishing the example",
         [

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import shutil
+from functools import partial
+from math import ceil
 from pathlib import Path
-from statistics import median
 
 import yaml
 
 from benchmarks.building import Built
-from benchmarks.costs import measure
-from benchmarks.edit import Edit, measure_edits
+from benchmarks.costs import measure, take_turns
+from benchmarks.edit import measure_edits
 from benchmarks.facts import build_facts
+from benchmarks.figures import Figure
 from benchmarks.own_site import BIN, environment_of
 from benchmarks.table import Comparison, Line, Report
 from kubefolio.facts.snapshot import write_snapshot
@@ -52,21 +54,21 @@ def measure_serving(report: Report, built: Built) -> None:
     """Measure several edits of a hand-written page in a served site."""
     edits = measure_edits(built.folder / "ours", environment_of(built.folder), EDITS)
     what = f"`mkdocs serve`, {built.applications} applications: an edit is shown after"
-    report.hold(Line(what, None, median(edit.wall_s for edit in edits), "s"))
+    report.hold(Line(what, None, Figure(tuple(edit.wall_s for edit in edits)), "s"))
 
 
 def measure_writing(report: Report, folder: Path, rounds: int) -> None:
-    """Measure edits of an existing site before and after `kubefolio init`, in alternating rounds."""
+    """Measure an edit a round in a site before and after `kubefolio init`. Their servers take turns."""
     env = environment_of(folder)
     before = _write_site(folder / "before")
     after = shutil.copytree(before, folder / "after")
     write_snapshot(build_facts(APPLICATIONS), folder / "private.json")
     measure([BIN / "kubefolio", "init", "--from", folder / "private.json", "--deploy", "none", "--yes"], after, env)
-    edits: dict[Path, list[Edit]] = {before: [], after: []}
-    for _ in range(rounds):
-        for site, measured in edits.items():
-            measured.extend(measure_edits(site, env, EDITS))
-    theirs, ours = (median(edit.cpu_s for edit in measured) for measured in edits.values())
+    servers = [partial(measure_edits, site, env, EDITS) for site in (before, after)]
+    theirs, ours = (
+        Figure(tuple(edit.cpu_s for edits in turns for edit in edits))
+        for turns in take_turns(servers, ceil(rounds / EDITS))
+    )
     report.compare(Comparison("Save a page under `mkdocs serve`: CPU", "the site without us", 115, ours, theirs))
 
 

@@ -9,10 +9,14 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
 
-from benchmarks.costs import Cost
+from benchmarks.costs import Costs
+from benchmarks.figures import Figure
 
-HEAD = "| | CPU, s | Wall, s | Memory, MB | CPU compared |\n|---|---:|---:|---:|---:|"
-COMPARISONS = "| Task | kubefolio | Compared with | Its cost | Ratio |\n|---|---:|---|---:|---:|"
+HEAD = "| | Rounds | CPU, s | Wall, s | Memory, MB | CPU compared |\n|---|---:|---:|---:|---:|---:|"
+TARGETS = "| | Target | Measured | Verdict |\n|---|---:|---:|---|"
+COMPARISONS = (
+    "| Task | kubefolio | Compared with | Its cost | Ratio | Target | Verdict |\n|---|---:|---|---:|---:|---:|---|"
+)
 PAGE = Path(__file__).parents[1] / "guide" / "docs" / "benchmarks.md"
 BEGIN = "<!-- measured: begin -->"
 END = "<!-- measured: end -->"
@@ -25,28 +29,47 @@ class Line:
     what: str
     aim: float | None
     """None for a time, which says more about the machine than about us."""
-    measured: float
+    measured: Figure | float
+    """A plain number is a size or a count, which has no noise."""
     unit: str
     """%, s, ms, MB, kB or queries."""
 
     @property
-    def held(self) -> bool:
-        """Return whether the target is met."""
-        return self.aim is None or self.measured <= self.aim
+    def figure(self) -> Figure:
+        """Return what was measured, as a figure."""
+        return self.measured if isinstance(self.measured, Figure) else Figure((self.measured,))
+
+    @property
+    def is_met(self) -> bool:
+        """Return whether all of the spread is within the target."""
+        return self.aim is None or self.figure.spread[1] <= self.aim
+
+    @property
+    def is_missed(self) -> bool:
+        """Return whether all of the spread is beyond the target."""
+        return self.aim is not None and self.figure.spread[0] > self.aim
+
+    @property
+    def verdict(self) -> str:
+        """Return whether the target is met, in words."""
+        if not (self.is_met or self.is_missed):
+            return "too noisy to tell"
+        word = "met" if self.is_met else "**missed**"
+        is_noise_unknown = isinstance(self.measured, Figure) and len(self.measured.values) == 1
+        return f"{word} in a single run" if is_noise_unknown else word
 
     @property
     def row(self) -> str:
         """Return the row of the table."""
-        digits = 0 if self.unit in ("MB", "queries") else 1
+        measured = self.figure.show(self.unit, 0 if self.unit in ("MB", "queries") else 1)
         if self.aim is None:
-            return f"| {self.what} | | {self.measured:.{digits}f} {self.unit} | |"
-        word = "met" if self.held else "**missed**"
-        return f"| {self.what} | {self.aim:g} {self.unit} | {self.measured:.{digits}f} {self.unit} | {word} |"
+            return f"| {self.what} | | {measured} | |"
+        return f"| {self.what} | {self.aim:,g} {self.unit} | {measured} | {self.verdict} |"
 
 
-def share(what: str, aim: float, ours: float, theirs: float) -> Line:
+def share(what: str, aim: float, ours: Figure, theirs: Figure) -> Line:
     """Return a target for our cost as a percentage of theirs."""
-    return Line(what, aim, 100 * ours / theirs, "%")
+    return Line(what, aim, ours / theirs * 100, "%")
 
 
 @dataclass(frozen=True)
@@ -57,16 +80,22 @@ class Comparison:
     instead: str
     aim: float
     """In percent."""
-    ours: float
-    theirs: float
+    ours: Figure
+    theirs: Figure
     unit: str = "s"
+
+    @property
+    def line(self) -> Line:
+        """Return the target."""
+        return share(f"{self.what}, against {self.instead}", self.aim, self.ours, self.theirs)
 
     @property
     def row(self) -> str:
         """Return the row of the guide's table."""
         digits = 0 if self.unit == "MB" else 1
-        ours, theirs = (f"{cost:,.{digits}f} {self.unit}" for cost in (self.ours, self.theirs))
-        return f"| {self.what} | {ours} | {self.instead} | {theirs} | {100 * self.ours / self.theirs:,.0f} % |"
+        ours, theirs = (cost.show(self.unit, digits) for cost in (self.ours, self.theirs))
+        ratio = self.line.figure.show("%", 0)
+        return f"| {self.what} | {ours} | {self.instead} | {theirs} | {ratio} | {self.aim:,g} % | {self.line.verdict} |"
 
 
 @dataclass
@@ -75,17 +104,22 @@ class Report:
 
     lines: list[Line] = field(default_factory=list)
     comparisons: list[Comparison] = field(default_factory=list)
+    loads: list[float] = field(default_factory=lambda: [os.getloadavg()[0]])
+    """The machine's load at the start, and after each table."""
 
     def say(self, text: str) -> None:
         """Print a text."""
         print(text, flush=True)
 
-    def table(self, title: str, rows: Iterable[tuple[str, Cost, Cost | None]]) -> None:
-        """Print a table: command, cost, and the cost to compare with."""
-        written = [f"### {title}\n\n{HEAD}"]
-        for name, cost, beside in rows:
-            ratio = f"{100 * cost.cpu_s / beside.cpu_s:.0f} %" if beside else ""
-            written.append(f"| {name} | {cost.cpu_s:.2f} | {cost.wall_s:.2f} | {cost.memory_mb:.0f} | {ratio} |")
+    def table(self, title: str, rows: Iterable[tuple[str, Costs, Costs | None]]) -> None:
+        """Print a table: command, costs, and the costs to compare with."""
+        self.loads.append(os.getloadavg()[0])
+        written = [f"### {title} (load {self.loads[-1]:.1f})\n\n{HEAD}"]
+        for name, costs, beside in rows:
+            times = f"{costs.cpu_s.show(digits=2)} | {costs.wall_s.show(digits=2)}"
+            ratio = (costs.cpu_s / beside.cpu_s * 100).show("%", 0) if beside else ""
+            rounds = len(costs.cpu_s.values)
+            written.append(f"| {name} | {rounds} | {times} | {costs.memory_mb.show(digits=0)} | {ratio} |")
         self.say("\n".join(written) + "\n")
 
     def hold(self, *lines: Line) -> None:
@@ -96,27 +130,30 @@ class Report:
     def compare(self, *comparisons: Comparison) -> None:
         """Add rows to the guide's table, and their targets."""
         self.comparisons.extend(comparisons)
-        for row in comparisons:
-            self.hold(share(f"{row.what}, against {row.instead}", row.aim, row.ours, row.theirs))
+        self.hold(*(comparison.line for comparison in comparisons))
 
-    def write(self, *, rounds: int) -> None:
-        """Write the comparisons into the guide's page, between its markers."""
-        before, _, rest = PAGE.read_text(encoding="utf-8").partition(BEGIN)
+    def sum_up(self) -> None:
+        """Print all targets again."""
+        self.say("\n".join(["### Targets\n", TARGETS, *(line.row for line in self.lines), "", self._describe()]))
+
+    def write(self, page: Path = PAGE) -> None:
+        """Write the comparisons, and the other targets that aren't met, between the markers of the guide's page."""
+        before, _, rest = page.read_text(encoding="utf-8").partition(BEGIN)
         after = rest.partition(END)[2]
-        table = "\n".join([COMPARISONS, *(comparison.row for comparison in self.comparisons)])
-        PAGE.write_text(f"{before}{BEGIN}\n\n{table}\n\n{_describe(rounds)}\n{END}{after}", encoding="utf-8")
+        blocks = [BEGIN, "\n".join([COMPARISONS, *(comparison.row for comparison in self.comparisons)])]
+        compared = [comparison.line for comparison in self.comparisons]
+        if others := [line.row for line in self.lines if not line.is_met and line not in compared]:
+            blocks += ["Of our other targets, these are missed or in doubt:", "\n".join([TARGETS, *others])]
+        page.write_text(before + "\n\n".join([*blocks, self._describe(), END]) + after, encoding="utf-8")
 
-
-def _describe(rounds: int) -> str:
-    """Return the machine and the day in a sentence."""
-    load = os.getloadavg()[0]
-    cores = os.cpu_count()
-    day = f"{datetime.now(UTC):%-d %B %Y}"
-    return (
-        f"Measured on {day}: {platform.system()}, {cores} cores of {_processor()}, {_memory_gb():.0f} GB, Python "
-        f"{platform.python_version()}; medians of {rounds} rounds, load {load:.1f}. "
-        "Times and ratios differ between machines.\n"
-    )
+    def _describe(self) -> str:
+        """Return the machine and the day in a sentence."""
+        day = f"{datetime.now(UTC):%-d %B %Y}"
+        return (
+            f"Measured on {day}: {platform.system()}, {os.cpu_count()} cores of {_processor()}, {_memory_gb():.0f} GB, "
+            f"Python {platform.python_version()}; load {min(self.loads):.1f} to {max(self.loads):.1f}. "
+            "Times and ratios differ between machines."
+        )
 
 
 def _processor() -> str:

@@ -8,12 +8,13 @@ import time
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from statistics import median
 from typing import NamedTuple
 
 import urllib3
 
+from benchmarks.costs import take_turns
 from benchmarks.facts import read_objects
+from benchmarks.figures import Figure
 from benchmarks.metrics import HOUR_S, write_samples
 from benchmarks.table import Line, Report, share
 from benchmarks.world import build_objects, name_of
@@ -53,14 +54,19 @@ def measure_traffic(report: Report, folder: Path, rounds: int) -> None:
         of_few = _read(server.url, now, (), few, _read(server.url, yesterday, (), few).traffic)
         cluster = _build_cluster(APPLICATIONS)
         known = _read(server.url, yesterday, (), cluster).traffic
-        without = median(_read(server.url, now, QUERIES, None).cpu_s for _ in range(rounds))
-        new_day = [_read(server.url, now, (), cluster, known) for _ in range(rounds)]
-        same_day = [_read(server.url, now, (), cluster, new_day[0].traffic) for _ in range(rounds)]
+        today = _read(server.url, now, (), cluster, known).traffic
+        readings = [
+            lambda: _read(server.url, now, QUERIES, None),
+            lambda: _read(server.url, now, (), cluster, known),
+            lambda: _read(server.url, now, (), cluster, today),
+        ]
+        others_only, new_day, same_day = take_turns(readings, rounds)
     if len(same_day[0].traffic.served) != APPLICATIONS:
         raise ValueError("not every application has traffic")
-    new_day_s = median(reading.cpu_s for reading in new_day)
-    same_day_s = median(reading.cpu_s for reading in same_day)
-    print(f"without {without:.2f} s, a new day {new_day_s:.2f} s, the same day {same_day_s:.2f} s")
+    without, new_day_s, same_day_s = (
+        Figure(tuple(reading.cpu_s for reading in runs)) for runs in (others_only, new_day, same_day)
+    )
+    report.say(f"without {without.show('s', 2)}, new day {new_day_s.show('s', 2)}, same day {same_day_s.show('s', 2)}")
     what = f"Traffic of {APPLICATIONS:,} applications"
     report.hold(
         share(f"{what}, added to reading Prometheus on the same day: CPU", AIM_PERCENT, same_day_s, without),

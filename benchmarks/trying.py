@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from urllib.request import urlopen
 
-from benchmarks.costs import Cost, middle
+from benchmarks.costs import Cost, alternate, gather
 from benchmarks.read_gitops import DEPLOYMENT, SET, git
 from benchmarks.table import Line, Report
 from tests.real.servers import helm
@@ -48,11 +48,14 @@ def measure_trying(report: Report, folder: Path, rounds: int) -> None:
     _publish_charts(folder)
     with running_nginx(folder / "nginx", folder / "published") as nginx:
         _write_repository(folder / "infra", nginx.url)
-        pulling = _try(folder, "cache", "--pull-charts")
+        pulling = gather([_try(folder, "cache", "--pull-charts")])
     if len(list(folder.glob("cache/**/*.manifests"))) != CHARTS:
         raise SystemExit(f"not all charts were rendered:\n{(folder / 'try.log').read_text()}")
-    first = middle([_try(folder, f"empty-{number}") for number in range(rounds)])
-    cached = middle([_try(folder, "cache", "--pull-charts") for _ in range(rounds)])
+    looks = [
+        lambda: _try(folder, tempfile.mkdtemp(prefix="empty-", dir=folder)),
+        lambda: _try(folder, "cache", "--pull-charts"),
+    ]
+    first, cached = alternate(looks, rounds)
     rows = [
         ("`kubefolio try`, empty cache", first, None),
         (f"`--pull-charts`, {CHARTS} charts from loopback", pulling, None),

@@ -9,7 +9,7 @@ from statistics import fmean
 
 from msgspec.structs import replace
 
-from benchmarks.table import Line, Report, share
+from benchmarks.table import Line, Report
 from examples.homelab.world.names import number
 from kubefolio.config.settings import Settings
 from kubefolio.facts.base import Origin, Reading, Untrusted
@@ -43,11 +43,11 @@ def measure_uptime(report: Report, folder: Path) -> None:
     """Add the lines about uptime."""
     first, second = _count_samples(folder)
     report.hold(
-        share(
+        Line(
             "Samples read for availability a day later, compared with the first time",
             SAMPLES_AIM_PERCENT,
-            second,
-            first,
+            100 * second / first,
+            "%",
         ),
         Line(f"A year of history for {APPLICATIONS} applications", HISTORY_AIM_KB, len(write_year()) / 1000, "kB"),
         Line("The same with the traffic of each", WITH_TRAFFIC_AIM_KB, len(write_year(has_traffic=True)) / 1000, "kB"),

@@ -9,16 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from tests.real.servers.definitions import build_crds
-
 Object = dict[str, Any]
 
 PODS = 10
 """Pods of each application."""
 GATEWAY = "gateway.networking.k8s.io"
 SINCE = "2026-11-01T08:00:05Z"
-CRDS = build_crds("argoproj.io", "gateway.networking.k8s.io")
-"""Projects whose kinds the API server has to know."""
 _SYLLABLES = [consonant + vowel for consonant in "bdfgklmnprstvz" for vowel in "aeiou"]
 _STRIDE = 9_176_549
 """Has no factor in common with the number of syllables, so no word comes twice."""

@@ -17,10 +17,10 @@ def run(*command: str | Path, **variables: str) -> None:
     assert result.returncode == 0, result.stdout[-2000:] + result.stderr[-2000:]
 
 
-def build_wheel(folder: Path) -> Path:
-    """Build the wheel of this checkout into a folder."""
+def build_wheel(folder: Path, source: Path = ROOT) -> Path:
+    """Build the wheel of a checkout into a folder."""
     locked = ("--build-constraints", ROOT / "requirements/build.txt", "--require-hashes")
-    run(*UV, "build", "--quiet", "--wheel", "--out-dir", folder, *locked, ROOT)
+    run(*UV, "build", "--quiet", "--wheel", "--out-dir", folder, *locked, source)
     return next(folder.glob("*.whl"))
 
 

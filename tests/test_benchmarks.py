@@ -1,0 +1,92 @@
+"""The benchmark tells a change from noise."""
+
+import random
+import subprocess
+import sys
+from functools import partial
+
+import pytest
+
+from benchmarks.costs import measure, take_turns
+from benchmarks.earlier import find_last_release, resolve_commit
+from benchmarks.figures import Figure
+from benchmarks.table import BEGIN, END, Comparison, Line, Report
+from tests.installing import ROOT
+
+
+@pytest.mark.parametrize(("rounds", "ranks"), [(1, (1, 1)), (3, (1, 3)), (5, (1, 5)), (9, (2, 8)), (21, (7, 15))])
+def test_spread_has_the_ranks_of_the_sign_test(rounds, ranks):
+    assert Figure(tuple(range(rounds, 0, -1))).spread == ranks
+
+
+@pytest.mark.parametrize("rounds", [5, 9, 21])
+def test_spread_holds_the_true_median_nine_times_in_ten(rounds):
+    dice = random.Random(1)  # noqa: S311  # the same noise every time
+    spreads = [Figure(tuple(dice.lognormvariate(0, 0.2) for _ in range(rounds))).spread for _ in range(1000)]
+    assert sum(low <= 1 <= high for low, high in spreads) >= 900
+
+
+def test_a_slow_round_cancels_out():
+    assert (Figure((3, 6, 3)) / Figure((2, 4, 2))).spread == (1.5, 1.5)
+
+
+@pytest.mark.parametrize(
+    ("measured", "verdict"),
+    [
+        (Figure((99, 101, 105)), "met"),
+        (Figure((99, 101, 106)), "too noisy to tell"),
+        (Figure((104, 120, 121)), "too noisy to tell"),
+        (Figure((106, 107, 120)), "**missed**"),
+        (Figure((106,)), "**missed** in a single run"),
+        (106, "**missed**"),
+    ],
+)
+def test_verdict_respects_the_spread(measured, verdict):
+    assert Line("Build", 105, measured, "%").verdict == verdict
+
+
+def test_commands_take_turns_and_keep_their_results():
+    order = []
+
+    def note(name):
+        order.append(name)
+        return len(order)
+
+    assert take_turns([partial(note, "a"), partial(note, "b")], 3) == [[1, 4, 5], [2, 3, 6]]
+    assert "".join(order) == "abbaab"
+
+
+def test_guide_gets_spreads_and_every_missed_target(tmp_path):
+    page = tmp_path / "benchmarks.md"
+    page.write_text(f"Before\n{BEGIN}\nstale\n{END}\nAfter\n")
+    report = Report()
+    report.compare(Comparison("Build", "MkDocs", 120, Figure((3.0, 2.8, 3.2)), Figure((2.0, 2.0, 2.0))))
+    report.hold(Line("Large page", 10, 12, "kB"), Line("Small page", 10, 8, "kB"))
+    report.write(page)
+    text = page.read_text()
+    assert (
+        "| Build | 3.0 s (2.8 to 3.2) | MkDocs | 2.0 s (2.0 to 2.0) | 150 % (140 to 160) | 120 % | **missed** |" in text
+    )
+    assert "| Large page | 10 kB | 12.0 kB | **missed** |" in text
+    assert [word for word in ("Before", "stale", "Small page", "After") if word in text] == ["Before", "After"]
+    assert text.count("| Build") == 1
+
+
+def test_a_failed_command_stops_the_benchmark_with_its_message():
+    with pytest.raises(SystemExit, match=r"(?s)^no cluster\n.*ended with 1"):
+        measure([sys.executable, "-c", "raise SystemExit('no cluster')"])
+
+
+def test_last_release_is_known_by_its_commit():
+    assert set(find_last_release()) <= set("0123456789abcdef")
+
+
+def test_an_unknown_commit_gets_one_line():
+    with pytest.raises(SystemExit, match=r"^This clone has no commit nowhere\. Fetch it"):
+        resolve_commit("nowhere")
+
+
+def test_site_is_created_without_the_helpers_of_tests():
+    """Earlier versions run this module too, and those helpers import what only today's version has."""
+    code = "import sys, benchmarks.own_site; sys.exit('tests' in sys.modules)"
+    assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, check=False).returncode == 0
