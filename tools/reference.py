@@ -65,7 +65,10 @@ def list_commands() -> Iterator[str]:
     contexts = [click.Context(command, info_name=f"kubefolio {command.name}", **settings) for command in commands]
     rows = {context.command.name: list(_list_options(context)) for context in contexts}
     common = [line for line in rows["build"] if all(line in rows[name] for name in rows if name != "try")]
-    text = "Also available with `--help`. Options override [`mkdocs.yml`](options.md). All commands but `try` take:"
+    text = (
+        "Each command also prints this help with `--help`. Its options override those in [`mkdocs.yml`](options.md). "
+        "All commands except `try` take these options:"
+    )
     yield from head("Commands", "Every command with its options.", text)
     yield from ("", *_OPTIONS_HEAD, *common, row("`-f, --config-file FILE`", "Use this file instead of `mkdocs.yml`."))
     for context in contexts:
@@ -136,7 +139,7 @@ def list_statements() -> Iterator[str]:
 def list_pages() -> Iterator[str]:
     """Yield the page of the generated pages."""
     text = (
-        "Add the ones you want to `nav` in `mkdocs.yml`. Each application also has its own page. With several "
+        "Add the pages that you want to `nav` in `mkdocs.yml`. Each application also has its own page. With several "
         "[clusters or environments](../how-to/connect-several-clusters.md), "
         "add `clusters/index.md` or `environments/index.md`."
     )
@@ -161,9 +164,11 @@ On the public site, visitors read a label in place of each name that you
 | Another namespace | Private namespace 1 |
 | Any other name | It's left out, or shown as "(private)" |
 
-That also holds for `facts` in your own pages. URLs, JSON files and the history have aliases,
-such as `name-7dk2m9q`, which never change. A number can change when a node or an application comes or goes,
-so the feed only says "A private application". In your own files, use the real name or the alias.
+Your own pages show the same labels if they print names from `facts`.
+
+The number in a label can change when you add or remove a node or an application. That's why URLs, JSON files and the
+history use aliases such as `name-7dk2m9q`, which never change, and the feed of changes only says
+"A private application". In your own files, refer to something by its real name or its alias, not by its label.
 
 To see which name is behind each label, run `kubefolio review --labels`."""
 
@@ -191,10 +196,12 @@ _LONGER_WINDOWS = ("90d", "365d")
 def list_measures() -> Iterator[str]:
     """Yield the page of the measures."""
     text = (
-        "Every number that kubefolio knows. Use its name in [claims](../how-to/check-your-claims.md), "
+        "A measure is a number that kubefolio reads from your cluster, Git or Prometheus. "
+        "Use its name in [claims](../how-to/check-your-claims.md), "
         "in `measure()` and for [badges](../how-to/add-badges.md). "
         "You can [add your own](../how-to/add-your-own-measures.md). "
-        "Those with `@` can be about one application, as in `pods.restarts@immich`. Its version is `version@immich`."
+        "A measure marked with `@` can be limited to one application, as in `pods.restarts@immich`. "
+        "An application's version is `version@immich`."
     )
     yield from head("Measures", "Every number that kubefolio knows, and what it counts.", text)
     by_topic: dict[str, list[Measure]] = {topic: [] for topic in _TOPICS}
@@ -224,7 +231,7 @@ def _define(measure: Measure) -> str:
     """Return a measure's definition, with its period if only its title names that."""
     period = re.search(r"(\d+) (hours|days)$", measure.title)
     if period and f" {period[1]} " not in measure.definition:
-        return f"Over {period[0]}. {measure.definition}"
+        return f"{measure.definition} It covers the last {period[0]}."
     return measure.definition
 
 

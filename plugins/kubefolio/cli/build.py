@@ -66,7 +66,7 @@ def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None)
     default=None,
     help="Stop at a failed claim, a failed source or a broken link. The default, except with --every.",
 )
-@click.option("--accept-loss", is_flag=True, help="Go on without data that the old site has and can't be read now.")
+@click.option("--accept-loss", is_flag=True, help="Build even if data on the old site can't be read any more.")
 @click.pass_context
 def build_command(
     ctx: click.Context,

@@ -60,9 +60,9 @@ WORDS = {
 
 @click.command("check")
 @site_options("json", "junit", "sarif")
-@click.option("--strict", is_flag=True, help="Fail if there are names to review.")
-@click.option("--suggest", is_flag=True, help="Propose claims; in a terminal, write those that you accept.")
-@click.option("--private", is_flag=True, help="Name the weak points behind missed claims, as in a terminal.")
+@click.option("--strict", is_flag=True, help="Fail if some names still need `kubefolio review`.")
+@click.option("--suggest", is_flag=True, help="Suggest claims for your pages, and save those you accept.")
+@click.option("--private", is_flag=True, help="Print the weak points behind missed claims, also in CI.")
 @click.argument("folder", required=False, type=click.Path(exists=True, file_okay=False, path_type=Path))
 @click.pass_context
 def check_command(

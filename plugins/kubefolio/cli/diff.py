@@ -89,7 +89,8 @@ class Row(NamedTuple):
 def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     """See what changed between two dates, snapshots or commits: by default, between the last snapshot and now.
 
-    Commits are those of your GitOps repository, compared by what they'd deploy: `kubefolio diff main` in its folder.
+    Commits of your GitOps repository are compared by what they'd deploy. For example, run `kubefolio diff main` in
+    the repository's folder.
     """
     settings = load_settings(CONFIG)
     with working("Reading"):

@@ -63,8 +63,8 @@ class Row:
 @click.command("review")
 @site_options("json")
 @engine_option
-@click.option("--all", "everything", is_flag=True, help="Also show earlier decisions.")
-@click.option("--yes", "-y", is_flag=True, help="Accept all suggestions. Names without one stay aliases.")
+@click.option("--all", "everything", is_flag=True, help="Also show the names that you already reviewed.")
+@click.option("--yes", "-y", is_flag=True, help="Accept all suggestions. Other names keep their aliases.")
 @click.option("--accept-text", is_flag=True, help="Publish all findings in your own text, except credentials.")
 @click.option("--labels", is_flag=True, help='Only print the private names behind labels such as "Worker 1".')
 @click.pass_context
