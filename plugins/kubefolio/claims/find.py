@@ -5,6 +5,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from kubefolio.claims import vocabulary as words
+from kubefolio.claims.code import FENCE
+from kubefolio.claims.code import blank_code as blank_code  # noqa: PLC0414  # released here
 from kubefolio.claims.context import (
     NO_MEASURE,
     Sentence,
@@ -196,11 +198,10 @@ def _sign(match: re.Match[str]) -> str:
     return "<=" if match["most"] else "=="
 
 
-_FENCE = r"^[ \t]*(?P<fence>`{3,}|~{3,})[^\n]*\n.*?(?:^[ \t]*(?P=fence)[`~]*[ \t]*$|\Z)"
 _CODE_BLOCK = r"(?:\A|\n)[ \t]*\n(?=(?: {4}|\t)\S)(?:(?: {4}|\t)[^\n]*\n|[ \t]*\n(?= {4}|\t))+"
 _ACROSS_LINES = (
     r"\A\ufeff?---[ \t]*\n.*?^(?:---|\.\.\.)[ \t]*$",  # front matter
-    _FENCE,
+    FENCE,
     r"<!--.*?-->",
     r"<(script|style|pre|code|svg)\b.*?</\1\s*>",
     r"""<a\s[^>]*href=["']?(?:claim|measure):.*?</a>""",
@@ -222,15 +223,7 @@ _NOT_PROSE = (
     *(re.compile(pattern, re.MULTILINE | re.DOTALL | re.IGNORECASE) for pattern in _ACROSS_LINES),
     *(re.compile(pattern, re.MULTILINE) for pattern in _IN_A_LINE),
 )
-_CODE = re.compile(
-    rf"{_FENCE}|<!--.*?-->|<(?P<tag>pre|code)\b.*?</(?P=tag)>|(?P<ticks>`+)[^\n]+?(?P=ticks)", re.MULTILINE | re.DOTALL
-)
 _KEEP = re.compile(r"[^\n]")
-
-
-def blank_code(text: str) -> str:
-    """Replace fenced and inline code, and comments, by spaces."""
-    return _CODE.sub(lambda match: _KEEP.sub(" ", match[0]), text)
 
 
 def mask(text: str) -> str:

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 
+from kubefolio.claims.code import blank_code
 from kubefolio.claims.context import NO_MEASURE, find_titles, has_words
-from kubefolio.claims.find import blank_code
 from kubefolio.claims.ledger import Place
 from kubefolio.claims.results import (
     MY_WORD,

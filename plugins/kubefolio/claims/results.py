@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, takewhile
 
+from kubefolio.claims.code import blank_code
 from kubefolio.claims.expectation import parse_terms, spell_expectation
 from kubefolio.claims.ledger import Claim, Ledger, Place, TypedTarget, refuse
 from kubefolio.core.frozen import frozen
@@ -159,8 +160,6 @@ def parse_results(text: str, file: str, language: str = ENGLISH) -> Ledger:
     """Return a claim for each row of a page's tables of results, or raise LedgerError with all their mistakes."""
     if not _LINK.search(text):
         return Ledger()
-    from kubefolio.claims.find import blank_code  # noqa: PLC0415  # slow to import
-
     prose = blank_code(text)
     stray = {link.start() for link in _LINK.finditer(prose)}
     page = file.partition("/")[2].removesuffix(".md") or file

@@ -12,8 +12,8 @@ from pathlib import Path
 import click
 
 from kubefolio.claims import Verdict, check_claims
+from kubefolio.claims.code import blank_code
 from kubefolio.claims.expectation import parse_terms
-from kubefolio.claims.find import blank_code
 from kubefolio.cli.obstacles import Obstacles
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.output import Finding, Level, count, show, working

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from kubefolio.claims import Place
+from kubefolio.claims.code import blank_code
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.text import line_at
 from kubefolio.facts.measure_name import parse_measure_name
@@ -37,15 +38,9 @@ def _find_names(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, 
         except LedgerError:  # it's reported when it's read for the site, if it belongs to it
             continue
         if _NAME.search(text):
-            text = _blank_examples(blank_todos(text)) if path.suffix == ".md" else _COMMENT.sub("", text)
+            text = blank_code(blank_todos(text)) if path.suffix == ".md" else _COMMENT.sub("", text)
             for name in _NAME.finditer(text):
                 yield Place(os.path.relpath(path, base), line_at(text, name.start())), name[0]
-
-
-def _blank_examples(page: str) -> str:
-    from kubefolio.claims.find import blank_code  # noqa: PLC0415  # slow to import
-
-    return blank_code(page)
 
 
 def record_mentioned(catalogue: Catalogue, config_file: Path, ledger: str | None) -> Catalogue:

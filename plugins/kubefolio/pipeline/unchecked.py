@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
+from kubefolio.claims.code import blank_code
 from kubefolio.core.front_matter import FRONT_MATTER
 from kubefolio.core.text import line_at
 from kubefolio.pipeline.own_texts import read_own_files
@@ -69,8 +70,6 @@ def _list_spellings(left: re.Match[str]) -> list[str]:
 
 def _locate(spellings: list[str], page: str, texts: Mapping[str, str]) -> str:
     """Return the owner's file and line, else the built page. Empty for an example: menus show code without its tags."""
-    from kubefolio.claims.find import blank_code  # noqa: PLC0415  # slow to import
-
     stem = page.removesuffix(".html")
     endings = (f"/{stem}.md", f"/{stem.removesuffix('/index')}.md")
     paths = sorted(texts, key=lambda path: (not path.endswith(endings), len(path)))

@@ -181,6 +181,7 @@ class Names:
         self._code = cache(aliases.code)
         self._suffixes = _list_suffixes(found["objects"])
         self._says_nothing = remember_recent(self._is_common)
+        self._is_common_word = remember_recent(self._is_ordinary_or_software)
         self._show_part = remember_recent(self._show_slug)
         release = (name for name in decisions.deployment if "/" not in name)
         self._patterns = frozenset(pattern.lower() for pattern in (*decisions.names.publish, *release))
@@ -466,7 +467,7 @@ class Names:
         """Return whether a part of a text says nothing about its owner."""
         return part in self._suffixes or bool(_VALUE.fullmatch(part)) or self._is_common_word(part)
 
-    def _is_common_word(self, part: str) -> bool:
+    def _is_ordinary_or_software(self, part: str) -> bool:
         """Return whether a part is an ordinary word or public software, perhaps with a number as in `redis7`."""
         word = plain(part)
         names = our_software().by_name if self.decisions.software != "alias" else ()

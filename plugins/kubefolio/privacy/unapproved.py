@@ -79,7 +79,8 @@ def _list_public_texts(names: Names) -> Iterator[str]:
     yield from decisions.domains.publish
     yield from names.found["defined"]
     yield from (label for label in names.found["labels"] if _is_plain_label(label, names))
-    for text in (*names.found["objects"], *names.found["references"]):
+    objects = (*names.found["objects"], *names.found["references"])
+    for text in filter(ADDRESS_SIGN.search, objects):  # a kind has a slash, and an API group has a dot
         yield from KIND.findall(text)
         yield from filter(is_api_group, re.split(r"[^\w.-]", text))
     if decisions.nodes == "publish":

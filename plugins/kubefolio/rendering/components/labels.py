@@ -12,7 +12,7 @@ from functools import cached_property
 from html import unescape
 from typing import get_args
 
-from kubefolio.core.language import Message, mark, tr, tr_known
+from kubefolio.core.language import Message, current_language, mark, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.merge import seen
@@ -49,6 +49,7 @@ class Labels:
         self._clusters = clusters
         self._about = about
         self._has_aliases = all(cluster.facts.edition == "public" for cluster in clusters)
+        self._known_labels: dict[tuple[str, str], str] = {}
 
     def about(self, cluster: str) -> Labels:
         """Return the labels for the pages about one of the clusters, whose nodes are numbered from 1."""
@@ -119,6 +120,13 @@ class Labels:
         return "".join(parts)
 
     def _label(self, name: str) -> str:
+        """Return the label of a name in the current language. A name is on many pages, so it's worked out once."""
+        key = (current_language().code, name)
+        if key not in self._known_labels:
+            self._known_labels[key] = self._find_label(name)
+        return self._known_labels[key]
+
+    def _find_label(self, name: str) -> str:
         """Return the label of a name. That of `name-…-db` has its application's label and `db`, if there's one."""
         aliases = _ALIAS.findall(name)
         if not aliases or name in self.by_alias:

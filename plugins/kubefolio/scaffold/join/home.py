@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from kubefolio.claims.find import blank_code
+from kubefolio.claims.code import blank_code
 from kubefolio.config.mkdocs_yml import list_config_files, list_plugins, read_config_file
 from kubefolio.core.front_matter import FRONT_MATTER
 from kubefolio.pipeline.written import read_written, split_front
