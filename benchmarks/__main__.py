@@ -51,14 +51,13 @@ def _measure_earlier(report: Report, folder: Path, plan: Plan) -> None:
 
 
 def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
-    loaded = [size for size in plan.sizes if size <= LARGE]
+    size = min(max(plan.sizes), LARGE)
     program = install(_new(folder, "installed"))
-    for size in loaded:
-        costs = measure_cluster(report, program, size, _new(folder, f"cluster-{size}"), plan.rounds_at(size))
-        if size == LARGE:
-            hold_cluster(report, size, *costs)
-    files = 4000 if LARGE in loaded else 500
-    measure_others(report, loaded[-1], _new(folder, "others"), files, plan.rounds.short)
+    costs = measure_cluster(report, program, size, _new(folder, "cluster"), plan.rounds_at(size))
+    if size == LARGE:
+        hold_cluster(report, size, *costs)
+    files = 4000 if size == LARGE else 500
+    measure_others(report, size, _new(folder, "others"), files, plan.rounds.short)
 
 
 def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:

@@ -61,6 +61,7 @@ def measure_building(report: Report, applications: int, folder: Path, rounds: in
         commands[PLAIN] = partial(measure, [BIN / "mkdocs", "build", "--quiet"], plain, env)
         if applications in _UNCACHED_AIMS:
             commands[UNCACHED] = lambda: measure(build, ours, without_cache(folder))
+    if applications == LARGE:
         commands[CHECK] = partial(measure, [BIN / "kubefolio", "check"], ours, env)
         commands[ZENSICAL] = partial(measure, [BIN / "zensical", "build", "--clean"], plain, env)
     costs = dict(zip(commands, alternate(list(commands.values()), rounds), strict=True))
