@@ -183,3 +183,29 @@ def test_the_filter_finds_an_application_by_each_of_its_namespaces(published_sit
         for namespace, name in {"shop": "shop", "agents": "shop", "agents-old": "wiki"}.items():
             page.goto(f"{url}?namespace={namespace}")
             assert page.locator(NAMES).all_text_contents() == [name]
+
+
+@pytest.mark.parametrize("count", [0, 120], ids=["example", "long list"])
+def test_a_version_stays_on_one_line_unless_it_would_widen_the_page(
+    count, published_site, tmp_path, serve_site, browser
+):
+    site = shutil.copytree(published_site, tmp_path / "site")
+    if count:
+        write_inventory(site, count)
+    url = f"{serve_site(site).url}/applications/"
+    count_lines = """(cell, version) => {
+        const text = cell.lastChild.lastChild ?? cell.lastChild;
+        text.data = version;
+        const range = new Range();
+        range.selectNode(text);
+        return range.getClientRects().length;
+    }"""
+    for width in (390, 768, 900, 1024):
+        with browser.page(width=width) as page:
+            page.goto(url)
+            cell = page.locator(".kf-apps td", has_text="Version").first
+            cell.scroll_into_view_if_needed()
+            assert cell.evaluate(count_lines, "2026.10.11") == 1, width
+            assert cell.evaluate(count_lines, "0123456789abcdef" * 4) > 1, width
+            assert cell.evaluate("cell => cell.scrollWidth <= cell.clientWidth"), width
+            assert page.evaluate("document.documentElement.scrollWidth") <= width
