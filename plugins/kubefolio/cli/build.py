@@ -166,6 +166,7 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
         last_data=None if is_strict else find_last_data(into or Path(name)),
         served=into / "current/site" if into and before.is_public else None,
         nginx_allows=_read_chart_policy() if into else None,
+        is_first_page=into is not None and not is_strict and not (into / "current").exists(),
     )
     if into:
         copy_committed_history(settings, CONFIG)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from datetime import date
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
@@ -21,6 +22,7 @@ from kubefolio.rendering.components.hardware import Device, Hardware
 from kubefolio.rendering.components.links import PageName
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.options import Seconds
 from kubefolio.sources.prometheus import PrometheusSettings
 
 _LANGUAGE = re.compile(r"[a-z]{2}([-_]\w+)?")
@@ -58,6 +60,15 @@ class SourcesSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     def is_live(self) -> bool:
         """Return whether there's any source."""
         return any(getattr(self, name) for name in self.__struct_fields__)
+
+
+class TrackRecordSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """Which past commits the track record reads."""
+
+    since: date | None = None
+    """The day from which the repository is yours, like 2024-06-01. None: the day of your first commit."""
+    timeout_s: Seconds = 60.0
+    """Time limit for reading past commits. The next run continues with those that are left."""
 
 
 class ClusterSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -120,6 +131,8 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The alias key, and the path of the table of aliases."""
     portfolio: dict[str, Any] = {}
     """Who the site is about; see `kubefolio.rendering.portfolio.profile.Profile`."""
+    track_record: TrackRecordSettings | None = None
+    """The options of the `track_record` block. If they're set, Git's past is read even if no page has the block."""
     software: tuple[Software, ...] = ()
     """Your own software, with its purpose; overrides the built-in catalogue."""
     waves: dict[int, str | dict[str, str]] = {}

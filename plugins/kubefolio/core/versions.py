@@ -17,6 +17,7 @@ _STAGES = {"a": "alpha", "b": "beta", "dev": "0", "snapshot": "0", "nightly": "0
 """Stages that the alphabet would put in the wrong place."""
 _HASH = re.compile(r"@?sha256:\w+|\bg?(?=\d*[a-f])[0-9a-f]{7,}\b|(?<![\w.])\d{7}(?![\w.])")
 _DIGITS = re.compile(r"\d+", re.ASCII)
+_RELEASE = re.compile(r"v?(\d{1,6}\.\d{1,6})(?!\d)", re.ASCII)
 _MAX_CHARACTERS = 256
 
 
@@ -87,6 +88,12 @@ def find_direction(before: str, after: str) -> Direction:
     if not is_same_variant or old_build == new_build:
         return "changed"
     return "upgraded" if new_build > old_build else "downgraded"
+
+
+def shorten_version(*versions: str) -> str:
+    """Return the release that all versions belong to, like `1.30`; nothing if they differ, or one has no number."""
+    releases = {match[1] if (match := _RELEASE.match(version)) else "" for version in versions}
+    return releases.pop() if len(releases) == 1 else ""
 
 
 def _is_same_line(old: VersionNumber, new: VersionNumber) -> bool:

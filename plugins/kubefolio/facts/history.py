@@ -20,6 +20,7 @@ from kubefolio.facts.image import COMMIT
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.migrations.histories import is_whole_state, migrate_whole_state
 from kubefolio.facts.software import plain
+from kubefolio.facts.track_record import withhold_recorded
 
 SCHEMA = 5
 """Version of the format, in the first line. 0.1.0 and 1.0.0 wrote no number; 4 and 5 only add to 3."""
@@ -64,6 +65,8 @@ class State(msgspec.Struct, frozen=True, omit_defaults=True):
     """What the day's collections saw of each measure, where its last value doesn't say it all: see `measures.days`."""
     deployments: Values | None = None
     """The times of deployments, commits and failed syncs: see `facts.delivery_history`."""
+    track_record: Values | None = None
+    """The platform software that Git declared on past days: see `facts.track_record`."""
 
 
 GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))
@@ -85,6 +88,8 @@ def rename(line: State, show: Callable[[str], str]) -> State:
     for group in ("measures", "ranges", "backups"):
         if values := getattr(line, group):
             groups[group] = _rename_group(values, partial(_rename_measure, show), has_versions=False)
+    if samples := line.track_record:
+        groups["track_record"] = {day: text and withhold_recorded(str(text), show) for day, text in samples.items()}
     return msgspec.structs.replace(line, **groups)
 
 

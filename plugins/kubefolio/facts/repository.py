@@ -14,6 +14,7 @@ from kubefolio.facts.grouping.members import Bond
 from kubefolio.facts.links import Links
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.storage import VolumeClaim
+from kubefolio.facts.track_record import TrackRecord
 
 UNKNOWN_CLASS = Untrusted("?")
 """Of a claim or an Ingress that Git doesn't show in full. Without a class, it would get the default one."""
@@ -81,6 +82,8 @@ class Repository(msgspec.Struct, frozen=True, omit_defaults=True):
     unread: Public[tuple[Unread, ...]] = ()
     shown_environments: Name[tuple[Untrusted, ...]] = ()
     """If several are shown together; `DeclaredApplication.environments` has their positions."""
+    track_record: Public[TrackRecord | None] = None
+    """None unless the site shows it."""
 
 
 class Chart(msgspec.Struct, frozen=True, order=True):

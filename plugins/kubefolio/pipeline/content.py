@@ -42,6 +42,7 @@ from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
 from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
 from kubefolio.pipeline.todos import drop_todos, list_todos, remove_todos
+from kubefolio.pipeline.track_record import wants_track_record
 from kubefolio.pipeline.unchecked import find_unchecked
 from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.privacy.aliases import key_path
@@ -197,12 +198,13 @@ class Content:
             records=self.policy.leaves_traces,
             policy=self.policy,
             config_file=self.config_file,
+            with_track_record=wants_track_record(self.settings, self.config_file),
         )
         self._read_at = now
 
     def _read_if_changed(self) -> None:
         """Read the facts, unless a preview can show those of its last build again."""
-        inputs = describe_inputs(self.settings, self.catalogue)
+        inputs = (describe_inputs(self.settings, self.catalogue), wants_track_record(self.settings, self.config_file))
         alias_key = key_path(self.settings.aliases)
         is_recent = self._read_at and datetime.now(UTC) < self._read_at + read_duration(self.settings.refresh)
         if not is_recent or self._read_from != (inputs, stamp(alias_key)):

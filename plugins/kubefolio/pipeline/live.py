@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import datetime
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 
@@ -25,6 +25,9 @@ from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.transform import Step, Transform
 from kubefolio.sources import kubernetes, prometheus
 from kubefolio.sources.gitops.files.settings import GitopsSettings
+
+if TYPE_CHECKING:
+    from kubefolio.sources.gitops.reader import GitopsFacts
 
 MAX_TEXT = 2000
 """Longer texts are cut: no name or image is that long, and hostile ones would take minutes to search."""
@@ -113,6 +116,11 @@ def _read_gitops(
         warn(f"gitops: {problem.file}: {problem.message}")
     if others := over_limit[_MAX_NAMED:]:
         warn(f"gitops: and {len(others)} more at a limit")
+    return list_gitops_readings(repository, origin)
+
+
+def list_gitops_readings(repository: GitopsFacts, origin: Origin) -> dict[str, Reading[Any]]:
+    """Return what the GitOps reader found, by the fields of a FactSet."""
     fields = {}
     for field, name in GITOPS_FIELDS.items():
         value = getattr(repository, name)

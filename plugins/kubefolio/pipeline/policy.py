@@ -31,6 +31,8 @@ class Policy:
     """The public site that stays online if this build stops."""
     nginx_allows: Mapping[str, Sequence[str]] | None = None
     """What the chart's values add to the Content-Security-Policy; None unless the site is built for nginx."""
+    is_first_page: bool = False
+    """Visitors have no site until this build ends, so it leaves past commits to the next one."""
 
     @property
     def leaves_traces(self) -> bool:

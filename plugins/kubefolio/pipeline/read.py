@@ -26,6 +26,7 @@ from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
+from kubefolio.model.track_record import find_track_record
 from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
 from kubefolio.pipeline.edition import (
     Edition,
@@ -57,6 +58,7 @@ from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.public_history import choose_public_values, describe_committed, is_traffic, may_be_committed
 from kubefolio.pipeline.rules import judge_sources, list_blockers
 from kubefolio.pipeline.statements import add_statements
+from kubefolio.pipeline.track_record import add_track_record, describe_lacking_track_record
 from kubefolio.pipeline.traffic import keep_traffic
 from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.privacy.redact import Redactor
@@ -88,6 +90,7 @@ def read_site(
     records: bool = False,
     policy: Policy = DEFAULT,
     config_file: Path = Path("mkdocs.yml"),
+    with_track_record: bool = False,
 ) -> Edition:
     """Return the facts of a site: live, from a snapshot, live with a snapshot as the fallback, or the example's.
 
@@ -98,11 +101,17 @@ def read_site(
         SettingsError: a source's URL, a secret or the alias key is invalid, or two clusters are the same.
         SourceError: the facts are worse than those of the site that they'd replace.
     """
+    names = tuple(settings.clusters) or ("",)
+    subject = settings.portfolio.get("cluster") or names[0]
+    read_cluster = partial(_read_cluster, catalogue=catalogue, warn=warn, policy=policy)
     read = [
-        _read_cluster(settings, name, now, progress, catalogue=catalogue, warn=warn, policy=policy)
-        for name in settings.clusters or ("",)
+        read_cluster(settings, name, now, progress, with_track_record=with_track_record and name == subject)
+        for name in names
     ]
     _refuse_twins(read)
+    facts_read = [unredacted.cluster.facts for unredacted in read]
+    if with_track_record and not any(find_track_record(facts) or failed_sources(facts) for facts in facts_read):
+        warn(describe_lacking_track_record(is_live=any(unredacted.cluster.is_live for unredacted in read)))
     redactor = None
     if settings.edition == "public":
         fact_sets = chain.from_iterable(unredacted.fact_sets for unredacted in read)
@@ -226,6 +235,7 @@ def _read_cluster(
     catalogue: Catalogue,
     warn: Warn,
     policy: Policy,
+    with_track_record: bool,
 ) -> _Unredacted:
     """Read the cluster of this name; the only one has none."""
     own = _settings_of(settings, name)
@@ -234,6 +244,8 @@ def _read_cluster(
     is_starting = False
     if own.sources.is_live:
         facts = collect(own, now, _prefix_warnings(name, progress), catalogue=catalogue, warn=warn)
+        if with_track_record:
+            facts = add_track_record(facts, own, now, warn, reads_past=not (policy.is_first_page or policy.is_trial))
         if policy.stays_online and (started := finish_own_start(facts, now)):
             facts = started
             is_starting = True

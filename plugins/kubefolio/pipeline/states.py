@@ -11,6 +11,7 @@ from kubefolio.facts.history import History, State, Values
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import known_gitops_applications, seen
+from kubefolio.facts.track_record import record_samples
 from kubefolio.facts.traffic_history import record_traffic
 from kubefolio.facts.uptime_history import record_all_uptime
 from kubefolio.measures import CATALOGUE, Catalogue, Measurement, measure_all
@@ -18,6 +19,7 @@ from kubefolio.measures.days import record_ranges, round_down
 from kubefolio.measures.recovery import record_recovery
 from kubefolio.model.applications import Application, list_copies
 from kubefolio.model.stack import SYSTEM
+from kubefolio.model.track_record import find_track_record
 from kubefolio.model.verdict import Shown
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
@@ -38,6 +40,7 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
     measured = _list_measurements(world)
     rounded = {name: _round(measurement) for name, measurement in measured.items()}
     measures: Values = {name: value for name, value in rounded.items() if value is not None}
+    record = find_track_record(facts)
     return State(
         facts.observed_at.replace(microsecond=0),
         cluster_of(facts),
@@ -52,6 +55,7 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
         backups=_list_backups(world, last) or None,
         deployments=_list_deployments(facts, last),
         traffic=record_traffic(facts.queries, last),
+        track_record=record_samples(record.past) if record and record.past else None,
     )
 
 

@@ -17,7 +17,7 @@ PAGE_SCRIPTS = {"find": "kf-find", "map": "kf-map", "signed": "kf-signed"}
 
 _SCHEME = "assets/scheme.js"
 _BEFORE_PAGES = ("parts", "page", "tables", "results")
-_AFTER_PAGES = ("icons", "map", "person", "diagrams")
+_AFTER_PAGES = ("icons", "map", "person", "track_record", "diagrams")
 """Files of `assets/css/` for generated HTML that belong to no single page. All their classes begin with `kf-`."""
 _COMMENT = re.compile(r"/\*.*?\*/\s*", re.DOTALL)
 _INDENTATION = re.compile(r"\n +")

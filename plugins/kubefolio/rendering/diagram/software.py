@@ -1,17 +1,18 @@
 """The well-known software that the stack shows, and which of it runs."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from kubefolio.core.language import mark, tr_known
+from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import need
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.software import Software
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
+from kubefolio.model.layers import GATEWAY, PLATFORM_LAYERS, TUNNEL
 from kubefolio.model.software import software_catalogue
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.diagram.text import Box
@@ -19,60 +20,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_more
 
 CLOUDFLARE = "Cloudflare Tunnel"
-_TUNNEL = mark("Tunnel")
-_GATEWAY = mark("Gateway")
-_LAYERS = {
-    mark("Delivery"): {
-        "GitOps": "argo-cd flux",
-        mark("Gradual releases"): "argo-rollouts flagger kargo spinnaker",
-        mark("Pipelines"): "actions-runner-controller argo-workflows drone forgejo-runner gitea-runner gitlab-runner "
-        "jenkins tekton woodpecker",
-        mark("Infrastructure as code"): "atlantis cluster-api crossplane tofu-controller",
-        mark("Image registry"): "docker-registry harbor quay zot",
-        mark("Updates"): "argocd-image-updater renovate system-upgrade-controller tuppr",
-        mark("Autoscaling"): "cluster-autoscaler karpenter keda",
-    },
-    mark("Observability"): {
-        mark("Metrics"): "prometheus kube-prometheus-stack victoria-metrics victoria-metrics-k8s-stack mimir thanos",
-        mark("Dashboards"): "grafana kibana perses",
-        mark("Logs"): "loki victoria-logs graylog fluent-bit fluentd vector-dev",
-        mark("Traces"): "tempo jaeger victoria-traces zipkin",
-        mark("Alerts"): "alertmanager",
-        mark("Monitoring"): "datadog dynatrace netdata newrelic openobserve opentelemetry-collector signoz zabbix",
-        mark("Status page"): "gatus uptime-kuma",
-    },
-    mark("Security"): {
-        mark("Sign-in"): "authelia authentik kanidm keycloak pocket-id pomerium zitadel",
-        mark("Certificates"): "cert-manager step-ca",
-        mark("Secrets"): "external-secrets infisical openbao sealed-secrets sops-secrets-operator vault",
-        mark("Policies"): "gatekeeper kubewarden kyverno",
-        mark("Threat detection"): "crowdsec falco neuvector stackrox tetragon wazuh",
-        mark("Security scans"): "kubescape trivy-operator",
-    },
-    mark("Data"): {
-        mark("Storage"): "longhorn rook-ceph ceph-csi openebs piraeus portworx topolvm democratic-csi csi-driver-nfs "
-        "nfs-subdir-external-provisioner local-path-provisioner aws-ebs-csi-driver aws-efs-csi-driver azure-disk-csi "
-        "hcloud-csi proxmox-csi synology-csi truenas-csi vsphere-csi",
-        mark("Databases"): "cloudnative-pg crunchy-postgres-operator postgres-operator stackgres mariadb-operator "
-        "mongodb-operator pxc-operator clickhouse-operator cockroachdb eck-operator",
-        mark("Backups"): "velero volsync k8up kasten kopiur",
-        mark("Object storage"): "garage minio rustfs seaweedfs",
-        mark("Messaging"): "kafka nats rabbitmq redpanda strimzi",
-    },
-    mark("Network"): {
-        mark("Service mesh"): "istio linkerd consul",
-        mark("Pod network"): "cilium calico flannel antrea kube-ovn amazon-vpc-cni",
-        _GATEWAY: "traefik envoy-gateway ingress-nginx nginx-ingress-controller nginx-gateway-fabric contour kong "
-        "apisix kgateway",
-        _TUNNEL: "cloudflared newt ngrok",
-        mark("Load balancer"): "metallb kube-vip purelb aws-load-balancer-controller",
-        "VPN": "tailscale netbird headscale wg-easy",
-        "DNS": "external-dns adguard-home blocky pihole technitium",
-    },
-}
-"""Layer, from the top → purpose, the most telling first → IDs in the software catalogue."""
 _MAX_IN_LAYER = 10
-_RELEASE = re.compile(r"v?(\d+\.\d+)")
 
 
 def find_software(world: World) -> dict[str, Box]:
@@ -85,7 +33,7 @@ def find_software(world: World) -> dict[str, Box]:
         own = [(application, version) for application, version in places if _is_main(software, application)]
         applications, versions = zip(*(own or places), strict=True)
         boxes[software.id] = Box(
-            (CLOUDFLARE if software.id == "cloudflared" else software.name or software.id,),
+            (name_software(software),),
             icon=software.icon,
             version=shorten_version(*versions),
             application=applications[0],
@@ -96,14 +44,14 @@ def find_software(world: World) -> dict[str, Box]:
 def list_platform(running: Mapping[str, Box], ways_in: list[Box]) -> Iterator[Box]:
     """Yield the boxes of all layers, except tunnels and gateways that are already drawn in a way in."""
     drawn = {box.texts[0] for box in ways_in}
-    for layer, purposes in _LAYERS.items():
+    for layer, purposes in PLATFORM_LAYERS.items():
         boxes = []
         for purpose, ids in purposes.items():
             for software_id in filter(running.__contains__, ids.split()):
                 (name,) = running[software_id].lines
                 is_ambient = software_id == "istio" and "ztunnel" in running
                 lines = (name, tr_known(mark("Ambient service mesh") if is_ambient else purpose))
-                if purpose not in (_TUNNEL, _GATEWAY) or name not in drawn:
+                if purpose not in (TUNNEL, GATEWAY) or name not in drawn:
                     boxes.append(replace(running[software_id], lines=lines, layer=tr_known(layer)))
         if len(boxes) > _MAX_IN_LAYER:
             rest = boxes[_MAX_IN_LAYER - 1 :]
@@ -111,10 +59,9 @@ def list_platform(running: Mapping[str, Box], ways_in: list[Box]) -> Iterator[Bo
         yield from boxes
 
 
-def shorten_version(*versions: str) -> str:
-    """Return the release that all versions belong to, like `1.30`; nothing if they differ, or one has no number."""
-    releases = {match[1] if (match := _RELEASE.match(version)) else "" for version in versions}
-    return releases.pop() if len(releases) == 1 else ""
+def name_software(software: Software) -> str:
+    """Return what a diagram calls a platform component."""
+    return CLOUDFLARE if software.id == "cloudflared" else software.name or software.id
 
 
 def _list_sightings(world: World) -> Iterator[tuple[Software, Application | None, str]]:

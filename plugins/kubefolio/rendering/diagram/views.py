@@ -10,6 +10,7 @@ from functools import partial
 
 from kubefolio.core.language import format_number, tr, trn
 from kubefolio.core.spelling import suggest
+from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.gaps import check_complete
 from kubefolio.facts.merge import WORKLOAD_FIELDS, missing_routes
@@ -20,7 +21,7 @@ from kubefolio.model.platform import platform
 from kubefolio.model.stack import KUBERNETES
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.icons import find_slug
-from kubefolio.rendering.diagram.software import find_software, list_platform, shorten_version
+from kubefolio.rendering.diagram.software import find_software, list_platform
 from kubefolio.rendering.diagram.text import Box, Diagram
 from kubefolio.rendering.diagram.ways import draw_paths, group_by_path
 from kubefolio.rendering.pages.base import World, find_kubernetes_version

@@ -44,6 +44,7 @@ from kubefolio.rendering.portfolio.incidents import Incident, say_day
 from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, Project, list_unknown, read_status
 from kubefolio.rendering.portfolio.skills import Entry, list_outcomes, list_skills
+from kubefolio.rendering.portfolio.track_record import build_chart
 from kubefolio.rendering.portfolio.written import join_texts, read_heading, split_texts
 from kubefolio.rendering.readme.regions import check_view
 
@@ -178,6 +179,12 @@ class Portfolio:
         )
         return self._render_entries(tr("What I've learned"), entries)
 
+    def track_record(self, _page: str) -> Markup:
+        """Return a bar for each platform component that Git has declared."""
+        chart = build_chart(self.world)
+        is_section = self.find_front(self.current_file).get("prose") is False
+        return self._render("track_record", chart=chart, is_section=is_section) if chart else Markup()
+
     def diagram(self, view: str = "", applications: Sequence[str] = (), page: str = "") -> Markup:
         """Return a diagram: by default that of a project's applications, and on other pages the ways in."""
         project = self._written.get(self.current_file)
@@ -215,6 +222,7 @@ class Portfolio:
             "notes": self.notes,
             "skills": self.skills,
             "outcomes": self.outcomes,
+            "track_record": self.track_record,
             "diagram": lambda page: self.diagram(page=page),
         }
         if name not in blocks:

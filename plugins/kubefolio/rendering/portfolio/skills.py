@@ -1,6 +1,7 @@
 """Skills and learning outcomes from a page's front matter, each with what the cluster shows of it."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import TypeVar
 
 import msgspec
@@ -12,11 +13,12 @@ from kubefolio.core.language import tr_known, trn
 from kubefolio.core.owner_file import suggest
 from kubefolio.core.text import naming
 from kubefolio.facts.merge import seen
-from kubefolio.model.software import plain
+from kubefolio.model.software import our_software, plain
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.components.verdict import render_measure
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, PageLink
+from kubefolio.rendering.portfolio.track_record import describe_dates
 
 T = TypeVar("T")
 
@@ -51,6 +53,8 @@ class Evidence:
     value: str = ""
     """Empty if nothing was seen."""
     link: str = ""
+    dates: str = ""
+    """When a technology was in Git; empty without a track record."""
 
 
 @frozen
@@ -66,8 +70,10 @@ class Entry:
 
 def list_skills(world: World, written: object, page: str, find_page: FindPage) -> Iterator[Entry]:
     """Yield the `skills` of the page at this URL, with the version in which each technology runs."""
+    dates = describe_dates(world)
     for skill in _parse(written, "skills", tuple[Skill, ...]):
-        evidence = tuple(_find_technology(world, name, page) for name in skill.technologies)
+        technologies = (_find_technology(world, name, page) for name in skill.technologies)
+        evidence = tuple(replace(each, dates=dates.get(_identify(each.name), "")) for each in technologies)
         yield Entry(skill.domain, skill.text, evidence, _link_pages(skill.pages, page, find_page), skill.level)
 
 
@@ -83,9 +89,20 @@ def _parse(written: object, key: str, kind: type[T]) -> T:
         return convert(written or (), kind, name=key)
 
 
+def _normalise(technology: str) -> str:
+    """Return a technology's plain name; a remark in brackets, as in `Cilium (eBPF)`, isn't part of it."""
+    return plain(technology.partition("(")[0].strip())
+
+
+def _identify(technology: str) -> str:
+    """Return a technology's ID in the software catalogue; empty if it isn't there."""
+    software = our_software().by_name.get(_normalise(technology))
+    return software.id if software else ""
+
+
 def _find_technology(world: World, name: str, page: str) -> Evidence:
-    """Return what runs under this name; a remark in brackets, as in `Cilium (eBPF)`, isn't part of it."""
-    wanted = plain(name.partition("(")[0].strip())
+    """Return what runs under this name."""
+    wanted = _normalise(name)
     if wanted == "kubernetes":
         return Evidence(name, ", ".join(version.git_version for version in seen(world.facts.version)))
     if wanted == "helm" and (count := sum(bool(application.charts) for application in world.application_pages)):

@@ -1,8 +1,9 @@
 """Read what a GitOps repository declares, without a cluster, and without running anything in it."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable
-from contextlib import ExitStack
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack, contextmanager
+from datetime import date
 from itertools import chain
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -49,14 +50,14 @@ from kubefolio.sources.gitops.files.git import NOT_THERE, cache_name
 from kubefolio.sources.gitops.files.history import read_history
 from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.files.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo
-from kubefolio.sources.gitops.files.revisions import Revisions
+from kubefolio.sources.gitops.files.revisions import PastRevisions, Revisions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.follow import environments, flux
 from kubefolio.sources.gitops.follow.delivery import Delivery, Node, without_archives
 from kubefolio.sources.gitops.follow.environments import Start
 from kubefolio.sources.gitops.follow.roots import Roots, find_retired, named_paths
 
-__all__ = ["GitopsFacts", "GitopsSettings", "read"]
+__all__ = ["GitopsFacts", "GitopsSettings", "open_past", "read"]
 
 MAX_PASSES = 5
 """How often to read the repository at most, since a chart that Helm renders may deploy further charts."""
@@ -146,6 +147,32 @@ def read(
             history=history,
             problems=tuple(sorted(repo.problems)),
         )
+
+
+@contextmanager
+def open_past(settings: GitopsSettings, cache_dir: Path, head: str) -> Iterator[Callable[[str, date], GitopsFacts]]:
+    """Yield a function that returns what a commit deployed on a day, after `read` has fetched the repository.
+
+    It pulls no charts, and leaves the cache of parsed files to today's commit.
+    """
+    store = checkout.locate_store(settings, cache_dir)
+    own_urls = checkout.origin(store) or (settings.url,)
+    settings = msgspec.structs.replace(settings, environments=())
+    cache = BlobCache(cache_dir, cache_name(settings.url))
+    with ExitStack() as stack:
+        latest = checkout.open_commit(settings, store, head, own_urls, stack)
+        revisions = stack.enter_context(PastRevisions(latest, settings))
+
+        def read_commit(commit: str, day: date) -> GitopsFacts:
+            cache.forget_unused()
+            with ExitStack() as files:
+                opened = checkout.open_commit(settings, store, commit, own_urls, files)
+                revisions.go_back(opened, day)
+                repo = Repo(opened.tree, cache, settings, revisions)
+                facts = _read_deployed(repo, list(repo.list_paths()), opened)
+                return msgspec.structs.replace(facts, problems=tuple(sorted(repo.problems)))
+
+        yield read_commit
 
 
 def _read_deployed(repo: Repo, files: list[str], opened: checkout.Checkout) -> GitopsFacts:

@@ -176,12 +176,19 @@ def opened(settings: GitopsSettings, cache_dir: Path | None) -> Iterator[Checkou
         if cache_dir is None:
             store = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="kubefolio-")))
         else:
-            store = cache_dir / "gitops" / f"{git.cache_name(settings.url)}.git"
+            store = locate_store(settings, cache_dir)
             _clear_leftovers(store, settings.timeout_s)
         token = read_secret("gitops.token", settings.token_file, settings.token_env)
         limits = {"timeout_s": settings.timeout_s, "max_bytes": settings.max_bytes}
         commit = git.fetch(git.parse_remote(settings.url, token), settings.ref, store, **limits)  # type: ignore[arg-type]
         yield open_commit(settings, store, commit, (settings.url,), stack)
+
+
+def locate_store(settings: GitopsSettings, cache_dir: Path) -> Path:
+    """Return where a repository's commits are: in its folder, or for a URL in the cache."""
+    if "://" in settings.url or is_scp_like(settings.url):
+        return cache_dir / "gitops" / f"{git.cache_name(settings.url)}.git"
+    return Path(settings.url).expanduser()
 
 
 def _clear_leftovers(store: Path, timeout_s: float) -> None:

@@ -219,6 +219,11 @@ class BlobCache:
         if self.path is not None:
             self.used[blob_id] = msgspec.Raw(msgspec.msgpack.encode(parsed))
 
+    def forget_unused(self) -> None:
+        """Keep only the files that were used since the last call, before another commit is read."""
+        self.kept = self.used or self.kept
+        self.used = {}
+
     def save(self) -> None:
         if self.path is not None and self.used.keys() != self.kept.keys():
             write_cached(self.path, msgspec.msgpack.encode(self.used))

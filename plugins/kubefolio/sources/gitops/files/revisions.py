@@ -2,6 +2,7 @@
 
 import re
 from contextlib import ExitStack, suppress
+from datetime import date
 from functools import cached_property
 from pathlib import Path
 
@@ -9,7 +10,7 @@ from kubefolio.core.errors import SourceError
 from kubefolio.core.version_ranges import VersionRange, parse_range
 from kubefolio.core.versions import parse_semver
 from kubefolio.sources.gitops.files import git
-from kubefolio.sources.gitops.files.checkout import Checkout, Tree, commit_tree, resolve
+from kubefolio.sources.gitops.files.checkout import Checkout, Tree, commit_tree, described, resolve
 from kubefolio.sources.gitops.files.settings import GitopsSettings, is_scp_like
 from kubefolio.sources.options import read_secret
 
@@ -106,3 +107,21 @@ class Revisions(ExitStack):
             self._blobs = git.Blobs(store)
             self.callback(self._blobs.close)
         return commit_tree(store, commit, self._blobs)
+
+
+class PastRevisions(Revisions):
+    """The revisions of a repository as they were on past days. Nothing is fetched."""
+
+    _day = date.max
+
+    def go_back(self, opened: Checkout, day: date) -> None:
+        """Let a past commit stand for the default branch, and hide all commits from this day on."""
+        self._opened = opened
+        self._trees = {opened.repository.commit: opened.tree}
+        self._day = day
+
+    def _read_tree(self, store: Path, commit: str) -> Tree:
+        committed_at = described(self._settings, resolve(store, commit), store).committed_at
+        if committed_at is None or committed_at.date() >= self._day:
+            raise SourceError(f"gitops: {commit} didn't exist on {self._day}", git.NOT_READ)
+        return super()._read_tree(store, commit)

@@ -1,0 +1,169 @@
+"""Take a sample of the platform software that Git declares, and join the samples to a bar for each component."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date
+from itertools import groupby, pairwise
+from typing import NamedTuple
+from zlib import crc32
+
+from kubefolio.core.frozen import frozen
+from kubefolio.core.versions import shorten_version
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
+from kubefolio.model.applications import Application, applications
+from kubefolio.model.declared import list_unread
+from kubefolio.model.layers import LAYER_OF
+from kubefolio.model.software import our_software
+from kubefolio.model.unlisted import find_publisher
+from kubefolio.model.version import EXACT
+
+_CONTROLLERS = {"argocd": "argo-cd", "flux": "flux"}
+"""The engine of a declared application → the software that applies it."""
+_UNREAD_FILES = ("broken", "limit")
+_CHECKSUMS = 1000
+"""Enough to tell a product's few charts apart, and too few to give a name away."""
+
+
+def take_sample(facts: FactSet, day: date, is_hidden: Callable[[Application], bool] = lambda _: False) -> Sample:
+    """Return the platform software in facts that were read from Git alone."""
+    declared = attempt(lambda: applications(facts))
+    if isinstance(declared, Missing) or not declared:
+        return Sample(day)
+    engines = {application.engine for application in seen(facts.declared_applications)}
+    installers = defaultdict[str, list[Application]](list)
+    installers.update({software: [] for engine, software in _CONTROLLERS.items() if engine in engines})
+    for application in declared:
+        if application.software and application.software.id in LAYER_OF and not is_hidden(application):
+            installers[application.software.id].append(application)
+    has_unread_file = any(problem.kind_of_problem in _UNREAD_FILES for problem in seen(facts.document_problems))
+    sightings = tuple(_sight(software, installers[software]) for software in sorted(installers))
+    return Sample(day, is_complete=not (has_unread_file or list_unread(facts)), sightings=sightings)
+
+
+def _sight(software: str, installers: Sequence[Application]) -> Sighting:
+    """Return the versions that all applications with this software agree on. Of several charts, one counts."""
+    version = shorten_version(*filter(None, (application.version for application in installers)))
+    charts = [
+        chart
+        for application in installers
+        for chart in application.charts
+        if chart.repository and our_software().is_chart_of(chart.name, application.software)
+    ]
+    if not charts:
+        return Sighting(software, version)
+    main = min(charts, key=lambda chart: (len(chart.name), chart))
+    pinned = [chart.version if EXACT.fullmatch(chart.version) else "" for chart in charts if chart.name == main.name]
+    name, publisher = (crc32(text.encode(errors="replace")) % _CHECKSUMS for text in (main.name, find_publisher(main)))
+    return Sighting(software, version, shorten_version(*pinned), name, publisher)
+
+
+def find_track_record(facts: FactSet) -> TrackRecord | None:
+    """Return the track record of the facts' repository; None if it wasn't read."""
+    return next((repository.track_record for repository in seen(facts.repository)), None)
+
+
+class Versions(NamedTuple):
+    """The first and the last version of a component, both of the software or both of one chart."""
+
+    first: str
+    """Empty if it can't be compared with the last."""
+    last: str
+    is_of_chart: bool
+
+
+@frozen
+class Bar:
+    """When a repository declared one component."""
+
+    software: str
+    runs: tuple[tuple[date, date], ...]
+    """The first and last day of each unbroken run of samples that have the component, oldest first."""
+    gaps: tuple[tuple[date, date], ...]
+    """The days around each single sample that lacks the component, but wasn't read fully."""
+    since: date
+    """The start of the last run, or of the earliest one that only `gaps` separate from it."""
+    is_current: bool
+    is_removed: bool
+    """Whether a complete sample after the last run lacks the component."""
+    upgrades: tuple[date, ...]
+    versions: Versions | None
+    """From `since` on."""
+
+    @property
+    def until(self) -> date:
+        """Return the day of the last sample that has the component."""
+        return self.runs[-1][1]
+
+
+def list_bars(record: TrackRecord) -> Iterator[Bar]:
+    """Yield a bar for each component of a past sample, in the order of the layers."""
+    samples = (*record.past, record.present)
+    by_software = [{sighting.software: sighting for sighting in sample.sightings} for sample in samples]
+    for software in LAYER_OF:
+        sightings = [in_sample.get(software) for in_sample in by_software]
+        if any(sightings[:-1]):
+            yield _join(software, samples, sightings)
+
+
+def _join(software: str, samples: Sequence[Sample], sightings: Sequence[Sighting | None]) -> Bar:
+    """Return the bar of a component, given its sighting in each sample."""
+    positions = groupby(range(len(samples)), key=lambda position: sightings[position] is not None)
+    runs = [list(run) for is_seen, run in positions if is_seen]
+    gaps = []
+    start = runs[0][0]
+    for before, after in pairwise(runs):
+        lacking = samples[before[-1] + 1 : after[0]]
+        if len(lacking) == 1 and not lacking[0].is_complete:
+            gaps.append((samples[before[-1]].day, samples[after[0]].day))
+        else:
+            start = after[0]
+    steps = zip(samples[1:], pairwise(sightings), strict=True)
+    later = samples[runs[-1][-1] + 1 :]
+    return Bar(
+        software,
+        runs=tuple((samples[run[0]].day, samples[run[-1]].day) for run in runs),
+        gaps=tuple(gaps),
+        since=samples[start].day,
+        is_current=not later,
+        is_removed=any(sample.is_complete for sample in later),
+        upgrades=tuple(sample.day for sample, (old, new) in steps if old and new and _is_upgrade(old, new)),
+        versions=_span_versions([sighting for sighting in sightings[start:] if sighting]),
+    )
+
+
+def _compare(old: Sighting, new: Sighting) -> Versions | None:
+    """Return the versions of two sightings if they can be compared.
+
+    Two publishers may number charts of one name differently. A chart that only moved keeps its major version.
+    """
+    if old.version and new.version:
+        return Versions(old.version, new.version, is_of_chart=False)
+    if not (old.chart_version and new.chart_version) or old.chart != new.chart:
+        return None
+    has_same_major = _parse(old.chart_version)[0] == _parse(new.chart_version)[0]
+    is_same_chart = old.publisher == new.publisher or has_same_major
+    return Versions(old.chart_version, new.chart_version, is_of_chart=True) if is_same_chart else None
+
+
+def _is_upgrade(old: Sighting, new: Sighting) -> bool:
+    versions = _compare(old, new)
+    return versions is not None and _parse(versions.first) < _parse(versions.last)
+
+
+def _span_versions(sightings: Sequence[Sighting]) -> Versions | None:
+    """Return the versions of the first and the last sighting; only the last, if they can't be compared."""
+    last = sightings[-1]
+    if versions := _compare(sightings[0], last):
+        return versions
+    if last.version or last.chart_version:
+        return Versions("", last.version or last.chart_version, is_of_chart=not last.version)
+    return None
+
+
+def _parse(release: str) -> tuple[int, ...]:
+    return tuple(map(int, release.split(".")))

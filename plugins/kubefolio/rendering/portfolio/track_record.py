@@ -1,0 +1,170 @@
+"""The `track_record` block: a bar for each platform component, and the words for its dates and versions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from datetime import date
+from typing import NamedTuple
+
+from kubefolio.core.frozen import frozen
+from kubefolio.core.language import month, tr, tr_known, trn
+from kubefolio.facts.base import Missing
+from kubefolio.facts.track_record import TrackRecord
+from kubefolio.model.layers import LAYER_OF
+from kubefolio.model.software import our_software, plain
+from kubefolio.model.track_record import Bar, find_track_record, list_bars
+from kubefolio.rendering.diagram.software import name_software
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.portfolio.home import capitalise, spell
+
+_MONTHS_AS_YEARS = 24
+_MAX_YEARS = 6
+"""Labels on the axis that fit on a phone."""
+_LAST_LABEL_PERCENT = 90
+
+
+class _Span(NamedTuple):
+    """A part of the axis, in percent."""
+
+    start: float
+    width: float
+
+
+@frozen
+class _Row:
+    name: str
+    is_past: bool
+    words: str
+    runs: tuple[_Span, ...]
+    gaps: tuple[_Span, ...]
+    notches: tuple[float, ...]
+
+
+@frozen
+class _Chart:
+    """A track record, ready to print."""
+
+    heading: str
+    first: str
+    last: str
+    labels: Mapping[str, float]
+    """The text and the position of each label on the axis."""
+    layers: Mapping[str, list[_Row]]
+    has_gaps: bool
+
+
+def _index_bars(world: World) -> dict[str, Bar]:
+    """Return the bars by software ID, without software that only hidden applications have today."""
+    record = find_track_record(world.facts)
+    if record is None:
+        return {}
+    listed = () if isinstance(world.applications, Missing) else world.applications
+    hidden = {application.software.id for application in world.hidden if application.software}
+    hidden -= {application.software.id for application in listed if application.software}
+    return {bar.software: bar for bar in list_bars(record) if bar.software not in hidden}
+
+
+def build_chart(world: World) -> _Chart | None:
+    """Return the chart of the site's track record; None if it has no bar."""
+    record = find_track_record(world.facts)
+    bars = _index_bars(world).values()
+    if record is None or not bars:
+        return None
+    first = min(bar.runs[0][0] for bar in bars)
+    last = record.present.day
+
+    def place(day: date) -> float:
+        return round(100 * (day - first).days / max((last - first).days, 1), 1)
+
+    def place_spans(periods: tuple[tuple[date, date], ...]) -> tuple[_Span, ...]:
+        return tuple(_Span(place(start), round(place(end) - place(start), 1)) for start, end in periods)
+
+    layers: dict[str, list[_Row]] = {layer: [] for layer in LAYER_OF.values()}
+    for bar in sorted(bars, key=lambda bar: (bar.runs[0][0], bar.until)):
+        name = name_software(our_software().by_name[plain(bar.software)])
+        words = ", ".join(filter(None, (_describe_period(bar, record), _describe_versions(bar))))
+        notches = tuple(map(place, bar.upgrades))
+        row = _Row(name, not bar.is_current, words, place_spans(bar.runs), place_spans(bar.gaps), notches)
+        layers[LAYER_OF[bar.software]].append(row)
+    years = [date(year, 1, 1) for year in range(first.year, last.year + 1) if first <= date(year, 1, 1)]
+    labels = {str(day.year): place(day) for day in years[:: len(years) // (_MAX_YEARS + 1) + 1]}
+    return _Chart(
+        heading=_describe_length(first, last, is_lower_bound=_may_be_older(first, record)),
+        first=_say_month(first),
+        last=_say_month(last),
+        labels={text: percent for text, percent in labels.items() if percent <= _LAST_LABEL_PERCENT},
+        layers={tr_known(layer): rows for layer, rows in layers.items() if rows},
+        has_gaps=any(bar.gaps for bar in bars),
+    )
+
+
+def describe_dates(world: World) -> dict[str, str]:
+    """Return when each component was in Git, like `In Git since Jan 2024`, by its ID in the software catalogue."""
+    record = find_track_record(world.facts)
+    dates = {}
+    for software, bar in _index_bars(world).items():
+        if record and bar.is_current:
+            dates[software] = _mention_gaps(tr("In Git since {month}", month=_say_start(bar, record)), bar)
+        else:
+            dates[software] = tr("In Git until {month}", month=_say_end(bar))
+    return dates
+
+
+def _describe_period(bar: Bar, record: TrackRecord) -> str:
+    if bar.is_current:
+        text = tr("Since {month}", month=_say_start(bar, record))
+    elif bar.since == bar.until:
+        text = tr("Seen in {month}", month=_say_month(bar.since))
+    else:
+        text = capitalise(tr("{first} to {last}", first=_say_start(bar, record), last=_say_end(bar)))
+    text = _mention_gaps(text, bar)
+    earliest = bar.runs[0][0]
+    return tr("{dates} (first in {month})", dates=text, month=_say_month(earliest)) if earliest < bar.since else text
+
+
+def _mention_gaps(dates: str, bar: Bar) -> str:
+    return tr("{dates}, with gaps", dates=dates) if any(bar.since <= start for start, _ in bar.gaps) else dates
+
+
+def _say_start(bar: Bar, record: TrackRecord) -> str:
+    return _say_month(bar.since, is_bound=_may_be_older(bar.since, record))
+
+
+def _say_end(bar: Bar) -> str:
+    return _say_month(bar.until, is_bound=not bar.is_removed)
+
+
+def _may_be_older(day: date, record: TrackRecord) -> bool:
+    """Return whether a day is that of the first sample, and earlier commits weren't read."""
+    oldest = record.past[0]
+    return day == oldest.day and bool(oldest.is_cut or record.unread)
+
+
+def _say_month(day: date, *, is_bound: bool = False) -> str:
+    text = f"{month(day)}\N{NO-BREAK SPACE}{day.year}"
+    return tr("at least {month}", month=text) if is_bound else text
+
+
+def _describe_versions(bar: Bar) -> str:
+    if bar.versions is None:
+        return ""
+    first, last, is_of_chart = bar.versions
+    text = tr("{first} to {last}", first=first, last=last) if first not in ("", last) else last
+    text = tr("chart {version}", version=text) if is_of_chart else text
+    if first:
+        return text
+    return tr("now {version}", version=text) if bar.is_current else tr("ending with {version}", version=text)
+
+
+def _describe_length(first: date, last: date, *, is_lower_bound: bool) -> str:
+    """Return how many whole years or months a track record covers."""
+    months = 12 * (last.year - first.year) + last.month - first.month
+    if not months:
+        return tr("In Git")
+    if months < _MONTHS_AS_YEARS:
+        length = trn("{number} month", "{number} months", months, number=spell(months))
+    else:
+        length = tr("{number} years", number=spell(months // 12))
+    if is_lower_bound:
+        return tr("At least {length} in Git", length=length)
+    return capitalise(tr("{length} in Git", length=length))
