@@ -43,7 +43,9 @@ def _read(source: GitopsSettings, owner: str) -> Timeline | None:
     """Return a repository's timeline; None if it can't be read, which a build reports."""
     try:
         with checkout.opened(source, cache_folder()) as opened:
-            return opened.store and read_timeline(opened.store, opened.repository.commit, datetime.now(UTC), owner)
+            if opened.store is None:
+                return None
+            return read_timeline(opened.store, opened.repository.commit, datetime.now(UTC), owner)
     except KubefolioError:
         return None
 
