@@ -7,8 +7,11 @@ import shutil
 import subprocess
 from collections import Counter
 from collections.abc import Iterable
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime, time, timedelta
+from itertools import pairwise
 from pathlib import Path
+
+import yaml
 
 from examples.homelab.backdate import backdate
 from examples.homelab.world.delivery import deployed_at
@@ -28,6 +31,11 @@ _NAMED = {
 }
 """Author and committer, so that commit IDs are reproducible."""
 
+_RETIRED = {
+    "ingress-nginx": "https://kubernetes.github.io/ingress-nginx",
+    "metallb": "https://metallb.github.io/metallb",
+}
+"""The chart repositories of the folders that were removed."""
 _LAST_COMMIT = datetime(2026, 11, 21, 20, 30, tzinfo=UTC)
 
 
@@ -35,7 +43,8 @@ def commit_repository(directory: Path) -> str:
     """Commit the GitOps part of the example as a repository of its own in a new directory; return the last commit's id.
 
     Each application is a commit of its own, at a date that its name decides, and another one a few minutes before its
-    last deployment. The same files give the same id.
+    last deployment. The platform's charts have the earlier versions of `world/platform.yaml`. The same files give the
+    same id.
     """
     for folder in GITOPS:
         shutil.copytree(ROOT / folder, directory / folder)
@@ -44,13 +53,55 @@ def commit_repository(directory: Path) -> str:
     for _, folder in changed:
         with (directory / folder / "kustomization.yaml").open("a", encoding="utf-8") as file:
             file.write("# new\n")
-    for date, folder in sorted((*added[:-1], *changed)) + added[-1:]:
+    upgrades = _turn_back(directory)
+    for date, folder in sorted((*added[:-1], *changed, *upgrades)) + added[-1:]:
         verb = "Update" if (date, folder) in changed else "Add"
         if verb == "Update":
             shutil.copy(ROOT / folder / "kustomization.yaml", directory / folder)
-        _git(directory, date, "add", "--all", folder)
+        elif (date, folder) in upgrades:
+            verb = _upgrade(directory, folder, *upgrades[date, folder])
+        _git(directory, date, "add", "--all", folder, "bootstrap")
         _git(directory, date, "commit", "--quiet", f"--message={verb} {Path(folder).name}")
     return _git(directory, _LAST_COMMIT, "rev-parse", "HEAD").strip()
+
+
+def _load_platform() -> dict[str, dict[datetime, str | None]]:
+    """Return the versions of each platform folder, by the time of their commit."""
+    written = yaml.safe_load((ROOT / "world/platform.yaml").read_text(encoding="utf-8"))
+    return {
+        f"infrastructure/{name}": {datetime.combine(day, time(20), UTC): version for day, version in versions.items()}
+        for name, versions in written.items()
+    }
+
+
+def _turn_back(directory: Path) -> dict[tuple[datetime, str], tuple[str | None, str | None]]:
+    """Give the platform its first versions; return the old and new version of each later commit, by time and folder."""
+    upgrades = {}
+    for folder, versions in _load_platform().items():
+        first = versions[min(versions)]
+        last = versions[max(versions)]
+        if last is None:
+            name = Path(folder).name
+            (directory / folder).mkdir()
+            (directory / folder / "app.yaml").write_text(f'namespace: {name}\nwave: "0"\n', encoding="utf-8")
+            chart = f"helmCharts: [{{name: {name}, repo: {_RETIRED[name]}, version: {first}}}]\n"
+            (directory / folder / "kustomization.yaml").write_text(chart, encoding="utf-8")
+        else:
+            _upgrade(directory, folder, last, first)
+        for (_, old), (date, new) in pairwise(versions.items()):
+            upgrades[date, folder] = (old, new)
+    return upgrades
+
+
+def _upgrade(directory: Path, folder: str, old: str | None, new: str | None) -> str:
+    """Change the version of a folder's chart, or remove the folder; return the verb for the commit."""
+    if old is None or new is None:
+        shutil.rmtree(directory / folder)
+        return "Remove"
+    application = directory / f"bootstrap/applications/{Path(folder).name}.yaml"
+    file = application if application.exists() else directory / folder / "kustomization.yaml"
+    file.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
+    return "Upgrade"
 
 
 def _commits() -> list[tuple[datetime, str]]:
@@ -58,7 +109,10 @@ def _commits() -> list[tuple[datetime, str]]:
     born = parse_time(load_cluster().born)
     folders = sorted(f"{top}/{one.name}" for top in GITOPS for one in (ROOT / top).iterdir() if one.is_dir())
     applications = (folder for folder in folders if not folder.startswith("bootstrap/"))
-    dated = sorted((moment(f"committed/{folder}", born, _LAST_COMMIT), folder) for folder in applications)
+    days = {folder: moment(f"committed/{folder}", born, _LAST_COMMIT) for folder in applications}
+    days |= {folder: min(versions) for folder, versions in _load_platform().items()}
+    days["infrastructure/cloudflared"] = datetime(2026, 9, 14, tzinfo=UTC)  # as in the example's history
+    dated = sorted((date, folder) for folder, date in days.items())
     return [(born, "bootstrap"), *dated[:-1], (_LAST_COMMIT, dated[-1][1])]
 
 

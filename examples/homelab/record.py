@@ -22,12 +22,14 @@ from examples.homelab.world.definitions import build_definitions
 from examples.homelab.world.inventory import load_cluster
 from examples.homelab.world.metrics import write_metrics
 from examples.homelab.world.names import NOW
-from kubefolio.config.settings import Settings, SourcesSettings
+from kubefolio.config.settings import Settings, SourcesSettings, TrackRecordSettings
 from kubefolio.facts.base import Reading
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import load_catalogue
+from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.read import collect
+from kubefolio.pipeline.track_record import add_track_record
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
@@ -103,7 +105,9 @@ def record_facts(stage: Stage, output: Path) -> None:
             gitops=GitopsSettings(url=str(stage.repository), ref="main"),
             prometheus=PrometheusSettings(url=stage.prometheus_url),
         )
-        facts = collect(Settings(sources=sources), stage.now, catalogue=load_catalogue(str(MEASURES)))
+        settings = Settings(sources=sources, track_record=TrackRecordSettings(timeout_s=600.0))
+        facts = collect(settings, stage.now, catalogue=load_catalogue(str(MEASURES)))
+    facts = add_track_record(facts, settings, stage.now, ignore, reads_past=True)
     write_snapshot(msgspec.structs.replace(facts, example=True, namespaces=_unnamed(facts.namespaces)), output)
 
 

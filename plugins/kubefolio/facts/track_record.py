@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import date
@@ -10,8 +9,6 @@ from datetime import date
 import msgspec
 
 from kubefolio.facts.editions import Public
-
-_RELEASE = re.compile(r"(\d{1,6}\.\d{1,6})?")
 
 
 class Sighting(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -24,11 +21,6 @@ class Sighting(msgspec.Struct, frozen=True, omit_defaults=True):
     chart_version: Public[str] = ""
     chart: Public[int] = 0
     publisher: Public[int] = 0
-
-    def __post_init__(self) -> None:
-        """Refuse a version that's more than two numbers, since pages compare them."""
-        if not (_RELEASE.fullmatch(self.version) and _RELEASE.fullmatch(self.chart_version)):
-            raise ValueError("a version of the track record must look like 1.20")
 
 
 class Sample(msgspec.Struct, frozen=True, omit_defaults=True):

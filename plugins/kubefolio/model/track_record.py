@@ -10,7 +10,7 @@ from typing import NamedTuple
 from zlib import crc32
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.versions import shorten_version
+from kubefolio.core.versions import find_direction, shorten_version
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -145,14 +145,14 @@ def _compare(old: Sighting, new: Sighting) -> Versions | None:
         return Versions(old.version, new.version, is_of_chart=False)
     if not (old.chart_version and new.chart_version) or old.chart != new.chart:
         return None
-    has_same_major = _parse(old.chart_version)[0] == _parse(new.chart_version)[0]
+    has_same_major = old.chart_version.partition(".")[0] == new.chart_version.partition(".")[0]
     is_same_chart = old.publisher == new.publisher or has_same_major
     return Versions(old.chart_version, new.chart_version, is_of_chart=True) if is_same_chart else None
 
 
 def _is_upgrade(old: Sighting, new: Sighting) -> bool:
     versions = _compare(old, new)
-    return versions is not None and _parse(versions.first) < _parse(versions.last)
+    return versions is not None and find_direction(versions.first, versions.last) == "upgraded"
 
 
 def _span_versions(sightings: Sequence[Sighting]) -> Versions | None:
@@ -163,7 +163,3 @@ def _span_versions(sightings: Sequence[Sighting]) -> Versions | None:
     if last.version or last.chart_version:
         return Versions("", last.version or last.chart_version, is_of_chart=not last.version)
     return None
-
-
-def _parse(release: str) -> tuple[int, ...]:
-    return tuple(map(int, release.split(".")))

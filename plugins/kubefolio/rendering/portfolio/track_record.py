@@ -116,7 +116,7 @@ def _describe_period(bar: Bar, record: TrackRecord) -> str:
     elif bar.since == bar.until:
         text = tr("Seen in {month}", month=_say_month(bar.since))
     else:
-        text = capitalise(tr("{first} to {last}", first=_say_start(bar, record), last=_say_end(bar)))
+        text = capitalise(tr("{start} to {end}", start=_say_start(bar, record), end=_say_end(bar)))
     text = _mention_gaps(text, bar)
     earliest = bar.runs[0][0]
     return tr("{dates} (first in {month})", dates=text, month=_say_month(earliest)) if earliest < bar.since else text
@@ -149,7 +149,7 @@ def _describe_versions(bar: Bar) -> str:
     if bar.versions is None:
         return ""
     first, last, is_of_chart = bar.versions
-    text = tr("{first} to {last}", first=first, last=last) if first not in ("", last) else last
+    text = tr("{start} to {end}", start=first, end=last) if first not in ("", last) else last
     text = tr("chart {version}", version=text) if is_of_chart else text
     if first:
         return text
