@@ -22,6 +22,7 @@ from benchmarks.earlier import SIZES, find_last_release, measure_against, resolv
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
+from benchmarks.track_record import measure_track_record
 from benchmarks.traffic import measure_traffic
 from benchmarks.trying import measure_trying
 from benchmarks.uptime import measure_uptime
@@ -79,6 +80,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "building": _measure_sites,
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
+    "track-record": lambda report, folder, plan: measure_track_record(report, folder, plan.rounds.short),
     "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.short),
     "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),
 }

@@ -11,10 +11,14 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
+from msgspec.structs import replace
 
 from kubefolio.cli import main
 from kubefolio.config.load import load_settings
+from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
+from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.track_record import find_track_record, list_bars
+from kubefolio.pipeline.edition import make_public
 from kubefolio.pipeline.read import read_site
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
@@ -32,7 +36,7 @@ skills: [{{domain: Networking, technologies: [Cilium (eBPF), MetalLB, Python]}}]
 
 {{{{ portfolio("skills") }}}}
 """
-pytestmark = pytest.mark.usefixtures("own_cache")
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
 
 
 @pytest.fixture(autouse=True)
@@ -44,6 +48,7 @@ def _site(tmp_path, monkeypatch):
     Path("docs/index.md").write_text(PAGE)
     configure()
     git("init", "--quiet", "--initial-branch=main")
+    git("remote", "add", "origin", "https://git.example.org/lab")
 
 
 def configure(gitops="../repo", **options):
@@ -76,7 +81,8 @@ def folder(name, revision="HEAD"):
 
 
 def deployment(name, image):
-    spec = {"template": {"spec": {"containers": [{"name": name, "image": image}]}}}
+    template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [{"name": name, "image": image}]}}
+    spec = {"selector": {"matchLabels": {"app": name}}, "template": template}
     return json.dumps({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec})
 
 
@@ -213,12 +219,13 @@ def test_a_branch_counts_from_its_merge():
 
 
 def test_a_pinned_branch_doesnt_date_its_later_commits_back():
-    commit("2026-01-10", edge=folder("edge", "stable"), files={"edge/app.yaml": deployment("web", "nginx:1.27")})
+    commit("2026-01-10", edge=folder("edge", "stable"), files={"edge/velero.yaml": chart("velero", "8.0.0")})
     git("switch", "--quiet", "--create", "stable")
-    commit("2026-08-10", files={"edge/app.yaml": deployment("traefik", "traefik:v3.1.2")})
+    commit("2026-08-10", files={"edge/traefik.yaml": chart("traefik", "31.0.0")})
     git("switch", "--quiet", "main")
+    commit("2026-08-20")
     commit("2026-09-20")
-    assert words()["Traefik"] == "Since Sep 2026, 3.1"
+    assert words()["Traefik"] == "Since Sep 2026, chart 31.0"
 
 
 @pytest.mark.parametrize("wrong", ["1971-01-01", "2019-01-01", "2040-01-01"])
@@ -318,8 +325,8 @@ def test_a_url_is_read_like_its_folder():
 @pytest.mark.parametrize(
     ("decisions", "public"),
     [
-        ("names: {alias: [metallb]}", {"Argo CD", "Cilium", "Vault"}),
-        ("names: {hide: [metallb]}", {"Argo CD", "Cilium", "Vault"}),
+        ("names: {alias: [metallb]}", {"Argo CD", "Cilium", "HashiCorp Vault"}),
+        ("names: {hide: [metallb]}", {"Argo CD", "Cilium", "HashiCorp Vault"}),
         ("names: {hide: [moonshot]}", {"Argo CD", "Cilium", "MetalLB"}),
         ("software: alias", set()),
     ],
@@ -332,13 +339,24 @@ def test_what_public_yml_keeps_private_is_in_no_file_and_can_return(decisions, p
     run("snapshot")
     stored = Path("snapshot.json").read_text() + Path("history.jsonl").read_text()
     samples = "".join(re.findall(r'"track_record":.*', stored))
-    for name, word in {"MetalLB": "metallb", "Vault": "vault", "Cilium": "cilium"}.items():
+    for name, word in {"MetalLB": "metallb", "HashiCorp Vault": "vault", "Cilium": "cilium"}.items():
         assert (word in samples) == (name in public)
-    assert not re.search(r"moonshot|Robin|example\.org", stored)
+    assert not re.search(r"moonshot|Robin", stored)
     empty_cache(monkeypatch, tmp_path)
     assert not read()[1]
     Path("public.yml").write_text("software: publish")
-    assert {"MetalLB", "Vault"} < set(words())
+    assert {"MetalLB", "HashiCorp Vault"} < set(words())
+
+
+def test_every_platform_component_is_public_by_default():
+    make_past()
+    facts = read()[0]
+    sample = Sample(NOW.date(), sightings=tuple(map(Sighting, LAYER_OF)))
+    repository = replace(facts.repository.known[0], track_record=TrackRecord((sample,), sample))
+    facts = replace(facts, edition="private", repository=replace(facts.repository, value=(repository,)))
+    edition = make_public(load_settings(CONFIG), facts, print)
+    assert find_track_record(edition.facts).past == (sample,)
+    assert [edition.recall(software) for software in LAYER_OF] == list(LAYER_OF)
 
 
 def test_a_name_that_becomes_private_leaves_the_earlier_lines_of_the_history():
@@ -349,7 +367,6 @@ def test_a_name_that_becomes_private_leaves_the_earlier_lines_of_the_history():
     assert "metallb" not in Path("history.jsonl").read_text()
 
 
-@pytest.mark.slow
 def test_the_block_and_the_skills_are_built_from_a_snapshot_without_git():
     make_past()
     run("snapshot")
@@ -360,7 +377,6 @@ def test_the_block_and_the_skills_are_built_from_a_snapshot_without_git():
     assert re.search(r"Cilium \(eBPF\) In Git since Apr 2026 ?MetalLB In Git until Apr 2026 ?Python", text)
 
 
-@pytest.mark.slow
 def test_a_site_without_the_block_reads_no_past_and_a_later_block_says_what_to_do():
     make_past()
     Path("docs/index.md").write_text(PAGE.replace(BLOCK, ""))
@@ -370,7 +386,6 @@ def test_a_site_without_the_block_reads_no_past_and_a_later_block_says_what_to_d
     assert "the snapshot has none. Save it again" in run("build", "--from", "snapshot.json")
 
 
-@pytest.mark.slow
 def test_a_pod_publishes_its_first_page_before_it_reads_the_past():
     make_past()
     run("build", "--into", "../served", "--no-strict")
@@ -379,7 +394,6 @@ def test_a_pod_publishes_its_first_page_before_it_reads_the_past():
     assert "Seven months in Git" in read_text("../served/current/site/index.html")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first", "author", "has_block"),
     [("2026-03-01", "Robin", True), ("2026-04-10", "Robin", False), ("2023-01-01", "Upstream", False)],

@@ -199,7 +199,7 @@ class _Sampler:
                 report_progress(f"track record, commit {number} of {len(days)}")
                 sample = Sample(day)
                 try:
-                    facts = FactSet(**list_gitops_readings(read_commit(commit, day), Origin("gitops", "")))  # type: ignore[arg-type]  # all are readings
+                    facts = FactSet(**list_gitops_readings(read_commit(commit), Origin("gitops", "")))  # type: ignore[arg-type]  # all are readings
                     sample = _take_sample(facts, day, self._choose_hidden(facts))
                 except SourceError as error:
                     if error.reason != NOT_THERE:  # then the next run may succeed

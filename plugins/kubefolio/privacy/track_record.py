@@ -10,6 +10,7 @@ from kubefolio.facts.track_record import Sample
 from kubefolio.model.software import our_software, plain
 from kubefolio.model.track_record import find_track_record
 from kubefolio.privacy.decisions import Decisions
+from kubefolio.privacy.names import key_of
 
 
 def sum_decisions(decisions: Decisions) -> int:
@@ -25,7 +26,9 @@ def withhold_track_record(facts: FactSet, decisions: Decisions, show: Callable[[
 
     def is_public(software_id: str) -> bool:
         software = our_software().by_name.get(plain(software_id))
-        return software is not None and all(show(name) == name for name in (software_id, software.name))
+        if software is None or decisions.software == "alias":
+            return False
+        return all(show(name) == name for name in (software_id, key_of(software.name)))
 
     def withhold(sample: Sample) -> Sample:
         public = tuple(sighting for sighting in sample.sightings if is_public(sighting.software))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import NamedTuple
 
@@ -18,9 +18,11 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.home import capitalise, spell
 
 _MONTHS_AS_YEARS = 24
-_MAX_YEARS = 6
-"""Labels on the axis that fit on a phone."""
-_LAST_LABEL_PERCENT = 90
+_LABEL_STEPS = (1, 3, 6, 12, 24)
+"""Months between the labels of the axis."""
+_MAX_STEPS = 5
+_LAST_LABEL_PERCENT = 88
+"""With these two limits, the labels fit on a phone."""
 
 
 class _Span(NamedTuple):
@@ -86,16 +88,28 @@ def build_chart(world: World) -> _Chart | None:
         notches = tuple(map(place, bar.upgrades))
         row = _Row(name, not bar.is_current, words, place_spans(bar.runs), place_spans(bar.gaps), notches)
         layers[LAYER_OF[bar.software]].append(row)
-    years = [date(year, 1, 1) for year in range(first.year, last.year + 1) if first <= date(year, 1, 1)]
-    labels = {str(day.year): place(day) for day in years[:: len(years) // (_MAX_YEARS + 1) + 1]}
     return _Chart(
         heading=_describe_length(first, last, is_lower_bound=_may_be_older(first, record)),
         first=_say_month(first),
         last=_say_month(last),
-        labels={text: percent for text, percent in labels.items() if percent <= _LAST_LABEL_PERCENT},
+        labels={text: place(day) for day, text in _label_axis(first, last) if place(day) <= _LAST_LABEL_PERCENT},
         layers={tr_known(layer): rows for layer, rows in layers.items() if rows},
         has_gaps=any(bar.gaps for bar in bars),
     )
+
+
+def _label_axis(first: date, last: date) -> Iterator[tuple[date, str]]:
+    """Yield evenly spaced starts of months with their labels, which for a long period are years."""
+    months = range(_count_months(first), _count_months(last) + 1)
+    step = next((step for step in _LABEL_STEPS if len(months) <= step * _MAX_STEPS), _LABEL_STEPS[-1])
+    for count in months:
+        if count % step == 0:
+            day = date(count // 12, count % 12 + 1, 1)
+            yield day, _say_month(day) if step % 12 else str(day.year)
+
+
+def _count_months(day: date) -> int:
+    return 12 * day.year + day.month - 1
 
 
 def describe_dates(world: World) -> dict[str, str]:
@@ -151,6 +165,8 @@ def _describe_versions(bar: Bar) -> str:
     first, last, is_of_chart = bar.versions
     text = tr("{start} to {end}", start=first, end=last) if first not in ("", last) else last
     text = tr("chart {version}", version=text) if is_of_chart else text
+    if first == last and not is_of_chart:
+        return tr("version {version}", version=last)
     if first:
         return text
     return tr("now {version}", version=text) if bar.is_current else tr("ending with {version}", version=text)
@@ -158,7 +174,7 @@ def _describe_versions(bar: Bar) -> str:
 
 def _describe_length(first: date, last: date, *, is_lower_bound: bool) -> str:
     """Return how many whole years or months a track record covers."""
-    months = 12 * (last.year - first.year) + last.month - first.month
+    months = _count_months(last) - _count_months(first)
     if not months:
         return tr("In Git")
     if months < _MONTHS_AS_YEARS:

@@ -3,7 +3,6 @@
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
-from datetime import date
 from itertools import chain
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -150,8 +149,8 @@ def read(
 
 
 @contextmanager
-def open_past(settings: GitopsSettings, cache_dir: Path, head: str) -> Iterator[Callable[[str, date], GitopsFacts]]:
-    """Yield a function that returns what a commit deployed on a day, after `read` has fetched the repository.
+def open_past(settings: GitopsSettings, cache_dir: Path, head: str) -> Iterator[Callable[[str], GitopsFacts]]:
+    """Yield a function that returns what a past commit deployed, after `read` has fetched the repository.
 
     It pulls no charts, and leaves the cache of parsed files to today's commit.
     """
@@ -163,11 +162,11 @@ def open_past(settings: GitopsSettings, cache_dir: Path, head: str) -> Iterator[
         latest = checkout.open_commit(settings, store, head, own_urls, stack)
         revisions = stack.enter_context(PastRevisions(latest, settings))
 
-        def read_commit(commit: str, day: date) -> GitopsFacts:
+        def read_commit(commit: str) -> GitopsFacts:
             cache.forget_unused()
             with ExitStack() as files:
                 opened = checkout.open_commit(settings, store, commit, own_urls, files)
-                revisions.go_back(opened, day)
+                revisions.go_back(opened)
                 repo = Repo(opened.tree, cache, settings, revisions)
                 facts = _read_deployed(repo, list(repo.list_paths()), opened)
                 return msgspec.structs.replace(facts, problems=tuple(sorted(repo.problems)))

@@ -2,7 +2,6 @@
 
 import re
 from contextlib import ExitStack, suppress
-from datetime import date
 from functools import cached_property
 from pathlib import Path
 
@@ -110,18 +109,16 @@ class Revisions(ExitStack):
 
 
 class PastRevisions(Revisions):
-    """The revisions of a repository as they were on past days. Nothing is fetched."""
+    """The revisions of a repository that existed when a past commit was made. Nothing is fetched."""
 
-    _day = date.max
-
-    def go_back(self, opened: Checkout, day: date) -> None:
-        """Let a past commit stand for the default branch, and hide all commits from this day on."""
+    def go_back(self, opened: Checkout) -> None:
+        """Let a past commit stand for the default branch."""
         self._opened = opened
         self._trees = {opened.repository.commit: opened.tree}
-        self._day = day
 
     def _read_tree(self, store: Path, commit: str) -> Tree:
-        committed_at = described(self._settings, resolve(store, commit), store).committed_at
-        if committed_at is None or committed_at.date() >= self._day:
-            raise SourceError(f"gitops: {commit} didn't exist on {self._day}", git.NOT_READ)
+        pinned_at = described(self._settings, resolve(store, commit), store).committed_at
+        opened_at = self._opened.repository.committed_at
+        if not (pinned_at and opened_at and pinned_at <= opened_at):
+            raise SourceError(f"gitops: {commit} is newer than the commit that names it", git.NOT_READ)
         return super()._read_tree(store, commit)
