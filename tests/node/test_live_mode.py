@@ -125,8 +125,8 @@ def installation(cluster, shop):
     site = Site(cluster, NAME)
     site.create("argocd")
     assert site.values["persistence"]["storageClass"] == "disk"
-    with (site.folder / "public.yml").open("a") as public:
-        public.write(f"names: {{publish: [{NAME}]}}\n")
+    public = site.folder / "public.yml"
+    public.write_text(yaml.safe_dump(yaml.safe_load(public.read_text()) | {"names": {"publish": [NAME]}}))
     version = yaml.safe_load((site.folder / "vendor/kubefolio/Chart.yaml").read_text())["appVersion"]
     build_and_load(shop, cluster, site.folder / "Dockerfile", f"{site.values['image']['repository']}:{version}")
     site.push()
