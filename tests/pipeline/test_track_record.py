@@ -181,6 +181,26 @@ def test_a_break_is_never_counted(removed, back, expected):
     commit(back, cilium="1.16.0")
     commit("2026-09-20")
     assert words()["Cilium"] == expected
+    bar = next(bar for bar in list_bars(find_track_record(read()[0])) if bar.software == "cilium")
+    assert bool(bar.gaps) == bool(removed)
+
+
+def test_a_namesake_gets_no_bar_and_an_operators_chart_no_version():
+    files = {"vault/app.yaml": deployment("vault", "ghcr.io/robin/photos:7.7.0")}
+    commit("2026-01-10", vault=folder("vault"), flux=chart("flux-instance", "0.58.0"), files=files)
+    commit("2026-09-20")
+    assert words() == {"": "Seven months in Git", "Argo CD": "Since Feb 2026", "Flux": "Since Feb 2026"}
+
+
+def test_an_empty_block_says_why():
+    make_past()
+    configure(track_record={"since": "2026-08-15"})
+    facts, warnings = read()
+    assert build_chart(World(facts, Site())) is None
+    assert "until a whole calendar month" in warnings[-1]
+    clone_last_commit()
+    configure("../shallow")
+    assert "fetch-depth: 0" in read()[1][-1]
 
 
 def test_a_commit_that_wasnt_read_fully_proves_no_removal():

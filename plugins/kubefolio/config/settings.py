@@ -131,8 +131,6 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The alias key, and the path of the table of aliases."""
     portfolio: dict[str, Any] = {}
     """Who the site is about; see `kubefolio.rendering.portfolio.profile.Profile`."""
-    track_record: TrackRecordSettings | None = None
-    """The options of the `track_record` block. If they're set, Git's past is read even if no page has the block."""
     software: tuple[Software, ...] = ()
     """Your own software, with its purpose; overrides the built-in catalogue."""
     waves: dict[int, str | dict[str, str]] = {}
@@ -167,6 +165,8 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         Annotated[str, checked_by(_check_directive)], tuple[Annotated[str, checked_by(_check_source)], ...]
     ] = {}
     """What your pages may load from other sites, by directive, like `img-src: [https://img.shields.io]`."""
+    track_record: TrackRecordSettings | None = None
+    """The options of the `track_record` block. If they're set, Git's past is read even if no page has the block."""
 
     @property
     def hardware_by_cluster(self) -> Hardware:

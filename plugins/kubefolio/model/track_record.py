@@ -14,6 +14,7 @@ from kubefolio.core.versions import find_direction, shorten_version
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
+from kubefolio.facts.software import Software
 from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.declared import list_unread
@@ -25,6 +26,8 @@ from kubefolio.model.version import EXACT
 _CONTROLLERS = {"argocd": "argo-cd", "flux": "flux"}
 """The engine of a declared application → the software that applies it."""
 _UNREAD_FILES = ("broken", "limit")
+_OF_AN_OPERATOR = "-instance"
+"""The end of a chart like `flux-instance`, which has the version of the software's operator."""
 _CHECKSUMS = 1000
 """Enough to tell a product's few charts apart, and too few to give a name away."""
 
@@ -37,12 +40,25 @@ def take_sample(facts: FactSet, day: date, is_hidden: Callable[[Application], bo
     engines = {application.engine for application in seen(facts.declared_applications)}
     installers = defaultdict[str, list[Application]](list)
     installers.update({software: [] for engine, software in _CONTROLLERS.items() if engine in engines})
+    is_in_doubt = any(problem.kind_of_problem in _UNREAD_FILES for problem in seen(facts.document_problems))
     for application in declared:
-        if application.software and application.software.id in LAYER_OF and not is_hidden(application):
-            installers[application.software.id].append(application)
-    has_unread_file = any(problem.kind_of_problem in _UNREAD_FILES for problem in seen(facts.document_problems))
+        software = application.software
+        if software is None or software.id not in LAYER_OF or is_hidden(application):
+            continue
+        if _may_be_namesake(application, software):
+            is_in_doubt = True
+        else:
+            installers[software.id].append(application)
     sightings = tuple(_sight(software, installers[software]) for software in sorted(installers))
-    return Sample(day, is_complete=not (has_unread_file or list_unread(facts)), sightings=sightings)
+    return Sample(day, is_complete=not (is_in_doubt or list_unread(facts)), sightings=sightings)
+
+
+def _may_be_namesake(application: Application, software: Software) -> bool:
+    """Return whether an application has images, and yet nothing but its name says that it's this software."""
+    packages = [str(chart.name) for chart in application.charts]
+    packages += (name for declared in application.declarations for name in declared.application.remote_software)
+    is_installed = our_software().is_installed(software, application.name, packages, application.images)
+    return bool(application.images) and not is_installed
 
 
 def _sight(software: str, installers: Sequence[Application]) -> Sighting:
@@ -53,6 +69,7 @@ def _sight(software: str, installers: Sequence[Application]) -> Sighting:
         for application in installers
         for chart in application.charts
         if chart.repository and our_software().is_chart_of(chart.name, application.software)
+        if not chart.name.endswith(_OF_AN_OPERATOR)
     ]
     if not charts:
         return Sighting(software, version)
@@ -84,9 +101,9 @@ class Bar:
     runs: tuple[tuple[date, date], ...]
     """The first and last day of each unbroken run of samples that have the component, oldest first."""
     gaps: tuple[tuple[date, date], ...]
-    """The days around each single sample that lacks the component, but wasn't read fully."""
+    """The days between two runs, if no sample between them was read fully."""
     since: date
-    """The start of the last run, or of the earliest one that only `gaps` separate from it."""
+    """The start of the last run, or of the earliest one that only `gaps` of a single sample separate from it."""
     is_current: bool
     is_removed: bool
     """Whether a complete sample after the last run lacks the component."""
@@ -118,9 +135,10 @@ def _join(software: str, samples: Sequence[Sample], sightings: Sequence[Sighting
     start = runs[0][0]
     for before, after in pairwise(runs):
         lacking = samples[before[-1] + 1 : after[0]]
-        if len(lacking) == 1 and not lacking[0].is_complete:
+        was_removed = any(sample.is_complete for sample in lacking)
+        if not was_removed:
             gaps.append((samples[before[-1]].day, samples[after[0]].day))
-        else:
+        if was_removed or len(lacking) > 1:
             start = after[0]
     steps = zip(samples[1:], pairwise(sightings), strict=True)
     later = samples[runs[-1][-1] + 1 :]

@@ -40,6 +40,11 @@ _MAX_PAST = 23
 """With the present, that's 24 commits."""
 _STEPS = (1, 3, 6, 12)
 """Months between samples. Each divides the next, so a repository that gets older keeps samples that it has."""
+_SHALLOW = (
+    "track record: the block is empty, because the clone is shallow. Fetch all commits (in GitHub Actions, "
+    "fetch-depth: 0), or commit the history.jsonl of a build that has them"
+)
+_YOUNG = "track record: the block stays empty until a whole calendar month lies between its start and the last commit"
 _BLOCK = re.compile(rb"""portfolio\(\s*["']track_record["']""")
 
 
@@ -76,6 +81,8 @@ def add_track_record(facts: FactSet, settings: Settings, now: datetime, warn: Wa
     days = _choose_days(sampler.find_start(warn), timeline.days[-1])
     if reads_past:
         sampler.read(repository.commit, days, warn)
+    if len(days) <= 1:
+        warn(_SHALLOW if timeline.is_shallow else _YOUNG)
     past = tuple(filter(None, map(sampler.find, days)))
     if past and timeline.is_shallow and past[0].day > timeline.days[0] and sampler.is_cut:
         past = (replace(past[0], is_cut=True), *past[1:])

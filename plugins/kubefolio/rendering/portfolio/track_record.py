@@ -67,13 +67,15 @@ def _index_bars(world: World) -> dict[str, Bar]:
 
 
 def build_chart(world: World) -> _Chart | None:
-    """Return the chart of the site's track record; None if it has no bar."""
+    """Return the chart of the site's track record; None if no bar began before the last commit's month."""
     record = find_track_record(world.facts)
     bars = _index_bars(world).values()
     if record is None or not bars:
         return None
     first = min(bar.runs[0][0] for bar in bars)
     last = record.present.day
+    if _count_months(first) >= _count_months(last):
+        return None
 
     def place(day: date) -> float:
         return round(100 * (day - first).days / max((last - first).days, 1), 1)
@@ -175,8 +177,6 @@ def _describe_versions(bar: Bar) -> str:
 def _describe_length(first: date, last: date, *, is_lower_bound: bool) -> str:
     """Return how many whole years or months a track record covers."""
     months = _count_months(last) - _count_months(first)
-    if not months:
-        return tr("In Git")
     if months < _MONTHS_AS_YEARS:
         length = trn("{number} month", "{number} months", months, number=spell(months))
     else:
