@@ -1,7 +1,7 @@
 """Names of container images, and paths of repositories."""
 
 import re
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from itertools import filterfalse
 
 from kubefolio.core.frozen import frozen
@@ -21,7 +21,7 @@ class Image:
     tag: str
     digest: str
 
-    @property
+    @cached_property
     def name(self) -> str:
         return self.repository.rpartition("/")[2]
 

@@ -1,10 +1,11 @@
 """Who can reach an application: one verdict from all network paths to it, which `zones` has worked out."""
 
 from collections.abc import Iterator, Sequence
+from typing import Any
 
 from msgspec.structs import replace
 
-from kubefolio.facts.base import NOT_RECORDED, Missing
+from kubefolio.facts.base import NOT_RECORDED, Missing, Reading
 from kubefolio.facts.exposure import Backend, Way, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
@@ -100,8 +101,13 @@ def _find_blind_spot(draft: Draft, facts: FactSet, deciding: Way) -> Missing | N
 
 def find_exposure_gap(facts: FactSet, namespace: str) -> Missing | None:
     """Return why there may be more network paths into a namespace than were read."""
-    inputs = pick(facts, _list_deciding_fields())
-    return find_gap(*inputs, namespace=namespace, tolerate=NEWER_KINDS, across_namespaces=True)
+    return find_gap(*_list_incomplete_inputs(facts), namespace=namespace, tolerate=NEWER_KINDS, across_namespaces=True)
+
+
+@once
+def _list_incomplete_inputs(facts: FactSet) -> list[Reading[Any]]:
+    """Return the readings that can expose an application, and that have a gap in some namespace."""
+    return [reading for reading in pick(facts, _list_deciding_fields()) if reading.gap()]
 
 
 def _list_deciding_fields() -> Iterator[str]:

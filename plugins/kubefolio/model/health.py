@@ -2,10 +2,11 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from typing import Any
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
@@ -93,11 +94,17 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     if not parts:
         return doubt or _NOTHING_RUNS
     parts.sort(key=lambda part: part.rank)
-    gap = find_gap(*pick(facts, _list_inputs()), namespace=draft.namespace, tolerate=NEWER_KINDS)
+    gap = find_gap(*_list_incomplete_inputs(facts), namespace=draft.namespace, tolerate=NEWER_KINDS)
     health = Health(tuple(parts), gap)
     if doubt and health.status != "Degraded":
         return doubt
     return Shown(health, tuple(part.subject for part in parts if part.state == health.state))
+
+
+@once
+def _list_incomplete_inputs(facts: FactSet) -> list[Reading[Any]]:
+    """Return the readings that health depends on, and that have a gap in some namespace."""
+    return [reading for reading in pick(facts, _list_inputs()) if reading.gap()]
 
 
 def waits_for_address(application: GitopsApplication, facts: FactSet) -> bool:

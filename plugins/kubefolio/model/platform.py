@@ -127,10 +127,11 @@ def _match_nodes(
     nodes: Iterable[Node], patterns: Mapping[str, str], texts_of: Callable[[Node], Iterable[str]]
 ) -> Iterator[Reported]:
     """Yield each software whose pattern matches a text of some node, such as its OS image, with the versions found."""
+    variants = {tuple(texts_of(node)) for node in nodes}  # most nodes are alike
     for name, pattern in patterns.items():
         versions = set()
-        for node in nodes:
-            for text in texts_of(node):
+        for texts in variants:
+            for text in texts:
                 if match := re.match(pattern, text):
                     versions.add(match.groupdict().get("version") or "")
                     break

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from functools import cache
+from functools import cache, lru_cache
 
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
@@ -39,6 +39,8 @@ MIRRORED = "mirrored-"
 """Rancher mirrors `coredns/coredns` as `rancher/mirrored-coredns-coredns`."""
 MIN_LETTERS = 4
 """An image's name needs this many letters to count as part of an application's name: `loki` does, `db` doesn't."""
+_MANY = 16_384
+"""Answers to remember: one application asks about each of its images many times."""
 _STAGES = frozenset[str]().union(*STAGES)
 _STORES = frozenset(STORE_IMAGES.values()) - {"dragonfly"}
 _OF_A_STORE = re.compile(
@@ -122,6 +124,8 @@ class SoftwareCatalogue:
         self.by_name: dict[str, Software] = {}
         self._by_image: dict[str, Software] = {}
         self._stated: set[str] = set()
+        self._identify = lru_cache(_MANY)(self._identify_image)
+        self._of_package = lru_cache(_MANY)(self._find_by_package)
         ours = set(read_rows())
         for row in rows:
             for name in (row.id, row.name, *row.aliases):
@@ -186,7 +190,7 @@ class SoftwareCatalogue:
         told += self._identify_all(list(images), name).values()
         return any(other and _is_kind_of(software, other) for other in told)
 
-    def _of_package(self, name: str) -> Software | None:
+    def _find_by_package(self, name: str) -> Software | None:
         """Return the software that a chart or an image is named after: Immich for `immich-server`."""
         name = name.rpartition("/")[2]
         return self.by_name.get(plain(name)) or self.by_name.get(plain(_PACKAGING.sub("", name)))
@@ -196,7 +200,7 @@ class SoftwareCatalogue:
         with_maker = (self.by_name.get(plain(word + chart)) for word in name.split("-") if word in self.by_name)
         return self._of_package(chart) or next(filter(None, with_maker), None)
 
-    def _identify(self, image: str, name: str) -> Software | None:
+    def _identify_image(self, image: str, name: str) -> Software | None:
         """Return an image's software. An unlisted image like `me/gitea` only counts in an application named alike."""
         folder, _, image_name = parse_image(image).repository.rpartition("/")
         if software := self.of_image(image):

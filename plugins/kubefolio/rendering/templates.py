@@ -10,7 +10,6 @@ from typing import Any
 from jinja2 import FileSystemLoader, StrictUndefined
 from jinja2.bccache import Bucket, BytecodeCache
 from jinja2.sandbox import ImmutableSandboxedEnvironment
-from msgspec import Struct
 
 from kubefolio.core.cache import read_cached, write_cached
 from kubefolio.core.files import cache_folder
@@ -18,6 +17,8 @@ from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.rendering.components.encode import counted, finalize, format_aged, sentence
 from kubefolio.rendering.components.icons import icon_for
+
+_SAFE_ATTRIBUTES: dict[tuple[type, str], bool] = {}
 
 
 class CompiledTemplates(BytecodeCache):
@@ -40,10 +41,11 @@ class _Environment(ImmutableSandboxedEnvironment):
         return {**self.globals, **(d or {})}
 
     def is_safe_attribute(self, obj: object, attr: str, value: object) -> bool:
-        """Give Jinja's answer, without asking whether a view or a fact is a function, a frame or a mutable list."""
-        if hasattr(type(obj), "__dataclass_fields__") or isinstance(obj, (tuple, Struct)):
-            return not attr.startswith("_")
-        return super().is_safe_attribute(obj, attr, value)
+        """Give Jinja's answer. It depends only on the type and the name, so each pair is asked about once."""
+        key = (type(obj), attr)
+        if key not in _SAFE_ATTRIBUTES:
+            _SAFE_ATTRIBUTES[key] = super().is_safe_attribute(obj, attr, value)
+        return _SAFE_ATTRIBUTES[key]
 
 
 @cache

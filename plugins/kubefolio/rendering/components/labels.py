@@ -50,6 +50,7 @@ class Labels:
         self._about = about
         self._has_aliases = all(cluster.facts.edition == "public" for cluster in clusters)
         self._known_labels: dict[tuple[str, str], str] = {}
+        self._known_texts: dict[tuple[str, str, str], str] = {}
 
     def about(self, cluster: str) -> Labels:
         """Return the labels for the pages about one of the clusters, whose nodes are numbered from 1."""
@@ -104,11 +105,16 @@ class Labels:
         return "".join((*parts, html[done:]))
 
     def _in_encoded(self, text: str, space: str = " ") -> str:
+        """Return encoded text with labels. The name of a node is on many pages, so each text is worked out once."""
+
         def replace(name: re.Match[str]) -> str:
             plain = unescape(name[0])
             return encode(self._label(plain).replace(" ", space)) if _ALIAS.search(plain) else name[0]
 
-        return _NAME.sub(replace, text)
+        key = (current_language().code, text, space)
+        if key not in self._known_texts:
+            self._known_texts[key] = _NAME.sub(replace, text)
+        return self._known_texts[key]
 
     def _in_diagram(self, text: str) -> str:
         """Return Mermaid's text with labels. An ID must be one word, and only quoted text may have parentheses."""

@@ -8,7 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
-from itertools import groupby
+from itertools import groupby, islice
 from urllib.parse import urlsplit
 
 from markupsafe import Markup
@@ -145,7 +145,8 @@ def build_feed(portfolio: Portfolio) -> str:
     if not root:
         return ""
     delivery = portfolio.world.site.places.find(f"{portfolio.world.root}{DELIVERY}")
-    entries = list(entries_of_changes(portfolio.world.site.past, f"{root}{delivery}"))
+    newest_first = entries_of_changes(portfolio.world.site.past, f"{root}{delivery}")
+    entries = list(islice(newest_first, MAX_ENTRIES))
     for note in portfolio.list_notes():
         url = f"{root}{note.address}"
         midnight = datetime(note.day.year, note.day.month, note.day.day, tzinfo=UTC)
