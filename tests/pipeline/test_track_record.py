@@ -258,16 +258,19 @@ def test_a_wrong_clock_adds_no_time(wrong):
     assert words()["Cilium"].startswith("Since Jun 2026")
 
 
-def test_uncommitted_files_get_no_bar_and_stay_as_they_are():
+def test_uncommitted_files_dont_count_and_stay_as_they_are():
     make_past()
+    committed = words()
     Path("../repo/apps/velero.yaml").write_text(chart("velero", "8.0.0"))
-    assert "Velero" not in words()
-    assert git("status", "--short") == "?? apps/velero.yaml\n"
+    Path("../repo/apps/metallb.yaml").write_text(chart("metallb", "0.15.0"))
+    Path("../repo/apps/cilium.yaml").write_text(chart("cilium", "1.99.0"))
+    assert words() == committed
+    assert git("status", "--short") == " M apps/cilium.yaml\n?? apps/metallb.yaml\n?? apps/velero.yaml\n"
 
 
 @pytest.mark.parametrize("name", ["Robin", "Somebody Else"])
 def test_a_fork_starts_with_its_owner_until_they_say_otherwise(name):
-    commit("2023-01-10", "Upstream", cilium="1.14.0")
+    commit("2023-01-10", "Talbot", cilium="1.14.0")
     commit("2026-03-15")
     commit("2026-04-15")
     commit("2026-09-20", "renovate[bot]")
@@ -294,7 +297,7 @@ def test_a_shallow_clone_says_at_least():
     git("clone", "--quiet", "--depth=2", Path("../repo").resolve().as_uri(), "../shallow")
     configure("../shallow")
     assert words() == {
-        "": "At least 1 month in Git",
+        "": "At least one month in Git",
         "Argo CD": "Since at least Aug 2026",
         "Cilium": "Since at least Aug 2026, chart 1.20",
     }
@@ -312,11 +315,33 @@ def test_the_history_spares_another_machine_and_a_shallow_clone_the_past(monkeyp
     assert words(records=True) == words() == expected
 
 
+def test_a_shallow_clone_doesnt_bridge_the_months_that_its_history_lacks():
+    make_past()
+    read(records=True)
+    commit("2026-09-25", cilium=None)
+    commit("2026-11-20", cilium="1.21.0")
+    clone_last_commit()
+    configure("../shallow")
+    assert words()["Cilium"] == "Since Nov 2026 (first in Apr 2026), chart 1.21"
+    assert "fetch-depth: 0" in read()[1][-1]
+
+
+def test_a_hidden_application_is_in_no_sample_and_an_older_history_doesnt_bring_it_back():
+    commit("2025-12-10", moonshot=chart("vault", "0.28.0", called="moonshot"))
+    make_past()
+    read(records=True)
+    Path("public.yml").write_text("names: {hide: [moonshot]}")
+    assert "vault" not in repr(find_track_record(read()[0]))
+    clone_last_commit()
+    configure("../shallow")
+    assert "vault" not in repr(find_track_record(read()[0]))
+
+
 def test_a_damaged_sample_and_a_rewritten_commit_are_read_again(monkeypatch, tmp_path):
     make_past()
     expected = words(records=True)
     history = Path("history.jsonl")
-    history.write_text(re.sub(r'"2026-02-01":"', r"\g<0>x", history.read_text()))
+    history.write_text(history.read_text().replace(",0.13,", ",secret.example,"))
     empty_cache(monkeypatch, tmp_path)
     assert words(records=True) == expected
     shutil.rmtree("../repo/.git")

@@ -10,11 +10,11 @@ from kubefolio.compat.diagram import list_lines
 from kubefolio.facts.base import Missing, NotReadError, Reading
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import read_rows
+from kubefolio.model.layers import PLATFORM_LAYERS
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.diagram.html import write_html
-from kubefolio.rendering.diagram.software import _LAYERS
 from kubefolio.rendering.diagram.text import Box, write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World
@@ -200,6 +200,6 @@ def test_no_diagram_has_an_alias_or_software_that_the_owner_keeps_private(exampl
 
 
 def test_the_stack_names_only_software_of_the_catalogue():
-    named = " ".join(ids for purposes in _LAYERS.values() for ids in purposes.values()).split()
+    named = " ".join(ids for purposes in PLATFORM_LAYERS.values() for ids in purposes.values()).split()
     assert len(named) == len(set(named))
     assert set(named) <= {row.id for row in read_rows()}

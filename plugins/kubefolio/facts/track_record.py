@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import date
@@ -9,6 +10,9 @@ from datetime import date
 import msgspec
 
 from kubefolio.facts.editions import Public
+
+_RECORDED = re.compile(r"20[\d-]+ [\d,]+( [a-z0-9-]+(,(\d+\.\d+)?){2},\d+,\d+)*")
+"""A day, and its sample in the history."""
 
 
 class Sighting(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -27,8 +31,10 @@ class Sample(msgspec.Struct, frozen=True, omit_defaults=True):
     """What the repository declared at the start of a day."""
 
     day: Public[date]
-    key: Public[int] = 0
-    """A checksum of the commit and the options that it was read with."""
+    commit: Public[int] = 0
+    """A checksum of the commit's ID; 0 if no commit was read."""
+    options: Public[int] = 0
+    """A checksum of the options that the commit was read with."""
     is_complete: Public[bool] = False
     """Whether the whole commit was understood. Only then does it prove that other software was absent."""
     is_cut: Public[bool] = False
@@ -44,7 +50,7 @@ class TrackRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     past: Public[tuple[Sample, ...]]
     """Oldest first."""
     present: Public[Sample]
-    """The files that the rest of the site shows, dated like the last commit."""
+    """Of the last commit, and dated like it."""
     unread: Public[int] = 0
     """How many samples the time limit has left for the next run."""
 
@@ -52,8 +58,8 @@ class TrackRecord(msgspec.Struct, frozen=True, omit_defaults=True):
 def record_samples(samples: Iterable[Sample]) -> dict[str, str | int | float | None]:
     """Return samples as a group of the history: by day, a word for the sample and one for each sighting."""
     values: dict[str, str | int | float | None] = {}
-    for sample in samples:
-        head = (sample.key, int(sample.is_complete), int(sample.is_cut), sample.withheld_by)
+    for sample in (sample for sample in samples if sample.commit):
+        head = (sample.commit, sample.options, int(sample.is_complete), int(sample.is_cut), sample.withheld_by)
         rows = (head, *map(msgspec.structs.astuple, sample.sightings))
         values[sample.day.isoformat()] = " ".join(",".join(map(str, row)) for row in rows)
     return values
@@ -64,13 +70,17 @@ def recall_samples(values: Mapping[str, object]) -> list[Sample]:
     samples = []
     for day, text in values.items():
         with suppress(ValueError):
-            head, *words = str(text).split()
-            key, is_complete, is_cut, withheld_by = map(int, head.split(","))
-            sightings = tuple(map(_parse_sighting, words))
-            samples.append(
-                Sample(date.fromisoformat(day), key, bool(is_complete), bool(is_cut), withheld_by, sightings)
-            )
+            samples.append(_parse_sample(day, str(text)))
     return samples
+
+
+def _parse_sample(day: str, text: str) -> Sample:
+    if not _RECORDED.fullmatch(f"{day} {text}"):
+        raise ValueError(f"the sample of {day} is damaged")
+    head, *words = text.split()
+    commit, options, is_complete, is_cut, withheld_by = map(int, head.split(","))
+    sightings = tuple(map(_parse_sighting, words))
+    return Sample(date.fromisoformat(day), commit, options, bool(is_complete), bool(is_cut), withheld_by, sightings)
 
 
 def _parse_sighting(word: str) -> Sighting:

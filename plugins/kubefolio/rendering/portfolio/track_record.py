@@ -178,7 +178,7 @@ def _describe_length(first: date, last: date, *, is_lower_bound: bool) -> str:
     """Return how many whole years or months a track record covers."""
     months = _count_months(last) - _count_months(first)
     if months < _MONTHS_AS_YEARS:
-        length = trn("{number} month", "{number} months", months, number=spell(months))
+        length = trn("one month", "{number} months", months, number=spell(months))
     else:
         length = tr("{number} years", number=spell(months // 12))
     if is_lower_bound:

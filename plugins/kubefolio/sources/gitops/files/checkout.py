@@ -15,6 +15,8 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import DocumentProblem, ProblemKind, Repository
@@ -189,6 +191,18 @@ def locate_store(settings: GitopsSettings, cache_dir: Path) -> Path:
     if "://" in settings.url or is_scp_like(settings.url):
         return cache_dir / "gitops" / f"{git.cache_name(settings.url)}.git"
     return Path(settings.url).expanduser()
+
+
+def has_uncommitted_manifests(settings: GitopsSettings, cache_dir: Path) -> bool:
+    """Return whether a work tree's YAML differs from its commit. `git status` would run the repository's filters."""
+    if settings.ref is not None or not (locate_store(settings, cache_dir) / ".git").exists():
+        return False
+    with opened(settings, cache_dir) as work, opened(replace(settings, ref="HEAD"), cache_dir) as committed:
+        return _index_manifests(work.tree) != _index_manifests(committed.tree)
+
+
+def _index_manifests(tree: Tree) -> dict[str, str]:
+    return {path: tree.blob_id(path) for path in tree.files if path.endswith((".yaml", ".yml"))}
 
 
 def _clear_leftovers(store: Path, timeout_s: float) -> None:

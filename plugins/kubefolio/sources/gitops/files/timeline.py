@@ -13,7 +13,7 @@ from kubefolio.sources.gitops.files.history import FIELD
 
 _EARLIEST = datetime(2015, 1, 1, tzinfo=UTC)
 """Kubernetes had no users before, so an earlier commit was dated by a wrong clock."""
-_BOT = re.compile(r"bot\b|renovate|^flux|^weave flux|github[- ]actions|gitlab[- ]ci|argo-?cd")
+_BOT = re.compile(r"\bbot\b|dependabot|renovate|^flux|^weave flux|github[- ]actions|gitlab[- ]ci|argo-?cd")
 _RECENT_COMMITS = 9
 """Whoever wrote most of so many last commits counts as the owner, unless an author has the owner's name."""
 
