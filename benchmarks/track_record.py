@@ -33,7 +33,8 @@ def measure_track_record(report: Report, folder: Path, rounds: int) -> None:
     first = gather([measure(build, sites[0], without_cache(folder))])
     if "four years in git" not in (sites[0] / "site/projects/cluster/index.html").read_text("utf-8").lower():
         raise SystemExit("the first build didn't read the whole track record")
-    measure(build, sites[1], env)  # fills the cache, which has no samples: they come from the history
+    for site in sites:
+        measure(build, site, env)  # fills the cache, which gets no past samples: they come from the history
     runs = [measure_together(build, sites, env) for _ in range(rounds)]
     with_block, without = (gather(costs) for costs in zip(*runs, strict=True))
     rows = [("the first build", first, None), ("a later build", with_block, without), ("without it", without, None)]

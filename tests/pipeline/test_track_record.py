@@ -258,9 +258,10 @@ def test_a_wrong_clock_adds_no_time(wrong):
     assert words()["Cilium"].startswith("Since Jun 2026")
 
 
-def test_uncommitted_files_dont_count_and_stay_as_they_are():
+def test_uncommitted_files_dont_count_and_stay_as_they_are(monkeypatch, tmp_path):
     make_past()
     committed = words()
+    empty_cache(monkeypatch, tmp_path)
     Path("../repo/apps/velero.yaml").write_text(chart("velero", "8.0.0"))
     Path("../repo/apps/metallb.yaml").write_text(chart("metallb", "0.15.0"))
     Path("../repo/apps/cilium.yaml").write_text(chart("cilium", "1.99.0"))

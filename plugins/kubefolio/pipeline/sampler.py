@@ -36,6 +36,8 @@ if TYPE_CHECKING:
     from kubefolio.sources.gitops.reader import GitopsFacts
 
 _DAY = timedelta(days=1)
+_PRESENT = "present"
+"""The cache's key for the last commit. Past samples have their commit's ID."""
 _SHALLOW = (
     "track record: samples are missing, because the clone is shallow. Fetch all commits (in GitHub Actions, "
     "fetch-depth: 0), or commit the history.jsonl of a build that has them"
@@ -100,15 +102,28 @@ class Sampler:
     def take_present(self, facts: FactSet, past: Sequence[Sample], *, may_read: bool) -> Sample:
         """Return the sample of the last commit, with only the software of past samples, which aren't hidden."""
         day = self._timeline.days[-1]
-        from_git = FactSet(**{field: getattr(facts, field) for field in fields_of("gitops")})
-        present = take_sample(from_git, day)
-        forget_results(from_git)
-        has_changed = bool(past) and past[-1].sightings != present.sightings
-        if has_changed and may_read and has_uncommitted_manifests(self._source, cache_folder()):
-            self.read([day + _DAY])
-            present = replace(self._find(day + _DAY) or Sample(day), day=day)
+        present = self._cached.get(_PRESENT)
+        if present is None or present.commit != _sum(self._timeline.commits[-1]):
+            present = self._sample_last_commit(facts, may_read=may_read) or Sample(day)
         known = {sighting.software for sample in past for sighting in sample.sightings}
-        return replace(present, sightings=tuple(each for each in present.sightings if each.software in known))
+        sightings = tuple(sighting for sighting in present.sightings if sighting.software in known)
+        return Sample(day, is_complete=present.is_complete, sightings=sightings)
+
+    def _sample_last_commit(self, facts: FactSet, *, may_read: bool) -> Sample | None:
+        """Take the sample from the facts, which were just read, unless they have uncommitted changes."""
+        day = self._timeline.days[-1] + _DAY
+        if has_uncommitted_manifests(self._source, cache_folder()):
+            self.read([day] if may_read else [])
+            return self._find(day)
+        from_git = FactSet(**{field: getattr(facts, field) for field in fields_of("gitops")})
+        present = replace(take_sample(from_git, day), commit=_sum(self._timeline.commits[-1]))
+        forget_results(from_git)
+        self._keep(_PRESENT, present)
+        return present
+
+    def _keep(self, key: str, sample: Sample) -> None:
+        self._cached[key] = sample
+        write_cached(self._file, msgspec.msgpack.encode(self._cached))
 
     def _find(self, day: date) -> Sample | None:
         """Return a day's sample if it's known. Where a shallow clone has no commit, the history is taken on trust."""
@@ -159,8 +174,7 @@ class Sampler:
         facts = FactSet(**readings)
         sample = take_sample(facts, day, self._choose_hidden(facts))
         forget_results(facts)
-        self._cached[commit] = replace(sample, commit=_sum(commit), options=self._options)
-        write_cached(self._file, msgspec.msgpack.encode(self._cached))
+        self._keep(commit, replace(sample, commit=_sum(commit), options=self._options))
 
     def _choose_hidden(self, facts: FactSet) -> Callable[[Application], bool]:
         """Return whether `public.yml` hides an application of a past commit. Later, its name is no longer known."""
