@@ -214,6 +214,7 @@ def test_a_commit_that_wasnt_read_fully_proves_no_removal():
     ("later", "expected", "upgrades"),
     [
         (chart("traefik", "21.0.0"), "chart 20.8 to 21.0", 1),
+        (chart("traefik", "20.10.0"), "chart 20.8 to 20.10", 1),
         (chart("traefik", "19.0.0"), "chart 20.8 to 19.0", 0),
         (chart("traefik", "20.9.0", "mirror"), "chart 20.8 to 20.9", 1),
         (chart("traefik", "31.0.0", "other"), "now chart 31.0", 0),

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from zlib import crc32
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.versions import find_direction, shorten_version
+from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -28,6 +28,7 @@ _CONTROLLERS = {"argocd": "argo-cd", "flux": "flux"}
 _UNREAD_FILES = ("broken", "limit")
 _OF_AN_OPERATOR = "-instance"
 """The end of a chart like `flux-instance`, which has the version of the software's operator."""
+_MAX_DIGITS = 6
 _CHECKSUMS = 1000
 """Enough to tell a product's few charts apart, and too few to give a name away."""
 
@@ -170,7 +171,12 @@ def _compare(old: Sighting, new: Sighting) -> Versions | None:
 
 def _is_upgrade(old: Sighting, new: Sighting) -> bool:
     versions = _compare(old, new)
-    return versions is not None and find_direction(versions.first, versions.last) == "upgraded"
+    return versions is not None and _rank(versions.first) < _rank(versions.last)
+
+
+def _rank(release: str) -> list[str]:
+    """Return what puts 1.9 before 1.10."""
+    return [number.zfill(_MAX_DIGITS) for number in release.split(".")]
 
 
 def _span_versions(sightings: Sequence[Sighting]) -> Versions | None:

@@ -1,6 +1,7 @@
 """Take software out of a track record. An alias wouldn't do: its layer and versions would tell what it is."""
 
 from collections.abc import Callable
+from functools import cache
 from zlib import crc32
 
 from msgspec.structs import replace
@@ -24,6 +25,7 @@ def withhold_track_record(facts: FactSet, decisions: Decisions, show: Callable[[
     if record is None:
         return facts
 
+    @cache
     def is_public(software_id: str) -> bool:
         software = our_software().by_name.get(plain(software_id))
         if software is None or decisions.software == "alias":

@@ -39,7 +39,8 @@ class _Row:
     words: str
     runs: tuple[_Span, ...]
     gaps: tuple[_Span, ...]
-    notches: tuple[float, ...]
+    notches: str
+    """One SVG path for all: each element costs time in every plugin that parses the page."""
 
 
 @frozen
@@ -87,7 +88,7 @@ def build_chart(world: World) -> _Chart | None:
     for bar in sorted(bars, key=lambda bar: (bar.runs[0][0], bar.until)):
         name = name_software(our_software().by_name[plain(bar.software)])
         words = ", ".join(filter(None, (_describe_period(bar, record), _describe_versions(bar))))
-        notches = tuple(map(place, bar.upgrades))
+        notches = "".join(f"M{place(day)} 0v1" for day in bar.upgrades)
         row = _Row(name, not bar.is_current, words, place_spans(bar.runs), place_spans(bar.gaps), notches)
         layers[LAYER_OF[bar.software]].append(row)
     return _Chart(
