@@ -339,6 +339,22 @@ def test_a_hidden_application_is_in_no_sample_and_an_older_history_doesnt_bring_
     assert "vault" not in repr(find_track_record(read()[0]))
 
 
+def test_a_hidden_application_doesnt_continue_a_bar():
+    make_past()
+    commit("2026-09-25", moonshot=chart("metallb", "0.15.0", called="moonshot"))
+    Path("public.yml").write_text("names: {hide: [moonshot]}")
+    assert "0.15" not in repr(find_track_record(read()[0]))
+
+
+def test_a_private_site_without_the_alias_key_builds_without_the_track_record():
+    make_past()
+    configure(edition="private")
+    Path("public.yml").write_text("names: {hide: [name-7dk2m9q]}\nkey: key-mcqch2k")
+    facts, warnings = read()
+    assert find_track_record(facts) is None
+    assert "key" in warnings[-1]
+
+
 def test_a_damaged_sample_and_a_rewritten_commit_are_read_again(monkeypatch, tmp_path):
     make_past()
     expected = words(records=True)

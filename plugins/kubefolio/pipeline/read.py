@@ -26,7 +26,6 @@ from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
-from kubefolio.model.track_record import find_track_record
 from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
 from kubefolio.pipeline.edition import (
     Edition,
@@ -58,7 +57,7 @@ from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.public_history import choose_public_values, describe_committed, is_traffic, may_be_committed
 from kubefolio.pipeline.rules import judge_sources, list_blockers
 from kubefolio.pipeline.statements import add_statements
-from kubefolio.pipeline.track_record import add_track_record, describe_lacking_track_record
+from kubefolio.pipeline.track_record import add_track_record, advise_on_track_record
 from kubefolio.pipeline.traffic import keep_traffic
 from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.privacy.redact import Redactor
@@ -109,9 +108,8 @@ def read_site(
         for name in names
     ]
     _refuse_twins(read)
-    facts_read = [unredacted.cluster.facts for unredacted in read]
-    if with_track_record and not any(find_track_record(facts) or failed_sources(facts) for facts in facts_read):
-        warn(describe_lacking_track_record(is_live=any(unredacted.cluster.is_live for unredacted in read)))
+    if with_track_record and (advice := advise_on_track_record([unredacted.cluster for unredacted in read])):
+        warn(advice)
     redactor = None
     if settings.edition == "public":
         fact_sets = chain.from_iterable(unredacted.fact_sets for unredacted in read)

@@ -100,7 +100,7 @@ class Sampler:
         return tuple(samples)
 
     def take_present(self, facts: FactSet, past: Sequence[Sample], *, may_read: bool) -> Sample:
-        """Return the sample of the last commit, with only the software of past samples, which aren't hidden."""
+        """Return the sample of the last commit, with only the software of past samples."""
         day = self._timeline.days[-1]
         present = self._cached.get(_PRESENT)
         if present is None or present.commit != _sum(self._timeline.commits[-1]):
@@ -116,7 +116,8 @@ class Sampler:
             self.read([day] if may_read else [])
             return self._find(day)
         from_git = FactSet(**{field: getattr(facts, field) for field in fields_of("gitops")})
-        present = replace(take_sample(from_git, day), commit=_sum(self._timeline.commits[-1]))
+        present = take_sample(from_git, day, self._choose_hidden(from_git))
+        present = replace(present, commit=_sum(self._timeline.commits[-1]))
         forget_results(from_git)
         self._keep(_PRESENT, present)
         return present
@@ -177,7 +178,7 @@ class Sampler:
         self._keep(commit, replace(sample, commit=_sum(commit), options=self._options))
 
     def _choose_hidden(self, facts: FactSet) -> Callable[[Application], bool]:
-        """Return whether `public.yml` hides an application of a past commit. Later, its name is no longer known."""
+        """Return whether `public.yml` hides an application of a commit. Later, its name is no longer known."""
         if not self._settings.decisions.names.hide:
             return lambda _: False
         show = make_redactor(self._settings, (facts,), ignore).names.show

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 from pathlib import Path
@@ -11,11 +12,14 @@ from msgspec.structs import replace
 
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings, choose_texts
-from kubefolio.core.errors import SourceError
+from kubefolio.core.errors import SettingsError, SourceError
 from kubefolio.core.files import cache_folder
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.merge import seen
+from kubefolio.facts.problems import failed_sources
 from kubefolio.facts.track_record import Sample, TrackRecord, recall_samples
+from kubefolio.model.track_record import find_track_record
 from kubefolio.pipeline.callbacks import Warn
 from kubefolio.pipeline.history import is_other_history, skim_history
 from kubefolio.pipeline.sampler import Sampler
@@ -60,16 +64,20 @@ def add_track_record(facts: FactSet, settings: Settings, now: datetime, warn: Wa
             sampler.read(days)
         past = sampler.list_samples(days)
         present = sampler.take_present(facts, past, may_read=reads_past)
-    except SourceError as error:
+    except (SourceError, SettingsError) as error:  # the latter: hidden names need the alias key
         warn(f"track record: {error}")
         return facts
     repository = replace(repository, track_record=TrackRecord(past, present, len(sampler.list_unread(days))))
     return replace(facts, repository=replace(facts.repository, value=(repository,)))
 
 
-def describe_lacking_track_record(*, is_live: bool) -> str:
-    """Return what to do for a site that has the block, and no track record."""
-    if not is_live:
+def advise_on_track_record(clusters: Sequence[Cluster]) -> str:
+    """Return what to do for a site that has the block and no track record; nothing if a failure has said why."""
+    for cluster in clusters:
+        has_commits = cluster.is_live and any(repository.commit for repository in seen(cluster.facts.repository))
+        if has_commits or find_track_record(cluster.facts) or failed_sources(cluster.facts):
+            return ""
+    if not any(cluster.is_live for cluster in clusters):
         return "track record: the snapshot has none. Save it again, with sources.gitops set: kubefolio snapshot"
     return "track record: there are no commits to read. Set sources.gitops to the URL or the top folder of a repository"
 
