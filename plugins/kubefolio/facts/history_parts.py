@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from heapq import merge
 
 from msgspec.structs import replace
 
-from kubefolio.facts.history import State, Values, unfold
+from kubefolio.facts.history import GROWING_GROUPS, State, Values
 
 _GROUPS = ("measures", "ranges", "checks", "backups", "traffic")
 """Those that can have private values."""
@@ -28,44 +29,86 @@ def join_private(lines: list[State], private: Sequence[State]) -> list[State]:
     """Return the lines of a history with the values of its private file."""
     if not private:
         return lines
-    changes = _fold(_overlay(lines, private))
-    return [replace(line, **_read_groups(change)) for line, change in zip(lines, changes, strict=True)]
+    own = _Replay()
+    known = _Replay()
+    joined = _Replay()
+    joined_lines = []
+    for line, private_lines in _pair(lines, private):
+        changes = {}
+        for group in _GROUPS:
+            keys = own.apply(group, [line]) + known.apply(group, private_lines)
+            fallback = known.values[group]
+            if group not in GROWING_GROUPS:
+                keys += fallback
+                if not private_lines:  # another computer recorded this line, and has its private measures
+                    fallback = {}
+            values = {key: own.values[group].get(key, fallback.get(key)) for key in keys}
+            changes[group] = joined.update(group, values)
+        joined_lines.append(replace(line, **changes))
+    return joined_lines
+
+
+def _pair(lines: Iterable[State], private: Sequence[State]) -> Iterator[tuple[State, Sequence[State]]]:
+    """Yield each line with the private lines that lead to its time; none if the private file lacks that time."""
+    times = [line.at for line in private]
+    end = 0
+    for line in lines:
+        start = end
+        with suppress(ValueError):
+            end = times.index(line.at, start) + 1
+        yield line, private[start:end]
 
 
 def update_private(private: Sequence[State], before: Iterable[State], after: Iterable[State]) -> Iterator[State]:
     """Yield the private file's lines after a change of the history. Those of another branch in Git stay."""
     times = {line.at for line in before}
-    others = (state for state in unfold(private) if state.at not in times)
-    return _fold(merge(others, _unfold_groups(after), key=lambda state: state.at))
-
-
-def _read_groups(line: State) -> dict[str, Values | None]:
-    return {group: getattr(line, group) for group in _GROUPS}
-
-
-def _unfold_groups(lines: Iterable[State]) -> Iterator[State]:
-    return unfold(replace(State(line.at), **_read_groups(line)) for line in lines)
-
-
-def _overlay(lines: Sequence[State], private: Sequence[State]) -> Iterator[State]:
-    """Yield the groups of each state from both files. One that another computer recorded has no private measures."""
-    times = {line.at for line in private}
-    remaining = unfold(private)
-    known = State(private[0].at)
-    for own in _unfold_groups(lines):
-        known = State(own.at, backups=known.backups, traffic=known.traffic)
-        if own.at in times:
-            known = next((state for state in remaining if state.at == own.at), known)
-        yield replace(own, **{group: (getattr(known, group) or {}) | (getattr(own, group) or {}) for group in _GROUPS})
-
-
-def _fold(states: Iterable[State]) -> Iterator[State]:
-    """Yield the line that leads to each state."""
-    last: dict[str, Values] = {group: {} for group in _GROUPS}
-    for state in states:
+    others = ((line, replay) for line, replay in _play(private) if line.at not in times)
+    written = _Replay()
+    previous = None
+    for line, replay in merge(others, _play(after), key=lambda step: step[0].at):
+        follows_previous = previous == (replay, replay.position - 1)
+        previous = (replay, replay.position)
         changes = {}
-        for group, old in last.items():
-            new = last[group] = getattr(state, group) or {}
-            changed = {key: value for key, value in new.items() if old.get(key) != value}
-            changes[group] = (changed | dict.fromkeys(old.keys() - new.keys())) or None
-        yield replace(State(state.at), **changes)
+        for group in _GROUPS:
+            if follows_previous:
+                values = getattr(line, group) or {}
+            else:
+                values = dict.fromkeys(written.values[group]) | replay.values[group]
+            changes[group] = written.update(group, values)
+        yield replace(State(line.at), **changes)
+
+
+def _play(lines: Iterable[State]) -> Iterator[tuple[State, _Replay]]:
+    """Yield each line with the values at that line, which only hold until the next one is asked for."""
+    replay = _Replay()
+    for line in lines:
+        replay.position += 1
+        for group in _GROUPS:
+            replay.apply(group, [line])
+        yield line, replay
+
+
+class _Replay:
+    """The values of each group at one line of a history. They change in place: a copy per line takes quadratic time."""
+
+    def __init__(self) -> None:
+        self.values: dict[str, Values] = {group: {} for group in _GROUPS}
+        self.position = 0
+
+    def apply(self, group: str, lines: Iterable[State]) -> list[str]:
+        """Apply what these lines say about a group, and return the keys that changed."""
+        keys: list[str] = []
+        for line in lines:
+            keys += self.update(group, getattr(line, group) or {}) or ()
+        return keys
+
+    def update(self, group: str, new: Values) -> Values | None:
+        """Set these values of a group, of which None removes its key, and return those that differ from before."""
+        values = self.values[group]
+        changes = {key: value for key, value in new.items() if values.get(key) != value}
+        for key, value in changes.items():
+            if value is None:
+                del values[key]
+            else:
+                values[key] = value
+        return changes or None
