@@ -60,7 +60,7 @@ def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: 
         if group == "checks":
             return key in decisions.protections
         if group == "backups":
-            return key.partition("@")[2] in recovered
+            return parse_measure_name(key).application in recovered
         return key in chosen or is_about_what_runs(parse_measure_name(key).id)
 
     return is_public
