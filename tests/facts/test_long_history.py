@@ -1,12 +1,15 @@
 """A long history is read in memory that grows as its file does."""
 
 import tracemalloc
+import weakref
 from datetime import UTC, datetime, timedelta
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from kubefolio.facts.base import NotReadError, attempt
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.history import History, State, encode_lines, skim, unfold
 from kubefolio.pipeline.history import skim_history, write_history
 from tests.scenarios import scenario
@@ -44,3 +47,20 @@ def test_four_times_the_days_take_about_four_times_the_memory(tmp_path, use):
 
     use(tmp_path / "imports.jsonl")
     assert find_peak(1600) < 5 * find_peak(400)
+
+
+def test_facts_that_remember_an_error_dont_keep_the_variables_of_its_caller():
+    @once
+    def list_pods(facts):
+        try:
+            return facts.pods.known
+        except NotReadError as error:
+            raise NotReadError(error.missing) from error
+
+    def measure_beside_a_history(facts):
+        days = {FIRST_DAY}
+        attempt(lambda: list_pods(facts))
+        return weakref.ref(days)
+
+    facts = FactSet()
+    assert measure_beside_a_history(facts)() is None

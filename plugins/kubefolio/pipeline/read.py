@@ -173,19 +173,28 @@ def _add_history(
         past = NO_HISTORY
     elif records and cluster.is_live and not cluster.is_site_starting:
         has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
-        try:
-            if is_worth_recording(facts):
+        if is_worth_recording(facts):
+            del past  # recording reads it again, and years of it are too large to hold twice
+            with _writing_history(warn):
                 record_state(cluster, settings, edition, catalogue, warn, config_file)
-                past = skim_history(path, edition.recall)
-            elif facts.edition == "public":
-                warn(f"{path}: nothing is recorded while a source can't be read")
-            elif not has_public_site:
+            past = skim_history(path, edition.recall)
+        elif facts.edition == "public":
+            warn(f"{path}: nothing is recorded while a source can't be read")
+        elif not has_public_site:
+            with _writing_history(warn):
                 write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
-        except SnapshotError as error:
-            warn(Fault(error))
     if settings.edition == "public" and settings.decisions.traffic == "hide":
         past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
     return replace(cluster, past=past)
+
+
+@contextmanager
+def _writing_history(warn: Warn) -> Iterator[None]:
+    """Report a history that can't be written, and go on."""
+    try:
+        yield
+    except SnapshotError as error:
+        warn(Fault(error))
 
 
 def may_record(settings: Settings, edition: Edition, warn: Warn, config_file: Path) -> bool:
