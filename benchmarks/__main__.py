@@ -19,6 +19,7 @@ from benchmarks.collecting import hold_cluster, install, measure_cluster, measur
 from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
 from benchmarks.earlier import SIZES, find_last_release, measure_against, resolve_commit
+from benchmarks.history import measure_history
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
@@ -77,6 +78,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "reading": _measure_reading,
     "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
     "uptime": lambda report, folder, _: measure_uptime(report, folder),
+    "history": lambda report, folder, plan: measure_history(report, folder, plan.rounds.long),
     "building": _measure_sites,
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
@@ -84,8 +86,8 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.short),
     "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),
 }
-_ONLY_LARGE = ("traffic", "dependencies")
-"""Parts that have no small cluster. A quick run leaves them out, unless they're named."""
+_ONLY_LARGE = ("history", "traffic", "dependencies")
+"""Parts that have no small input. A quick run leaves them out, unless they're named."""
 
 
 def main() -> None:
