@@ -47,10 +47,10 @@ def test_a_line_from_another_computer_has_the_earlier_backups_but_no_earlier_mea
     ]
 
 
-def test_a_line_that_a_merge_doubled_doesnt_cost_later_lines_their_private_values():
+def test_a_line_that_a_merge_doubled_loses_no_private_values():
     private = [line(0, {"hidden": 5}), line(1, {"hidden": 6})]
     public = [line(0, None), line(0, None), line(1, None)]
-    assert list_values(join_private(public, private))[-1] == ({"hidden": 6}, {"hidden": 6})
+    assert list_values(join_private(public, private)) == list_values([private[0], *private])
 
 
 def test_twice_the_days_take_twice_the_comparisons():

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
 from heapq import merge
 
 from msgspec.structs import replace
@@ -29,20 +28,20 @@ def join_private(lines: list[State], private: Sequence[State]) -> list[State]:
     """Return the lines of a history with the values of its private file."""
     if not private:
         return lines
-    own = _Replay()
-    known = _Replay()
+    committed = _Replay()
+    hidden = _Replay()
     joined = _Replay()
     joined_lines = []
     for line, private_lines in _pair(lines, private):
         changes = {}
         for group in _GROUPS:
-            keys = own.apply(group, [line]) + known.apply(group, private_lines)
-            fallback = known.values[group]
+            keys = committed.apply(group, [line]) + hidden.apply(group, private_lines)
+            fallback = hidden.values[group]
             if group not in GROWING_GROUPS:
-                keys += fallback
+                keys.extend(fallback)  # these only hold for their own line, so any of them may come or go
                 if not private_lines:  # another computer recorded this line, and has its private measures
                     fallback = {}
-            values = {key: own.values[group].get(key, fallback.get(key)) for key in keys}
+            values = {key: committed.values[group].get(key, fallback.get(key)) for key in keys}
             changes[group] = joined.update(group, values)
         joined_lines.append(replace(line, **changes))
     return joined_lines
@@ -51,11 +50,15 @@ def join_private(lines: list[State], private: Sequence[State]) -> list[State]:
 def _pair(lines: Iterable[State], private: Sequence[State]) -> Iterator[tuple[State, Sequence[State]]]:
     """Yield each line with the private lines that lead to its time; none if the private file lacks that time."""
     times = [line.at for line in private]
+    last_positions = {time: position for position, time in enumerate(times)}
     end = 0
     for line in lines:
         start = end
-        with suppress(ValueError):
+        last_position = last_positions.get(line.at, -1)
+        if last_position >= start:
             end = times.index(line.at, start) + 1
+        elif start and last_position == start - 1:  # a merge in Git doubled the line
+            start -= 1
         yield line, private[start:end]
 
 
@@ -66,6 +69,7 @@ def update_private(private: Sequence[State], before: Iterable[State], after: Ite
     written = _Replay()
     previous = None
     for line, replay in merge(others, _play(after), key=lambda step: step[0].at):
+        # A line's own changes are enough, unless lines were skipped or the previous one is of the other branch.
         follows_previous = previous == (replay, replay.position - 1)
         previous = (replay, replay.position)
         changes = {}
@@ -94,6 +98,7 @@ class _Replay:
     def __init__(self) -> None:
         self.values: dict[str, Values] = {group: {} for group in _GROUPS}
         self.position = 0
+        """How many lines `_play` has applied."""
 
     def apply(self, group: str, lines: Iterable[State]) -> list[str]:
         """Apply what these lines say about a group, and return the keys that changed."""
