@@ -71,6 +71,7 @@ def test_a_subclass_adds_fields(pod, extend):
         {"__annotations__": {"_": dataclasses.KW_ONLY, "token": str}},
         {"__annotations__": {"token": dataclasses.InitVar[str]}},
         {"__annotations__": {"user": str, "token": str}, "user": "ada"},
+        {"__annotations__": {"self": str}},
         *({method: lambda *_: None} for method in ("__init__", "__repr__", "__eq__", "__hash__")),
     ],
 )

@@ -17,7 +17,7 @@ _NEW = object()
 def frozen(cls: type[_T]) -> type[_T]:
     """Make a class a frozen dataclass, whose `__init__` is compiled when it's first needed.
 
-    A field may have `default`, `default_factory` and `compare`. Anything else raises TypeError: use `dataclass`.
+    A field may have `default`, `default_factory`, `compare` and `metadata`. Anything else raises TypeError.
     """
     record: Any = dataclass(frozen=True, init=False, repr=False, eq=False)(cls)
     if unsupported := next(_list_unsupported(record), None):
@@ -44,6 +44,8 @@ def _list_unsupported(record: Any) -> Iterator[str]:
     for part in fields(record):
         if not part.init or not part.repr or part.kw_only or part.hash is not None:
             yield f"the options of the field {part.name}"
+        if part.name in ("self", "_set", "_NEW"):  # the compiled `__init__` needs these names
+            yield f"a field named {part.name}"
     has_default = [part.default is not MISSING or part.default_factory is not MISSING for part in fields(record)]
     if has_default != sorted(has_default):
         yield "a field without a default after one with a default"
