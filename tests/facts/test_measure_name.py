@@ -13,6 +13,8 @@ from kubefolio.facts.measure_name import parse_measure_name
         ("version@immich", ("", "version", "immich")),
         ("home/pods.restarts@immich", ("home", "pods.restarts", "immich")),
         ("scorecard.share@shop/pods.web", ("", "scorecard.share", "shop/pods.web")),
+        ("home/pods.restarts@", ("", "home/pods.restarts@", "")),
+        ("/version@immich", ("", "/version@immich", "")),
     ],
 )
 def test_a_name_has_a_cluster_an_id_and_an_application(name, parts):

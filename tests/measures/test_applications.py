@@ -75,6 +75,20 @@ def test_a_wrong_name_says_how_to_correct_it(measured, name, message):
     assert str(error.value).endswith(message)
 
 
+@pytest.mark.parametrize(
+    ("name", "message"),
+    [
+        ("pods.restarts@immich", "needs a cluster, as in home/pods.restarts@immich"),
+        ("version@immich", "needs a cluster, as in home/version@immich"),
+        ("nodes.total@immich", "Remove '@immich'"),
+        ("home/pods.restarts@", "'home/pods.restarts@' needs an application, as in home/pods.restarts@grafana"),
+    ],
+)
+def test_with_several_clusters_a_name_that_lacks_a_part_is_refused(measured, name, message):
+    with pytest.raises(LedgerError, match=message):
+        judge(measure_fleet({"home": measured, "edge": measured}), name)
+
+
 def test_the_history_keeps_the_mentioned_measures_under_public_names():
     mentioned = ("pods.running@immich", "pods.running@loki", "pods.running@nothing", "robin@example.org")
     state = take_state(read_example(), replace(CATALOGUE, mentioned=mentioned))

@@ -9,6 +9,7 @@ from kubefolio.cli.finding import Finding
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.settings import Settings
 from kubefolio.facts.history_parts import IsPublic
+from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.measures import load_catalogue
 from kubefolio.pipeline.history import read_lines
@@ -47,4 +48,4 @@ def examine_histories(settings: Settings) -> Iterator[Finding]:
 
 def _ignore_applications(is_public: IsPublic) -> IsPublic:
     """Take the measures of single applications for public: without the facts, their aliases aren't known."""
-    return lambda group, key: "@" in key or is_public(group, key)
+    return lambda group, key: bool(parse_measure_name(key).application) or is_public(group, key)

@@ -21,6 +21,8 @@ class MeasureName(NamedTuple):
 
 def parse_measure_name(name: str) -> MeasureName:
     """Split a measure's name. All that follows the first `@` is the application, also a slash."""
+    if name.startswith("/") or name.endswith("@"):  # a part was forgotten, so it names no measure
+        return MeasureName("", name, "")
     measure, _, application = name.partition("@")
     cluster, _, id_ = measure.rpartition("/")
     return MeasureName(cluster, id_, application)

@@ -82,10 +82,13 @@ def explain_unknown(name: str, measured: Collection[str]) -> str:
     parts = parse_measure_name(name)
     id_ = str(parts._replace(application=""))
     suffix = f"@{parts.application}" if parts.application else ""
+    for cluster in dict.fromkeys(parse_measure_name(other).cluster for other in measured):
+        if suffix and f"{cluster}/{name}" in measured:
+            return f"'{name}' needs a cluster, as in {cluster}/{name}"
     if suffix and id_ in measured:
         return f"'{id_}' isn't measured for one application. Remove '{suffix}'"
     if f"{id_}@{_NAMELESS}" in measured:
-        return f"'{id_}' needs an application, as in {id_}@grafana"
+        return f"'{id_}' needs an application, as in {id_.rstrip('@')}@grafana"
     if name.lower().partition(".")[0] in ("uptime", "availability", "sla", "slo"):  # `cluster.uptime` isn't a share
         return f"unknown measure '{name[:80]}'. Did you mean 'probes.availability.30d' or 'api.availability.30d'?"
     known = [f"{other}{suffix}" for other in (*measured, VERSION.id)]
