@@ -88,7 +88,7 @@ def explain_unknown(name: str, measured: Collection[str]) -> str:
     if suffix and id_ in measured:
         return f"'{id_}' isn't measured for one application. Remove '{suffix}'"
     if f"{id_}@{_NAMELESS}" in measured:
-        return f"'{id_}' needs an application, as in {id_.rstrip('@')}@grafana"
+        return f"'{id_}' needs an application, as in {id_.partition('@')[0]}@grafana"
     if name.lower().partition(".")[0] in ("uptime", "availability", "sla", "slo"):  # `cluster.uptime` isn't a share
         return f"unknown measure '{name[:80]}'. Did you mean 'probes.availability.30d' or 'api.availability.30d'?"
     known = [f"{other}{suffix}" for other in (*measured, VERSION.id)]
