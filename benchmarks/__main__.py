@@ -78,7 +78,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "reading": _measure_reading,
     "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
     "uptime": lambda report, folder, _: measure_uptime(report, folder),
-    "history": lambda report, folder, plan: measure_history(report, folder, plan.rounds.long),
+    "history": lambda report, folder, plan: measure_history(report, folder, plan.rounds.short),
     "building": _measure_sites,
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
