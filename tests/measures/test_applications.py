@@ -65,7 +65,7 @@ def test_with_several_clusters_the_cluster_comes_first(measured):
     [
         ("nodes.total@immich", "'nodes.total' isn't measured for one application. Remove '@immich'"),
         ("version", "'version' needs an application, as in version@grafana"),
-        ("version@immich@", "as in version@grafana"),
+        ("version@immich@", "'version@immich@' ends in '@'. Write version@immich"),
         ("pod.restarts@immich", "Did you mean 'pods.restarts@immich'?"),
     ],
 )

@@ -87,6 +87,9 @@ def explain_unknown(name: str, measured: Collection[str]) -> str:
             return f"'{name}' needs a cluster, as in {cluster}/{name}"
     if suffix and id_ in measured:
         return f"'{id_}' isn't measured for one application. Remove '{suffix}'"
+    trimmed = name.rstrip("@")
+    if "@" in trimmed and trimmed in measured:
+        return f"'{name}' ends in '@'. Write {trimmed}"
     if f"{id_}@{_NAMELESS}" in measured:
         return f"'{id_}' needs an application, as in {id_.partition('@')[0]}@grafana"
     if name.lower().partition(".")[0] in ("uptime", "availability", "sla", "slo"):  # `cluster.uptime` isn't a share
