@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import random
 import re
-import signal
 import subprocess
 import sys
 import time
@@ -64,7 +63,7 @@ def test_responses_stay_consistent_while_sites_are_switched_and_builders_killed(
                 killed += 1
             time.sleep(0.02)
     child.terminate()
-    assert child.wait(20) in (0, -signal.SIGTERM)  # at the deadline, a new builder may not have its handler yet
+    exit_code = child.wait(20)
     answer = json.loads(visitors().splitlines()[-1])
     figures = re.findall(r"[0-9]+ requests in .*", others())
     sys.stdout.write(f"{len(switched) - 1} switches, {killed} kills, {answer}, {figures}\n")
@@ -75,6 +74,7 @@ def test_responses_stay_consistent_while_sites_are_switched_and_builders_killed(
         assert re.search(r"Non-2xx|Socket errors", report) is None, report
     assert len(switched) > SWITCHES
     assert killed == KILLS
+    assert exit_code == 0  # last, because a run that misses its deadline can end in the middle of a restart
 
 
 def test_removed_pages_return_404_and_the_others_stay(builder: Builder, serve_site: Callable[..., Nginx]) -> None:
