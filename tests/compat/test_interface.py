@@ -42,6 +42,7 @@ CORRECTED = {
         "traffic.requests": "it was rounded to three digits, which could cross a target",
         "backups.recovery_point": "it left out volumes without a backup",
     },
+    "1.4.0": {},
 }
 """Measures that a release got wrong, and why."""
 NOT_READ = {"projects.description", "history.applications.last.author"}
