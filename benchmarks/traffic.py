@@ -20,8 +20,8 @@ from benchmarks.table import Line, Report, share
 from benchmarks.world import build_objects, name_of
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query
+from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.traffic import NO_TRAFFIC, Traffic
-from kubefolio.facts.uptime_history import Memory
 from kubefolio.measures import QUERIES
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.sources import prometheus

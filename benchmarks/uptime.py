@@ -13,8 +13,8 @@ from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.availability import OBJECTIVES
 from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.history import write_history
-from kubefolio.pipeline.memory import recall_uptime
+from kubefolio.pipeline.recording.history import write_history
+from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources import prometheus
 from tests.real.monitoring import DAY, HOUR, NOW, Front, series

@@ -17,7 +17,7 @@ from mkdocs.config import load_config
 
 from kubefolio.claims import check_claims, parse_ledger
 from kubefolio.config.load import load_settings
-from kubefolio.facts.history import NO_HISTORY
+from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.measures import CATALOGUE, load_catalogue, measure_on_demand
 from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import read_decisions

@@ -12,15 +12,15 @@ import click
 import pytest
 
 from kubefolio.cli.deploy.trial import check_build
-from kubefolio.cli.output import choose, read_key
-from kubefolio.cli.questions import ask
+from kubefolio.cli.setup.questions import ask
+from kubefolio.cli.terminal.output import choose, read_key
 from kubefolio.config.load import load_settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import cache_folder
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.losses import read_replaced
+from kubefolio.pipeline.reading.losses import read_replaced
 from kubefolio.privacy.aliases import data_folder
 from tests.engines.sites import SmallSite
 from tests.installing import ROOT, run

@@ -12,11 +12,11 @@ from pathlib import Path
 from typing import TypeVar
 
 from examples.homelab.world.names import NOW, number
-from kubefolio.facts.history import State, Values, add_state, encode_lines
+from kubefolio.facts.past.history import State, Values, add_state, encode_lines
 from kubefolio.measures import CATALOGUE
 from kubefolio.model.zones import locate
 from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.privacy.traffic import withhold_traffic
 

@@ -29,7 +29,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import load_catalogue
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.read import collect
-from kubefolio.pipeline.track_record import add_track_record
+from kubefolio.pipeline.reading.track_record import add_track_record
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings

@@ -11,18 +11,18 @@ from kubefolio.core.errors import SnapshotError
 from kubefolio.facts import snapshot as _snapshot
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import NO_HISTORY
+from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.measures import CATALOGUE, Catalogue, Measurement, load_catalogue, measure_all, measure_on_demand
 from kubefolio.measures.standard.rules import Finding
 from kubefolio.model.applications import Application, applications
-from kubefolio.model.backups import Backups, find_backups
-from kubefolio.model.drift import Comparison
-from kubefolio.model.health import Health
+from kubefolio.model.data.backups import Backups, find_backups
 from kubefolio.model.safeguards.coverage import Coverage
+from kubefolio.model.status.drift import Comparison
+from kubefolio.model.status.health import Health
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.model.version import Version
-from kubefolio.pipeline.history import read_history
+from kubefolio.pipeline.recording.history import read_history
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import try_statements

@@ -21,8 +21,8 @@ from kubefolio.claims import Verdict, check_claims, parse_ledger
 from kubefolio.cli import main
 from kubefolio.facts.base import Missing, Reading, SourceName, Untrusted
 from kubefolio.facts.factset import FactSet, fields_of, readings
-from kubefolio.facts.history import NO_HISTORY
 from kubefolio.facts.metrics import Point
+from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.facts.uptime import DAY_MIN, Span, Uptime, minute_of
 from kubefolio.measures import CATALOGUE, MEASURES, Measurement, measure_all, measure_on_demand

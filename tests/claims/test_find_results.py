@@ -4,7 +4,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.claims.find_results import _MEASURES, find_rows
-from kubefolio.cli.scraping import advise_on_value
+from kubefolio.cli.advice.scraping import advise_on_value
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.measures import MEASURES, Measurement, measure_all
 from tests.claims.test_suggest import answer

@@ -12,7 +12,7 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.cli.exposure import ask_exposure
+from kubefolio.cli.advice.exposure import ask_exposure
 from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications

@@ -19,7 +19,7 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.cli.port import hold_port
+from kubefolio.cli.terminal.port import hold_port
 from kubefolio.cli.try_ import show_exposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot

@@ -9,7 +9,7 @@ import pytest
 
 from kubefolio.config.mkdocs_yml import read_config, read_options
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.pipeline.history import read_history
+from kubefolio.pipeline.recording.history import read_history
 from tests.compat.sites import FOLDER, edit, run
 
 pytestmark = pytest.mark.usefixtures("old_site")

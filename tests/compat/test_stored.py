@@ -8,10 +8,10 @@ import pytest
 
 from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import NOT_RECORDED, attempt
-from kubefolio.facts.history import State, decode_lines, encode_lines, skip_misdated
+from kubefolio.facts.past.history import State, decode_lines, encode_lines, skip_misdated
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot, write_snapshot
 from kubefolio.measures.expression import parse_expression
-from kubefolio.pipeline.history import read_history, write_history
+from kubefolio.pipeline.recording.history import read_history, write_history
 from tests.compat.sites import FOLDER, RELEASES, SNAPSHOTS, edit, run
 
 

@@ -15,9 +15,9 @@ from kubefolio.engines.zensical.source import Source
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot, read_snapshot
 from kubefolio.measures.owner import MeasuresFile
-from kubefolio.pipeline.history import read_history
-from kubefolio.pipeline.stories import OwnPages
-from kubefolio.pipeline.written import read_ledger, read_title
+from kubefolio.pipeline.own_pages.stories import OwnPages
+from kubefolio.pipeline.own_pages.written import read_ledger, read_title
+from kubefolio.pipeline.recording.history import read_history
 from kubefolio.privacy.decisions import read_decisions
 
 CLAIM = "- id: a\n  says: Clúster\n  measure: nodes.total\n  expect: {}\n"

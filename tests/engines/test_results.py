@@ -10,7 +10,7 @@ import pytest
 from bs4 import BeautifulSoup
 
 from kubefolio.claims import Claim, Ledger, Place, check_claims
-from kubefolio.facts.history import State
+from kubefolio.facts.past.history import State
 from kubefolio.measures import measure_all
 from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.result_days import read_days

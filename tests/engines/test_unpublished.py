@@ -11,10 +11,10 @@ import pytest
 import yaml
 
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.draft_links import unlink_drafts
+from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
+from kubefolio.pipeline.own_pages.todos import blank_todos, remove_todos
+from kubefolio.pipeline.own_pages.written import list_unpublished
 from kubefolio.pipeline.policy import Policy
-from kubefolio.pipeline.todos import blank_todos, remove_todos
-from kubefolio.pipeline.written import list_unpublished
 from tests.engines.sites import ENGINES, SmallSite
 from tests.scenarios.small_example import SMALL, write_small_example
 

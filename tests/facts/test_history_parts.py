@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kubefolio.facts.history import State, unfold
-from kubefolio.facts.history_parts import join_private, select_public, update_private
+from kubefolio.facts.past.history import State, unfold
+from kubefolio.facts.past.history_parts import join_private, select_public, update_private
 
 FIRST_DAY = datetime(2016, 1, 1, tzinfo=UTC)
 VALUES = st.none() | st.dictionaries(st.sampled_from(["shown", "hidden", "secret"]), st.sampled_from([None, 0, 1]))

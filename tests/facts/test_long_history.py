@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from kubefolio.facts.base import NotReadError, attempt
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.history import History, State, encode_lines, skim, unfold
-from kubefolio.pipeline.history import skim_history, write_history
+from kubefolio.facts.past.history import History, State, encode_lines, skim, unfold
+from kubefolio.pipeline.recording.history import skim_history, write_history
 from tests.scenarios import scenario
 
 FIRST_DAY = datetime(2016, 1, 1, tzinfo=UTC)

@@ -2,8 +2,8 @@
 
 import pytest
 
+from kubefolio.facts.past.uptime_history import Memory, record_uptime
 from kubefolio.facts.uptime import Span, Uptime, time_of
-from kubefolio.facts.uptime_history import Memory, record_uptime
 
 SPANS = (Span(10, 20, 1.0), Span(20, 30, 0.000001), Span(1400, 1450, 0.0, is_off=True), Span(1450, 1460, 0.0))
 RECORDED = {

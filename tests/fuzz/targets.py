@@ -11,7 +11,7 @@ from kubefolio.claims.expectation import build_test, parse_terms
 from kubefolio.core import bounded_yaml
 from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import Missing
-from kubefolio.facts.history import add_state, decode_lines, encode_lines, skip_misdated, unfold
+from kubefolio.facts.past.history import add_state, decode_lines, encode_lines, skip_misdated, unfold
 from kubefolio.sources.gitops.files.documents import ParsedFile, parse_file
 from kubefolio.sources.gitops.render.gotemplate import Library, render
 from kubefolio.sources.gitops.render.template_functions import FUNCTIONS, GoTemplateError

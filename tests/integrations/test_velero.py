@@ -7,7 +7,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, Partial
 from kubefolio.integrations.shared.evidence import Manifest, Reference
 from kubefolio.integrations.velero import declare_backups
-from kubefolio.model.backups import Backups
+from kubefolio.model.data.backups import Backups
 from kubefolio.model.verdict import NotKnown, Shown
 from tests.model.backup_objects import EBS, LATER, data_mover, velero, volume
 from tests.model.manifests import thing

@@ -7,7 +7,7 @@ import pytest
 from benchmarks.facts import read_objects
 from kubefolio.integrations.shared.evidence import Manifest, Reference
 from kubefolio.integrations.volsync import declare_backups
-from kubefolio.model.storage import Storage
+from kubefolio.model.data.storage import Storage
 from kubefolio.model.verdict import NotKnown, Shown
 from tests.model.manifests import thing
 from tests.scenarios import without

@@ -20,7 +20,7 @@ from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import NO_HISTORY
+from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.measures import CATALOGUE, measure_on_demand
 from kubefolio.measures.traffic import count_traffic
 from kubefolio.model.zones import locate

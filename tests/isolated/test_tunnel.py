@@ -14,7 +14,7 @@ from click.testing import CliRunner
 from msgspec.structs import replace
 
 from kubefolio.cli import main
-from kubefolio.cli.tunnels import ask_tunnels
+from kubefolio.cli.setup.tunnels import ask_tunnels
 from kubefolio.config.load import load_settings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet

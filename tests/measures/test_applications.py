@@ -7,12 +7,12 @@ import pytest
 from kubefolio.claims import check_claims, parse_ledger
 from kubefolio.core.errors import LedgerError
 from kubefolio.facts.base import Missing
-from kubefolio.facts.history import rename
+from kubefolio.facts.past.history import rename
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.fleet import measure_fleet
 from kubefolio.model.applications import applications
 from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
 from tests.scenarios import without
 
 

@@ -7,9 +7,9 @@ from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.factset import readings
-from kubefolio.facts.history import History, State, rename
+from kubefolio.facts.past.history import History, State, rename
 from kubefolio.measures import CATALOGUE, measure_all
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
 from tests.measures.test_recovery import ago, restore
 from tests.model.backup_objects import volsync, volume
 from tests.model.manifests import thing

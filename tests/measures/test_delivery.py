@@ -15,7 +15,7 @@ from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import Deployed
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import History, State, decode_lines, encode_lines
+from kubefolio.facts.past.history import History, State, decode_lines, encode_lines
 from kubefolio.facts.repository import ApplicationHistory, Commit
 from kubefolio.facts.repository import History as GitHistory
 from kubefolio.facts.uptime import clip, minute_of
@@ -24,7 +24,7 @@ from kubefolio.measures.availability import OBJECTIVES
 from kubefolio.measures.base import take
 from kubefolio.measures.delivery import build_measures
 from kubefolio.pipeline.read import collect, read_example
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from tests.model.manifests import thing
 from tests.scenarios.objects import U, found

@@ -7,7 +7,7 @@ import pytest
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, note_origins
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import History, State
+from kubefolio.facts.past.history import History, State
 from kubefolio.measures import measure_all, upgrades
 from kubefolio.measures.base import INCOMPLETE, Measure, Measurement, take
 from kubefolio.measures.fleet import SUMS, measure_fleet

@@ -7,10 +7,10 @@ from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.base import Missing
-from kubefolio.facts.history import History, State
+from kubefolio.facts.past.history import History, State
 from kubefolio.measures import CATALOGUE, measure_all
-from kubefolio.pipeline.history import read_history, write_history
 from kubefolio.pipeline.read import read_example
+from kubefolio.pipeline.recording.history import read_history, write_history
 from tests.model.backup_objects import CNPG, volsync, volume
 from tests.model.manifests import thing
 

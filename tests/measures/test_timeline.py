@@ -9,8 +9,8 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, QueryResult, Series
+from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.uptime import HostUptime, Span, Uptime, minute_of
-from kubefolio.facts.uptime_history import Memory
 from kubefolio.measures import CATALOGUE
 from kubefolio.measures.availability import OBJECTIVES, Objective, list_days, list_outages, read_window
 from kubefolio.measures.availability.objective import measure_hosts

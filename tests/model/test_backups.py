@@ -5,14 +5,14 @@ import pytest
 import yaml
 
 from benchmarks.facts import read_objects
-from kubefolio.cli.backups import examine_backups
+from kubefolio.cli.advice.backups import examine_backups
 from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures.backups import MEASURES
 from kubefolio.measures.base import take
 from kubefolio.model.applications import applications
-from kubefolio.model.stated_backups import state_backups
-from kubefolio.model.storage import Storage
+from kubefolio.model.data.stated_backups import state_backups
+from kubefolio.model.data.storage import Storage
 from kubefolio.model.verdict import NotKnown, Stated
 from tests.model.backup_objects import (
     CASES,

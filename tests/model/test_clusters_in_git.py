@@ -5,7 +5,7 @@ import yaml
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
-from kubefolio.model.declared_backups import list_declared_backups
+from kubefolio.model.data.declared_backups import list_declared_backups
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.manifests import thing
 from tests.model.programs import program, request, route, summarise

@@ -8,13 +8,13 @@ from msgspec.structs import replace
 
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.grouping.corrections import Correction, StatedApplications
-from kubefolio.facts.history import History, State
+from kubefolio.facts.past.history import History, State
 from kubefolio.model.applications import applications
 from kubefolio.model.declared import index_declared
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.read import collect
-from kubefolio.pipeline.stated_applications import state_applications
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
+from kubefolio.pipeline.stated.stated_applications import state_applications
 from kubefolio.rendering.components.links import application_pages, namesake_page
 from kubefolio.rendering.components.unread import explain_no_applications
 from kubefolio.rendering.pages.moved import _list_moved

@@ -6,7 +6,7 @@ import pytest
 
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.model.applications import applications
-from kubefolio.model.declared_backups import count_covered_claims, list_declared_backups
+from kubefolio.model.data.declared_backups import count_covered_claims, list_declared_backups
 from tests.model.backup_objects import CNPG
 from tests.model.dependencies import worlds
 from tests.model.manifests import deployment, service, thing

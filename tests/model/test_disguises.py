@@ -11,7 +11,7 @@ from examples.homelab.world.objects import build_world
 from kubefolio.facts.image import parse_image
 from kubefolio.model.ownership import find_managed_workloads
 from kubefolio.model.platform import platform
-from kubefolio.model.pod_groups import list_all_pod_groups
+from kubefolio.model.security.pod_groups import list_all_pod_groups
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import try_statements
 from tests.model.manifests import service, thing

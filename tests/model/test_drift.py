@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.facts.repository import Chart, DeclaredApplication
 from kubefolio.model.applications import applications
-from kubefolio.model.drift import NO_CONTROLLER, Comparison, Mismatch, list_uncompared
+from kubefolio.model.status.drift import NO_CONTROLLER, Comparison, Mismatch, list_uncompared
 from kubefolio.model.verdict import NotKnown
 from tests.model.running import OF_RELEASE, argo_application, judge, pod, release, workload
 from tests.scenarios import without

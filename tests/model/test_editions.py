@@ -14,7 +14,7 @@ from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snap
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.model.platform import platform
-from kubefolio.model.pod_groups import list_all_pod_groups
+from kubefolio.model.security.pod_groups import list_all_pod_groups
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import try_statements

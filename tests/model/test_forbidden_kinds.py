@@ -10,8 +10,8 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.merge import seen
 from kubefolio.integrations import KINDS
 from kubefolio.model.applications import applications
-from kubefolio.model.protection import Protection
-from kubefolio.model.storage import Storage
+from kubefolio.model.data.storage import Storage
+from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.verdict import NotKnown
 from kubefolio.pipeline.read import read_example
 from tests.model.backup_objects import CASES, shop

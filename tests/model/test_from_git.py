@@ -8,7 +8,7 @@ import yaml
 from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
-from kubefolio.model.declared_backups import list_declared_backups
+from kubefolio.model.data.declared_backups import list_declared_backups
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.model.software import our_software
 from kubefolio.rendering.components.version import label_version

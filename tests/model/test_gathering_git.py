@@ -8,7 +8,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import DeclaredApplication, Repository, Unread
 from kubefolio.model.applications import applications
 from kubefolio.model.declared import PARTLY_READ
-from kubefolio.model.lineage import list_lineage, list_places
+from kubefolio.model.grouping.lineage import list_lineage, list_places
 from tests.scenarios.objects import claim, found
 
 HIDDEN = "hidden-bcdfghj"

@@ -8,7 +8,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
 from tests.model.manifests import service, thing
 from tests.model.running import (
     JUST_NOW,

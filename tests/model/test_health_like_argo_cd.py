@@ -9,8 +9,8 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.model.applications import applications
-from kubefolio.model.health import Health
-from kubefolio.model.workload_health import judge_pod
+from kubefolio.model.status.health import Health
+from kubefolio.model.status.workload_health import judge_pod
 from tests.comparisons import CASES
 
 FIXTURES = (

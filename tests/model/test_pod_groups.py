@@ -4,7 +4,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import NotReadError
-from kubefolio.model.pod_groups import list_all_pod_groups, list_pod_groups
+from kubefolio.model.security.pod_groups import list_all_pod_groups, list_pod_groups
 from tests.model.running import LATER, pod, workload
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, attempt
-from kubefolio.model.protection import Protection
+from kubefolio.model.security.workload_security import Protection
 from tests.model.manifests import deployment, thing
 from tests.model.upstream import AMBIENT, istio, pod, pod_spec, policy, running, shop
 

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.base import NOT_RECORDED
-from kubefolio.model.workload_health import judge_pod
+from kubefolio.model.status.workload_health import judge_pod
 from tests.model.running import conditions, judge, owned_by, pod, release, workload
 from tests.model.test_health import read_page
 

@@ -4,10 +4,10 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, attempt
+from kubefolio.model.data.storage import Storage
 from kubefolio.model.platform import platform
 from kubefolio.model.safeguards.coverage import judge_coverage
 from kubefolio.model.safeguards.network import judge_default_deny, judge_encryption
-from kubefolio.model.storage import Storage
 from tests.model.manifests import deployment, labels, thing
 from tests.model.upstream import AMBIENT, HARDENED, check_shop, cilium, istio, pod, pod_spec, policy, running, shop
 

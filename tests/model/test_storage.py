@@ -7,8 +7,8 @@ import pytest
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.base import Missing
 from kubefolio.integrations.shared.evidence import BackupCopy
-from kubefolio.model.backups import list_unarchived_databases
-from kubefolio.model.storage import Storage, Stored
+from kubefolio.model.data.backups import list_unarchived_databases
+from kubefolio.model.data.storage import Storage, Stored
 from kubefolio.model.verdict import NotKnown, Shown, Stated
 from tests.model.backup_objects import CNPG, LATER, NIGHT, barman, volume
 from tests.model.manifests import thing

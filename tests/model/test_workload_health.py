@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.facts.factset import FactSet
-from kubefolio.model.workload_health import judge_cron_job, judge_job, judge_pod, judge_replicas
+from kubefolio.model.status.workload_health import judge_cron_job, judge_job, judge_pod, judge_replicas
 from tests.scenarios.moments import LONG_AGO, NOW
 from tests.scenarios.objects import found, node, owned_by, pod, workload
 

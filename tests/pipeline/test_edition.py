@@ -21,13 +21,13 @@ from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import State, encode_lines
+from kubefolio.facts.past.history import State, encode_lines
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from kubefolio.measures import load_catalogue
 from kubefolio.model.applications import applications
 from kubefolio.model.software import describe
-from kubefolio.pipeline.live import MAX_TEXT
 from kubefolio.pipeline.read import read_site
+from kubefolio.pipeline.reading.live import MAX_TEXT
 from kubefolio.privacy.decisions import EVERYTHING
 from tests.privacy import public
 from tests.privacy.test_planted import LISTED, planted_facts

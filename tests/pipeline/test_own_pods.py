@@ -8,9 +8,9 @@ from click.testing import CliRunner
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.cli import main
-from kubefolio.model.workload_health import judge_replicas
-from kubefolio.pipeline.own_pods import finish_own_start
+from kubefolio.model.status.workload_health import judge_replicas
 from kubefolio.pipeline.publish.record import read_record
+from kubefolio.pipeline.reading.own_pods import finish_own_start
 from tests.model.manifests import deployment, thing
 
 CONFIG = """

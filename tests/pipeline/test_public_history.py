@@ -10,11 +10,11 @@ import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.cli.disclosure import examine_histories
+from kubefolio.cli.advice.disclosure import examine_histories
 from kubefolio.config.load import load_settings
-from kubefolio.facts.history import decode_lines, encode_lines
-from kubefolio.pipeline.history import read_history
+from kubefolio.facts.past.history import decode_lines, encode_lines
 from kubefolio.pipeline.read import read_site
+from kubefolio.pipeline.recording.history import read_history
 from tests.model.manifests import deployment, thing
 
 EXAMPLE = Path(__file__).parents[2] / "examples/homelab/history.jsonl"

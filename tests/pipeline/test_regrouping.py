@@ -13,13 +13,13 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import StatedApplications
-from kubefolio.facts.history import History
+from kubefolio.facts.past.history import History
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.name_filter import ALL_NAMES
-from kubefolio.pipeline.stated_applications import state_applications
-from kubefolio.pipeline.stated_dependencies import state_dependencies
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
+from kubefolio.pipeline.stated.name_filter import ALL_NAMES
+from kubefolio.pipeline.stated.stated_applications import state_applications
+from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.base import World
 from kubefolio.sources.gitops.reader import GitopsSettings, read

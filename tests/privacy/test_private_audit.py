@@ -17,13 +17,13 @@ from kubefolio.claims import parse_ledger
 from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import NotReadError
 from kubefolio.facts.fleet import Cluster
-from kubefolio.facts.history import History
+from kubefolio.facts.past.history import History
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.model.failure.losses import forecast_failures
+from kubefolio.pipeline.own_pages.stories import OwnPages
 from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.states import take_state
-from kubefolio.pipeline.stories import OwnPages
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Decisions, _Protection, read_decisions, write_decisions
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.facts.editions import Mark
-from kubefolio.facts.history import State, rename
+from kubefolio.facts.past.history import State, rename
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.facts.urls import strip_credentials, strip_credentials_in
 from kubefolio.facts.workloads import Tracking

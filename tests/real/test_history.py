@@ -16,8 +16,8 @@ from kubefolio.cli import main
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.fleet import Cluster
 from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.history import read_history, write_history
 from kubefolio.pipeline.read import collect
+from kubefolio.pipeline.recording.history import read_history, write_history
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World

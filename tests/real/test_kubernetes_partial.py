@@ -15,7 +15,7 @@ from kubefolio.facts.problems import list_problems
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
 from kubefolio.rendering.components.notice import Site, build_notices

@@ -18,9 +18,9 @@ from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.promql import BY_ID, latest
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.history import write_history
-from kubefolio.pipeline.memory import recall_uptime
 from kubefolio.pipeline.read import read_site
+from kubefolio.pipeline.recording.history import write_history
+from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.pipeline.rules import Severity, judge_sources
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.application.uptime import describe_uptime

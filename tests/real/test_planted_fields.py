@@ -22,7 +22,7 @@ from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.live import GITOPS_FIELDS
+from kubefolio.pipeline.reading.live import GITOPS_FIELDS
 from kubefolio.sources.gitops import reader
 from kubefolio.sources.prometheus import parse_answer
 from tests.comparisons import CASES, read_upstream_crds

@@ -13,7 +13,7 @@ from click.testing import CliRunner
 
 from benchmarks.facts import read_objects
 from kubefolio.cli import main
-from kubefolio.cli.metrics import discover
+from kubefolio.cli.advice.metrics import discover
 from kubefolio.config.mkdocs_yml import read_options
 from kubefolio.sources.kubernetes import list_services
 from kubefolio.sources.kubernetes.client import KubernetesSettings

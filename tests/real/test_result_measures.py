@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.claims import check_claims, parse_ledger
-from kubefolio.cli.metrics import examine_prometheus
+from kubefolio.cli.advice.metrics import examine_prometheus
 from kubefolio.facts.base import Missing
 from kubefolio.measures import CATALOGUE, load_catalogue, measure_all
 from kubefolio.pipeline.callbacks import ignore

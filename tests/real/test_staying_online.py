@@ -11,8 +11,8 @@ import pytest
 
 from kubefolio.facts.factset import cluster_of
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.pipeline.last_data import find_last_data
 from kubefolio.pipeline.publish.record import read_record
+from kubefolio.pipeline.reading.last_data import find_last_data
 from tests.engines.sites import ENGINES, SmallSite
 from tests.real.conftest import PODS
 from tests.real.servers import faults

@@ -12,15 +12,15 @@ from kubefolio.config.settings import Settings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import readings
-from kubefolio.facts.history import NO_HISTORY
+from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import CATALOGUE, measure_on_demand
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.fallback import fall_back
-from kubefolio.pipeline.history import write_history
-from kubefolio.pipeline.memory import recall_uptime
-from kubefolio.pipeline.traffic import keep_traffic
+from kubefolio.pipeline.reading.fallback import fall_back
+from kubefolio.pipeline.recording.history import write_history
+from kubefolio.pipeline.recording.recall import recall_uptime
+from kubefolio.pipeline.recording.traffic import keep_traffic
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.rendering.pages import application, metrics

@@ -15,8 +15,8 @@ from kubefolio.integrations.traefik.metrics import hash_match
 from kubefolio.model.zones import locate, state_exposure
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.history import read_history, write_history
-from kubefolio.pipeline.memory import recall_uptime
+from kubefolio.pipeline.recording.history import read_history, write_history
+from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.sources import prometheus

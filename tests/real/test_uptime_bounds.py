@@ -11,8 +11,8 @@ from kubefolio.facts.uptime import time_of
 from kubefolio.measures import measure_all
 from kubefolio.measures.availability import OBJECTIVES, WINDOWS
 from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.history import write_history
-from kubefolio.pipeline.memory import recall_uptime
+from kubefolio.pipeline.recording.history import write_history
+from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.sources import prometheus
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, running_front, series

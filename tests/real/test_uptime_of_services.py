@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.cli.metrics import examine_prometheus
+from kubefolio.cli.advice.metrics import examine_prometheus
 from kubefolio.config.settings import Settings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
@@ -18,8 +18,8 @@ from kubefolio.measures import CATALOGUE
 from kubefolio.measures.availability import OBJECTIVES, read_window
 from kubefolio.model.zones import locate, state_exposure
 from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.history import write_uptime
-from kubefolio.pipeline.memory import recall_uptime
+from kubefolio.pipeline.recording.history import write_uptime
+from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.sources import prometheus
 from tests.model.manifests import deployment, service, thing
 from tests.real.conftest import skip_or_fail_without_server

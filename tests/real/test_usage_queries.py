@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from kubefolio.cli.metrics import examine_prometheus
+from kubefolio.cli.advice.metrics import examine_prometheus
 from kubefolio.measures import QUERIES
 from kubefolio.measures.promql import BY_ID, answer
 from kubefolio.pipeline.callbacks import ignore

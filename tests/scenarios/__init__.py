@@ -15,7 +15,7 @@ from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.cluster import ServerVersion
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, readings
-from kubefolio.facts.history import History, State
+from kubefolio.facts.past.history import History, State
 from kubefolio.model.applications import Application, applications
 from kubefolio.rendering.components.notice import Site
 from tests.scenarios.healthy import build_healthy

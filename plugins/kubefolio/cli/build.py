@@ -14,21 +14,21 @@ import msgspec
 
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
-from kubefolio.cli.output import Finding, count, show, show_error, working
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding, count, show, show_error, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.owner_file import read_duration
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.last_data import find_last_data
-from kubefolio.pipeline.losses import refuse_worse_site
 from kubefolio.pipeline.outcome import sum_up
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.publish.committed_history import copy_committed_history
 from kubefolio.pipeline.publish.folders import add_generation, replace_site
 from kubefolio.pipeline.publish.record import read_record, write_record
 from kubefolio.pipeline.publish.styles import allow_sources, allow_styles
+from kubefolio.pipeline.reading.last_data import find_last_data
+from kubefolio.pipeline.reading.losses import refuse_worse_site
 from kubefolio.pipeline.rules import judge_empty, list_blockers
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies

@@ -14,11 +14,11 @@ import click
 from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.code import blank_code
 from kubefolio.claims.expectation import parse_terms
-from kubefolio.cli.obstacles import Obstacles
+from kubefolio.cli.advice.obstacles import Obstacles
 from kubefolio.cli.options import CONFIG, need_site, site_options
-from kubefolio.cli.output import Finding, Level, count, show, working
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
+from kubefolio.cli.terminal.output import Finding, Level, count, show, working
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.core.front_matter import find_front_mistakes
@@ -27,10 +27,10 @@ from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures.applications import explain_unknown
-from kubefolio.pipeline.application_measures import find_unknown_applications
 from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.own_pages.application_measures import find_unknown_applications
+from kubefolio.pipeline.own_pages.written import read_pages
 from kubefolio.pipeline.rules import WITHOUT_CLUSTER
-from kubefolio.pipeline.written import read_pages
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN

@@ -13,7 +13,7 @@ import click
 import msgspec
 
 from kubefolio.cli.options import CONFIG, site_options
-from kubefolio.cli.output import Finding, count, shorten, show, working
+from kubefolio.cli.terminal.output import Finding, count, shorten, show, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings, SourcesSettings, choose_texts
 from kubefolio.core.errors import SettingsError, SnapshotError, SourceError
@@ -22,8 +22,8 @@ from kubefolio.core.terminal import plain
 from kubefolio.core.versions import find_direction
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import History, State, find_counterpart, rename
 from kubefolio.facts.merge import seen
+from kubefolio.facts.past.history import History, State, find_counterpart, rename
 from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
 from kubefolio.measures.base import format_value
@@ -33,11 +33,11 @@ from kubefolio.model.dependencies import Dependencies, find_dependencies
 from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_redactor, write_aliases
-from kubefolio.pipeline.history import read_example_history, skim_history
 from kubefolio.pipeline.read import choose_name_filter, collect, read_example
-from kubefolio.pipeline.stated_applications import state_applications
-from kubefolio.pipeline.stated_dependencies import state_dependencies
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.history import read_example_history, skim_history
+from kubefolio.pipeline.recording.states import take_state
+from kubefolio.pipeline.stated.stated_applications import state_applications
+from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.rendering.components.condition import describe_condition
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 

@@ -9,8 +9,8 @@ from typing import Any
 
 import click
 
-from kubefolio.cli.output import Finding
-from kubefolio.cli.packages import describe_missing, find_missing_here
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.packages import describe_missing, find_missing_here
 from kubefolio.core.errors import SettingsError
 
 ENGINES = {"mkdocs": "MkDocs", "properdocs": "ProperDocs", "zensical": "Zensical"}

@@ -11,8 +11,8 @@ from typing import Any
 import tomlkit
 import yaml
 
-from kubefolio.cli.finding import Finding
 from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.finding import Finding
 from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_options
 from kubefolio.config.overrides import read_overrides

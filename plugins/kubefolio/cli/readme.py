@@ -10,8 +10,8 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.options import CONFIG, site_options
-from kubefolio.cli.output import Finding, count, show
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding, count, show
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.model.zones import has_only_git

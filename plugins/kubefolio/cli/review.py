@@ -17,11 +17,11 @@ import msgspec
 
 from kubefolio.cli.check import find_private_names
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
-from kubefolio.cli.output import CHOSEN, Finding, count, read_key, show, split_keys
-from kubefolio.cli.review_audit import review_audit
-from kubefolio.cli.review_labels import explain_labels
-from kubefolio.cli.review_text import Manner, review_text
+from kubefolio.cli.reviewing.alias_labels import explain_labels
+from kubefolio.cli.reviewing.review_audit import review_audit
+from kubefolio.cli.reviewing.review_text import Manner, review_text
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import CHOSEN, Finding, count, read_key, show, split_keys
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import FROM, override
 from kubefolio.config.settings import Settings

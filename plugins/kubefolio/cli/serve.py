@@ -13,9 +13,9 @@ import click
 
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
-from kubefolio.cli.output import Finding, show, working
-from kubefolio.cli.port import hold_port, port_option
-from kubefolio.cli.signals import stopping_once
+from kubefolio.cli.terminal.output import Finding, show, working
+from kubefolio.cli.terminal.port import hold_port, port_option
+from kubefolio.cli.terminal.signals import stopping_once
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override, read_overrides

@@ -14,13 +14,13 @@ from kubefolio.claims.find import Found, find_numbers
 from kubefolio.claims.find_results import TypedRow, find_rows
 from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding, count
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest_results import ask_about_rows, confirm, describe_today, propose_rows
+from kubefolio.cli.terminal.output import Finding, count
 from kubefolio.config.load import load_settings
 from kubefolio.core.language import tr_known, use_language
 from kubefolio.core.terminal import plain
-from kubefolio.pipeline.written import LEDGER, list_pages, read_claims, read_pages, read_written
+from kubefolio.pipeline.own_pages.written import LEDGER, list_pages, read_claims, read_pages, read_written
 
 _TAG = re.compile(r"<[a-zA-Z/][^>]*>")
 _AROUND = 50

@@ -11,16 +11,16 @@ from kubefolio.claims import Claim, Ledger, Verdict, check_claims
 from kubefolio.claims.find_results import TypedRow
 from kubefolio.claims.ledger import TypedTarget
 from kubefolio.claims.results import MY_WORD, read_target
-from kubefolio.cli.output import Finding, count, shorten
-from kubefolio.cli.scraping import advise_on_value
+from kubefolio.cli.advice.scraping import advise_on_value
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding, count, shorten
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.kinship import ALIASED
 from kubefolio.measures import Measurement
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.written import find_language
+from kubefolio.pipeline.own_pages.written import find_language
 
 _EFFECT = "One link turns its table into a table of results: rows without one are shown as your word"
 _ALL = "all"

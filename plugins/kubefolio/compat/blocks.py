@@ -13,8 +13,8 @@ from kubefolio.core.errors import PageError
 from kubefolio.core.files import package_path
 from kubefolio.core.language import tr_known, use_language
 from kubefolio.facts.base import Missing
-from kubefolio.facts.history import describe
 from kubefolio.facts.merge import seen
+from kubefolio.facts.past.history import describe
 from kubefolio.rendering.markdown_extension import find
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Target

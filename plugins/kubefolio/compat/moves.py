@@ -63,9 +63,29 @@ _UNDERSCORED = {
 }
 """A package, as 1.3.0 named it → its other modules whose paths have only lost their underscores since."""
 
+_GROUPED = {
+    "cli.advice": "backups disclosure dump exposure metrics obstacles scraping upkeep",
+    "cli.reviewing": "review_audit review_text",
+    "cli.setup": "join more_sources questions track_record tunnels unanswered",
+    "cli.terminal": "finding formats installation output packages port signals",
+    "facts.past": "backup_history delivery_history history history_parts traffic_history uptime_history",
+    "model.data": "backup_gaps backups declared_backups restores stated_backups storage",
+    "model.grouping": "drafts gathering gathering_git group_record lineage members units",
+    "model.security": "mesh pod_groups policies",
+    "model.status": "drift health partial_look plain_manifests recurring workload_health",
+    "pipeline.own_pages": "application_measures draft_links macro_mistakes own_texts stories todos unchecked written",
+    "pipeline.reading": "fallback last_data live losses own_pods sampler track_record",
+    "pipeline.recording": "history public_history states traffic",
+    "pipeline.stated": "name_filter stated_applications stated_dependencies statements",
+}
+"""A package → its modules that were in the package above it until 1.4.0."""
+
 
 def _list_renamed() -> Iterator[tuple[str, str]]:
-    """Yield the old and the new path of each module in the two tables above."""
+    """Yield the old and the new path of each module in the tables above."""
+    for package, modules in _GROUPED.items():
+        for module in modules.split():
+            yield f"{package.partition('.')[0]}.{module}", f"{package}.{module}"
     for table in (_MOVED_INTO, _UNDERSCORED):
         for package, modules in table.items():
             for module in modules.split():
@@ -79,7 +99,8 @@ def _list_renamed() -> Iterator[tuple[str, str]]:
 MOVED_MODULES = {
     **dict(_list_renamed()),
     "claims._words": "claims.context",
-    "cli._charts": "cli.unanswered",
+    "cli._charts": "cli.setup.unanswered",
+    "cli.review_labels": "cli.reviewing.alias_labels",
     "compat._mermaid": "compat.diagram",
     "content": "pipeline.content",
     "core._patterns": "compat.patterns",
@@ -89,6 +110,8 @@ MOVED_MODULES = {
     "facts._commit": "facts.image",
     "facts._results": "facts.factset",
     "facts._userinfo": "facts.urls",
+    "facts.migrations.ways": "facts.migrations.exposure",
+    "facts.roles": "facts.recognised",
     "files": "core.files",
     "gitops": "sources.gitops",
     "gitops.applicationset": "sources.gitops.applicationset",
@@ -116,7 +139,7 @@ MOVED_MODULES = {
     "look": "rendering.look",
     "markdown_extension": "rendering.markdown_extension",
     "measures._format": "measures.file_format",
-    "measures.protection": "model.policies",
+    "measures.protection": "model.security.policies",
     "mkdocs_plugins": "engines.mkdocs",
     "mkdocs_plugins.assistants": "engines.mkdocs.assistants",
     "mkdocs_plugins.gate": "engines.mkdocs.gate",
@@ -130,8 +153,10 @@ MOVED_MODULES = {
     "model._purpose": "model.applications",
     "model._runs": "model.selection",
     "model._switched_off": "model.applications",
+    "model.callbacks": "model.grouping.sign_in_hosts",
     "model.failure.ceph": "compat.ceph",
     "model.namespaces": "compat.namespaces",
+    "model.protection": "model.security.workload_security",
     "owner_file": "core.owner_file",
     "pages": "rendering.pages",
     "pages.application": "rendering.pages.application",
@@ -164,7 +189,8 @@ MOVED_MODULES = {
     "pages.reliability": "rendering.pages.reliability",
     "pages.reliability.findings": "rendering.pages.reliability.findings",
     "pages.reliability.view": "rendering.pages.reliability.view",
-    "pipeline._volume": "pipeline.last_data",
+    "pipeline._volume": "pipeline.reading.last_data",
+    "pipeline.memory": "pipeline.recording.recall",
     "portfolio": "rendering.portfolio",
     "portfolio.blocks": "rendering.portfolio.blocks",
     "portfolio.cv": "rendering.portfolio.cv",
@@ -174,7 +200,7 @@ MOVED_MODULES = {
     "portfolio.profile": "rendering.portfolio.profile",
     "portfolio.projects": "rendering.portfolio.projects",
     "portfolio.seo": "rendering.portfolio.seo",
-    "portfolio.states": "pipeline.states",
+    "portfolio.states": "pipeline.recording.states",
     "portfolio.written": "rendering.portfolio.written",
     "problems": "facts.problems",
     "publish": "pipeline.publish",
@@ -182,11 +208,14 @@ MOVED_MODULES = {
     "publish.folders": "pipeline.publish.folders",
     "publish.loop": "pipeline.publish.loop",
     "rendering.pages._kubernetes": "rendering.pages.base",
+    "rendering.pages.lookup": "rendering.pages.search_terms",
+    "rendering.pages.map.steps": "rendering.pages.map.request_path",
     "rendering.portfolio._blank": "rendering.portfolio.written",
     "scaffold._pipelines": "scaffold.existing_pipelines",
     "scaffold.blocked": "privacy.blocked",
+    "scaffold.missing": "scaffold.missing_packages",
     "settings": "config.settings",
-    "site_files": "pipeline.written",
+    "site_files": "pipeline.own_pages.written",
     "sources.kubernetes.kinds": "integrations",
     "sources.kubernetes.kinds.cluster": "integrations.kubernetes.cluster",
     "sources.kubernetes.kinds.common": "integrations.common",
@@ -210,7 +239,7 @@ MOVED_MODULES = {
     "views.prose": "rendering.components.prose",
     "views.sparkline": "rendering.components.sparkline",
     "views.stack": "model.stack",
-    "views.storage": "model.storage",
+    "views.storage": "model.data.storage",
     "views.tone": "rendering.components.tone",
     "views.usage": "rendering.components.usage",
     "views.verdict": "rendering.components.verdict",
@@ -230,7 +259,7 @@ MOVED_NAMES = {
         "compat.gate": "refuse_other_key",
     },
     "cli.serve": {
-        "cli.port": "PORT",
+        "cli.terminal.port": "PORT",
     },
     "cli.try_": {
         "compat.constants": "COLUMNS",
@@ -240,7 +269,7 @@ MOVED_NAMES = {
         "compat.environment": "apply_environment",
     },
     "content": {
-        "pipeline.stories": "POSTS",
+        "pipeline.own_pages.stories": "POSTS",
     },
     "core.mermaid": {
         "compat.diagram": "has_generated_diagram",
@@ -299,8 +328,8 @@ MOVED_NAMES = {
         "compat.constants": "AVAILABLE BY_WORKLOAD FIRING FREE IDLE LOCAL MEMORY MUTUAL_TLS NODE_NAME OF_WORKLOAD SIZE",
     },
     "measures.protection": {
-        "model.mesh": "Encryption MESHES Mesh ROOT_NAMESPACE runs",
-        "model.protection": "NO_OPERATOR Protection T",
+        "model.security.mesh": "Encryption MESHES Mesh ROOT_NAMESPACE runs",
+        "model.security.workload_security": "NO_OPERATOR Protection T",
         "integrations.istio": "ISTIOD ZTUNNEL",
     },
     "mkdocs_plugins.plugin": {
@@ -308,7 +337,7 @@ MOVED_NAMES = {
     },
     "model.applications": {
         "model.version": "CHART MOVING",
-        "model.workload_health": "STARTING TIME_TO_START",
+        "model.status.workload_health": "STARTING TIME_TO_START",
     },
     "model.declared": {
         "compat.declared": "list_declared_applications",
@@ -394,7 +423,7 @@ MOVED_NAMES = {
         "rendering.pages.reliability.machines": "FULLEST MAX_NODES USES",
     },
     "pipeline": {
-        "pipeline.live": "GITOPS_FIELDS MAX_TEXT",
+        "pipeline.reading.live": "GITOPS_FIELDS MAX_TEXT",
         "pipeline.read": "NO_SNAPSHOT",
     },
     "portfolio.incidents": {
@@ -442,7 +471,7 @@ MOVED_NAMES = {
         "config.overrides": "EDITION FROM PROMETHEUS",
     },
     "site_files": {
-        "pipeline.history": "MAX_HISTORY_BYTES Show read_example_history read_history write_history",
+        "pipeline.recording.history": "MAX_HISTORY_BYTES Show read_example_history read_history write_history",
     },
     "sources.gitops.delivery": {
         "sources.gitops.describe.declaration": (

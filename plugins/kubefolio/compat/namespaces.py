@@ -7,7 +7,7 @@ from dataclasses import replace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.rules import group_unmarked
 from kubefolio.facts.workloads import Workload
-from kubefolio.model.members import Members
+from kubefolio.model.grouping.members import Members
 from kubefolio.model.ownership import Key, key_of
 
 SHARED = frozenset({"default"})

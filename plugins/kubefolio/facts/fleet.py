@@ -10,7 +10,7 @@ import msgspec
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, cluster_of, readings
-from kubefolio.facts.history import NO_HISTORY, History
+from kubefolio.facts.past.history import NO_HISTORY, History
 
 
 @frozen

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import NO_HISTORY, History
+from kubefolio.facts.past.history import NO_HISTORY, History
 from kubefolio.measures.applications import Measurements
 from kubefolio.measures.base import Measure, Measurement
 from kubefolio.measures.catalogue import Catalogue

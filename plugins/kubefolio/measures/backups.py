@@ -9,7 +9,7 @@ from kubefolio.facts.base import Missing, Partial, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.measures.base import Measure
-from kubefolio.model.backups import Backups, find_backups
+from kubefolio.model.data.backups import Backups, find_backups
 from kubefolio.model.verdict import NotKnown, Shown, Verdict
 
 STATED = Missing("some backups are only stated by the owner", "undecidable")

@@ -10,9 +10,9 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import NO_HISTORY, History
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
+from kubefolio.facts.past.history import NO_HISTORY, History
 from kubefolio.measures import (
     backups,
     cluster,

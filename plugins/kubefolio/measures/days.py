@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.base import Missing
-from kubefolio.facts.history import State, Values
+from kubefolio.facts.past.history import State, Values
 from kubefolio.measures.base import Bounds, Measurement
 from kubefolio.measures.coverage import COVERED, find_least
 

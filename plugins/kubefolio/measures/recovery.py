@@ -12,7 +12,9 @@ from typing import Any
 import msgspec
 
 from kubefolio.core.language import tr
-from kubefolio.facts.backup_history import (
+from kubefolio.facts.base import Missing, Partial, Reading, attempt, need, note_origins
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.past.backup_history import (
     COUNTED_FROM,
     DAYS,
     LAST_RUN_AT,
@@ -23,15 +25,13 @@ from kubefolio.facts.backup_history import (
     record_backups,
     record_latest,
 )
-from kubefolio.facts.base import Missing, Partial, Reading, attempt, need, note_origins
-from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import NO_HISTORY, History, Values
+from kubefolio.facts.past.history import NO_HISTORY, History, Values
 from kubefolio.measures.base import DAY_MIN, Bounds, Measure, Windowed, describe_minutes
 from kubefolio.measures.coverage import qualify_value
 from kubefolio.model.applications import Application
-from kubefolio.model.backup_gaps import Gap, Timeline, find_timeline
-from kubefolio.model.backups import find_backups
-from kubefolio.model.restores import recall_restores, record_restores
+from kubefolio.model.data.backup_gaps import Gap, Timeline, find_timeline
+from kubefolio.model.data.backups import find_backups
+from kubefolio.model.data.restores import recall_restores, record_restores
 
 _MINUTE = timedelta(minutes=1)
 _WINDOW = timedelta(days=DAYS)

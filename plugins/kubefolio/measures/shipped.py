@@ -19,8 +19,8 @@ from kubefolio.measures.crowdsec import count_until_stopped
 from kubefolio.measures.exporters import explain_no_series, read_asset
 from kubefolio.measures.file_format import OwnerMeasure, build_query
 from kubefolio.measures.promql import known_answer, latest
-from kubefolio.model.mesh import Meshes
-from kubefolio.model.pod_groups import list_all_pod_groups
+from kubefolio.model.security.mesh import Meshes
+from kubefolio.model.security.pod_groups import list_all_pod_groups
 
 _NOTHING_HAPPENED = Missing("nothing was counted in its window", "not-reported")
 _NO_MESH = Missing("no workload is in a service mesh", "absent")

@@ -8,7 +8,7 @@ from math import inf
 
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import NO_HISTORY, YEAR, Change, History
+from kubefolio.facts.past.history import NO_HISTORY, YEAR, Change, History
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.measures.coverage import describe_part
 from kubefolio.model.applications import applications

@@ -19,15 +19,15 @@ from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.model.declared import Declared
 from kubefolio.model.draft import Deployer, Draft
-from kubefolio.model.drafts import list_drafts
-from kubefolio.model.drift import NO_CONTROLLER, Comparison, compare_with_git
 from kubefolio.model.exposure import judge_ways, list_ways
-from kubefolio.model.health import NO_CLUSTER, Health, judge_health, name_status
+from kubefolio.model.grouping.drafts import list_drafts
 from kubefolio.model.ownership import Key, identify
-from kubefolio.model.partial_look import qualify, qualify_version
-from kubefolio.model.plain_manifests import find_manifests
 from kubefolio.model.recognition import SHARED_BY, recognise_software
 from kubefolio.model.software import plain, software_catalogue
+from kubefolio.model.status.drift import NO_CONTROLLER, Comparison, compare_with_git
+from kubefolio.model.status.health import NO_CLUSTER, Health, judge_health, name_status
+from kubefolio.model.status.partial_look import qualify, qualify_version
+from kubefolio.model.status.plain_manifests import find_manifests
 from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.model.verdict import NotKnown, Shown, Verdict
 from kubefolio.model.version import (

@@ -8,7 +8,7 @@ from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.image import is_image_of, parse_image
 from kubefolio.facts.kinship import RUNTIMES
 from kubefolio.facts.merge import seen
-from kubefolio.facts.roles import Role
+from kubefolio.facts.recognised import Role
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.kubernetes.cluster import K3S_NO_POLICIES, K3S_POLICIES
 from kubefolio.integrations.shared.recogniser import Recogniser

@@ -6,7 +6,7 @@ from itertools import starmap
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.members import MemberKey
-from kubefolio.facts.roles import RoleHolders
+from kubefolio.facts.recognised import RoleHolders
 from kubefolio.integrations import argocd, istio
 from kubefolio.model import cni, exposure, makers, ownership, system_namespaces
 from kubefolio.model.dependencies import edges

@@ -9,9 +9,9 @@ from kubefolio.pipeline.edition import (
     make_public,
     make_redactor,
 )
-from kubefolio.pipeline.fallback import fall_back, refuse_tracked
 from kubefolio.pipeline.generate import measure_each, render
 from kubefolio.pipeline.read import collect, read_example, read_site
+from kubefolio.pipeline.reading.fallback import fall_back, refuse_tracked
 
 __all__ = [
     "Edition",

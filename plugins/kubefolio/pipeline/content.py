@@ -27,24 +27,24 @@ from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.measures import Catalogue
 from kubefolio.pipeline import rules, steps
-from kubefolio.pipeline.application_measures import find_unknown_applications
 from kubefolio.pipeline.content_security import judge_blocked, render_preview_policy, show_to_scan
-from kubefolio.pipeline.draft_links import unlink_drafts
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
 from kubefolio.pipeline.inputs import WatchedFiles, describe_inputs, stamp
-from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
+from kubefolio.pipeline.own_pages.application_measures import find_unknown_applications
+from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
+from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
+from kubefolio.pipeline.own_pages.stories import FindFile, OwnPages, SiteFile
+from kubefolio.pipeline.own_pages.todos import drop_todos, list_todos, remove_todos
+from kubefolio.pipeline.own_pages.unchecked import find_unchecked
+from kubefolio.pipeline.own_pages.written import list_unpublished, split_front
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.read import read_site
+from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.pipeline.scan import find_leaks, judge_leaks, render_in_each_language
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
-from kubefolio.pipeline.stories import FindFile, OwnPages, SiteFile
-from kubefolio.pipeline.todos import drop_todos, list_todos, remove_todos
-from kubefolio.pipeline.track_record import wants_track_record
-from kubefolio.pipeline.unchecked import find_unchecked
-from kubefolio.pipeline.written import list_unpublished, split_front
 from kubefolio.privacy.aliases import key_path
 from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import Exempt, Report

@@ -21,9 +21,9 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import Catalogue
 from kubefolio.measures.standard.score import Scorer
 from kubefolio.pipeline.callbacks import Warn
-from kubefolio.pipeline.name_filter import NameFilter
 from kubefolio.pipeline.options import PrivacyOptions, PublishingOptions
-from kubefolio.pipeline.statements import add_statements
+from kubefolio.pipeline.stated.name_filter import NameFilter
+from kubefolio.pipeline.stated.statements import add_statements
 from kubefolio.privacy.aliases import ALIAS, EXAMPLE_KEY, has_key, read_key, read_table, table_path, write_table
 from kubefolio.privacy.decisions import EVERYTHING, Decisions
 from kubefolio.privacy.hosts import LISTS, Publisher, url_host

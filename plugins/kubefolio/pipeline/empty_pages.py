@@ -6,8 +6,8 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.stories import POSTS, SiteFile
-from kubefolio.pipeline.written import split_front
+from kubefolio.pipeline.own_pages.stories import POSTS, SiteFile
+from kubefolio.pipeline.own_pages.written import split_front
 from kubefolio.rendering.pages.base import Document
 from kubefolio.rendering.portfolio.written import is_blank
 

@@ -13,7 +13,7 @@ from kubefolio.config.load import PATH_OPTIONS
 from kubefolio.config.mkdocs_yml import list_inherited
 from kubefolio.config.settings import Settings
 from kubefolio.measures import Catalogue
-from kubefolio.pipeline.written import LEDGER
+from kubefolio.pipeline.own_pages.written import LEDGER
 from kubefolio.privacy.decisions import FILE
 from kubefolio.sources.kubernetes.kubeconfig import list_kubeconfig_files
 

@@ -6,9 +6,9 @@ from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.losses import list_readable_kinds, lists_nothing
 from kubefolio.pipeline.policy import STRICT
 from kubefolio.pipeline.publish.record import BuildRecord
+from kubefolio.pipeline.reading.losses import list_readable_kinds, lists_nothing
 from kubefolio.privacy.audit import withhold_audit
 
 

@@ -20,8 +20,8 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
-from kubefolio.facts.history import NO_HISTORY, History
-from kubefolio.facts.history_parts import select_public
+from kubefolio.facts.past.history import NO_HISTORY, History
+from kubefolio.facts.past.history_parts import select_public
 from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
@@ -33,12 +33,19 @@ from kubefolio.pipeline.edition import (
     make_redactor,
     write_aliases,
 )
-from kubefolio.pipeline.fallback import (
+from kubefolio.pipeline.options import CollectingOptions
+from kubefolio.pipeline.policy import DEFAULT, Policy
+from kubefolio.pipeline.reading.fallback import (
     fall_back,
     read_fallback,
     read_untracked,
 )
-from kubefolio.pipeline.history import (
+from kubefolio.pipeline.reading.last_data import complete_from_last_data
+from kubefolio.pipeline.reading.live import read_sources
+from kubefolio.pipeline.reading.losses import lists_nothing, refuse_worse_site
+from kubefolio.pipeline.reading.own_pods import finish_own_start
+from kubefolio.pipeline.reading.track_record import add_track_record, advise_on_track_record
+from kubefolio.pipeline.recording.history import (
     describe_other_history,
     is_other_history,
     read_example_history,
@@ -46,19 +53,17 @@ from kubefolio.pipeline.history import (
     write_history,
     write_uptime,
 )
-from kubefolio.pipeline.last_data import complete_from_last_data
-from kubefolio.pipeline.live import read_sources
-from kubefolio.pipeline.losses import lists_nothing, refuse_worse_site
-from kubefolio.pipeline.memory import recall_uptime
-from kubefolio.pipeline.name_filter import ALL_NAMES, NameFilter
-from kubefolio.pipeline.options import CollectingOptions
-from kubefolio.pipeline.own_pods import finish_own_start
-from kubefolio.pipeline.policy import DEFAULT, Policy
-from kubefolio.pipeline.public_history import choose_public_values, describe_committed, is_traffic, may_be_committed
+from kubefolio.pipeline.recording.public_history import (
+    choose_public_values,
+    describe_committed,
+    is_traffic,
+    may_be_committed,
+)
+from kubefolio.pipeline.recording.recall import recall_uptime
+from kubefolio.pipeline.recording.traffic import keep_traffic
 from kubefolio.pipeline.rules import judge_sources, list_blockers
-from kubefolio.pipeline.statements import add_statements
-from kubefolio.pipeline.track_record import add_track_record, advise_on_track_record
-from kubefolio.pipeline.traffic import keep_traffic
+from kubefolio.pipeline.stated.name_filter import ALL_NAMES, NameFilter
+from kubefolio.pipeline.stated.statements import add_statements
 from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.privacy.redact import Redactor
 

@@ -17,8 +17,8 @@ from kubefolio.facts.problems import failed_sources, list_failed_queries, list_p
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Remark
 from kubefolio.pipeline.edition import Edition
-from kubefolio.pipeline.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.privacy.gate import SHOWN, Report, summarise
 from kubefolio.rendering.components.notice import Site, describe_old_facts, has_old_dump
 from kubefolio.rendering.components.unread import explain_no_applications

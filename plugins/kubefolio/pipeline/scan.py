@@ -10,7 +10,7 @@ from kubefolio.claims import Ledger
 from kubefolio.core.language import list_languages
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
-from kubefolio.pipeline.own_texts import open_own_files, read_inputs, read_own_texts, read_prose
+from kubefolio.pipeline.own_pages.own_texts import open_own_files, read_inputs, read_own_texts, read_prose
 from kubefolio.pipeline.rules import Problem, Severity, judge_scan
 from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.coincidences import find_in_inputs, list_coincidences

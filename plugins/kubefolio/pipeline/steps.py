@@ -22,12 +22,12 @@ from kubefolio.facts.snapshot import PRIVATE_FILE
 from kubefolio.measures import Catalogue, load_catalogue, measure_on_demand
 from kubefolio.measures.base import Measurement
 from kubefolio.measures.fleet import measure_fleet
-from kubefolio.pipeline.application_measures import record_mentioned
 from kubefolio.pipeline.edition import Edition, choose_cluster
-from kubefolio.pipeline.fallback import refuse_tracked
-from kubefolio.pipeline.own_texts import find_published_folders
-from kubefolio.pipeline.stories import OwnPages
-from kubefolio.pipeline.written import read_ledger
+from kubefolio.pipeline.own_pages.application_measures import record_mentioned
+from kubefolio.pipeline.own_pages.own_texts import find_published_folders
+from kubefolio.pipeline.own_pages.stories import OwnPages
+from kubefolio.pipeline.own_pages.written import read_ledger
+from kubefolio.pipeline.reading.fallback import refuse_tracked
 from kubefolio.privacy.aliases import refuse_published
 from kubefolio.privacy.gate import Exempt
 from kubefolio.privacy.hosts import Publisher

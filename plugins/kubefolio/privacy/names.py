@@ -10,7 +10,7 @@ from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet, fields_of
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.software import list_publishers
-from kubefolio.model.lineage import Descent
+from kubefolio.model.grouping.lineage import Descent
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
 from kubefolio.privacy.columns import LONGEST_PRIVATE

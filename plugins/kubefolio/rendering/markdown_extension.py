@@ -27,7 +27,7 @@ from kubefolio.claims.check import find_other_numbers
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
-from kubefolio.facts.history import History
+from kubefolio.facts.past.history import History
 from kubefolio.measures import Measurement
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.rendering.components.diagnosis import hide_diagnosis, word_for_visitors

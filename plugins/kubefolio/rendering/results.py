@@ -23,8 +23,8 @@ from kubefolio.core.files import package_path
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import localise, tr_known
 from kubefolio.facts.base import Missing
-from kubefolio.facts.history import History
 from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.past.history import History
 from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.encode import encode, fill, printable
 from kubefolio.rendering.components.tone import State

@@ -13,7 +13,7 @@ from kubefolio.claims.ledger import Claim, parse_ledger
 from kubefolio.core import bounded_yaml
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.owner_file import child
-from kubefolio.pipeline.written import read_written
+from kubefolio.pipeline.own_pages.written import read_written
 from kubefolio.scaffold.join import Edit, yaml_file
 
 

@@ -17,8 +17,8 @@ from kubefolio.facts.dependencies import Connection, StatedDependencies
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.dependencies import Resource, find_dependencies
-from kubefolio.pipeline.name_filter import ALL_NAMES
-from kubefolio.pipeline.stated_dependencies import state_dependencies
+from kubefolio.pipeline.stated.name_filter import ALL_NAMES
+from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from tests.model.dependencies.worlds import application, edges, kustomization, manifest, read_repository, route
 from tests.model.running import owned_by

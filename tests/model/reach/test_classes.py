@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from kubefolio.cli.exposure import ask_exposure
+from kubefolio.cli.advice.exposure import ask_exposure
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service, thing

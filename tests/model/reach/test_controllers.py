@@ -2,7 +2,7 @@
 
 import pytest
 
-from kubefolio.cli.exposure import list_rejections
+from kubefolio.cli.advice.exposure import list_rejections
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from kubefolio.cli.exposure import examine_exposure
+from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.model.verdict import Stated
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import (

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from kubefolio.cli.exposure import ask_exposure
+from kubefolio.cli.advice.exposure import ask_exposure
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot

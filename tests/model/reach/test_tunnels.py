@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from kubefolio.cli.exposure import ask_exposure, examine_exposure
+from kubefolio.cli.advice.exposure import ask_exposure, examine_exposure
 from kubefolio.config.load import load_settings, parse_settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.model.applications import applications

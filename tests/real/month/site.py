@@ -20,7 +20,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.facts.promql_text import add_matcher
 from kubefolio.measures import CATALOGUE, Measurement, measure_on_demand
 from kubefolio.pipeline import read_site
-from kubefolio.pipeline.application_measures import record_mentioned
+from kubefolio.pipeline.own_pages.application_measures import record_mentioned
 from kubefolio.rendering.results import Results
 from tests.real.month.cluster import list_objects
 from tests.real.month.events import COLLECTIONS, GOOD_MONTH, QUIET_COLLECTIONS, Event

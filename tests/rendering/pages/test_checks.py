@@ -17,8 +17,8 @@ from benchmarks.facts import read_objects
 from kubefolio import api
 from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import History, State
 from kubefolio.facts.metrics import Point, QueryResult, Series
+from kubefolio.facts.past.history import History, State
 from kubefolio.facts.repository import DeclaredDocument
 from kubefolio.facts.storage import Restore
 from kubefolio.measures import load_catalogue

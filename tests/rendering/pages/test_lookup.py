@@ -12,7 +12,7 @@ from kubefolio.rendering.pages.applications.download import build_files
 from kubefolio.rendering.pages.applications.view import build_pages
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.layout import render_page
-from kubefolio.rendering.pages.lookup import list_keywords
+from kubefolio.rendering.pages.search_terms import list_keywords
 from tests.model.manifests import deployment, labels, service, thing
 from tests.privacy import public
 from tests.rendering.pages.rendered import read_texts

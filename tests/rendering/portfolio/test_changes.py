@@ -14,7 +14,7 @@ from examples.homelab.past import HISTORY, list_lines
 from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.history import (
+from kubefolio.facts.past.history import (
     History,
     State,
     add_state,
@@ -25,9 +25,9 @@ from kubefolio.facts.history import (
     unfold,
 )
 from kubefolio.measures import measure_all
-from kubefolio.pipeline.history import read_example_history, read_history, write_history
 from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.states import take_state
+from kubefolio.pipeline.recording.history import read_example_history, read_history, write_history
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.portfolio.seo import FeedEntry, entries_of_changes, render_feed
 from tests.privacy import redactor

@@ -8,8 +8,8 @@ from datetime import UTC, datetime
 import pytest
 
 from kubefolio.core.errors import PageError
-from kubefolio.pipeline.history import read_example_history
 from kubefolio.pipeline.read import read_example
+from kubefolio.pipeline.recording.history import read_example_history
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.cv import build_sheet
 from kubefolio.rendering.portfolio.incidents import build_view, list_all, parse_incident

@@ -6,7 +6,7 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from kubefolio.cli.join import join_site
+from kubefolio.cli.setup.join import join_site
 from kubefolio.config.load import load_settings
 from tests.engines.sites import SmallSite
 

@@ -11,7 +11,7 @@ import yaml
 
 from benchmarks.facts import read_objects
 from benchmarks.world import build_pod
-from kubefolio.cli.dump import examine_dump
+from kubefolio.cli.advice.dump import examine_dump
 from kubefolio.config.environment import find_source
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications

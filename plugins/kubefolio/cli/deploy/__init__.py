@@ -10,6 +10,7 @@ from pathlib import Path
 
 import msgspec
 
+from kubefolio.cli.advice.disclosure import examine_histories
 from kubefolio.cli.deploy.argocd import check_application, read_application
 from kubefolio.cli.deploy.files import (
     check_files,
@@ -24,9 +25,8 @@ from kubefolio.cli.deploy.files import (
 from kubefolio.cli.deploy.online import check_online, find_pages_url
 from kubefolio.cli.deploy.trial import check_build
 from kubefolio.cli.deploy.values import check_values
-from kubefolio.cli.disclosure import examine_histories
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding, working
+from kubefolio.cli.terminal.output import Finding, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings

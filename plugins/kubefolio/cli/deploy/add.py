@@ -10,13 +10,13 @@ from urllib.parse import urlsplit
 
 import msgspec
 
+from kubefolio.cli.advice.disclosure import warn_of_disclosure
 from kubefolio.cli.deploy.argocd import SiteApplication, read_application
 from kubefolio.cli.deploy.files import check_history, check_pipeline, check_settings, find_way
 from kubefolio.cli.deploy.values import check_values
-from kubefolio.cli.disclosure import warn_of_disclosure
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding, choose, shorten, show
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding, choose, shorten, show
 from kubefolio.config.environment import list_contexts
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config

@@ -13,7 +13,7 @@ import yaml
 from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.deploy.rights import check_rights
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding
+from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.load import load_settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.frozen import frozen
@@ -21,9 +21,9 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.model.health import waits_for_address
 from kubefolio.model.ownership import identify, index_deliveries
-from kubefolio.model.workload_health import judge_replicas
+from kubefolio.model.status.health import waits_for_address
+from kubefolio.model.status.workload_health import judge_replicas
 from kubefolio.privacy.aliases import key_path, read_key
 from kubefolio.scaffold.layout import find_application
 from kubefolio.scaffold.release import has_source

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from importlib import metadata
 from pathlib import Path
 
-from kubefolio.cli.disclosure import ONLY_PRIVATE, examine_histories
-from kubefolio.cli.output import Finding
+from kubefolio.cli.advice.disclosure import ONLY_PRIVATE, examine_histories
+from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.scaffold.deploy import is_up_to_date

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding
+from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.owner_file import read_duration

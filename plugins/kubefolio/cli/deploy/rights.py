@@ -8,7 +8,7 @@ from collections.abc import Collection
 
 import msgspec
 
-from kubefolio.cli.output import Finding, count, shorten
+from kubefolio.cli.terminal.output import Finding, count, shorten
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.integrations import KINDS

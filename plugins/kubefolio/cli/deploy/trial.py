@@ -12,7 +12,7 @@ from typing import Any
 import yaml
 
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.output import Finding, working
+from kubefolio.cli.terminal.output import Finding, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import export_overrides, override
 from kubefolio.config.settings import Settings

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from kubefolio.cli.deploy.argocd import SiteApplication
-from kubefolio.cli.output import Finding
+from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.environment import ONE_URL_ONLY
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import read_overrides

@@ -12,9 +12,9 @@ import click
 from msgspec import structs
 
 from kubefolio.cli.options import CONFIG, site_options
-from kubefolio.cli.output import Finding, count, show
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.snapshot import is_safe_from_git, save_snapshot
+from kubefolio.cli.terminal.output import Finding, count, show
 from kubefolio.compat.cli.forward import PATH, forward
 from kubefolio.compat.notice import notify_ignored
 from kubefolio.compat.options import OLD_PUBLIC_FILE
@@ -26,9 +26,9 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.measures import load_catalogue
 from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.history import skim_history
 from kubefolio.pipeline.publish.loop import build_again
 from kubefolio.pipeline.read import record_state
+from kubefolio.pipeline.recording.history import skim_history
 from kubefolio.rendering.pages.layout import write_tree
 from kubefolio.sources.kubernetes.rbac import render_rbac
 

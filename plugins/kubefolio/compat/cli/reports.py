@@ -11,10 +11,10 @@ import msgspec
 from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.check import describe
 from kubefolio.claims.find import Found, find_numbers
-from kubefolio.cli.formats import FORMATS
 from kubefolio.cli.options import CONFIG, need_site, site_options
-from kubefolio.cli.output import Finding, Level, show
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.formats import FORMATS
+from kubefolio.cli.terminal.output import Finding, Level, show
 from kubefolio.compat.cli.baseline import Baseline, read_baseline, write_baseline
 from kubefolio.compat.cli.forward import PATH
 from kubefolio.config.load import load_settings
@@ -24,7 +24,7 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import write_whole
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
-from kubefolio.pipeline.written import read_claims, read_pages
+from kubefolio.pipeline.own_pages.written import read_claims, read_pages
 from kubefolio.privacy.gate import SHOWN, summarise
 
 LEVELS: dict[str, Level] = {"holds": "ok", "fails": "warning", "cannot-tell": "unverified", "stated": "skipped"}

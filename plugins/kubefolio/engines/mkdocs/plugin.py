@@ -48,9 +48,9 @@ from kubefolio.engines.unused_options import UNUSED
 from kubefolio.pipeline.address import choose_address
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages, prune_nav
+from kubefolio.pipeline.own_pages.todos import drop_todos
+from kubefolio.pipeline.own_pages.written import spell_patterns
 from kubefolio.pipeline.rules import Problem, Severity
-from kubefolio.pipeline.todos import drop_todos
-from kubefolio.pipeline.written import spell_patterns
 from kubefolio.privacy.gate import parse_exempt
 from kubefolio.rendering import markdown_extension
 from kubefolio.rendering.components.links import Places, is_listed_elsewhere

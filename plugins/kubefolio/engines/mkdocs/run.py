@@ -24,7 +24,7 @@ from kubefolio.engines.mkdocs.internals import find_cause, find_failed_plugin, u
 from kubefolio.engines.mkdocs.old_plugins import replace_old_plugins
 from kubefolio.engines.mkdocs.plugin import KubefolioPlugin
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
+from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
 from kubefolio.pipeline.policy import STRICT
 from kubefolio.pipeline.rules import judge_pages
 

@@ -19,7 +19,7 @@ from kubefolio.engines.zensical.extensions import prepare_extensions, prepare_pl
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.workspace import link_other_files, name_docs
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.written import spell_patterns
+from kubefolio.pipeline.own_pages.written import spell_patterns
 from kubefolio.rendering.look import SCRIPT, STYLESHEET
 
 THEME = package_path("theme")

@@ -16,11 +16,11 @@ from kubefolio.core.mermaid import may_have_diagram, read_mermaid
 from kubefolio.engines.zensical.menu import write_menu
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.source import Source, find_address
-from kubefolio.pipeline.draft_links import unlink_drafts
 from kubefolio.pipeline.empty_pages import EMPTY_META
-from kubefolio.pipeline.stories import POSTS
-from kubefolio.pipeline.todos import drop_todos
-from kubefolio.pipeline.written import list_unpublished, split_front
+from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
+from kubefolio.pipeline.own_pages.stories import POSTS
+from kubefolio.pipeline.own_pages.todos import drop_todos
+from kubefolio.pipeline.own_pages.written import list_unpublished, split_front
 from kubefolio.rendering.components.encode import decode_punctuation
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, ENVIRONMENTS
 from kubefolio.rendering.markdown_extension import folder_of

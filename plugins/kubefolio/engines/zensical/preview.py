@@ -19,7 +19,7 @@ from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.output import divert_output, list_broken_links
 from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
-from kubefolio.pipeline.macro_mistakes import describe_macro_mistake
+from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
 from kubefolio.rendering.markdown_extension import Prose
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")

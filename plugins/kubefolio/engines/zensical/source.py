@@ -11,8 +11,8 @@ from typing import Any
 from babel.dates import format_date
 from pymdownx.slugs import slugify  # type: ignore[import-untyped]
 
-from kubefolio.pipeline.stories import POSTS
-from kubefolio.pipeline.written import find_post_day, read_title, read_written, split_front
+from kubefolio.pipeline.own_pages.stories import POSTS
+from kubefolio.pipeline.own_pages.written import find_post_day, read_title, read_written, split_front
 from kubefolio.rendering.markdown_extension import folder_of
 
 _BLOG_DEFAULTS = {

@@ -7,7 +7,7 @@ from typing import Any
 
 from kubefolio.facts.merge import WORKLOAD_FIELDS
 from kubefolio.facts.metrics import digest_of
-from kubefolio.facts.migrations.ways import add_networks, add_ways
+from kubefolio.facts.migrations.exposure import add_networks, add_ways
 
 Document = dict[str, Any]
 

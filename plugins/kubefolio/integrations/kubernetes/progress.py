@@ -1,6 +1,6 @@
 """How far a workload's controller has got, by the rules of `kubectl rollout status`.
 
-Whether its pods are ready is another question, which `model.workload_health` answers.
+Whether its pods are ready is another question, which `model.status.workload_health` answers.
 """
 
 from datetime import datetime

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 from msgspec.structs import astuple
 
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.roles import Role
+from kubefolio.facts.recognised import Role
 
 _Key = tuple[str, str, str]
 """Kind, namespace and name."""

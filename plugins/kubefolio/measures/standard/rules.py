@@ -14,8 +14,8 @@ from kubefolio.facts.network import Route, Service
 from kubefolio.facts.workloads import Container, Workload
 from kubefolio.measures.standard.settings import Thresholds
 from kubefolio.model.applications import Application
-from kubefolio.model.pod_groups import list_pod_groups
-from kubefolio.model.protection import Protection
+from kubefolio.model.security.pod_groups import list_pod_groups
+from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.system_namespaces import name_of_default_namespace
 
 Outcome = Literal["pass", "fail", "exempt", "unknown", "none"]

@@ -16,7 +16,7 @@ from kubefolio.measures.base import Measure, Value, share
 from kubefolio.measures.standard.rules import RULES, Context, Finding, Outcome, Rule, Subject
 from kubefolio.measures.standard.settings import Standard, Thresholds
 from kubefolio.model.applications import Application, applications
-from kubefolio.model.protection import Protection
+from kubefolio.model.security.workload_security import Protection
 
 COUNTED: tuple[Outcome, ...] = ("pass", "fail")
 """Only these count for a share."""

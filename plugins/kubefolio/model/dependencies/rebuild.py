@@ -9,8 +9,8 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.software import plain
 from kubefolio.model.applications import Application, applications
-from kubefolio.model.backups import find_backups
-from kubefolio.model.declared_backups import list_declared_backups
+from kubefolio.model.data.backups import find_backups
+from kubefolio.model.data.declared_backups import list_declared_backups
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.model.dependencies.edges import Kind, software_id
 from kubefolio.model.dependencies.graph import list_components

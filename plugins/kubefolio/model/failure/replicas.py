@@ -10,7 +10,7 @@ from typing import Literal, get_args
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.facts.roles import Role
+from kubefolio.facts.recognised import Role
 from kubefolio.facts.scheduling import DownReason, Fate
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.recogniser import Recogniser

@@ -6,10 +6,10 @@ from dataclasses import replace
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.storage import VolumeClaim
+from kubefolio.model.data.restores import Recalled
+from kubefolio.model.data.storage import Storage, Stored
 from kubefolio.model.failure.control_plane import ControlPlane
-from kubefolio.model.restores import Recalled
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
-from kubefolio.model.storage import Storage, Stored
 from kubefolio.model.verdict import NotKnown, Stated
 
 _MIN_MEMBERS = 3

@@ -14,9 +14,9 @@ from kubefolio.facts.merge import known, seen
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.platform import platform
-from kubefolio.model.pod_groups import list_all_pod_groups, list_pod_groups, list_running_pods
-from kubefolio.model.protection import Protection
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
+from kubefolio.model.security.pod_groups import list_all_pod_groups, list_pod_groups, list_running_pods
+from kubefolio.model.security.workload_security import Protection
 
 _ROUTERS = {
     "http_routes": "Gateway API",

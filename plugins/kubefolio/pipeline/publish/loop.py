@@ -16,11 +16,11 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, start_http_serv
 
 from kubefolio.config.overrides import export_overrides
 from kubefolio.core.processes import kill_tree
-from kubefolio.pipeline.last_data import find_volume
 from kubefolio.pipeline.publish.folders import LONGEST_BUILD_S
 from kubefolio.pipeline.publish.kept_site import keep_site, restore_site, withdraw_restored_site
 from kubefolio.pipeline.publish.memory import OWN_CGROUP, wait_within_limit
 from kubefolio.pipeline.publish.record import read_record
+from kubefolio.pipeline.reading.last_data import find_volume
 
 _RETRY_S = 60.0
 """Longest wait after a failed build, and the first wait after a failed source."""

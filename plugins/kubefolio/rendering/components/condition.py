@@ -9,9 +9,9 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application
-from kubefolio.model.drift import NO_CONTROLLER
+from kubefolio.model.status.drift import NO_CONTROLLER
+from kubefolio.model.status.workload_health import POD_FAILURES, PartHealth
 from kubefolio.model.verdict import NotKnown
-from kubefolio.model.workload_health import POD_FAILURES, PartHealth
 from kubefolio.rendering.components.drift import list_differences
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.components.tone import State, Tone

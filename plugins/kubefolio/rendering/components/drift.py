@@ -5,7 +5,7 @@ from __future__ import annotations
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.model.applications import Application
-from kubefolio.model.drift import Mismatch
+from kubefolio.model.status.drift import Mismatch
 from kubefolio.model.verdict import NotKnown
 
 

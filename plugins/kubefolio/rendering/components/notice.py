@@ -12,8 +12,8 @@ from kubefolio.core.language import ENGLISH, tr, tr_known
 from kubefolio.facts.factset import FactSet, observation_times, readings
 from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.facts.gaps import list_permitted_namespaces, list_skipped
-from kubefolio.facts.history import NO_HISTORY, History
 from kubefolio.facts.merge import APPLICATION_FIELDS, seen
+from kubefolio.facts.past.history import NO_HISTORY, History
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.privacy.gate import Exempt

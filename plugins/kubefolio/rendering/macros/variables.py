@@ -25,8 +25,8 @@ from kubefolio.rendering.components.notice import Site, site_of
 from kubefolio.rendering.components.prose import Printed, Unread
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.lookup import list_served_hosts
 from kubefolio.rendering.pages.parts import format_size
+from kubefolio.rendering.pages.search_terms import list_served_hosts
 
 _MINUTE = 60
 

@@ -25,13 +25,13 @@ from kubefolio.measures.availability import Day, Objective, Outage, list_days, l
 from kubefolio.measures.promql import read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
 from kubefolio.model.applications import Application, applications
+from kubefolio.model.data.storage import Storage
 from kubefolio.model.dependencies import Dependencies, Dependency, find_dependencies
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.ownership import Key
-from kubefolio.model.protection import Protection
+from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods_with_runs
 from kubefolio.model.stack import Recognised, recognise_stack
-from kubefolio.model.storage import Storage
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.privacy.audit import withhold_audit
 from kubefolio.privacy.transform import WITHHELD

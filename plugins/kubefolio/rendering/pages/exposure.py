@@ -10,7 +10,7 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import Way, Zone
 from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.model.applications import Application
-from kubefolio.model.pod_groups import list_pod_groups
+from kubefolio.model.security.pod_groups import list_pod_groups
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World

@@ -10,7 +10,7 @@ from babel.lists import format_list
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import current_language, tr, tr_known, trn
-from kubefolio.facts.history import History
+from kubefolio.facts.past.history import History
 from kubefolio.measures.availability import Objective, Outage
 from kubefolio.model.applications import Application
 from kubefolio.rendering.pages.base import World

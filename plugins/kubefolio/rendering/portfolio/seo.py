@@ -16,7 +16,7 @@ from markupsafe import Markup
 from kubefolio.core.cache import keep_results
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
-from kubefolio.facts.history import Change, History, describe
+from kubefolio.facts.past.history import Change, History, describe
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.labels import Labels

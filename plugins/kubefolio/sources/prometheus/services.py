@@ -10,6 +10,7 @@ from itertools import pairwise
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Untrusted
+from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.uptime import (
     DAY_MIN,
     HostUptime,
@@ -23,7 +24,6 @@ from kubefolio.facts.uptime import (
     overlay,
     subtract,
 )
-from kubefolio.facts.uptime_history import Memory
 from kubefolio.sources.prometheus.minutes import OVERLAP_MIN
 from kubefolio.sources.prometheus.probes import Probe, PublicServices, parse_probe
 from kubefolio.sources.prometheus.wire import Labels

@@ -10,10 +10,10 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query, QueryResult
+from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.series import PROBE_LABELS
 from kubefolio.facts.traffic import TRAFFIC, WINDOW_DAYS, Audience, Served, Tally, Traffic, add_by_day
-from kubefolio.facts.uptime_history import Memory
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.sources.prometheus.endpoints import read_unready
 from kubefolio.sources.prometheus.probes import PublicServices, parse_probe

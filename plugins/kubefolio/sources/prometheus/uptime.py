@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NOT_A_SHARE, SEVERAL_SERIES, Point, Query, QueryResult, Series
+from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.uptime import (
     DAY_MIN,
     HOUR_MIN,
@@ -22,7 +23,6 @@ from kubefolio.facts.uptime import (
     overlay,
     time_of,
 )
-from kubefolio.facts.uptime_history import Memory
 from kubefolio.sources.prometheus.counters import settle_gaps
 from kubefolio.sources.prometheus.gaps import Correction, examine_gaps
 from kubefolio.sources.prometheus.minutes import Collected, collect_minutes, list_wanted

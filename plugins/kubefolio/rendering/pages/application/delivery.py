@@ -21,8 +21,8 @@ from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.components.version import show_commit_tag
 from kubefolio.rendering.pages.application.storage import name_claim
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.lookup import list_namespaces, list_served_hosts
 from kubefolio.rendering.pages.parts import Detail, Note, describe_total_size, format_chart, name_namespace
+from kubefolio.rendering.pages.search_terms import list_namespaces, list_served_hosts
 
 MAX_CHANGES = 6
 MAX_COMMITS = 2

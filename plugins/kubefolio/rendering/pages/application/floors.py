@@ -15,8 +15,8 @@ from kubefolio.model.applications import Application
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import selects
 from kubefolio.model.software import plain, software_catalogue
+from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.model.version import COMMIT
-from kubefolio.model.workload_health import list_nodes_down
 from kubefolio.rendering.components.condition import REASONS
 from kubefolio.rendering.pages.application.delivery import short_revision
 from kubefolio.rendering.pages.application.storage import Volume, count_nfs_mounts, describe_nfs_mounts, describe_volume

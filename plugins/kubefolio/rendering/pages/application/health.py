@@ -15,8 +15,8 @@ from kubefolio.measures.promql import BY_ID, answer
 from kubefolio.model.applications import Application
 from kubefolio.model.failure.losses import forecast_failures, judge_fate
 from kubefolio.model.ownership import key_of
+from kubefolio.model.status.workload_health import POD_FAILURES, list_nodes_down
 from kubefolio.model.verdict import NotKnown
-from kubefolio.model.workload_health import POD_FAILURES, list_nodes_down
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.condition import Condition, list_lacking
 from kubefolio.rendering.components.encode import format_day, format_span

@@ -11,9 +11,9 @@ from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.model.applications import Application
-from kubefolio.model.backups import BackupRun, list_unarchived_databases
-from kubefolio.model.declared_backups import count_covered_claims, list_declared_backups, name_backup_tool
-from kubefolio.model.storage import Stored
+from kubefolio.model.data.backups import BackupRun, list_unarchived_databases
+from kubefolio.model.data.declared_backups import count_covered_claims, list_declared_backups, name_backup_tool
+from kubefolio.model.data.storage import Stored
 from kubefolio.model.verdict import NotKnown, Shown, Stated
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.application.grounds import Grounds, explain

@@ -8,9 +8,9 @@ from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application
-from kubefolio.model.drift import Comparison
 from kubefolio.model.guesses import has_guessed_version
-from kubefolio.model.health import Health
+from kubefolio.model.status.drift import Comparison
+from kubefolio.model.status.health import Health
 from kubefolio.model.verdict import Shown
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.base import World

@@ -55,8 +55,8 @@ from kubefolio.rendering.pages.application.uptime import describe_uptime
 from kubefolio.rendering.pages.application.uses import Uses, describe_uses
 from kubefolio.rendering.pages.application.verdicts import explain_running
 from kubefolio.rendering.pages.base import Page, World
-from kubefolio.rendering.pages.lookup import list_keywords
 from kubefolio.rendering.pages.parts import Detail, Note
+from kubefolio.rendering.pages.search_terms import list_keywords
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
 
 MAX_KEY_FACTS = 4

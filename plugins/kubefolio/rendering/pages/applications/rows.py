@@ -20,9 +20,9 @@ from kubefolio.rendering.components.usage import CurrentUsage, qualify
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import name_zone
-from kubefolio.rendering.pages.lookup import list_image_names, list_namespaces, list_node_names, list_served_hosts
 from kubefolio.rendering.pages.metrics.amounts import MEMORY
 from kubefolio.rendering.pages.parts import format_chart, format_size, name_namespace
+from kubefolio.rendering.pages.search_terms import list_image_names, list_namespaces, list_node_names, list_served_hosts
 
 GIT = {"same": mark("The same"), "other": mark("Differs"), "none": mark("Not in Git"), "unknown": mark("Not known")}
 STATES = {"attention": mark("Needs attention"), "good": mark("Healthy")}

@@ -8,9 +8,9 @@ from markupsafe import Markup
 
 from kubefolio.facts.base import Missing
 from kubefolio.model.applications import Application
-from kubefolio.model.restores import recall_restores
+from kubefolio.model.data.restores import recall_restores
+from kubefolio.model.data.storage import Stored
 from kubefolio.model.safeguards.data import judge_backups, judge_restores
-from kubefolio.model.storage import Stored
 from kubefolio.model.verdict import NotKnown, Stated
 from kubefolio.rendering.components.encode import counted, format_day, sentence
 from kubefolio.rendering.pages.base import World

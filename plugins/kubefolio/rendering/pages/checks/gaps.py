@@ -10,8 +10,8 @@ from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.standard.rules import Outcome
 from kubefolio.measures.standard.score import Scorecard
-from kubefolio.model.pod_groups import list_all_pod_groups
-from kubefolio.model.protection import Policy, list_policies
+from kubefolio.model.security.pod_groups import list_all_pod_groups
+from kubefolio.model.security.workload_security import Policy, list_policies
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import CHECKS, relative
 from kubefolio.rendering.pages.base import World

@@ -9,8 +9,8 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.workloads import Workload
-from kubefolio.model.pod_groups import list_running_pods
-from kubefolio.model.protection import Direction, Encryption, Isolation, Policy
+from kubefolio.model.security.pod_groups import list_running_pods
+from kubefolio.model.security.workload_security import Direction, Encryption, Isolation, Policy
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.tone import State, Tone
 from kubefolio.rendering.pages.base import World

@@ -12,7 +12,7 @@ from markupsafe import Markup
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
-from kubefolio.facts.history import Change
+from kubefolio.facts.past.history import Change
 from kubefolio.measures.upgrades import list_upgrades
 from kubefolio.rendering.components.encode import fill, format_day
 from kubefolio.rendering.components.sparkline import join_runs

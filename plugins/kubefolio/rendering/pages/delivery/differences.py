@@ -19,8 +19,8 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
 from kubefolio.model.declared import list_unread
-from kubefolio.model.drift import list_generators, list_uncompared
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
+from kubefolio.model.status.drift import list_generators, list_uncompared
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.drift import Difference, list_differences
 from kubefolio.rendering.components.encode import format_day, sentence

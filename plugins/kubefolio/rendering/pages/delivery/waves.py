@@ -12,7 +12,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.waves import NO_PARENT, find_main_parent, index_main_waves
-from kubefolio.model.drift import list_generators
+from kubefolio.model.status.drift import list_generators
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
 from kubefolio.rendering.components.tone import State

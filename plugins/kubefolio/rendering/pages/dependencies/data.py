@@ -13,7 +13,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.measures.base import total
 from kubefolio.model.applications import Application
-from kubefolio.model.storage import Stored
+from kubefolio.model.data.storage import Stored
 from kubefolio.model.verdict import NotKnown, Stated
 from kubefolio.rendering.components.encode import format_day, format_span, sentence
 from kubefolio.rendering.components.links import DEPENDENCIES

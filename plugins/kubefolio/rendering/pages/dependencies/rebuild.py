@@ -14,7 +14,7 @@ from kubefolio.core.language import current_language, mark, tr, trn
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.model.applications import Application
-from kubefolio.model.declared_backups import list_declared_backups, name_backup_tool
+from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
 from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_circles, list_secret_keepers, list_stages
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.stack import GROUPS

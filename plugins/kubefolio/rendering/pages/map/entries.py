@@ -21,7 +21,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import Access, list_access, list_hosts, name_zone
 from kubefolio.rendering.pages.map.doors import MAX_DOORS, Doors
 from kubefolio.rendering.pages.map.machines import find_machines, number_machines
-from kubefolio.rendering.pages.map.steps import Step, list_steps
+from kubefolio.rendering.pages.map.request_path import Step, list_steps
 from kubefolio.rendering.pages.parts import Link, format_more
 
 SQUARES = 8

@@ -12,7 +12,7 @@ from typing import Literal
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
-from kubefolio.model.storage import Stored
+from kubefolio.model.data.storage import Stored
 from kubefolio.model.verdict import Stated
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map.entries import Entry

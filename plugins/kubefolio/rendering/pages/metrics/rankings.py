@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from kubefolio.model.applications import Application
-from kubefolio.model.storage import Stored
+from kubefolio.model.data.storage import Stored
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import METRICS, relative
 from kubefolio.rendering.components.usage import list_running

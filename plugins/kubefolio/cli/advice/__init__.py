@@ -1,0 +1,1 @@
+"""Advice to the owner on what's missing, and how to add it."""

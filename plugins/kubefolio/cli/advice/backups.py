@@ -1,0 +1,62 @@
+"""Help the owner to state backups that no object shows: `doctor` prints the line."""
+
+import json
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+
+from kubefolio.cli.own_options import place_line
+from kubefolio.cli.terminal.finding import Finding
+from kubefolio.cli.terminal.output import count, shorten
+from kubefolio.facts.backups import StatedBackups
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.storage import VolumeClaim
+from kubefolio.model.data.backups import find_backups
+from kubefolio.model.data.stated_backups import list_unmatched
+from kubefolio.model.verdict import NotKnown
+
+MAX_NAMED = 8
+
+
+def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterator[Finding]:
+    """Yield entries that match nothing, and the line that would settle what isn't known."""
+    if facts.edition == "public" or facts.example:
+        return
+    if unmatched := list_unmatched(facts, stated):
+        hint = "Write NAMESPACE or NAMESPACE/CLAIM, as in kubectl get pvc -A"
+        yield Finding("warning", f"no volume matches {shorten(unmatched, MAX_NAMED)}.\n{hint}", area)
+
+    backups = find_backups(facts)
+    claims = [claim for claim in seen(facts.volume_claims) if claim.holds_own_data]
+    unsettled: dict[VolumeClaim, str] = {}
+    for claim in claims:
+        for verdict in (backups.judge(claim), backups.judge_off_cluster(claim)):
+            if isinstance(verdict, NotKnown) and verdict.setting:
+                unsettled.setdefault(claim, verdict.reason.missing)
+    if not unsettled:
+        return
+    without_evidence = {claim for claim in unsettled if isinstance(backups.judge(claim), NotKnown)}
+    without_place = {claim for claim in unsettled if not claim.stated_off_cluster}
+    line = _format_option(
+        backed_up=[*stated.backed_up, *_name_claims(without_evidence, claims)],
+        off_cluster=[*stated.off_cluster, *_name_claims(without_place, claims)],
+    )
+    reason, _ = Counter(unsettled.values()).most_common(1)[0]
+    advice = f"Keep what's true, and put this line {place_line(line)}"
+    yield Finding("warning", f"not known for {count(len(unsettled), 'volume')}: {reason}.\n{advice}", area)
+
+
+def _name_claims(chosen: Collection[VolumeClaim], claims: Sequence[VolumeClaim]) -> list[str]:
+    """Return entries that match the chosen claims and no other."""
+    mixed_namespaces = {claim.namespace for claim in claims if claim not in chosen}
+    if chosen and not mixed_namespaces:
+        return ["*"]
+    entries = set()
+    for claim in chosen:
+        entries.add(f"{claim.namespace}/{claim.name}" if claim.namespace in mixed_namespaces else claim.namespace)
+    return sorted(entries)
+
+
+def _format_option(**lists: list[str]) -> str:
+    parts = [f"{key}: {json.dumps(entries)}" for key, entries in lists.items() if entries]
+    return f"backups: {{{', '.join(parts)}}}"

@@ -1,0 +1,51 @@
+"""What a snapshot or a history in a public repository would reveal."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.finding import Finding
+from kubefolio.config.settings import Settings
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.past.history_parts import IsPublic
+from kubefolio.facts.snapshot import PUBLIC_FILE
+from kubefolio.measures import load_catalogue
+from kubefolio.pipeline.recording.history import read_lines
+from kubefolio.pipeline.recording.public_history import choose_public_values, describe_committed, has_private_values
+
+ONLY_PRIVATE = "  # only to a private repository"
+"""Follows a command that pushes a snapshot."""
+
+
+def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[Finding]:
+    """Return the warning for a snapshot that gets committed; none if the site shows its weak points anyway."""
+    if settings.publishes_gaps:
+        return []
+    lines = (
+        f"In a public repository, {file} would reveal the weak points that your site hides:",
+        "which applications fail a check, or have no network policy or no backup.",
+        "The history beside it has their totals.",
+        "Keep the site's folder in a private repository, and publish only the built site.",
+    )
+    return [Finding("warning", "\n".join(lines))]
+
+
+def examine_histories(settings: Settings) -> Iterator[Finding]:
+    """Yield a warning for each history with totals that the site hides: on disk, or in the last commit."""
+    catalogue = load_catalogue(settings.measures, settings.standard)
+    for name in settings.clusters or ("",):
+        cluster = settings.of_cluster(name) if name else settings
+        history = Path(cluster.history)
+        is_public = _ignore_applications(choose_public_values(cluster, catalogue, CONFIG, name))
+        if cluster.sources.is_live and has_private_values(read_lines(history), is_public):
+            text = f"{history.name} has totals that your site hides. Don't commit it yet"
+            yield Finding("warning", text, "History", next="kubefolio build  # moves them out of Git's sight")
+        if committed := describe_committed(history, is_public):
+            yield Finding("warning", committed, "History")
+
+
+def _ignore_applications(is_public: IsPublic) -> IsPublic:
+    """Take the measures of single applications for public: without the facts, their aliases aren't known."""
+    return lambda group, key: bool(parse_measure_name(key).application) or is_public(group, key)

@@ -1,0 +1,106 @@
+"""What `try`, `init` and `doctor` say about Prometheus."""
+
+from __future__ import annotations
+
+import shlex
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import UTC, datetime
+from http import HTTPStatus
+from typing import NamedTuple
+
+from kubefolio.cli.advice.scraping import advise_scraping
+from kubefolio.cli.terminal.output import Finding, count, shorten, working
+from kubefolio.core.terminal import plain
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import QueryResult
+from kubefolio.facts.network import Service
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.prometheus.discovery import Candidate, choose_candidate, list_candidates
+from kubefolio.sources.prometheus.proxy import ProxyError
+
+MAX_NAMED = 5
+"""Queries or probes listed on one line."""
+
+
+class Discovery(NamedTuple):
+    """The result of looking for a cluster's metrics store."""
+
+    url: str = ""
+    """Empty if there's none that answers."""
+    findings: tuple[Finding, ...] = ()
+
+
+def discover(services: Iterable[Service], kubernetes: KubernetesSettings) -> Discovery:
+    """Look for a metrics store among a cluster's Services, and say which one was taken or why none was."""
+    candidates = list_candidates(services)
+    if not candidates:
+        return Discovery()
+    try:
+        with working("Looking for Prometheus"):
+            chosen = choose_candidate(candidates, kubernetes, datetime.now(UTC))
+    except ProxyError as error:
+        reason = "you may not get services/proxy there" if error.status == HTTPStatus.FORBIDDEN else error.reason
+        text = f"Found {candidates[0]}, but can't read it: {reason}"
+        return Discovery("", (Finding("warning", text, next=_forward_port(candidates[0], kubernetes.context)),))
+    return Discovery(chosen.url, (Finding("ok", f"Using {chosen}, through the API server"),))
+
+
+def _forward_port(candidate: Candidate, context: str | None) -> str:
+    kubectl = ["kubectl", "--context", context] if context else ["kubectl"]
+    service = candidate.service
+    command = [*kubectl, "-n", service.namespace, "port-forward", f"svc/{service.name}", f"9090:{candidate.port}"]
+    return f"{shlex.join(command)}  # then add --prometheus http://127.0.0.1:9090{candidate.prefix}"
+
+
+def advise_connecting(facts: FactSet, area: str) -> Finding:
+    """Return the warning for a site without Prometheus, with the URL of the cluster's."""
+    text = "not connected, so uptime and usage are missing"
+    if candidates := list_candidates(seen(facts.services)):
+        text += f"\nSet sources.prometheus to {candidates[0].url}"
+    return Finding("warning", text, area)
+
+
+def examine_prometheus(facts: FactSet, area: str) -> Iterator[Finding]:
+    """Yield what Prometheus answers and what it doesn't. There's only a tick if every query has a whole answer."""
+    results = facts.queries.origin.failure or facts.queries.value
+    if isinstance(results, Missing):
+        yield Finding("error", results.missing, area)
+        return
+    problems = [*_list_failures(results, area), *_list_partial_answers(results, area)]
+    yield from problems or [Finding("ok", "answers every query", area)]
+    yield from advise_scraping(facts, results, area)
+    for result in results:
+        if result.uptime and (ignored := result.uptime.ignored):
+            names = plain(shorten(ignored, MAX_NAMED))
+            text = (
+                f"uptime leaves out {count(len(ignored), 'probe')}: {names}. To choose, set sources.prometheus.probes"
+            )
+            yield Finding("skipped" if result.uptime.spans else "warning", text, area)
+        if result.uptime and result.uptime.doubtful:
+            names = plain(shorten(result.uptime.doubtful, MAX_NAMED))
+            text = f"the exposure of {names} isn't known, so failures there count as time without data"
+            yield Finding("warning", f"{text}. State it with the 'exposure' option", area)
+        if result.uptime and result.uptime.silent:
+            names = plain(shorten(result.uptime.silent, MAX_NAMED))
+            text = f"the probes of {names} have stopped. Repair them, or list the others in sources.prometheus.probes"
+            yield Finding("warning", text, area)
+
+
+def _list_failures(results: Sequence[QueryResult], area: str) -> Iterator[Finding]:
+    names_by_reason = defaultdict(list)
+    for result in results:
+        if isinstance(result.series, Missing):
+            names_by_reason[str(result.series.missing), result.detail].append(result.id)
+        elif result.from_snapshot:
+            names_by_reason["failed, so the site shows the last snapshot", result.detail].append(result.id)
+    for (reason, detail), names in names_by_reason.items():
+        yield Finding("error", f"{shorten(names, MAX_NAMED)}: {reason}\n{plain(detail)}".rstrip(), area)
+
+
+def _list_partial_answers(results: Sequence[QueryResult], area: str) -> Iterator[Finding]:
+    if partial := [result for result in results if result.warnings]:
+        names = shorten([result.id for result in partial], MAX_NAMED)
+        yield Finding("warning", f"{names} may be incomplete\n{plain(partial[0].warnings[0])}", area)

@@ -1,0 +1,126 @@
+"""What stands in the way of a missed claim."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from datetime import UTC, datetime
+from functools import cached_property, partial
+
+from msgspec.structs import replace
+
+from kubefolio.cli.site import OwnSite
+from kubefolio.core.errors import KubefolioError
+from kubefolio.core.owner_file import read_duration
+from kubefolio.core.terminal import plain
+from kubefolio.facts.base import Missing, Namespaced, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.fleet import Fleet
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.storage import VolumeClaim
+from kubefolio.measures.availability import Objective, list_outages
+from kubefolio.measures.base import Measure, format_value
+from kubefolio.model.data.backups import Backups, find_backups
+from kubefolio.model.ownership import find_managed_workloads
+from kubefolio.model.verdict import Shown, Verdict
+from kubefolio.pipeline.read import read_site
+from kubefolio.privacy.aliases import is_hidden
+from kubefolio.rendering.pages.dependencies.advice import describe_advice
+
+_MAX_LINES = 10
+_ListObstacles = Callable[[FactSet], Iterable[str]]
+
+
+def _list_changes(facts: FactSet) -> Iterator[str]:
+    advice = describe_advice(facts)
+    if advice is None and facts.edition == "public":
+        yield "Public data doesn't say what would help. Read the cluster: kubefolio check --from CONTEXT"
+    for row in advice.rows if advice else ():
+        place = f"{row.setting} in {row.folder}" if row.folder else row.setting
+        change = f"{row.change} ({place})" if place else row.change
+        yield f"{change}. {row.condition}: {row.effect}." if row.condition else f"{change}. {row.detail}"
+
+
+def _list_unmanaged(facts: FactSet) -> Iterator[str]:
+    for workload in find_managed_workloads(facts).unmanaged:
+        yield f"Not managed by GitOps: {workload.kind} {_name(workload)}"
+
+
+def _list_volumes(judge: Callable[[Backups, VolumeClaim], Verdict[bool]], words: str, facts: FactSet) -> Iterator[str]:
+    for claim in facts.volume_claims.known:
+        verdict = judge(find_backups(facts), claim)
+        if claim.holds_own_data and isinstance(verdict, Shown) and not verdict.value:
+            yield f"{words}: {_name(claim)}"
+
+
+def _name(subject: Namespaced) -> str:
+    return "(hidden)" if is_hidden(subject.namespace, subject.name) else f"{subject.namespace}/{subject.name}"
+
+
+def _list_outages(objective: Objective, window: str, facts: FactSet) -> Iterator[str]:
+    """Yield the outages of a window, the costliest first."""
+    since = (facts.queries.origin.observed_at or datetime.now(UTC)) - read_duration(window)
+    for outage in sorted(list_outages(facts, objective), key=lambda outage: -outage.down_min):
+        if outage.is_measured and outage.end > since:
+            minutes = (outage.end - outage.start).total_seconds() / 60
+            yield f"Outage: {outage.start:%Y-%m-%d %H:%M} UTC, for {format_value(minutes, 'minutes')}"
+
+
+_WEAK_POINTS: dict[str, _ListObstacles] = {
+    "failure.critical_nodes": _list_changes,
+    "failure.applications_down": _list_changes,
+    "gitops.share": _list_unmanaged,
+    "gitops.owned": _list_unmanaged,
+    "gitops.unmanaged": _list_unmanaged,
+    "storage.backed_up": partial(_list_volumes, Backups.judge, "No backup"),
+    "storage.off_cluster": partial(_list_volumes, Backups.judge_off_cluster, "No off-cluster backup"),
+}
+
+
+class Obstacles:
+    """Explains the missed claims of a site. Unless the output is private, it only says what the public site does."""
+
+    def __init__(self, site: OwnSite, *, is_private: bool) -> None:
+        self._site = site
+        self._is_private = is_private
+
+    def explain(self, measure: Measure) -> list[str]:
+        """Return a few lines on what keeps a measure from being better."""
+        cluster, name, application = parse_measure_name(measure.id)
+        if application:  # these lists are about all applications
+            return []
+        edition = self._site.edition
+        for objective in self._site.catalogue.objectives:
+            if name.startswith((f"{objective.id}.availability.", f"{objective.id}.error_budget.")):
+                return _collect(partial(_list_outages, objective, measure.window), edition.clusters, cluster)
+        if name not in _WEAK_POINTS:
+            return []
+        if self._is_private:
+            return _collect(_WEAK_POINTS[name], self._private_clusters, cluster)
+        if edition.decisions.gaps == "publish" or edition.facts.example:
+            return _collect(_WEAK_POINTS[name], edition.clusters, cluster)
+        return ["What stands in its way is private. To see it: kubefolio check --private"]
+
+    @cached_property
+    def _private_clusters(self) -> Fleet:
+        """The clusters with their real names, if there's more than a public snapshot to read."""
+        site = self._site
+        if site.settings.edition == "private":
+            return site.edition.clusters
+        try:
+            return read_site(
+                replace(site.settings, edition="private"), datetime.now(UTC), catalogue=site.catalogue
+            ).clusters
+        except KubefolioError:
+            return site.edition.clusters
+
+
+def _collect(list_obstacles: _ListObstacles, clusters: Fleet, only: str) -> list[str]:
+    lines: list[str] = []
+    for cluster in clusters:
+        obstacles = attempt(partial(list[str], list_obstacles(cluster.facts))) if only in ("", cluster.name) else []
+        if not isinstance(obstacles, Missing):
+            prefix = f"{cluster.name}: " if cluster.name else ""
+            lines += [f"- {prefix}{plain(obstacle)}" for obstacle in obstacles]
+    if len(lines) > _MAX_LINES:
+        lines[_MAX_LINES:] = [f"- and {len(lines) - _MAX_LINES} more"]
+    return lines

@@ -1,0 +1,78 @@
+"""What `doctor` advises for each number whose metrics Prometheus lacks."""
+
+from collections.abc import Iterator, Sequence
+
+from kubefolio.cli.terminal.output import Finding, shorten
+from kubefolio.core.terminal import plain
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.image import is_image_of
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import QueryResult
+from kubefolio.measures import Measurement
+from kubefolio.measures.exporters import EXPORTERS, Exporter
+
+_MAX_NAMED = 5
+
+
+def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -> Iterator[Finding]:
+    """Yield how to get the series that queries lack. A tool that doesn't run isn't missed."""
+    empty = [result.id for result in results if result.series == ()]
+    unexplained = set(empty) - {"traffic"}  # it never has series
+    advised: set[str] = set()
+    needs_monitor = False
+    for exporter in EXPORTERS:
+        lacking = [name for name in exporter.select_queries(empty) if name not in advised]
+        unexplained -= {*lacking, exporter.query.id}
+        is_expected = not exporter.images or exporter.is_running(facts)
+        if not is_expected or (exporter.queries and not lacking):
+            continue
+        advised.update(lacking)
+        if exporter.query.id in empty:
+            needs_monitor = needs_monitor or bool(exporter.labels)
+            yield Finding("warning", "\n".join(_explain_unscraped(facts, exporter)), area)
+        elif lacking:
+            yield Finding("skipped", f"has nothing on {shorten(lacking, _MAX_NAMED)}\n{exporter.if_empty}", area)
+    monitors = facts.service_monitors.value
+    if needs_monitor and isinstance(monitors, Missing) and monitors.cause == "absent":
+        yield Finding("warning", "has no operator here. Instead of each monitor, add a scrape job for those pods", area)
+    if unexplained:
+        names = shorten(sorted(unexplained), _MAX_NAMED)
+        yield Finding("warning", f"has nothing on {names}. Are these exporters installed?", area)
+
+
+def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:
+    """Yield what to switch on for a measure that has no value."""
+    if isinstance(taken.value, Missing) and taken.value.cause == "not-configured":
+        yield from (f"To connect it, set sources.{origin.source} in mkdocs.yml." for origin in taken.origins[-1:])
+        return
+    name = parse_measure_name(taken.measure.id).id
+    scraped = {result.id for result in seen(facts.queries) if result.series}
+    needed = [exporter for exporter in EXPORTERS if exporter.is_needed_for(name)]
+    expected = [exporter for exporter in needed if not exporter.images or exporter.is_running(facts)]
+    if needed and not expected:
+        yield f"It needs {' or '.join(exporter.name for exporter in needed)}, which wasn't found in the cluster."
+    for exporter in expected:
+        if exporter.query.id not in scraped:
+            yield from _explain_unscraped(facts, exporter)
+
+
+def _explain_unscraped(facts: FactSet, exporter: Exporter) -> Iterator[str]:
+    """Yield the lines of the advice: what's missing, what to set, and what makes Prometheus use the monitor."""
+    problem = exporter.problem or f"{exporter.name} runs, but Prometheus doesn't scrape it"
+    yield f"{problem}. Not measured: {exporter.gives}"
+    yield exporter.advice
+    if exporter.labels and (release := _find_release(facts)):
+        yield f"kube-prometheus-stack ignores monitors without its label: add release: {release} to {exporter.labels}"
+
+
+def _find_release(facts: FactSet) -> str:
+    """Return the name of kube-prometheus-stack's release, which its operator has as a label; empty without one."""
+    for deployment in seen(facts.deployments):
+        images = (container.image for container in deployment.containers)
+        if any(is_image_of(image, "prometheus-operator/prometheus-operator") for image in images):
+            is_of_stack = deployment.tracking.chart.startswith("kube-prometheus-stack")
+            release = dict[str, str](deployment.labels).get("release", "")
+            return plain(release or (deployment.tracking.instance if is_of_stack else ""))
+    return ""

@@ -1,0 +1,41 @@
+"""What `doctor` says about the files that a site keeps, and about the warnings that a build would log."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from pathlib import Path
+
+from kubefolio.cli.advice.disclosure import warn_of_disclosure
+from kubefolio.cli.terminal.finding import Finding
+from kubefolio.config.settings import Settings
+from kubefolio.facts.problems import find_failure
+from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE
+from kubefolio.pipeline.recording.history import is_writable
+from kubefolio.scaffold.repository import run
+
+
+def examine_files(settings: Settings) -> Iterator[Finding]:
+    """Yield whether the history can't be written, and what a snapshot in the repository would reveal."""
+    clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
+    for cluster in clusters:
+        if cluster.sources.is_live and not is_writable(cluster.history):
+            yield Finding("warning", f"{cluster.history} can't be written, so nothing is recorded", "History")
+    snapshots = (Path(cluster.snapshot or PUBLIC_FILE) for cluster in clusters)
+    if committed := list(filter(_may_be_committed, snapshots)):
+        for warning in warn_of_disclosure(settings, committed[0].name):
+            yield replace(warning, area="Snapshot")
+
+
+def _may_be_committed(file: Path) -> bool:
+    if not file.is_file() or file.name == PRIVATE_FILE:
+        return False
+    return not run("git", "-C", str(file.absolute().parent), "check-ignore", file.name)
+
+
+def list_other_warnings(warnings: Iterable[str]) -> Iterator[Finding]:
+    """Yield the warnings from reading a site, apart from why a source failed: its own line says that."""
+    for warning in dict.fromkeys(warnings):
+        is_explained = find_failure("kubernetes", [warning]) or find_failure("gitops", [warning])
+        if not is_explained:
+            yield Finding("warning", warning, "Build")

@@ -1,0 +1,1 @@
+"""The parts of `review`: the audit, the labels of aliases, and the owner's own text."""

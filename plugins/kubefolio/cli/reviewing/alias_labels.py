@@ -1,0 +1,24 @@
+"""`kubefolio review --labels`: which private node, application or namespace is behind each label."""
+
+from __future__ import annotations
+
+from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.overrides import override
+from kubefolio.core.language import tr_known, use_language
+from kubefolio.privacy.aliases import ALIAS, read_table
+
+
+def explain_labels() -> list[Finding]:
+    """Return a line for each label of the public site, with the name behind it, if the owner's table has that."""
+    with override(edition="public"):
+        site = OwnSite()
+    table = read_table(site.settings.aliases)
+    lines = []
+    with use_language(site.site.language):
+        for cluster in site.edition.clusters:
+            prefix = f"{cluster.name}: " if cluster.name else ""
+            for alias, label in site.site.labels.about(cluster.name).by_alias.items():
+                name = ALIAS.sub(lambda part: table.get(part[0], "?"), alias)
+                lines.append(f"{prefix}{tr_known(label)} is {name} ({alias})")
+    return [*site.problems, Finding("ok", "\n".join(lines) or "No node or application has a private name")]

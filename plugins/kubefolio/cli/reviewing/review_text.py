@@ -1,0 +1,166 @@
+"""The second part of `kubefolio review`: what the gate finds in the owner's own text."""
+
+from __future__ import annotations
+
+import textwrap
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import click
+import msgspec
+
+from kubefolio.cli.engine import load_engine
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.output import Finding, count, working
+from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override
+from kubefolio.core.errors import KubefolioError
+from kubefolio.core.frozen import frozen
+from kubefolio.core.terminal import plain
+from kubefolio.pipeline.own_pages.own_texts import open_own_files
+from kubefolio.pipeline.trial import Trial
+from kubefolio.privacy.decisions import FILE, write_decisions
+from kubefolio.privacy.findings import Leak, is_acceptable, write_entry
+from kubefolio.privacy.known import KnownValue
+from kubefolio.privacy.tracing import OwnFiles, is_accepted
+
+_TITLES = {
+    "address": "IP addresses of your cluster",
+    "node": "Names of your nodes",
+    "private-address": "Private IP addresses",
+    "mac-address": "Hardware addresses",
+    "email": "Email addresses",
+    "script": "Scripts",
+}
+_HOSTS = "Host names"
+"""The title of all other kinds."""
+_VALUE_WIDTH = 60
+
+
+@frozen
+class Manner:
+    """How the owner wants to review."""
+
+    asks: bool
+    accepts_in_bulk: bool
+    """Everything but credentials is accepted without a question."""
+    repeats: bool
+    """What was accepted earlier is asked about again."""
+    suggests_all: bool = False
+    """Enter accepts everything but credentials: the owner's site had this text before it had kubefolio."""
+
+
+def review_text(known: Sequence[KnownValue], manner: Manner) -> list[Finding]:
+    """Go through the findings in the owner's text, save what's accepted, and return the result without any value."""
+    settings = load_settings(CONFIG)
+    if settings.edition == "private":
+        return []
+    decisions = settings.decisions
+    own = open_own_files(CONFIG, known, decisions)
+    if settings.look and not (manner.repeats or decisions.text or _has_findings(own)):
+        return []  # saves the build; another look may have plugins that write anything
+    try:
+        leaks = _find_leaks(settings.engine)
+    except KubefolioError as error:
+        return [Finding("warning", f"Your own text wasn't reviewed, because the site can't be built:\n{error}")]
+
+    earlier = () if manner.repeats and manner.asks else decisions.text
+    new = [leak for leak in leaks if not is_accepted(leak, earlier)]
+    chosen = _choose([leak for leak in new if leak.finding.can_be_accepted], decisions.text, manner)
+    entries = _keep_written(decisions.text, leaks, own)
+    entries -= {leak.entry for leak in new}
+    entries |= {leak.entry for leak in chosen}
+    if entries != set(decisions.text) and (manner.asks or manner.accepts_in_bulk):
+        write_decisions(msgspec.structs.replace(decisions, text=tuple(sorted(entries))), CONFIG.parent)
+    return list(_sum_up(chosen, [leak for leak in new if leak not in chosen]))
+
+
+def _has_findings(own: OwnFiles) -> bool:
+    return any(is_acceptable(hit.finding.kind) for hit in own.hits)
+
+
+def _find_leaks(engine: str) -> Sequence[Leak]:
+    """Build the site in a temporary folder, so that the findings are exactly those of the next build."""
+    trial = Trial()
+    with TemporaryDirectory() as folder, override(edition="public"), working("Reading your pages"):
+        load_engine(engine).build_site(CONFIG, Path(folder), trial)
+    return [leak for leak in trial.leaks if leak.finding.kind != "position"]  # a build removes positions
+
+
+def _keep_written(entries: Collection[str], leaks: Sequence[Leak], own: OwnFiles) -> set[str]:
+    """Return the entries whose value is still in the site or in the owner's files."""
+    present = {leak.entry for leak in leaks}
+    present |= {write_entry(hit.finding.kind, hit.value) for hit in own.hits}
+    return {entry for entry in map(str.lower, entries) if entry in present or own.locate(entry)}
+
+
+def _choose(leaks: Sequence[Leak], earlier: Collection[str], manner: Manner) -> list[Leak]:
+    """Return the findings that the owner accepts."""
+    values = [leak for leak in leaks if not leak.is_credential]
+    chosen = []
+    if manner.accepts_in_bulk:
+        chosen = values
+    elif manner.asks and values:
+        chosen = _ask_about_values(values, earlier, suggests_all=manner.suggests_all)
+    if manner.asks:
+        chosen += [leak for leak in leaks if leak.is_credential and _ask_about_credential(leak, earlier)]
+    return chosen
+
+
+def _ask_about_values(leaks: Sequence[Leak], earlier: Collection[str], *, suggests_all: bool) -> list[Leak]:
+    """List the findings by kind, and ask once about all of them."""
+    groups = defaultdict(list)
+    for leak in leaks:
+        groups[_TITLES.get(leak.finding.kind, _HOSTS)].append(leak)
+    width = max(len(_show_value(leak)) for leak in leaks)
+    for title, group in groups.items():
+        click.echo(f"\n  {title} in your own text:\n", err=True)
+        for leak in group:
+            click.echo(plain(f"    {_show_value(leak):{width}}  {leak.finding.place}"), err=True)
+    answer = "each"
+    if len(leaks) > 1:
+        default = "all" if suggests_all else "each"
+        answer = input(f"\n  Publish all, none, or choose each? [{default}]  ").strip().lower() or default
+    if answer in ("a", "all"):
+        return list(leaks)
+    if answer in ("n", "none"):
+        return []
+    suggested = [leak.entry for leak in leaks] if suggests_all and len(leaks) == 1 else earlier
+    return [leak for leak in leaks if _confirm(f"Publish {_show_value(leak)}?", default=leak.entry in suggested)]
+
+
+def _ask_about_credential(leak: Leak, earlier: Collection[str]) -> bool:
+    click.echo("", err=True)
+    click.echo(plain(f"  {leak.finding.place} has {leak.finding.what}: {_show_value(leak)}"), err=True)
+    return _confirm("Is it only an example, which opens nothing?", default=leak.entry in earlier)
+
+
+def _confirm(question: str, *, default: bool) -> bool:
+    answer = input(f"  {question} [{'yes' if default else 'no'}]  ").strip().lower()
+    return answer in ("y", "yes") if answer else default
+
+
+def _show_value(leak: Leak) -> str:
+    first, *rest = textwrap.wrap(plain(leak.value), _VALUE_WIDTH) or [""]
+    return f"{first} …" if rest else first
+
+
+def _sum_up(chosen: Sequence[Leak], left: Sequence[Leak]) -> Iterator[Finding]:
+    if chosen:
+        text = f"Saved {FILE}: {count(len(chosen), 'finding')} in your own text may be public. See 'text' there."
+        yield Finding("ok", text)
+    for leak in left:
+        finding = leak.finding
+        step = ""
+        if finding.kind == "name" and finding.place.file.endswith(".md"):
+            continue  # the review of names lists these lines
+        if leak.is_credential and finding.can_be_accepted:
+            step = "kubefolio review  # in a terminal, to accept a credential that's only an example"
+        elif finding.can_be_accepted:
+            step = "kubefolio review --accept-text  # to publish all findings but credentials"
+        text = f"{finding.what}{finding.elsewhere}. It stops the build."
+        if not finding.can_be_accepted:
+            text += " Remove it first: a review can't accept it."
+        yield Finding("warning", text, "Text", finding.place.file, finding.place.line, next=step)

@@ -1,0 +1,1 @@
+"""What `init` asks and offers while it sets up a site."""

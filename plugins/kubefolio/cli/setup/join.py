@@ -1,0 +1,125 @@
+"""`kubefolio init` in a site that exists."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import click
+
+from kubefolio.cli.engine import ENGINES
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.own_options import describe_edit, list_origins, to_option
+from kubefolio.cli.terminal.output import Finding, choose
+from kubefolio.config.load import parse_settings
+from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
+from kubefolio.config.overrides import read_overrides
+from kubefolio.config.settings import Settings
+from kubefolio.config.zensical_toml import ZENSICAL_FILE
+from kubefolio.core.files import package_path
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.privacy.decisions import FILE
+from kubefolio.scaffold.join import Edit, choose_prefix, plan_edits, save_edits
+from kubefolio.scaffold.join.engine import find_engines
+from kubefolio.scaffold.join.home import plan_stack
+from kubefolio.scaffold.starter import name_cluster
+
+_MENU_FILES = {"awesome-nav": ".nav.yml", "awesome-pages": ".pages", "literate-nav": "SUMMARY.md"}
+"""Plugins that make the menu → the file that they read."""
+
+
+def can_join(folder: Path) -> bool:
+    """Return whether a folder has a site without kubefolio."""
+    return bool(list_config_files(folder)) and PLUGIN not in list_plugins(read_config(folder / CONFIG))
+
+
+def join_site(
+    folder: Path,
+    about: str,
+    enter: str,
+    *,
+    asks: bool = False,
+    tunnels: Sequence[str] = (),
+    exposure: StatedExposure | None = None,
+) -> list[Finding]:
+    """Add kubefolio to a site, and return what changed.
+
+    `about` are its sources as on the command line, and `enter` is the command that leads to its folder.
+    """
+    engine, about_engine = _choose_engine(folder, asks=asks)
+    files = list_config_files(folder)
+    config = read_config_file(files[-1] if engine == "zensical" else files[0])
+    prefix = choose_prefix(folder, config)
+    options: dict[str, Any] = {"look": False, "prefix": prefix, **list_origins(folder, about)}
+    if engine != "mkdocs":
+        options["engine"] = engine
+    if tunnels:
+        options["sources"]["kubernetes"] = name_cluster(options["sources"]["kubernetes"], tunnels)
+    if exposure:
+        options["exposure"] = to_option(exposure)
+    parse_settings(options, folder)  # nothing is saved that the next command would refuse
+    edits = plan_edits(folder, options)
+    if not (folder / FILE).exists():
+        edits.append(Edit.keeping_form(folder / FILE, package_path(f"assets/starter/{FILE}").read_text("utf-8")))
+    save_edits(edits)
+    steps = (
+        f"{enter}kubefolio serve  # preview the site\n"
+        "kubefolio review  # choose what may be public\n"
+        "kubefolio build  # write the public site"
+    )
+    findings = [Finding("ok", f"Added the cluster's pages to your site, below {prefix}", next=steps), about_engine]
+    findings += map(describe_edit, edits)
+    if len(files) == 1 and engine != "zensical":
+        findings.append(Finding("skipped", f"{GUARD} only stops `zensical build`, which would skip both plugins"))
+    return [*findings, *(Finding("warning", text) for text in _list_warnings(folder, config, options))]
+
+
+def offer_stack(settings: Settings) -> list[Finding]:
+    """Add the picture of the stack to the home page of the owner's site in this folder, if they agree."""
+    edits = [] if settings.look or settings.is_example else plan_stack(Path(), settings.engine)
+    if not (edits and click.confirm(f"\n  Add a picture of your stack to {edits[0].file}?", default=True)):
+        return []
+    save_edits(edits)
+    return list(map(describe_edit, edits))
+
+
+def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:
+    """Return the engine that builds the site, and a line that says how that's known."""
+    if engine := read_overrides().get("engine"):
+        return engine, Finding("ok", f"{ENGINES.get(engine, engine)} builds it")
+    clues = find_engines(folder)
+    if len(clues) > 1 and asks:
+        rows = [(ENGINES[clue.engine], f"as in {clue.file}") for clue in clues]
+        clues = [clues[choose("What builds your site?", rows)]]
+    chosen, *others = clues
+    text = f"{ENGINES[chosen.engine]} builds it, as in {chosen.file}"
+    for other in others:
+        text += f". If it's {ENGINES[other.engine]}, as in {other.file}, add 'engine: {other.engine}' below '{PLUGIN}'"
+    return chosen.engine, Finding("warning" if others else "ok", text)
+
+
+def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str, Any]) -> Iterator[str]:
+    for plugin, file in _MENU_FILES.items():
+        if plugin in list_plugins(config):
+            yield f"{plugin} makes your menu. If your {file} lists all sections, add {options['prefix']} to it."
+    stops = "From now on `zensical build` stops, because it would leave out the cluster's pages and the scan."
+    if options.get("engine") == "zensical":
+        yield f"{stops}\nWherever you run it, install kubefolio and use `kubefolio build`."
+    elif (folder / ZENSICAL_FILE).exists():
+        yield f"{stops}\nUse: kubefolio build --engine zensical"
+
+
+def examine_guard(folder: Path, engine: str) -> list[Finding]:
+    """Return a warning if Zensical is in use, and its own command would build the site without us."""
+    files = list_config_files(folder)
+    if not files or GUARD in str(read_config_file(files[-1])):
+        return []
+    if engine != "zensical" and all(clue.engine != "zensical" for clue in find_engines(folder)):
+        return []
+    text = (
+        "`zensical build` passes without the cluster's pages and the scan. Use: kubefolio build --engine zensical\n"
+        f"To make it stop, add \"{GUARD}\" to the 'modules' of the 'macros' plugin in {files[-1].name}.\n"
+        "If that plugin is new, also set its 'render_by_default' to false."
+    )
+    return [Finding("warning", text, "Engine")]

@@ -1,0 +1,85 @@
+"""The questions of `kubefolio init`. A wrong answer is asked again."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+
+import click
+
+from kubefolio.cli.terminal.output import shorten
+from kubefolio.config.environment import apply_overrides, find_source, list_contexts
+from kubefolio.core.errors import KubefolioError, SettingsError
+from kubefolio.core.terminal import plain_lines
+from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.scaffold.values import is_loopback
+
+_ADDRESS = re.compile(r"(?:https://)?(?P<host>[\w-]+(?:\.[\w-]+)+)(?P<path>(?:/[\w.~-]+)*)/?", re.ASCII)
+_SOURCES = """
+  Where can kubefolio read your cluster? Type one of these, or a cluster and a repository:
+
+    a context of your kubeconfig    {contexts}
+    a file from kubectl             as in cluster.yaml
+    your GitOps repository          a folder or a URL
+"""
+
+
+def ask(question: str, default: str, check: Callable[[str], str] = str) -> str:
+    """Ask until `check` takes the answer without a KubefolioError, and return what it makes of it."""
+    is_typed_in = False
+    with suppress(ImportError):  # Windows has no readline
+        import readline  # noqa: PLC0415  # only needed for questions
+
+        readline.set_startup_hook(lambda: readline.insert_text(default))
+        is_typed_in = "libedit" not in str(readline.__doc__)  # as on macOS
+    if default and not is_typed_in:
+        question = f"{question} [{plain_lines(default)}]"
+    while True:
+        try:
+            return check(input(f"  {question:12}  ").strip() or default)
+        except KubefolioError as error:
+            click.echo("".join(f"  {line}\n" for line in plain_lines(str(error)).splitlines()), err=True)
+
+
+def ask_sources() -> str:
+    """Return the site's sources as on the command line; empty for the demo."""
+    contexts = list_contexts()
+    click.echo(plain_lines(_SOURCES.format(contexts=shorten(contexts, 4) or "none was found")), err=True)
+    if not contexts:
+        click.echo("  Enter alone starts with the demo.\n", err=True)
+    return ask("Read from", shlex.join(contexts[:1]), _check_sources)
+
+
+def _check_sources(answer: str) -> str:
+    words = [answer]
+    with suppress(ValueError, OSError):  # a lone quote, or more than a path can hold
+        if not answer or not Path(answer).expanduser().exists():  # else it's one path, whatever it contains
+            words = shlex.split(answer)
+    apply_overrides({}, {"sources": words})
+    for kind, source in (find_source(word, {}) for word in words):
+        if kind == "snapshot":
+            read_snapshot(Path(source))
+    return shlex.join(words)
+
+
+def ask_address(suggestion: str = "", *, is_in_cluster: bool = False) -> str:
+    """Return where visitors will find the site, without `https://`; empty if the owner doesn't know yet."""
+    example = "portfolio.example.net" if is_in_cluster else "portfolio.example.net or you.github.io/portfolio"
+    later = "" if suggestion else " Enter skips this."
+    click.echo(f"\n  Where will visitors find the site? As in {example}.{later}", err=True)
+    return ask("Address", suggestion, lambda answer: check_address(answer, is_in_cluster=is_in_cluster))
+
+
+def check_address(address: str, *, is_in_cluster: bool) -> str:
+    """Return a host with any path, or raise a SettingsError. A cluster serves the site at the root of its host."""
+    if not address:
+        return ""
+    parts = _ADDRESS.fullmatch(address)
+    if parts is None or "_" in parts["host"] or (is_in_cluster and parts["path"]):
+        raise SettingsError(f"{address[:80]} isn't a host name. Write it as in portfolio.example.net")
+    if is_loopback(f"//{parts['host']}"):
+        raise SettingsError(f"Only this computer reaches {parts['host']}. Name the address that visitors type")
+    return parts["host"].lower() + parts["path"]

@@ -1,0 +1,57 @@
+"""The track record of a new site: `kubefolio init` adds the block, and asks since when a fork is the owner's."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, timedelta
+
+import click
+
+from kubefolio.cli.setup.questions import ask
+from kubefolio.core.errors import KubefolioError, SettingsError
+from kubefolio.core.files import cache_folder
+from kubefolio.scaffold.starter import PROJECT
+from kubefolio.sources.gitops.files import checkout
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.files.timeline import Timeline, read_timeline
+
+_SHORTEST = timedelta(days=181)
+"""Six months."""
+_STACK = '{{ portfolio("diagram", view="stack") }}\n'
+_BLOCK = '{{ portfolio("track_record") }}\n'
+_NEXT_OPTION = "      # Who you are."
+
+
+def offer_track_record(files: dict[str, str], url: str, owner: str, *, asks: bool) -> dict[str, str]:
+    """Return a new site's files with the block, unless its repository has less than six months of the owner's."""
+    source = GitopsSettings(url=url)
+    with_block = files | {PROJECT: files[PROJECT].replace(_STACK, f"{_STACK}\n{_BLOCK}", 1)}
+    if not (asks or url.startswith("file:") or checkout.locate_store(source, cache_folder()).exists()):
+        return with_block  # only a yes or a build contacts its server, and the block is true at any age
+    timeline = _read(source, owner)
+    if not (timeline and timeline.days):
+        return files
+    since = timeline.taken_over or timeline.days[0]
+    if asks and timeline.taken_over:
+        click.echo(f"\n  Others made the commits before {since}. Since when is this repository yours?", err=True)
+        since = date.fromisoformat(ask("Yours since", str(since), _check_day))
+        option = f"      track_record: {{since: {since}}}\n"
+        with_block["mkdocs.yml"] = files["mkdocs.yml"].replace(_NEXT_OPTION, option + _NEXT_OPTION, 1)
+    return with_block if timeline.days[-1] - max(since, timeline.days[0]) >= _SHORTEST else files
+
+
+def _read(source: GitopsSettings, owner: str) -> Timeline | None:
+    """Return a repository's timeline; None if it can't be read, which a build reports."""
+    try:
+        with checkout.opened(source, cache_folder()) as opened:
+            if opened.store is None:
+                return None
+            return read_timeline(opened.store, opened.repository.commit, datetime.now(UTC), owner)
+    except KubefolioError:
+        return None
+
+
+def _check_day(answer: str) -> str:
+    try:
+        return date.fromisoformat(answer).isoformat()
+    except ValueError:
+        raise SettingsError("Type a day, like 2024-06-01") from None

@@ -1,0 +1,198 @@
+"""What only the owner knows, and a site still lacks: `kubefolio init` says so, asks for it, and saves it."""
+
+from __future__ import annotations
+
+import shlex
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+import click
+
+from kubefolio.cli.advice.exposure import ask_exposure, has_question
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.own_options import describe_edit, list_origins, to_option
+from kubefolio.cli.setup.more_sources import find_more_sources
+from kubefolio.cli.setup.questions import ask, ask_address, ask_sources
+from kubefolio.cli.setup.tunnels import ask_tunnels
+from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding, count, show
+from kubefolio.config.load import load_settings
+from kubefolio.config.mkdocs_yml import (
+    PLUGIN,
+    find_options,
+    locate_config,
+    read_config,
+    read_options,
+)
+from kubefolio.config.overrides import override, read_overrides
+from kubefolio.config.settings import Settings
+from kubefolio.core.errors import KubefolioError, SettingsError
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.model.applications import applications
+from kubefolio.model.zones import has_only_git
+from kubefolio.scaffold.join import Edit
+from kubefolio.scaffold.join.setting import set_option
+from kubefolio.scaffold.join.yaml_file import find_holder
+from kubefolio.scaffold.layout import find_values
+from kubefolio.scaffold.values import is_loopback
+
+
+def complete_site(address: str, *, asks: bool) -> list[Finding]:
+    """Save what the site in this folder lacks and the owner now tells; return the changes."""
+    changes = complete_sources(asks=asks)
+    if asks and _lacks_exposure() and (stated := ask_exposure(read_facts(), ask)):
+        changes.append(_save_option(("exposure",), to_option(stated)))
+    if asks and not address and lacks_address(CONFIG):
+        address = ask_address()
+    return [*changes, *save_address(address)]
+
+
+def complete_sources(*, asks: bool, is_new: bool = False) -> list[Finding]:
+    """Save the sources that the site in this folder lacks: those that are named, and those that its cluster leads to.
+
+    A Prometheus that the owner may have removed only comes back if they say so.
+    """
+    before = read_own_settings()
+    if before.clusters:
+        return []
+    about = shlex.join(read_overrides().get("sources", ()))
+    if asks and before.is_example and not about:
+        about = ask_sources()
+    origins = list_origins(Path(), about)
+    named = origins.get("sources", {}) if before.is_example or before.sources.is_live else {}
+    changes = [_save_option(("sources", kind), named[kind]) for kind in named if not getattr(before.sources, kind)]
+    if before.is_example and "snapshot" in origins:
+        changes.append(_save_option(("snapshot",), origins["snapshot"]))
+
+    sources = read_own_settings().sources
+    is_new = is_new or not before.sources.kubernetes
+    if not sources.kubernetes or not (asks or is_new):
+        return changes
+    with override(sources=[]):
+        facts = read_facts()
+    urls, findings = find_more_sources(facts, sources, asks=asks)
+    question = "\n  Connect your cluster's Prometheus?"
+    if "prometheus" in urls and not is_new and not click.confirm(question, default=True):
+        del urls["prometheus"]
+        findings = findings[1:]
+    changes += (_save_option(("sources", kind), url) for kind, url in urls.items())
+    if is_new and not sources.kubernetes.tunnels:
+        tunnels = ask_tunnels(facts, sources.kubernetes)
+        changes += [_save_in_cluster("tunnels", list(tunnels.urls))] if tunnels.urls else []
+        findings += tunnels.findings
+    return [*changes, *findings]
+
+
+def read_own_settings() -> Settings:
+    """Return the settings of the site in this folder, without the sources on the command line."""
+    with override(sources=[]):
+        return load_settings(CONFIG)
+
+
+def read_facts() -> FactSet:
+    """Return the facts of the site's sources; none, after a warning, if they can't be read."""
+    try:
+        with override(edition="private"):
+            return OwnSite().edition.facts
+    except KubefolioError as error:
+        show([Finding("warning", str(error))], err=True)
+        return FactSet()
+
+
+def lacks_address(config: Path) -> bool:
+    """Return whether a site has no address, or one that only this computer reaches."""
+    options = read_config(config)
+    return "site_url" not in options or is_loopback(str(options["site_url"] or ""))
+
+
+def save_address(address: str) -> list[Finding]:
+    """Make an address the `site_url` of the site in this folder, unless it has one; return the change."""
+    if not address or not lacks_address(CONFIG):
+        return []
+    file = locate_config(CONFIG)
+    holder = file if file.suffix == ".toml" else find_holder(file, "site_url")
+    return [_save(holder, ("site_url",), f"https://{address}/")]
+
+
+def read_cluster_option(folder: Path) -> object:
+    """Return a site's option `sources.kubernetes` as it's written; None if it isn't set."""
+    sources = read_options(folder / CONFIG).get("sources")
+    return sources.get("kubernetes") if isinstance(sources, dict) else None
+
+
+def save_kubeconfig() -> list[Finding]:
+    """Save the file of `--kubeconfig` in the site in this folder, unless a pod would miss it; return the change."""
+    file = read_overrides().get("kubeconfig")
+    cluster = read_cluster_option(Path())
+    if not file or not cluster or Path(find_values()).exists():
+        return []
+    click.get_current_context().meta.pop("first_steps", None)
+    return [_save_in_cluster("kubeconfig", file)]
+
+
+def _save_in_cluster(option: str, value: object) -> Finding:
+    cluster = read_cluster_option(Path())
+    if isinstance(cluster, dict):
+        return _save_option(("sources", "kubernetes", option), value)
+    context = {} if cluster == "-" else {"context": cluster}
+    return _save_option(("sources", "kubernetes"), context | {option: value})
+
+
+def save_pulling() -> Finding:
+    """Let the site in this folder pull remote charts; return the change."""
+    repository = (read_options(CONFIG).get("sources") or {}).get("gitops")
+    if not repository:
+        return Finding("warning", "--pull-charts changes nothing: this site reads no GitOps repository")
+    if isinstance(repository, dict):
+        return _save_option(("sources", "gitops", "pull_charts"), value=True)
+    return _save_option(("sources", "gitops"), {"url": repository, "pull_charts": True})
+
+
+def list_unanswered(facts: FactSet, *, needs_address: bool) -> Iterator[Finding]:
+    """Yield what the site in this folder still lacks."""
+    settings = read_own_settings()
+    questions = []
+    if settings.is_example:
+        questions.append("where your cluster is, so the pages show the demo")
+    elif _lacks_exposure() and (has_question(facts) or facts.observed_at is None):
+        questions.append("what the internet reaches")
+    if needs_address and lacks_address(CONFIG):
+        questions.append("the site's address")
+    if questions:
+        yield Finding(
+            "warning", f"Not answered yet: {'; '.join(questions)}. To answer, type in the site's folder: kubefolio init"
+        )
+    if offer := offer_charts(facts, settings, "kubefolio init --pull-charts"):
+        yield Finding("warning", offer)
+
+
+def _lacks_exposure() -> bool:
+    options = read_options(CONFIG)
+    return not (options.get("exposure") or options.get("clusters"))
+
+
+def _save_option(keys: tuple[str, ...], value: object) -> Finding:
+    for file, _ in find_options(CONFIG):
+        return _save(file, ("plugins", PLUGIN, *keys), value)
+    raise SettingsError(f"{locate_config(CONFIG)}: '{PLUGIN}' has no options yet. Write it as '{PLUGIN}: {{}}'")
+
+
+def _save(file: Path, keys: tuple[str, ...], value: object) -> Finding:
+    edit = Edit.keeping_form(file, set_option(file, keys, value))
+    edit.save()
+    return describe_edit(edit)
+
+
+def offer_charts(facts: FactSet, settings: Settings, command: str) -> str:
+    """Return two lines that end with the command that renders remote charts; empty if that would add nothing."""
+    repository = settings.sources.gitops
+    if not repository or repository.pull_charts or not has_only_git(facts):
+        return ""
+    known = attempt(lambda: applications(facts))
+    if isinstance(known, Missing):
+        return ""
+    remote = sum(any(chart.repository for chart in application.charts) for application in known)
+    step = "To let Helm pull them" if shutil.which("helm") else "To pull them, install Helm and type"
+    return f"Remote charts hold the details of {count(remote, 'application')}. {step}:\n{command}" if remote else ""

@@ -1,0 +1,1 @@
+"""What the commands need of the terminal and the computer that they run on."""

@@ -1,0 +1,212 @@
+"""Output of commands: findings, errors, next steps, and progress."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from itertools import count as counter
+from itertools import cycle
+from pathlib import Path
+
+import click
+
+from kubefolio.cli.terminal.finding import Finding, Level
+from kubefolio.cli.terminal.installation import is_temporary, name_program
+from kubefolio.core.errors import KubefolioError, LedgerError, PublishError, SettingsError, SourceError
+from kubefolio.core.progress import listen
+from kubefolio.core.terminal import plain, plain_lines
+
+__all__ = [
+    "CHOSEN",
+    "COMMANDS",
+    "MARKS",
+    "SPINNER",
+    "Finding",
+    "Level",
+    "add_uvx",
+    "choose",
+    "count",
+    "exit_code",
+    "is_uvx",
+    "mark_commands",
+    "read_key",
+    "shorten",
+    "show",
+    "show_error",
+    "show_next",
+    "split_keys",
+    "working",
+]
+
+MARKS: dict[Level, tuple[str, str | None]] = {
+    "ok": ("✓", "green"),
+    "warning": ("!", "yellow"),
+    "error": ("✗", "red"),
+    "unverified": ("?", "yellow"),
+    "skipped": ("-", None),
+    "change": ("", None),
+}
+CHOSEN = "\N{HEAVY RIGHT-POINTING ANGLE QUOTATION MARK ORNAMENT}"
+SPINNER = "⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏"
+_PLACE = re.compile(r"(\S+\.(?:ya?ml|toml|md)):(\d+): ")
+_KEY = re.compile(r"\x1b\[[\d;]*.|\x1bO.|.", re.DOTALL)
+_WINDOWS_ARROWS = {"H": "\x1b[A", "P": "\x1b[B", "M": "\x1b[C", "K": "\x1b[D"}
+COMMANDS = "try|init|doctor|serve|review|check|diff|build|readme|snapshot"
+
+
+def exit_code(findings: Iterable[Finding]) -> int:
+    """Return 1 if something has to be fixed, 3 if something couldn't be verified, else 0."""
+    levels = {finding.level for finding in findings}
+    return 1 if "error" in levels else 3 if "unverified" in levels else 0
+
+
+def show(findings: Sequence[Finding], *, code: int | None = None, err: bool = False) -> int:
+    """Print findings in the chosen format, and return the exit code, by default that of the findings."""
+    meta = click.get_current_context().meta
+    code = exit_code(findings) if code is None else code
+    if form := _find_format():
+        from kubefolio.cli.terminal.formats import FORMATS  # noqa: PLC0415  # only needed for formats
+
+        click.echo(plain_lines(FORMATS[form](findings, code)))
+        return code
+    quiet = meta.get("quiet", False)
+    shown = [finding for finding in findings if not quiet or finding.level not in ("ok", "skipped")]
+    width = max((len(finding.area) for finding in shown if not finding.file), default=0)
+    if shown:
+        click.echo(err=err)
+    for reported in shown:
+        mark, colour = MARKS[reported.level]
+        place = f"{reported.file}:{reported.line}: " if reported.line else f"{reported.file}: " if reported.file else ""
+        head, *rest = plain_lines(f"{place}{reported.text}").splitlines() or [""]
+        area = f"{reported.area:{width}}  " if reported.area and not reported.file else ""
+        sign = f"{click.style(mark, fg=colour)} " if mark else ""
+        click.echo(f"  {sign}{area}{mark_commands(head)}", err=err)
+        for line in rest:
+            click.echo(f"    {mark_commands(line)}" if line else "", err=err)
+    if (
+        steps := []
+        if quiet
+        else list(dict.fromkeys(step for finding in findings for step in finding.next.splitlines()))
+    ):
+        show_next([*meta.get("first_steps", ()), *steps], err=err)
+    return code
+
+
+def _find_format() -> str:
+    """Return the chosen format of findings; empty for plain text. Markdown is only for the changes of `diff`."""
+    form: str = click.get_current_context().meta.get("form") or ""
+    return "" if form == "markdown" else form
+
+
+def show_error(error: KubefolioError | OSError) -> int:
+    """Print an error and return its exit code: 2 for a mistake in a file, 3 for a failed source, else 1."""
+    text = str(error)
+    if isinstance(error, OSError) and error.filename:
+        path = Path(str(error.filename))  # a hidden one is temporary
+        text = f"{path.parent if path.name.startswith('.') else path} can't be used: {error.strerror}"
+    is_list = isinstance(error, LedgerError | PublishError) or all(map(_PLACE.match, text.splitlines()))
+    texts = text.splitlines() if is_list else [text]
+    findings = []
+    for message in texts:
+        place = _PLACE.match(message)
+        file, line = (place[1], int(place[2])) if place else ("", 0)
+        findings.append(Finding("error", message[place.end() :] if place else message, file=file, line=line))
+    code = 2 if isinstance(error, SettingsError | LedgerError) else 3 if isinstance(error, SourceError) else 1
+    return show(findings, code=code, err=not _find_format())
+
+
+def show_next(steps: Sequence[str], *, err: bool = False) -> None:
+    """Print the next commands, with their comments."""
+    parts = [(add_uvx(command), purpose) for command, _, purpose in (plain(step).partition("  # ") for step in steps)]
+    if len(parts) == 1 and not parts[0][1]:
+        click.echo(f"\n  Next: {click.style(parts[0][0], bold=True)}", err=err)
+        return
+    width = max((len(command) for command, purpose in parts if purpose), default=0)
+    click.echo("\n  Next", err=err)
+    for command, purpose in parts:
+        space = " " * (width - len(command) + 4) if purpose else ""
+        click.echo(f"    {click.style(command, bold=True)}{space}{click.style(purpose, dim=True)}", err=err)
+
+
+def count(number: int, thing: str) -> str:
+    """Return a count with its noun: 1 page, 2 pages."""
+    return f"{number} {thing}{'' if number == 1 else 's'}"
+
+
+def shorten(names: Sequence[str], most: int) -> str:
+    """Return names with commas, and the number of those after the first ones."""
+    more = len(names) - most
+    return ", ".join(names) if more < 2 else f"{', '.join(names[:most])} and {more} more"  # noqa: PLR2004
+
+
+def add_uvx(text: str) -> str:
+    """Return text in which our commands begin as this one was started, so that they can be copied."""
+    is_line_of_a_file = text.startswith(("+ ", "- "))
+    if is_line_of_a_file or "uvx --from" in text:  # which names its own packages
+        return text
+    return re.sub(rf"(?<!`)kubefolio(?= (?:{COMMANDS})\b)", lambda _: shlex.join(name_program()), text)
+
+
+def is_uvx() -> bool:
+    """Return whether uvx runs this, from a temporary environment."""
+    return is_temporary()
+
+
+def mark_commands(text: str) -> str:
+    bold = click.style(r"\1", bold=True)
+    return add_uvx(re.sub(rf"(?<![\w'`])((?:uvx --from .*)?kubefolio (?:{COMMANDS})\b.*)", bold, text))
+
+
+def read_key() -> str:
+    """Wait for a key. Windows' arrows get a terminal's codes, and its other special keys are empty."""
+    key = click.getchar()
+    if key.startswith(("\x00", "\xe0")):
+        return _WINDOWS_ARROWS.get(key[1:], "")
+    return key
+
+
+def split_keys(read: Callable[[], str]) -> Iterator[str]:
+    """Yield each key that is read, also if several arrive at once. A key's escape sequence stays whole."""
+    while True:
+        yield from _KEY.findall(read())
+
+
+def choose(question: str, rows: Sequence[tuple[str, str]]) -> int:
+    """Ask the user to choose a row (name, text) with the arrow keys and Enter; return its index."""
+    width = max(len(name) for name, _ in rows)
+    at = 0
+    pressed = split_keys(read_key)
+    click.echo(f"\n  {question}\n", err=True)
+    while True:
+        for index, (name, text) in enumerate(rows):
+            mark = CHOSEN if index == at else " "
+            shown = f"{plain(name):{width}}"
+            click.echo(f"{mark} {click.style(shown, bold=index == at)}  {text}", err=True)
+        key = next(pressed)
+        if key in ("\r", "\n"):
+            return at
+        at = (at + {"A": -1, "B": 1}.get(key[-1:], 0)) % len(rows)
+        click.echo(f"\033[{len(rows)}A", err=True, nl=False)
+
+
+@contextmanager
+def working(what: str) -> Iterator[Callable[[str], None]]:
+    """Show a spinner and the progress on a terminal; calling the yielded function counts one step."""
+    if not sys.stderr.isatty():
+        yield lambda _done: None
+        return
+    frames = cycle(SPINNER)
+    steps = counter(1)
+
+    def draw(detail: str) -> None:
+        click.echo(f"\r\033[K  {next(frames)} {what}  {detail}", err=True, nl=False)
+
+    draw("")
+    try:
+        with listen(draw):
+            yield lambda _done: draw(str(next(steps)))
+    finally:
+        click.echo("\r\033[K", err=True, nl=False)

@@ -1,0 +1,1 @@
+"""The history: what's recorded of each day, and how it's stored."""

@@ -1,0 +1,348 @@
+"""The history of a cluster: its state at each collection. A line of the file says what changed since the one before."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import date, datetime, timedelta
+from functools import cached_property, partial
+from itertools import pairwise
+from typing import Annotated, Any, Literal, NamedTuple
+
+import msgspec
+
+from kubefolio.core.errors import SnapshotError
+from kubefolio.core.language import tr
+from kubefolio.core.text import decode, naming
+from kubefolio.core.versions import find_direction
+from kubefolio.facts.image import COMMIT
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.migrations.histories import is_whole_state, migrate_whole_state
+from kubefolio.facts.software import plain
+from kubefolio.facts.track_record import withhold_recorded
+
+SCHEMA = 5
+"""Version of the format, in the first line. 0.1.0 and 1.0.0 wrote no number; 4 and 5 only add to 3."""
+
+Values = dict[str, str | int | float | None]
+YEAR = timedelta(days=365)
+FINE = timedelta(days=14)
+"""So long there's a state for each hour; of older days only the last one is kept."""
+
+
+class State(msgspec.Struct, frozen=True, omit_defaults=True):
+    """A cluster at one moment, as a public site shows it. A group is None where it couldn't be read.
+
+    In a line of the file, a group holds only what changed, and None for what is gone.
+    """
+
+    at: Annotated[datetime, msgspec.Meta(tz=True)]
+    cluster: str = ""
+    """Which cluster it is, see `Namespace.cluster`; empty where the facts don't say."""
+    applications: Values | None = None
+    """Health and zone of each application, as in `Healthy internet`; empty if they weren't recorded."""
+    versions: Values | None = None
+    """Of Kubernetes, the operating system and each application, by the name of the software."""
+    measures: Values | None = None
+    checks: Values | None = None
+    """Whether each protection was seen to work."""
+    down: Values | None = None
+    """Minutes in which something was down on each day that was measured."""
+    revisions: Values | None = None
+    """Commits and chart versions that 0.1.0 recorded. They're kept, but don't count as upgrades."""
+    uptime: Values | None = None
+    """Each day's minutes up, down and unobserved: see `facts.past.uptime_history`."""
+    unknown: dict[str, Any] | None = None
+    """Keys of a line that this version doesn't know. They're written back as they are."""
+    regrouped: Values | None = None
+    """Each application with a former name, as `gitea (workloads)`: `stated` by the owner, or `found`."""
+    backups: Values | None = None
+    """Each day's backups and gaps, and the last restore: see `facts.past.backup_history`."""
+    traffic: Values | None = None
+    """Each whole day's requests: see `facts.past.traffic_history`."""
+    ranges: Values | None = None
+    """What the day's collections saw of each measure, where its last value doesn't say it all: see `measures.days`."""
+    deployments: Values | None = None
+    """The times of deployments, commits and failed syncs: see `facts.past.delivery_history`."""
+    track_record: Values | None = None
+    """The platform software that Git declared on past days: see `facts.track_record`."""
+
+
+GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))
+GROWING_GROUPS = ("down", "uptime", "backups", "traffic", "deployments")
+"""Groups that never lose a key: the metrics server forgets days, we don't."""
+VERSION_GROUPS = ("versions", "revisions")
+"""Groups whose values can contain a private name."""
+NAMED_GROUPS = ("applications", "regrouped", *VERSION_GROUPS)
+"""Groups whose keys can be private names."""
+_ALIAS = re.compile(r"\bname-[b-df-hj-np-tv-z2-9]{7}")
+
+
+def rename(line: State, show: Callable[[str], str]) -> State:
+    """Return a line with its names as `show` returns them; without those for which that's empty."""
+    groups = {}
+    for group in NAMED_GROUPS:
+        if values := getattr(line, group):
+            groups[group] = _rename_group(values, show, has_versions=group in VERSION_GROUPS)
+    for group in ("measures", "ranges", "backups"):
+        if values := getattr(line, group):
+            groups[group] = _rename_group(values, partial(_rename_measure, show), has_versions=False)
+    if samples := line.track_record:
+        groups["track_record"] = {day: text and withhold_recorded(str(text), show) for day, text in samples.items()}
+    return msgspec.structs.replace(line, **groups)
+
+
+def _rename_measure(show: Callable[[str], str], name: str) -> str:
+    """Return a name like `pods.restarts@immich` with the application's public name; empty if it has none."""
+    _, measure, application = parse_measure_name(name)
+    if not application:
+        return name
+    public_name = show(application)
+    return f"{measure}@{public_name}" if public_name else ""
+
+
+def _rename_group(values: Values, show: Callable[[str], str], *, has_versions: bool) -> Values:
+    renamed: Values = {}
+    for name, value in values.items():
+        public_name = show(name)
+        if not public_name:
+            continue
+        if value is None:  # it isn't gone if the same line has it under its alias
+            renamed.setdefault(public_name, None)
+        elif has_versions and isinstance(value, str):
+            version = show(value)
+            if not (_ALIAS.search(public_name) and COMMIT.search(version)):  # recorded before it had the alias
+                renamed[public_name] = version
+        else:
+            renamed[public_name] = value
+    return renamed
+
+
+def _join(earlier: State, later: State, *, drops: bool = False) -> State:
+    """Return a state with the changes of a later line; `drops` removes what's gone, else it stays None."""
+    groups = {}
+    for group in (*GROUPS, "unknown"):
+        values = getattr(earlier, group)
+        if changes := getattr(later, group):
+            values = (values or {}) | changes
+            if drops and None in changes.values():
+                values = {key: value for key, value in values.items() if value is not None}
+        groups[group] = values
+    return State(later.at, later.cluster or earlier.cluster, **groups)
+
+
+def unfold(lines: Iterable[State]) -> Iterator[State]:
+    """Yield the state at each line, in the order of the file."""
+    state: State | None = None
+    for line in lines:
+        state = _join(state or State(line.at), line, drops=True)
+        yield state
+
+
+def skim(lines: Sequence[State]) -> list[State]:
+    """Return the state at each line. Only the last has the growing groups: a copy in each takes quadratic memory."""
+    without_days = dict.fromkeys(GROWING_GROUPS)
+    states = list(unfold(msgspec.structs.replace(line, **without_days) for line in lines))
+    for group in GROWING_GROUPS:
+        values: Values = {}
+        for line in lines:
+            values |= getattr(line, group) or {}
+        if values:
+            kept = {key: value for key, value in values.items() if value is not None}
+            states[-1] = msgspec.structs.replace(states[-1], **{group: kept})
+    return states
+
+
+def skip_misdated(states: Sequence[State]) -> list[State]:
+    """Return the longest chronological run that ends with the last state. A wrong clock dated the others."""
+    ends: list[int] = []  # for each length of a run, the state that ends it earliest
+    predecessors: list[int] = []
+    for index, state in enumerate(states):
+        length = bisect_right(ends, state.at, key=lambda end: states[end].at)
+        predecessors.append(ends[length - 1] if length else -1)
+        ends[length : length + 1] = [index]
+    run = []
+    index = len(states) - 1
+    while index >= 0:
+        run.append(states[index])
+        index = predecessors[index]
+    return run[::-1]
+
+
+def _subtract(state: State, last: State) -> State:
+    """Return the line that leads from the last state to this one."""
+    groups: dict[str, Any] = {}
+    for group in GROUPS:
+        old = getattr(last, group) or {}
+        new = getattr(state, group)
+        if new is None:
+            continue
+        changes = {key: value for key, value in new.items() if old.get(key) != value}
+        if group not in GROWING_GROUPS:
+            changes |= dict.fromkeys(old.keys() - new.keys())
+        groups[group] = changes or None
+    cluster = "" if state.cluster == last.cluster else state.cluster
+    return State(state.at, cluster, unknown=state.unknown, **groups)
+
+
+def add_state(lines: list[State], last: State, state: State) -> list[State]:
+    """Return the lines of a history, whose last state is given, with one more; of old days, only the last stays."""
+
+    def period_of(line: State) -> tuple[date, int]:
+        is_recent = state.at - line.at < FINE
+        return line.at.date(), line.at.hour if is_recent else 0
+
+    kept: list[State] = []
+    for line in (*lines, _subtract(state, last)):
+        if kept and period_of(kept[-1]) == period_of(line):
+            kept[-1] = _join(kept[-1], line)
+        else:
+            kept.append(line)
+    return kept
+
+
+def decode_lines(data: bytes, name: str) -> Iterator[State]:
+    """Yield the lines of a history of this or an earlier release; a damaged one is a SnapshotError with its number."""
+    schema = 0
+    last_whole: State | None = None
+    with naming(name, SnapshotError):
+        texts = decode(data).split("\n")
+    for number, text in enumerate(texts, start=1):
+        if not text.strip():
+            continue
+        try:
+            fields = msgspec.json.decode(text, type=dict[str, Any])
+            schema = msgspec.convert(fields.pop("schema", schema), int)
+            if schema > SCHEMA:
+                raise SnapshotError(f"{name}: has the newer format {schema}. Upgrade kubefolio")
+            if not schema and is_whole_state(fields):
+                whole = _convert_line(migrate_whole_state(fields))
+                last_whole = last_whole or State(whole.at)
+                line = _subtract(whole, last_whole)
+                last_whole = _join(last_whole, line, drops=True)
+            else:
+                line = _convert_line(fields)
+        except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
+            raise SnapshotError(f"{name}:{number}: damaged: {error}. Remove this line") from error
+        yield line
+
+
+def _convert_line(fields: dict[str, Any]) -> State:
+    unknown = {key: value for key, value in fields.items() if key not in ("at", "cluster", *GROUPS)}
+    return msgspec.convert(fields | {"unknown": unknown or None}, State)
+
+
+def encode_lines(lines: Iterable[State]) -> bytes:
+    """Return the text of a history. Its first line ends with the number of the format."""
+    texts: list[bytes] = []
+    for line in lines:
+        fields = msgspec.to_builtins(line, order="deterministic")
+        fields |= fields.pop("unknown", {})
+        if not texts:
+            fields["schema"] = SCHEMA
+        texts.append(msgspec.json.encode(fields) + b"\n")
+    return b"".join(texts)
+
+
+class Change(NamedTuple):
+    """Something that is not as it was."""
+
+    at: datetime
+    """When it was first seen."""
+    kind: Literal["added", "removed", "upgraded"]
+    name: str
+    before: str = ""
+    after: str = ""
+    is_hit: bool | None = False
+    """Whether something was down between the two looks; None where that wasn't measured."""
+
+    @property
+    def is_upgrade(self) -> bool:
+        return self.kind == "upgraded" and find_direction(self.before, self.after) == "upgraded"
+
+
+def describe(change: Change) -> str:
+    if change.kind == "upgraded":
+        return tr("{name} went from {before} to {after}.", name=change.name, before=change.before, after=change.after)
+    return tr("{name} is new.", name=change.name) if change.kind == "added" else tr("{name} is gone.", name=change.name)
+
+
+class History(tuple[State, ...]):  # noqa: SLOT001  # it keeps something
+    """The states of a cluster, oldest first. They keep what changed from each to the next."""
+
+    @cached_property
+    def changes(self) -> tuple[Change, ...]:
+        """Return what changed from each state to the next, newest first; what couldn't be read didn't change."""
+        down = (self[-1].down if self else None) or {}  # the last one knows of all days
+        changes = [change for before, after in pairwise(self) for change in _compare(before, after, down)]
+        return tuple(sorted(changes, key=lambda event: (-event.at.timestamp(), event.kind, event.name)))
+
+    @cached_property
+    def upgrades(self) -> tuple[Change, ...]:
+        """Return the upgrades of the last year, newest first."""
+        return tuple(change for change in self.changes if self[-1].at - change.at < YEAR and change.is_upgrade)
+
+
+NO_HISTORY = History()
+
+
+def _without_environment(name: str) -> str:
+    """Return `notes` for `notes (prod-west)`."""
+    return name.partition(" ")[0]
+
+
+def find_counterpart(name: str, other: State) -> str:
+    """Return an application's name in another state, or nothing. Only one of the two may name environments."""
+    names = other.applications or {}
+    if name in names:
+        return name
+    bare = _without_environment(name)
+    if bare != name:
+        return bare if bare in names else ""
+    return next((copy for copy in names if _without_environment(copy) == name), "")
+
+
+def _list_regrouped(before: State, after: State) -> set[str]:
+    """Return the names that came, went or changed their meaning only because objects are grouped differently."""
+    names: set[str] = set()
+    if before.regrouped is after.regrouped:
+        return names
+    for state, other in ((before, after), (after, before)):
+        other_pairs = other.regrouped or {}
+        other_formers = {pair.partition(" ")[2] for pair in other_pairs}
+        for pair, cause in (state.regrouped or {}).items():
+            name, _, bracketed = pair.partition(" ")
+            former = bracketed.strip("()")
+            is_whole_there = find_counterpart(former, other)
+            is_beside_it = cause != "stated" and state is before and find_counterpart(former, state)
+            is_restated = cause == "stated" and bracketed in other_formers
+            if pair not in other_pairs and (is_restated or (is_whole_there and not is_beside_it)):
+                names |= {name, former}
+    return names
+
+
+def _list_lacking(applications: Values, other: State, regrouped: set[str]) -> Iterator[str]:
+    """Yield the applications that another state doesn't have, under any name."""
+    for name in applications.keys() - (other.applications or {}).keys():
+        if _without_environment(name) not in regrouped and not find_counterpart(name, other):
+            yield name
+
+
+def _compare(before: State, after: State, down: Values) -> Iterator[Change]:
+    old = before.applications
+    new = after.applications
+    regrouped = _list_regrouped(before, after)
+    if old is not new and old is not None and new is not None:
+        yield from (Change(after.at, "added", name) for name in _list_lacking(new, before, regrouped))
+        yield from (Change(after.at, "removed", name) for name in _list_lacking(old, after, regrouped))
+    copies = [name for name in new or () if _without_environment(name) in regrouped] if regrouped else []
+    old = before.versions or {}
+    new = after.versions or {}
+    for name in () if old is new else [name for name, value in new.items() if old.get(name, value) != value]:
+        if plain(name) in map(plain, (*regrouped, *copies)):  # the version is that of another image
+            continue
+        days = range(before.at.toordinal(), after.at.toordinal() + 1)
+        minutes = [down.get(date.fromordinal(day).isoformat()) for day in days]
+        hit = True if any(minutes) else None if None in minutes else False
+        yield Change(after.at, "upgraded", name, str(old[name]), str(new[name]), hit)

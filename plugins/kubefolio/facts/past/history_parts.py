@@ -1,0 +1,119 @@
+"""A history in two files: the one that's committed lacks some values, and a private one has them for the same times."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from heapq import merge
+
+from msgspec.structs import replace
+
+from kubefolio.facts.past.history import GROWING_GROUPS, State, Values
+
+_GROUPS = ("measures", "ranges", "checks", "backups", "traffic")
+"""Those that can have private values."""
+IsPublic = Callable[[str, str], bool]
+"""Returns whether a group's key is public."""
+
+
+def select_public(line: State, is_public: IsPublic) -> State:
+    """Return a line or a state without its private values."""
+    groups = {}
+    for group in _GROUPS:
+        if values := getattr(line, group):
+            groups[group] = {key: value for key, value in values.items() if is_public(group, key)} or None
+    return replace(line, **groups)
+
+
+def join_private(lines: list[State], private: Sequence[State]) -> list[State]:
+    """Return the lines of a history with the values of its private file."""
+    if not private:
+        return lines
+    committed = _Replay()
+    hidden = _Replay()
+    joined = _Replay()
+    joined_lines = []
+    for line, private_lines in _pair(lines, private):
+        changes = {}
+        for group in _GROUPS:
+            keys = committed.apply(group, [line]) + hidden.apply(group, private_lines)
+            fallback = hidden.values[group]
+            if group not in GROWING_GROUPS:
+                keys.extend(fallback)  # these only hold for their own line, so any of them may come or go
+                if not private_lines:  # another computer recorded this line, and has its private measures
+                    fallback = {}
+            values = {key: committed.values[group].get(key, fallback.get(key)) for key in keys}
+            changes[group] = joined.update(group, values)
+        joined_lines.append(replace(line, **changes))
+    return joined_lines
+
+
+def _pair(lines: Iterable[State], private: Sequence[State]) -> Iterator[tuple[State, Sequence[State]]]:
+    """Yield each line with the private lines that lead to its time; none if the private file lacks that time."""
+    times = [line.at for line in private]
+    last_positions = {time: position for position, time in enumerate(times)}
+    end = 0
+    for line in lines:
+        start = end
+        last_position = last_positions.get(line.at, -1)
+        if last_position >= start:
+            end = times.index(line.at, start) + 1
+        elif start and last_position == start - 1:  # a merge in Git doubled the line
+            start -= 1
+        yield line, private[start:end]
+
+
+def update_private(private: Sequence[State], before: Iterable[State], after: Iterable[State]) -> Iterator[State]:
+    """Yield the private file's lines after a change of the history. Those of another branch in Git stay."""
+    times = {line.at for line in before}
+    others = ((line, replay) for line, replay in _play(private) if line.at not in times)
+    written = _Replay()
+    previous = None
+    for line, replay in merge(others, _play(after), key=lambda step: step[0].at):
+        # A line's own changes are enough, unless lines were skipped or the previous one is of the other branch.
+        follows_previous = previous == (replay, replay.position - 1)
+        previous = (replay, replay.position)
+        changes = {}
+        for group in _GROUPS:
+            if follows_previous:
+                values = getattr(line, group) or {}
+            else:
+                values = dict.fromkeys(written.values[group]) | replay.values[group]
+            changes[group] = written.update(group, values)
+        yield replace(State(line.at), **changes)
+
+
+def _play(lines: Iterable[State]) -> Iterator[tuple[State, _Replay]]:
+    """Yield each line with the values at that line, which only hold until the next one is asked for."""
+    replay = _Replay()
+    for line in lines:
+        replay.position += 1
+        for group in _GROUPS:
+            replay.apply(group, [line])
+        yield line, replay
+
+
+class _Replay:
+    """The values of each group at one line of a history. They change in place: a copy per line takes quadratic time."""
+
+    def __init__(self) -> None:
+        self.values: dict[str, Values] = {group: {} for group in _GROUPS}
+        self.position = 0
+        """How many lines `_play` has applied."""
+
+    def apply(self, group: str, lines: Iterable[State]) -> list[str]:
+        """Apply what these lines say about a group, and return the keys that changed."""
+        keys: list[str] = []
+        for line in lines:
+            keys += self.update(group, getattr(line, group) or {}) or ()
+        return keys
+
+    def update(self, group: str, new: Values) -> Values | None:
+        """Set these values of a group, of which None removes its key, and return those that differ from before."""
+        values = self.values[group]
+        changes = {key: value for key, value in new.items() if values.get(key) != value}
+        for key, value in changes.items():
+            if value is None:
+                del values[key]
+            else:
+                values[key] = value
+        return changes or None

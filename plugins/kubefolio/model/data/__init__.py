@@ -1,0 +1,1 @@
+"""The volumes of applications, and their backups."""

@@ -1,0 +1,126 @@
+"""The storage of applications: claims, how full they are, and their backups."""
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from kubefolio.core.frozen import frozen
+from kubefolio.facts.base import NOT_RECORDED, Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.storage import LonghornVolume, VolumeClaim
+from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.shared.evidence import NodeDisks, Redundancy, StorageSystem
+from kubefolio.model.data.backups import BackupCopy, find_backups
+from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
+
+_NOT_JUDGED = NotKnown(NOT_RECORDED)
+_ByClaim = Mapping[tuple[str, ...], float]
+
+
+@frozen
+class Stored:
+    """A volume claim with its volume and its backups."""
+
+    claim: VolumeClaim
+    longhorn: LonghornVolume | None
+    backups: tuple[BackupCopy, ...]
+    used: float | None
+    """The bytes used on the volume's file system, from the kubelet's metrics; None without them."""
+    backed_up: Verdict[bool] = _NOT_JUDGED
+    off_cluster: Verdict[bool] = _NOT_JUDGED
+    is_node_bound: bool | Missing = NOT_RECORDED
+    archiving_fails_since: datetime | None = None
+    file_system_bytes: float = 0
+    """The usable size of the volume's file system, from the kubelet's metrics; 0 without them."""
+
+    @property
+    def own_bytes(self) -> float | None:
+        """Return `used`, unless the file system's size is far from the volume's: then others share it, as on NFS."""
+        size = self.claim.capacity_bytes
+        if self.used is None or isinstance(size, Missing) or not size:
+            return self.used
+        is_own = 0.75 * size <= self.file_system_bytes <= 1.1 * size if self.file_system_bytes else self.used <= size
+        return self.used if is_own else None
+
+    @property
+    def lacks_backup(self) -> bool:
+        """Return whether the volume is known to have no backup."""
+        return not isinstance(self.backed_up, NotKnown) and not self.backed_up.value
+
+    @property
+    def last_backup(self) -> datetime | None:
+        """Return the time of the volume's latest backup."""
+        return max((copy.last for copy in self.backups), default=None)
+
+    @property
+    def stays_in_cluster(self) -> bool:
+        """Return whether the volume is known to have no backup outside the cluster."""
+        return isinstance(self.off_cluster, Shown) and not self.off_cluster.value
+
+    @property
+    def last_off_cluster_backup(self) -> datetime | None:
+        """Return the time of the volume's latest backup that's proven to be outside the cluster."""
+        return max((copy.last for copy in self.backups if copy.destination == "outside"), default=None)
+
+    @property
+    def recovery_point(self) -> datetime | None:
+        """Return the latest time to which the volume can be restored if the cluster is lost, counting archived logs."""
+        destination = "unknown" if isinstance(self.off_cluster, Stated) else "outside"
+        copies = [copy for copy in self.backups if copy.destination == destination]
+        return max((copy.replays_until or copy.last for copy in copies), default=None)
+
+    @property
+    def written(self) -> float | Missing:
+        """Return the bytes written: from the kubelet, else from Longhorn, which includes snapshots."""
+        if self.own_bytes is not None:
+            return self.own_bytes
+        if self.longhorn:
+            return self.longhorn.written_bytes
+        return Missing("no source says how full it is", "undecidable")
+
+    @property
+    def measured_size(self) -> float:
+        """Return the bytes that `used` is a part of; 0 if either is unknown. Older snapshots only have the claim's."""
+        if self.used is not None and self.file_system_bytes:
+            return self.file_system_bytes
+        size = self.claim.capacity_bytes
+        return 0 if isinstance(size, Missing) or self.own_bytes is None else size
+
+    @property
+    def fullness(self) -> float:
+        """Return the used share of the volume's file system, from 0 to 1; 0 without the kubelet's metrics."""
+        return self.used / self.measured_size if self.used and self.measured_size else 0
+
+
+class Storage:
+    """Looks up the volume, usage, replicas and backups of each PVC, from indexes that are built once."""
+
+    def __init__(self, facts: FactSet, used_bytes: _ByClaim | None = None, sizes: _ByClaim | None = None) -> None:
+        self.backups = find_backups(facts)
+        self.unread = tuple(self.backups.unread)
+        """The display names of the kinds of backup objects that couldn't be read."""
+        self._longhorn = {volume.name: volume for volume in seen(facts.longhorn_volumes)}
+        self._used_bytes = used_bytes or {}
+        self._sizes = sizes or {}
+        self._node_bound = {volume.name: volume.is_node_bound for volume in seen(facts.volumes)}
+        self.systems: list[StorageSystem] = []
+        self.redundancy: list[Redundancy] = []
+        self.disks: list[NodeDisks] = []
+        for integration in INTEGRATIONS:
+            self.disks.extend(integration.list_disks(facts))
+            self.systems.extend(integration.list_storage_systems(facts))
+            self.redundancy.extend(integration.list_redundancy(facts))
+
+    def of(self, claim: VolumeClaim) -> Stored:
+        """Return a PVC with its usage, its backups and the verdicts on them."""
+        return Stored(
+            claim=claim,
+            longhorn=self._longhorn.get(claim.volume),
+            backups=self.backups.copies_of(claim),
+            used=self._used_bytes.get((claim.namespace, claim.name)),
+            backed_up=self.backups.judge(claim),
+            off_cluster=self.backups.judge_off_cluster(claim),
+            is_node_bound=self._node_bound.get(claim.volume, NOT_RECORDED),
+            archiving_fails_since=self.backups.archiving_fails_since(claim),
+            file_system_bytes=self._sizes.get((claim.namespace, claim.name), 0),
+        )

@@ -1,0 +1,1 @@
+"""The network policies, mesh and other protections of workloads."""

@@ -1,0 +1,1 @@
+"""Whether an application is healthy, and whether it runs as in Git."""

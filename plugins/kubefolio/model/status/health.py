@@ -1,0 +1,204 @@
+"""Whether an application is healthy. What runs decides: a GitOps controller can only make the verdict worse."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from kubefolio.core.frozen import frozen
+from kubefolio.core.language import mark
+from kubefolio.facts.base import Missing, Reading
+from kubefolio.facts.delivery import GitopsApplication
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
+from kubefolio.facts.image import parse_image
+from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
+from kubefolio.facts.workloads import Workload
+from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.shared.evidence import Reference
+from kubefolio.integrations.shared.running import Delivery, HealthState
+from kubefolio.model.draft import Draft
+from kubefolio.model.ownership import Key, identify, index_deliveries, key_of
+from kubefolio.model.selection import index_pods
+from kubefolio.model.status.workload_health import (
+    PartHealth,
+    find_latest,
+    judge_cron_job,
+    judge_job,
+    judge_pod,
+    judge_replicas,
+    sort_latest_first,
+)
+from kubefolio.model.verdict import NotKnown, Shown
+
+NO_CLUSTER = NotKnown(Missing(mark("no cluster is connected"), "not-configured"))
+_ELSEWHERE = NotKnown(Missing(mark("it runs in another cluster, which wasn't read"), "undecidable"))
+_NOTHING_RUNS = NotKnown(Missing(mark("no workload or pod of it was found"), "not-reported"))
+_STATUSES: Mapping[HealthState, str] = {
+    "missing": "Missing",
+    "updating": "Progressing",
+    "starting": "Progressing",
+    "running": "Progressing",
+    "paused": "Suspended",
+    "stopped": "Suspended",
+    "suspended": "Suspended",
+    "healthy": "Healthy",
+    "scheduled": "Healthy",
+    "completed": "Healthy",
+}
+"""Argo CD's health status for each of our states. A state that isn't listed is Degraded."""
+
+
+@frozen
+class Health:
+    """The health of an application."""
+
+    parts: tuple[PartHealth, ...]
+    """The health of each workload, pod and controller report of the application, the worst first."""
+    unread: Missing | None = None
+    """Why some of the application's objects may be missing from the verdict."""
+
+    @property
+    def state(self) -> HealthState:
+        """Return the state of the application's worst part, such as `crashing`."""
+        return self.parts[0].state
+
+    @property
+    def status(self) -> str:
+        """Return the health status in Argo CD's terms, such as `Degraded`."""
+        return _STATUSES.get(self.state, "Degraded")
+
+
+def name_status(verdict: Shown[Health] | NotKnown) -> str:
+    """Return a health verdict in Argo CD's terms, such as `Healthy` or `Unknown`; empty if no cluster was read."""
+    if isinstance(verdict, Shown):
+        return verdict.value.status
+    return "" if verdict is NO_CLUSTER else "Unknown"
+
+
+def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
+    """Return the health of an application, with the objects that are in that state."""
+    if draft.declared and not draft.gitops:
+        return NO_CLUSTER
+    delivery = index_deliveries(facts)[identify(draft.gitops)] if draft.gitops else None
+    if delivery and draft.gitops and draft.is_part:  # its unit also fails for the other parts
+        delivery = replace(delivery, application=draft.gitops, state=None)
+    if delivery and delivery.state == "starting" and waits_for_address(delivery.application, facts):
+        delivery = replace(delivery, watches_health=False)
+    is_watched = bool(delivery and delivery.watches_health and delivery.state)
+    parts = list(_judge_parts(draft, facts))
+    doubt = None if is_watched else _find_doubt(draft, facts, has_parts=bool(parts))
+    if delivery:
+        parts.extend(_ask_controller(delivery, has_parts=bool(parts)))
+        if not is_watched and not doubt:
+            parts.extend(_find_missing_workloads(delivery, facts))
+    if not parts:
+        return doubt or _NOTHING_RUNS
+    parts.sort(key=lambda part: part.rank)
+    gap = find_gap(*_list_incomplete_inputs(facts), namespace=draft.namespace, tolerate=NEWER_KINDS)
+    health = Health(tuple(parts), gap)
+    if doubt and health.status != "Degraded":
+        return doubt
+    return Shown(health, tuple(part.subject for part in parts if part.state == health.state))
+
+
+@once
+def _list_incomplete_inputs(facts: FactSet) -> list[Reading[Any]]:
+    """Return the readings that health depends on, and that have a gap in some namespace."""
+    return [reading for reading in pick(facts, _list_inputs()) if reading.gap()]
+
+
+def waits_for_address(application: GitopsApplication, facts: FactSet) -> bool:
+    """Return whether an application is Progressing and has an Ingress without an address, as is usual with a tunnel."""
+    children = ((child.kind, child.namespace, child.name) for child in application.objects)
+    return application.health == "Progressing" and not _list_ingresses_without_address(facts).isdisjoint(children)
+
+
+@once
+def _list_ingresses_without_address(facts: FactSet) -> frozenset[Key]:
+    waiting = [route for route in seen(facts.ingresses) if route.has_address is False]
+    return frozenset(("Ingress", route.namespace, route.name) for route in waiting)
+
+
+def _judge_parts(draft: Draft, facts: FactSet) -> Iterator[PartHealth]:
+    for workload in draft.workloads:
+        if workload.kind == "CronJob":
+            jobs = [job for job in draft.scheduled_jobs if job.owner and job.owner.name == workload.name]
+            yield judge_cron_job(workload, jobs, draft.loose_pods, facts)
+        elif workload.kind != "Job":
+            yield judge_replicas(workload, facts)
+    for job in _list_current_jobs(draft):
+        yield judge_job(job, facts)
+    for owner in draft.pod_owners:
+        yield judge_replicas(owner, facts)
+    running = [pod for pod in draft.loose_pods if not pod.is_finished]
+    for pod in running:
+        yield judge_pod(pod, facts)
+    has_other_parts = draft.workloads or draft.pod_owners or running
+    if not has_other_parts and (last := find_latest(draft.loose_pods)):
+        yield judge_pod(last, facts)
+
+
+def _list_current_jobs(draft: Draft) -> list[Workload]:
+    """Return the Jobs without those that a later run has replaced, as `migrate-42` replaces `migrate-41`."""
+    latest: dict[tuple[str, ...], Workload] = {}
+    jobs = [workload for workload in draft.workloads if workload.kind == "Job"]
+    jobs += [job for job in draft.scheduled_jobs if not job.owner or job.owner.kind != "CronJob"]
+    for job in sort_latest_first(jobs):
+        stem = (word for word in job.name.split("-") if word.isalpha())
+        images = (parse_image(container.image).repository for container in job.containers)
+        latest.setdefault((job.namespace, *stem, *images), job)
+    return list(latest.values())
+
+
+def _ask_controller(delivery: Delivery, *, has_parts: bool) -> Iterator[PartHealth]:
+    """Yield the health that Argo CD or Flux reports, unless it adds nothing to the workloads', like `healthy`."""
+    is_about_delivery = delivery.application.last_sync == "no-source" or delivery.state == "starting"
+    adds_nothing = delivery.state == "healthy" or (is_about_delivery and not delivery.watches_health)
+    if delivery.state and not (has_parts and adds_nothing):
+        yield PartHealth(delivery.state, Reference(*identify(delivery.application)))
+
+
+def _find_missing_workloads(delivery: Delivery, facts: FactSet) -> Iterator[PartHealth]:
+    """Yield the workloads that a controller has applied, and that are gone."""
+    readings = {"Deployment": facts.deployments, "StatefulSet": facts.stateful_sets, "DaemonSet": facts.daemon_sets}
+    for child in delivery.application.objects:
+        key = (child.kind, child.namespace, child.name)
+        was_read = child.group == "apps" and child.kind in readings and not readings[child.kind].gap(child.namespace)
+        if was_read and key not in _list_workload_keys(facts):
+            yield PartHealth("missing", Reference(*key))
+
+
+def _find_doubt(draft: Draft, facts: FactSet, *, has_parts: bool) -> NotKnown | None:
+    """Return why an application's failure could go unnoticed, as when neither its pods nor workloads were read."""
+    if draft.gitops and not draft.gitops.is_local:
+        return _ELSEWHERE
+    of_workloads = find_gap(*pick(facts, WORKLOAD_FIELDS), namespace=draft.namespace, tolerate=NEWER_KINDS)
+    of_pods = find_gap(facts.pods, namespace=draft.namespace, tolerate=NEWER_KINDS)
+    if not has_parts and (gap := of_workloads or of_pods):
+        return NotKnown(gap)
+    if of_workloads and (of_pods or draft.namespace in _list_unexplained_namespaces(facts)):
+        return NotKnown(of_workloads)
+    return None
+
+
+def _list_inputs() -> tuple[str, ...]:
+    """Return the names of the FactSet fields that can change an application's health."""
+    fields = ["pods", *WORKLOAD_FIELDS, "nodes", *APPLICATION_FIELDS]
+    for integration in INTEGRATIONS:
+        fields.extend(integration.pod_owner_fields)
+    return tuple(fields)
+
+
+@once
+def _list_workload_keys(facts: FactSet) -> frozenset[Key]:
+    return frozenset(map(key_of, seen(*(getattr(facts, field) for field in WORKLOAD_FIELDS))))
+
+
+@once
+def _list_unexplained_namespaces(facts: FactSet) -> frozenset[str]:
+    """Return the namespaces with a pod that isn't ready, and whose workload wasn't read."""
+    namespaces: set[str] = set()
+    for key, pods in index_pods(facts).items():
+        if key not in _list_workload_keys(facts):
+            namespaces.update(pod.namespace for pod in pods if not pod.ready and pod.phase != "Succeeded")
+    return frozenset(namespaces)

@@ -1,0 +1,60 @@
+"""The measures of single applications that the owner's files mention."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from pathlib import Path
+
+from kubefolio.claims import Place
+from kubefolio.claims.code import blank_code
+from kubefolio.core.errors import LedgerError
+from kubefolio.core.text import line_at
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.measures import Catalogue, Measurement
+from kubefolio.measures.applications import NAMESAKES, NOT_LISTED
+from kubefolio.pipeline.own_pages.todos import blank_todos
+from kubefolio.pipeline.own_pages.written import LEDGER, list_pages, read_written
+
+_NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
+"""Matches an email address too, but no measure has its name."""
+_COMMENT = re.compile(r"(?m)(^| )#.*")
+_ADVICE = {
+    NOT_LISTED: "Write its name as the Applications page shows it in your preview",
+    NAMESAKES: "Rename one with the 'applications' option",
+}
+
+
+def _find_names(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, str]]:
+    """Yield each name like `version@immich` in the settings, the claims and the pages, with its place."""
+    if not config_file.is_file():
+        return
+    base = config_file.parent
+    for path in (config_file, base / (ledger or LEDGER), *list_pages(config_file)):
+        try:
+            text = read_written(path)
+        except LedgerError:  # it's reported when it's read for the site, if it belongs to it
+            continue
+        if _NAME.search(text):
+            text = blank_code(blank_todos(text)) if path.suffix == ".md" else _COMMENT.sub("", text)
+            for name in _NAME.finditer(text):
+                yield Place(os.path.relpath(path, base), line_at(text, name.start())), name[0]
+
+
+def record_mentioned(catalogue: Catalogue, config_file: Path, ledger: str | None) -> Catalogue:
+    """Return the catalogue with the mentioned measures, for the history. Those of all applications would swell it."""
+    names = {parse_measure_name(name).in_cluster for _, name in _find_names(config_file, ledger)}
+    return replace(catalogue, mentioned=tuple(sorted(names)))
+
+
+def find_unknown_applications(
+    config_file: Path, ledger: str | None, measured: Mapping[str, Measurement]
+) -> Iterator[tuple[Place, str]]:
+    """Yield the place and a message for each measure whose application can't be told."""
+    for place, name in _find_names(config_file, ledger):
+        taken = measured.get(name)
+        for reason, advice in _ADVICE.items():
+            if taken and taken.value == reason:
+                yield place, f"{name}: {reason.missing}. {advice}"

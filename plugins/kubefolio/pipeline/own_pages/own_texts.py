@@ -1,0 +1,156 @@
+"""What the owner wrote. Titles, claims and settings reach generated pages, and so may the names in them."""
+
+from __future__ import annotations
+
+import codecs
+import os
+import re
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
+from pathlib import Path
+
+import yaml
+
+from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.settings import Settings
+from kubefolio.pipeline.own_pages.todos import blank_todos
+from kubefolio.pipeline.own_pages.written import list_unpublished
+from kubefolio.privacy.decisions import FILE, Decisions
+from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
+from kubefolio.privacy.gate import Search
+from kubefolio.privacy.hosts import Publisher
+from kubefolio.privacy.known import KnownValue
+from kubefolio.privacy.tracing import OwnFiles
+
+SUFFIXES = (".md", ".html", ".yml", ".yaml")
+_PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
+_SETTINGS = (".yml", ".yaml", ".toml")
+_INSTRUCTIONS = re.compile(
+    r"\{\{-?\s*(?:portfolio|measure|claim)\(.*?\}\}|\]\((?:measure|claim|result):[^)]*\)|^applications:.*(?:\n *- .*)*",
+    re.MULTILINE,
+)
+"""Parts of a page that address us, and not its readers."""
+_SNIPPET = re.compile(r"""--8<--\s+["']?([^\s"':]+)""")
+_MANIFEST = re.compile(r"^(?:- )?apiVersion:", re.MULTILINE)
+_COMMENT = re.compile(r"(?<!\S)#.*")
+_MAX_BYTES = 4 << 20
+
+
+def find_published_folders(config_file: Path) -> list[Path]:
+    """Return the folders whose files a generator copies into the site: the pages, and the theme's overrides."""
+    config = read_config(config_file)
+    folders = [config.get("docs_dir") or "docs"]
+    theme = config.get("theme")
+    if isinstance(theme, dict) and theme.get("custom_dir"):
+        folders.append(theme["custom_dir"])
+    return [config_file.parent / str(folder) for folder in folders]
+
+
+def read_own_texts(config_file: Path, settings: Settings, site: Path) -> Iterator[str]:
+    """Yield the paths and the texts of the owner's pages and settings.
+
+    The built site's 404 page counts too: it has the frame of all pages, with what the environment and plugins add.
+    """
+    base = config_file.parent
+    files = _list_settings(base)
+    files.extend(base / name for name in (settings.measures, settings.standard, settings.claims) if name)
+    files.append(site / "404.html")
+    for folder in find_published_folders(config_file):
+        for path in folder.rglob("*"):
+            yield str(path.relative_to(folder))
+            if path.suffix in SUFFIXES:
+                files.append(path)
+    for path in files:
+        if path.is_file():
+            yield path.read_text("utf-8", "replace")
+
+
+def read_prose(config_file: Path) -> Iterator[str]:
+    """Yield what the owner wrote for readers: pages with their paths and snippets, and the titles in the menu."""
+    docs = find_published_folders(config_file)[0]
+    unpublished = {docs / path for path in list_unpublished(config_file)}
+    for path, text in _read_published(docs, config_file.parent, unpublished):
+        if path.suffix in _PROSE:
+            yield os.path.relpath(path, docs)
+            yield _INSTRUCTIONS.sub("", blank_todos(text))
+    config = read_config(config_file)
+    for option in ("site_name", "site_description", "copyright", "nav"):
+        yield re.sub(r"[\w/-]+\.md\b", "", str(config.get(option) or ""))
+
+
+def read_inputs(config_file: Path) -> Iterator[bytes]:
+    """Yield all of the owner's that can reach the site: files and their paths, settings with their variables, code."""
+    base = config_file.parent
+    config = read_config(config_file)
+    yield str(config).encode()
+    for path in (*_list_settings(base), *base.glob("*.py"), *(base / str(hook) for hook in config.get("hooks") or ())):
+        yield _read_without_comments(path).encode()
+    for folder in find_published_folders(config_file):
+        for _, text in _read_published(folder, base):
+            yield _INSTRUCTIONS.sub("", text).encode()
+        for file in list_files(folder):
+            yield os.fsencode(file)
+            if not _read_text(folder / file):  # large or packed
+                with suppress(Unreadable):  # the gate reports it
+                    yield from (block.data for block in read_blocks(folder / file))
+
+
+def open_own_files(config_file: Path, known: Iterable[KnownValue], decisions: Decisions) -> OwnFiles:
+    """Return the files in which the owner can have written what the gate finds."""
+    docs = find_published_folders(config_file)[0]
+    search = Search(known, Publisher(decisions))
+    return OwnFiles(read_own_files(config_file), search, _name(docs, config_file.parent))
+
+
+def read_own_files(config_file: Path) -> Iterator[tuple[str, str]]:
+    """Yield path and text of the owner's pages, templates and settings."""
+    base = config_file.parent
+    for path in _list_settings(base):
+        yield path.name, _read_without_comments(path)
+    for folder in find_published_folders(config_file):  # last, since a snippet can publish a whole file of settings
+        for path, text in _read_published(folder, base):
+            yield _name(path, base), text
+
+
+def _read_without_comments(path: Path) -> str:
+    """Return the text of a file. If it's YAML, its comments are left out, since they reach no page."""
+    text = _read_text(path)
+    if path.suffix not in (".yml", ".yaml"):
+        return text
+    try:
+        values = [range(token.start_mark.index, token.end_mark.index) for token in yaml.scan(text, yaml.CSafeLoader)]
+    except yaml.YAMLError:
+        return text
+    return _COMMENT.sub(lambda match: match[0] if any(match.start() in value for value in values) else "", text)
+
+
+def _list_settings(base: Path) -> list[Path]:
+    """Return the files beside `mkdocs.yml` that may have settings. A dump has the cluster's names, not the owner's."""
+    files = [path for path in sorted(base.glob("*.*")) if path.suffix in _SETTINGS and path.name != FILE]
+    return [path for path in files if (text := _read_text(path)) and not _MANIFEST.search(text)]
+
+
+def _read_published(folder: Path, base: Path, skipped: Collection[Path] = ()) -> Iterator[tuple[Path, str]]:
+    """Yield the text files in a folder, and those that its pages include with pymdownx.snippets."""
+    for path in sorted(folder.rglob("*")):
+        if path not in skipped and (text := _read_text(path)):
+            yield path, text
+            for snippet in _SNIPPET.findall(text):
+                yield base / snippet, _read_text(base / snippet)
+
+
+def _read_text(path: Path) -> str:
+    """Return the text of a file; empty for pictures, large files and what can't be read."""
+    try:
+        if not path.is_file() or path.stat().st_size > _MAX_BYTES:
+            return ""
+        data = path.read_bytes()
+    except OSError:
+        return ""
+    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return data.decode("utf-16", "replace")
+    return "" if b"\0" in data else data.decode("utf-8", "replace")
+
+
+def _name(path: Path, base: Path) -> str:
+    return Path(os.path.relpath(path, base)).as_posix()

@@ -1,0 +1,157 @@
+"""The projects, incidents and posts among the owner's pages."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Iterator, Sequence
+from functools import cached_property
+from pathlib import Path
+from typing import Any, Protocol, TypeVar
+
+from kubefolio.core.errors import PageError
+from kubefolio.core.front_matter import find_front_mistakes, parse_front_matter
+from kubefolio.pipeline.own_pages.todos import blank_todos, drop_todos
+from kubefolio.pipeline.own_pages.written import find_post_day as find_post_day  # noqa: PLC0414  # released here
+from kubefolio.pipeline.own_pages.written import read_title, split_front
+from kubefolio.rendering.portfolio.home import Note
+from kubefolio.rendering.portfolio.incidents import Incident, parse_incident
+from kubefolio.rendering.portfolio.projects import UNPUBLISHED, PageLink, Project, parse_project
+from kubefolio.rendering.portfolio.written import is_blank
+
+T = TypeVar("T")
+
+POSTS = "blog/posts/"
+"""The folder of posts, below docs/."""
+_MEASURE = re.compile(r"""\bmeasure(?::\s*|\(["'])([a-z][\w./@-]*\w)""")
+_COMMENT = re.compile(r"""^[ \t]*#.*\bmeasure: .*|: ["']?TODO:.*|(?s:<!--.*?-->|\{#\s.*?#\})""", re.MULTILINE)
+"""Of YAML, HTML and Jinja. A measure that's only named there isn't shown, and may be private."""
+
+
+class SiteFile(Protocol):
+    """A file of the site; `mkdocs.structure.files.File` is one too."""
+
+    @property
+    def src_uri(self) -> str: ...
+    @property
+    def url(self) -> str: ...
+    @property
+    def content_string(self) -> str: ...
+    @property
+    def abs_src_path(self) -> str | None: ...
+
+
+FindFile = Callable[[str], SiteFile | None]
+"""Returns the file at a path below docs/."""
+
+
+def find_measures(page: str) -> list[str]:
+    """Return the names of the measures that a page shows."""
+    return _MEASURE.findall(_COMMENT.sub("", blank_todos(page)))
+
+
+class OwnPages:
+    """The hand-written pages of a site."""
+
+    def __init__(
+        self,
+        pages: Sequence[SiteFile],
+        find_file: FindFile,
+        refer: Callable[[str], str],
+        unpublished: Collection[str] = (),
+    ) -> None:
+        """Take the pages; `refer` returns the name that an application has in this edition."""
+        self._unpublished = unpublished
+        self._pages = pages
+        self._find_file = find_file
+        self._refer = refer
+
+    @cached_property
+    def _fronts(self) -> dict[str, dict[str, Any]]:
+        return {page.src_uri: drop_todos(split_front(page.content_string)[0]) for page in self._pages}
+
+    def list_paths(self) -> list[Path]:
+        """Return where the pages are on disk."""
+        return [Path(page.abs_src_path) for page in self._pages if page.abs_src_path]
+
+    def list_measures(self) -> tuple[str, ...]:
+        """Return the names of the measures that the pages show."""
+        names = []
+        for page in self._pages:
+            if not self._fronts[page.src_uri].get("draft"):
+                names += find_measures(page.content_string)
+        return tuple(dict.fromkeys(names))
+
+    def find_link(self, path: str) -> PageLink | None:
+        """Return title and address of the file at a path below docs/."""
+        if path in self._unpublished:
+            return UNPUBLISHED
+        file = self._find_file(path)
+        if file is None:
+            return None
+        if not path.endswith(".md"):
+            return PageLink(path, file.url)
+        text = file.content_string
+        return PageLink(read_title(text, path), file.url, is_blank=is_blank(split_front(text)[1]))
+
+    def find_front(self, path: str) -> dict[str, Any]:
+        """Return the front matter of the page at a path below docs/."""
+        return self._fronts.get(path, {})
+
+    def list_posts(self) -> tuple[Note, ...]:
+        """Return the published posts with a date, newest first."""
+        posts = []
+        for page in self._pages:
+            front = self._fronts[page.src_uri]
+            if page.src_uri.startswith(POSTS) and not front.get("draft") and (day := find_post_day(front)):
+                title = read_title(page.content_string, page.src_uri)
+                posts.append(Note(title, str(front.get("description") or ""), page.url, day))
+        return tuple(sorted(posts, key=lambda post: post.day, reverse=True))
+
+    def list_projects(self, folder: str) -> tuple[Project, ...]:
+        """Return the projects in a folder, in the owner's order."""
+        projects = self._parse_all(folder, parse_project)
+        return tuple(sorted(projects, key=lambda project: (project.front.order, project.front.title)))
+
+    def list_incidents(self, folder: str) -> tuple[Incident, ...]:
+        """Return the incidents in a folder, newest first."""
+        incidents = self._parse_all(folder, parse_incident)
+        return tuple(sorted(incidents, key=lambda incident: incident.day, reverse=True))
+
+    def list_broken(self) -> Iterator[str]:
+        """Yield a warning for each page whose front matter can't be read."""
+        for page in self._pages:
+            for problem in self._describe_broken(page):
+                yield f"{problem}. Until then, the front matter is shown as text"
+
+    def _describe_broken(self, page: SiteFile) -> list[str]:
+        mistakes = () if self._fronts[page.src_uri] else find_front_mistakes(page.content_string)
+        return [f"docs/{page.src_uri}:{line}: {text}" for line, text in mistakes]
+
+    def _parse_all(self, folder: str, parse: Callable[..., T]) -> list[T]:
+        """Return the pages of a folder as projects or incidents, or raise a PageError with the mistakes of all."""
+        stories = []
+        problems = []
+        for page, front in self._list_below(folder):
+            if broken := self._describe_broken(page):
+                problems += broken
+                continue
+            node = parse_front_matter(page.content_string)
+            try:
+                stories.append(parse(page.src_uri, page.url, front, node))
+            except PageError as error:
+                problems.append(str(error))
+        if problems:
+            raise PageError("\n".join(problems))
+        return stories
+
+    def _list_below(self, folder: str) -> Iterator[tuple[SiteFile, dict[str, Any]]]:
+        """Yield each page of a folder with its front matter, where applications have this edition's names."""
+        for page in self._pages:
+            if not page.src_uri.startswith(folder) or page.src_uri.endswith(("index.md", "/README.md")):
+                continue
+            front = dict(self._fronts[page.src_uri])
+            if not front.get("title"):
+                front["title"] = read_title(page.content_string, page.src_uri)
+            if isinstance(names := front.get("applications"), list):
+                front["applications"] = [self._refer(name) if isinstance(name, str) else name for name in names]
+            yield page, front

@@ -1,0 +1,84 @@
+"""Find claims, measures and blocks that a built site shows as they were typed, so that nothing checked them."""
+
+from __future__ import annotations
+
+import html
+import re
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+from kubefolio.claims.code import blank_code
+from kubefolio.core.front_matter import FRONT_MATTER
+from kubefolio.core.text import line_at
+from kubefolio.pipeline.own_pages.own_texts import read_own_files
+from kubefolio.privacy.decoding import list_pages
+from kubefolio.rendering.mentions import CODE_TAGS, UNSEEN
+
+_SCHEME = r"(?i:claim|measure)s?:(?: |%20)*[\w./@-]+"
+_MACRO = r"\{\{-?\s*(?:(?:claim|measure|portfolio)\s*\(|facts\.)[^{}<\n]*(?:\}\})?"
+_LEFT = re.compile(
+    rf"""(?:\[[^\[\]<>\n]*)?(?P<link>\] ?[(\[] ?{_SCHEME}[)\]]?)|href=["']?(?P<address>{_SCHEME})|(?P<macro>{_MACRO})"""
+)
+_SIGNS = (b"claim:", b"claims:", b"measure:", b"measures:", b"{{")
+"""A page without these needs no closer look."""
+_NOT_PROSE = re.compile(rf"{UNSEEN}|<(?P<code>{'|'.join(CODE_TAGS)})\b.*?</(?P=code)>", re.DOTALL)
+_IN_FRONT_MATTER = "Move it from the front matter into the page's text. Without 'title:', its '# heading' is the title"
+
+
+def find_unchecked(site: Path, config_file: Path) -> Iterator[str]:
+    """Yield file, line and advice for each piece of source text in the pages of a built site."""
+    texts: dict[str, str] = {}
+    reported = set()
+    for page in list_pages(site):
+        data = (site / page).read_bytes()
+        lower = data.lower()
+        if not any(sign in lower for sign in _SIGNS):
+            continue
+        for left in _LEFT.finditer(_NOT_PROSE.sub("", data.decode(errors="replace"))):
+            typed = html.unescape(left["address"] or left[0])
+            if typed in reported:  # a title or a footer is on many pages
+                continue
+            reported.add(typed)
+            texts = texts or dict(read_own_files(config_file))
+            if place := _locate(_list_spellings(left), str(page), texts):
+                advice = _IN_FRONT_MATTER if left["macro"] and _is_front_matter(place, texts) else _advise(left)
+                yield f"{place}: {typed} is published as you typed it, and isn't checked. {advice}"
+
+
+def _is_front_matter(place: str, texts: Mapping[str, str]) -> bool:
+    path, _, line = place.rpartition(":")
+    front = FRONT_MATTER.match(texts.get(path, ""))
+    return front is not None and int(line) <= front[0].count("\n")
+
+
+def _advise(left: re.Match[str]) -> str:
+    if "portfolio" in (left["macro"] or ""):
+        return "Write it as a paragraph of its own, between empty lines"
+    if left["macro"]:
+        return "It needs the 'macros' plugin, and 'render_macros: true' if that's off for this page"
+    return (
+        "Write [words](claim:id) or [number](measure:id) in the text of a page, not in a title, attribute or template"
+    )
+
+
+def _list_spellings(left: re.Match[str]) -> list[str]:
+    """Return how the owner may have typed it, the most telling way first."""
+    if address := left["address"]:
+        return [f'"{address}', f"'{address}", address.replace("%20", " ")]
+    return [html.unescape(left[0]), left["link"] or left["macro"].partition("&")[0]]
+
+
+def _locate(spellings: list[str], page: str, texts: Mapping[str, str]) -> str:
+    """Return the owner's file and line, else the built page. Empty for an example: menus show code without its tags."""
+    stem = page.removesuffix(".html")
+    endings = (f"/{stem}.md", f"/{stem.removesuffix('/index')}.md")
+    paths = sorted(texts, key=lambda path: (not path.endswith(endings), len(path)))
+    for spelling in spellings:
+        holders = [path for path in paths if spelling in texts[path]]
+        for path in holders:
+            position = blank_code(texts[path]).find(spelling)
+            if position >= 0:
+                return f"{path}:{line_at(texts[path], position)}"
+        if holders:
+            return ""
+    return page

@@ -1,0 +1,1 @@
+"""Read the live sources, and stand in for those that fail."""

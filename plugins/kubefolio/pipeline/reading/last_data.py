@@ -1,0 +1,76 @@
+"""The last data of each source, which a site that stays online shows while the source fails.
+
+They're kept with their private values, because the gate must still know what to look for if the cluster is down.
+So they're in the cache or on the pod's volume, for the owner only, and never in the folder that's served.
+"""
+
+from __future__ import annotations
+
+import os
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from kubefolio.core.errors import SnapshotError
+from kubefolio.core.files import cache_folder
+from kubefolio.facts.base import Missing, Reading
+from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.problems import is_failure
+from kubefolio.facts.snapshot import read_snapshot, write_snapshot
+from kubefolio.pipeline.callbacks import Warn
+from kubefolio.pipeline.reading.fallback import stand_in
+from kubefolio.pipeline.reading.losses import find_restriction, is_other_cluster, is_unreadable
+
+
+def find_last_data(target: Path) -> Path:
+    """Return the folder for the last data of the site that's published in `target`."""
+    return (find_volume() or cache_folder()) / "last" / sha256(bytes(target.absolute())).hexdigest()[:16]
+
+
+def complete_from_last_data(live: FactSet, file: Path, warn: Warn, *, accepts_loss: bool) -> FactSet:
+    """Return the live facts with the file's for what can't be read now, and keep the result in the file."""
+    facts = live
+    if file.exists() and any(_find_shortfall(reading) for _, reading in readings(live)):
+        try:
+            facts = _complete(live, read_snapshot(file), accepts_loss=accepts_loss)
+        except SnapshotError:
+            warn(f"{file}: the last data can't be read, and are replaced")
+    try:
+        write_snapshot(facts, file)
+    except SnapshotError:
+        warn(f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written")
+    return facts
+
+
+def _complete(live: FactSet, last: FactSet, *, accepts_loss: bool) -> FactSet:
+    """Replace whole readings only: the answer to a single query has no date of its own to show."""
+    if is_other_cluster(last, live):
+        return live
+    replacements = {}
+    for name, reading in readings(live):
+        recorded = getattr(last, name)
+        shortfall = _find_shortfall(reading)
+        is_lost = not accepts_loss and _extent(reading) < _extent(recorded)
+        if shortfall and (is_lost or is_failure(shortfall)):
+            replacements[name] = stand_in(recorded, shortfall) or reading
+    return msgspec.structs.replace(live, **replacements)
+
+
+def _find_shortfall(reading: Reading[Any]) -> Missing | None:
+    """Return why a kind couldn't be read, or only in some namespaces."""
+    return reading.value if is_unreadable(reading.value) else find_restriction(reading)
+
+
+def _extent(reading: Reading[Any]) -> int:
+    """Return how much was read, for comparing: nothing, some namespaces, or everything."""
+    if isinstance(reading.value, Missing):
+        return 0
+    return 1 if find_restriction(reading) else 2
+
+
+def find_volume() -> Path | None:
+    """Return the folder for the last site and the last data; None if the pod has no volume."""
+    folder = os.environ.get("KUBEFOLIO_VOLUME")
+    return Path(folder) if folder else None

@@ -1,0 +1,130 @@
+"""Read the live sources of one cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from kubefolio.config.settings import SourcesSettings
+from kubefolio.core.errors import SourceError
+from kubefolio.core.files import cache_folder
+from kubefolio.facts.base import Missing, Origin, Reading
+from kubefolio.facts.editions import Mark
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.factset import FactSet, forget_results
+from kubefolio.facts.grouping.corrections import Split
+from kubefolio.facts.past.uptime_history import NO_MEMORY, Memory
+from kubefolio.facts.problems import SourceProblem
+from kubefolio.measures import Catalogue
+from kubefolio.model.zones import locate, state_exposure
+from kubefolio.pipeline.callbacks import Progress, Warn
+from kubefolio.privacy.columns import list_columns
+from kubefolio.privacy.transform import Step, Transform
+from kubefolio.sources import kubernetes, prometheus
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+
+if TYPE_CHECKING:
+    from kubefolio.sources.gitops.reader import GitopsFacts
+
+MAX_TEXT = 2000
+"""Longer texts are cut: no name or image is that long, and hostile ones would take minutes to search."""
+_MAX_NAMED = 3
+"""Files over a limit that get a warning of their own."""
+
+
+def _choose_cut(mark: Mark, _place: str) -> Step | None:
+    """Return what shortens a text; a README has a limit of its own."""
+    return None if mark is Mark.README else lambda text: text[:MAX_TEXT]
+
+
+def _shorten(facts: FactSet) -> FactSet:
+    columns = (column for column in list_columns(facts) if column.mark is not Mark.README)
+    if all(max(map(len, column.texts)) <= MAX_TEXT for column in columns):
+        return facts
+    cut = Transform(_choose_cut, hides=False).compile(FactSet)
+    return cut(facts) if cut else facts
+
+
+GITOPS_FIELDS = {
+    "repository": "repository",
+    "declared_applications": "declared",
+    "declared_application_sets": "sets",
+    "retired_applications": "retired",
+    "application_versions": "versions",
+    "delivery_steps": "order",
+    "history": "history",
+    "documents": "documents",
+    "document_problems": "problems",
+}
+"""FactSet field → field of the GitOps reader's result."""
+
+
+def read_sources(
+    sources: SourcesSettings,
+    catalogue: Catalogue,
+    now: datetime,
+    progress: Progress,
+    warn: Warn,
+    *,
+    recall: Callable[[FactSet], Memory] | None = None,
+    splits: tuple[Split, ...] = (),
+    exposure: StatedExposure | None = None,
+) -> FactSet:
+    """Return what the sources report as of `now`; a failed reading is Missing, with its reason.
+
+    `recall` returns the uptime that's already known of a cluster, and `exposure` helps to tell its public services.
+    """
+    fields: dict[str, Reading[Any]] = {}
+    if sources.kubernetes:
+        fields |= kubernetes.read(sources.kubernetes, now, progress, warn)
+    if sources.gitops:
+        fields |= _read_gitops(sources.gitops, now, progress, warn, splits)
+    cluster = _shorten(msgspec.structs.replace(FactSet(), **fields))
+    if sources.prometheus:
+        stated = state_exposure(cluster, exposure)
+        answers = prometheus.read(
+            sources.prometheus,
+            catalogue.queries,
+            now,
+            progress,
+            kubernetes=sources.kubernetes,
+            cluster=locate(stated),
+            memory=recall(cluster) if recall else NO_MEMORY,
+        )
+        forget_results(stated)
+        return msgspec.structs.replace(cluster, queries=_shorten(FactSet(queries=answers["queries"])).queries)
+    return cluster
+
+
+def _read_gitops(
+    source: GitopsSettings, now: datetime, progress: Progress, warn: Warn, splits: tuple[Split, ...]
+) -> dict[str, Reading[Any]]:
+    from kubefolio.sources.gitops.reader import read as read_repository  # noqa: PLC0415  # slow to import
+
+    origin = Origin("gitops", source.path or "/", now)
+    try:
+        repository = read_repository(source, cache_folder(), warn, splits)
+    except SourceError as error:
+        warn(SourceProblem.of_error("gitops", error))
+        return {field: Reading(Missing(error.reason, "failed"), origin) for field in GITOPS_FIELDS}
+    progress("repository")
+    over_limit = [problem for problem in repository.problems if problem.kind_of_problem == "limit"]
+    for problem in over_limit[:_MAX_NAMED]:
+        warn(f"gitops: {problem.file}: {problem.message}")
+    if others := over_limit[_MAX_NAMED:]:
+        warn(f"gitops: and {len(others)} more at a limit")
+    return list_gitops_readings(repository, origin)
+
+
+def list_gitops_readings(repository: GitopsFacts, origin: Origin) -> dict[str, Reading[Any]]:
+    """Return what the GitOps reader found, by the fields of a FactSet."""
+    fields = {}
+    for field, name in GITOPS_FIELDS.items():
+        value = getattr(repository, name)
+        if value is None:
+            value = Missing("the repository has no history that could be read", "not-reported")
+        fields[field] = Reading(value if isinstance(value, tuple | Missing) else (value,), origin)
+    return fields

@@ -1,0 +1,140 @@
+"""Worse data never replaces better: what was readable last time must be readable now, or the owner accepts the loss."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from pathlib import Path
+from typing import Any, NoReturn, TypeGuard
+
+from kubefolio.core.errors import SnapshotError, SourceError
+from kubefolio.facts.base import Missing, Reading
+from kubefolio.facts.factset import FactSet, cluster_of, fields_of, readings
+from kubefolio.facts.fleet import Fleet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.problems import failed_sources, is_failure
+from kubefolio.facts.snapshot import Outline, decode_snapshot
+from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.recording.history import advise_rebuilt
+
+NOTHING_LISTED = "kubernetes: the cluster answers, but nothing in it can be listed"
+_REASONS_SHOWN = 5
+_SNAPSHOT_KEYS = (b'"schema"', b'"edition"', b'"namespaces"', b'"locator"')
+"""What snapshots of every version have, damaged ones too."""
+
+
+def is_unreadable(value: object) -> TypeGuard[Missing]:
+    """Return whether a value was asked for in vain. A kind that isn't installed is an answer."""
+    return isinstance(value, Missing) and value.cause in ("failed", "forbidden")
+
+
+def find_restriction(reading: Reading[Any]) -> Missing | None:
+    """Return why a list is only of some namespaces, if it is."""
+    partial = reading.origin.partial
+    return partial.reason if partial and partial.namespaces else None
+
+
+def list_readable_kinds(facts: FactSet) -> tuple[str, ...]:
+    """Return the names of the kinds that have a value."""
+    return tuple(name for name, value in _list_kinds(facts).items() if not isinstance(value, Missing))
+
+
+def list_readable(facts: FactSet) -> tuple[str, ...]:
+    """Return the names of the kinds and queries that have a value."""
+    return tuple(name for name, value in _list_values(facts).items() if not isinstance(value, Missing))
+
+
+def list_losses(readable_before: Collection[str], facts: FactSet) -> list[Missing]:
+    """Return why each kind or query that was readable before isn't now."""
+    return [value for name, value in _list_values(facts).items() if name in readable_before and is_unreadable(value)]
+
+
+def _list_kinds(facts: FactSet) -> dict[str, object]:
+    """Return each kind twice: what could be read of it, and whether all of it could. Either can be lost."""
+    values: dict[str, object] = {}
+    for name, reading in readings(facts):
+        values[name] = reading.value
+        values[f"all {name}"] = find_restriction(reading) or reading.value
+    return values
+
+
+def _list_values(facts: FactSet) -> dict[str, object]:
+    values = _list_kinds(facts)
+    for result in seen(facts.queries):
+        values[f"query {result.id}"] = result.series
+    return values
+
+
+def lists_nothing(facts: FactSet) -> bool:
+    """Return whether the cluster was asked, and gave no list at all. Its version doesn't count: anyone may read it."""
+    lists = [getattr(facts, name).value for name in fields_of("kubernetes") if name != "version"]
+    return any(map(is_unreadable, lists)) and all(isinstance(value, Missing) for value in lists)
+
+
+def is_locked_out(facts: FactSet) -> bool:
+    """Return whether the cluster answers, but gives no list."""
+    return lists_nothing(facts) and "kubernetes" not in failed_sources(facts)
+
+
+def refuse_worse_site(clusters: Fleet, policy: Policy) -> None:
+    """Raise a SourceError if a site with these facts mustn't replace the one that's there."""
+    if policy.accepts_loss:
+        return
+    if policy.stays_online and not all(lists_nothing(cluster.facts) for cluster in clusters):
+        return
+    reasons = []
+    for cluster in clusters:
+        if not cluster.is_live:  # its losses were accepted when the snapshot was saved
+            continue
+        prefix = f"{cluster.name}: " if cluster.name else ""
+        losses = list_losses(policy.readable_before.get(cluster.name, ()), cluster.facts)
+        if policy.is_strict:  # a failure stops it anyway, and accepting the loss wouldn't help
+            losses = [loss for loss in losses if not is_failure(loss)]
+        reasons += [f"{prefix}{loss.missing}" for loss in losses]
+    if reasons:
+        _refuse("The site", reasons)
+
+
+def read_replaced(file: Path) -> FactSet | None:
+    """Return the outline of the snapshot that this file has; None if there's nothing in it to keep.
+
+    Raises:
+        SnapshotError: the file is something else than a snapshot.
+    """
+    data = file.read_bytes() if file.is_file() else b""
+    is_special = file.exists() and not file.is_file()
+    letters = data.replace(b"\0", b"")  # UTF-16 has a zero beside each
+    if is_special or (data.strip() and not all(key in letters for key in _SNAPSHOT_KEYS)):
+        raise SnapshotError(f"{file}: isn't a snapshot, so it stays as it is. Choose another file, or delete it")
+    try:
+        replaced = decode_snapshot(data, str(file), Outline)
+    except SnapshotError:  # saving it again is the remedy
+        return None
+    return None if replaced.example else replaced
+
+
+def refuse_worse_snapshot(
+    file: Path, replaced: FactSet | None, facts: FactSet, rebuilt_from: Collection[str] = ()
+) -> None:
+    """Raise an error if these facts mustn't be saved in a file that has the `replaced` ones."""
+    if replaced and is_other_cluster(replaced, facts) and cluster_of(replaced) not in rebuilt_from:
+        problem = f"{file}: is from another cluster. Choose another file, or add --accept-loss to replace it"
+        raise SnapshotError(f"{problem}\n{advise_rebuilt(cluster_of(replaced))}")
+    if replaced and (losses := list_losses(list_readable(replaced), facts)):
+        _refuse(str(file), (loss.missing for loss in losses))
+    if lists_nothing(facts):
+        raise SourceError(f"{NOTHING_LISTED}, so {file} isn't saved\nTo see why: kubefolio doctor", NOTHING_LISTED)
+
+
+def is_other_cluster(recorded: FactSet, live: FactSet) -> bool:
+    """Return whether two sets of facts are known to be of different clusters."""
+    return len({cluster_of(recorded), cluster_of(live)} - {""}) > 1
+
+
+def _refuse(subject: str, reasons: Iterable[str]) -> NoReturn:
+    headline = f"{subject} has data that can't be read now, so it stays as it is"
+    distinct = list(dict.fromkeys(reasons))
+    lines = [headline, *distinct[:_REASONS_SHOWN]]
+    if len(distinct) > _REASONS_SHOWN:
+        lines.append(f"and {len(distinct) - _REASONS_SHOWN} more")
+    lines.append("To go on without that data, add --accept-loss. To see why: kubefolio doctor")
+    raise SourceError("\n".join(lines), headline)

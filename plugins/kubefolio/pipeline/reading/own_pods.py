@@ -1,0 +1,84 @@
+"""The pods that serve the site. A build sees them start, but nobody can read its pages until they have."""
+
+import os
+from datetime import datetime, timedelta
+
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Reading, Untrusted
+from kubefolio.facts.delivery import RUNNING_KINDS, GitopsApplication
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.workloads import Pod, Workload
+from kubefolio.model.status.health import waits_for_address
+from kubefolio.model.status.workload_health import STARTING, TIME_TO_START
+
+_TIME_TO_BUILD = timedelta(minutes=3)
+"""For this long, another replica that has no failure is taken to be in its first build."""
+
+
+def finish_own_start(facts: FactSet, now: datetime) -> FactSet | None:
+    """Return the facts as they are once this build is served; None unless the site's own pods are starting."""
+    pods = [pod for pod in seen(facts.pods) if _name_deployment(pod) and not pod.is_finished]
+    own = next((pod for pod in pods if pod.name == os.environ.get("HOSTNAME")), None)
+    if own is None:
+        return None
+    replicas = [pod for pod in pods if _name_deployment(pod) == _name_deployment(own)]
+    if own.ready and not any(_is_younger(pod, TIME_TO_START, now) for pod in replicas):
+        return None
+    staying = [pod for pod in replicas if pod.is_terminating is not True]
+    serving = [pod for pod in staying if pod.ready or pod is own or _is_in_first_build(pod, now)]
+    finished = facts
+    for pod in serving:
+        started = replace(pod, ready=True, phase=Untrusted("Running"), reason=Untrusted(""))
+        finished = _exchange(finished, "pods", pod, started)
+    for deployment in seen(facts.deployments):
+        if (deployment.namespace, deployment.name) == _name_deployment(own):
+            has_trouble = serving != staying or (own.ready and deployment.progress == "failed")
+            finished = _finish_rollout(finished, deployment, len(serving), has_trouble=has_trouble)
+    is_replacing = staying != replicas or any(pod.owner != own.owner or not pod.ready for pod in replicas)
+    return finished if is_replacing or finished is not facts else None
+
+
+def _finish_rollout(facts: FactSet, deployment: Workload, ready: int, *, has_trouble: bool) -> FactSet:
+    """Return facts in which a Deployment and its Application have noticed that so many pods are ready."""
+    counted = replace(deployment, ready=min(ready, deployment.desired))
+    if has_trouble or ready < deployment.desired or deployment.progress == "paused":
+        return _exchange(facts, "deployments", deployment, counted)
+    unfinished = "Degraded" if deployment.progress == "failed" else "Progressing"
+    for application in seen(facts.argocd_applications):
+        is_unfinished = application.health == unfinished and not waits_for_address(application, facts)
+        if is_unfinished and _runs_only(application, deployment):
+            healthy = replace(application, health=Untrusted("Healthy"))
+            facts = _exchange(facts, "argocd_applications", application, healthy)
+    is_under_way = deployment.progress in ("updating", "failed")
+    return _exchange(facts, "deployments", deployment, replace(counted, progress="done") if is_under_way else counted)
+
+
+def _exchange(facts: FactSet, field: str, old: object, new: object) -> FactSet:
+    """Return facts with `new` in the place of `old`; the same object if the two are equal."""
+    if old == new:
+        return facts
+    reading = getattr(facts, field)
+    exchanged = tuple(new if fact is old else fact for fact in reading.value)
+    return replace(facts, **{field: Reading(exchanged, reading.origin)})
+
+
+def _runs_only(application: GitopsApplication, deployment: Workload) -> bool:
+    running = [(child.namespace, child.name) for child in application.objects if child.kind in RUNNING_KINDS]
+    return application.is_local and running == [(deployment.namespace, deployment.name)]
+
+
+def _is_in_first_build(pod: Pod, now: datetime) -> bool:
+    return pod.reason in STARTING and not pod.restarts and _is_younger(pod, _TIME_TO_BUILD, now)
+
+
+def _is_younger(pod: Pod, age: timedelta, now: datetime) -> bool:
+    return isinstance(pod.created_at, datetime) and now - pod.created_at < age
+
+
+def _name_deployment(pod: Pod) -> tuple[str, str] | None:
+    """Return namespace and name of a pod's Deployment."""
+    if pod.owner is None or pod.owner.kind != "ReplicaSet":
+        return None
+    return (pod.namespace, pod.owner.name.rpartition("-")[0])

@@ -1,0 +1,1 @@
+"""Record each day in the history, and read it back."""

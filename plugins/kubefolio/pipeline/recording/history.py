@@ -1,0 +1,167 @@
+"""Read a cluster's history file, and add to it."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Collection
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from pathlib import Path
+
+from kubefolio.core.errors import SnapshotError
+from kubefolio.core.files import find_asset, write_whole
+from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.past.history import (
+    History,
+    State,
+    add_state,
+    decode_lines,
+    encode_lines,
+    rename,
+    skim,
+    skip_misdated,
+    unfold,
+)
+from kubefolio.facts.past.history_parts import IsPublic, join_private, select_public, update_private
+from kubefolio.facts.past.uptime_history import record_all_uptime
+from kubefolio.measures import CATALOGUE, Catalogue
+
+MAX_HISTORY_BYTES = 64 * 1024 * 1024
+CLOCK_SKEW = timedelta(minutes=5)
+"""How far the clocks of two machines may differ."""
+_PRIVATE_FOLDER = ".kubefolio"
+Show = Callable[[str], str]
+"""Returns the public name of something."""
+
+
+def read_history(path: str | Path, show: Show = str) -> History:
+    """Return the states in a history file, oldest first, with their public names; empty if there's no file."""
+    lines = (rename(line, show) for line in _read_whole(Path(path)))
+    return History(skip_misdated(list(unfold(lines))))
+
+
+def skim_history(path: str | Path, show: Show = str) -> History:
+    """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`."""
+    lines = [rename(line, show) for line in _read_whole(Path(path))]
+    return History(skip_misdated(skim(lines)))
+
+
+def is_other_history(past: History, facts: FactSet, rebuilt_from: Collection[str] = ()) -> bool:
+    """Return whether a history is known to be of another cluster than these facts, and not of its predecessor."""
+    return bool(past) and _is_other(past[-1].cluster, cluster_of(facts), rebuilt_from)
+
+
+def _is_other(recorded: str, cluster: str, rebuilt_from: Collection[str]) -> bool:
+    return bool(cluster) and recorded not in ("", cluster, *rebuilt_from)
+
+
+def describe_other_history(path: str | Path, cluster: str) -> str:
+    """Return what to do about the history of the cluster with this ID."""
+    problem = f"{path}: is the history of another cluster, so nothing is recorded"
+    return f"{problem}. {advise_rebuilt(cluster)}. Otherwise, set another path: 'history'"
+
+
+def advise_rebuilt(cluster: str) -> str:
+    """Return the step that makes a new cluster the successor of the one with this ID."""
+    return f'If you rebuilt that cluster, add the option rebuilt_from: ["{cluster}"]'
+
+
+def is_writable(path: str | Path) -> bool:
+    """Return whether a history could be written at this path."""
+    folder = next(parent for parent in Path(path).absolute().parents if os.path.lexists(parent))
+    return os.access(folder, os.W_OK | os.X_OK) and folder.is_dir() and not Path(path).is_dir()
+
+
+def locate_private(path: Path) -> Path:
+    """Return the file with the values that a history keeps out of Git."""
+    return path.parent / _PRIVATE_FOLDER / path.name
+
+
+def _read_whole(path: Path) -> list[State]:
+    return join_private(read_lines(path), read_lines(locate_private(path)))
+
+
+def read_lines(path: Path) -> list[State]:
+    """Return the lines of one file of a history; none if it isn't there."""
+    try:
+        if not path.is_file():
+            return []
+        if path.stat().st_size > MAX_HISTORY_BYTES:
+            raise SnapshotError(
+                f"{path}: is larger than {MAX_HISTORY_BYTES // 1024**2} MiB. Move it away to start a new one"
+            )
+        return list(decode_lines(path.read_bytes(), str(path)))
+    except OSError as error:
+        raise SnapshotError(f"{path}: can't be read ({error.strerror})") from error
+
+
+def write_history(
+    path: str | Path,
+    facts: FactSet,
+    catalogue: Catalogue = CATALOGUE,
+    show: Show = str,
+    *,
+    rebuilt_from: Collection[str] = (),
+    is_public: IsPublic | None = None,
+) -> None:
+    """Append the cluster's current state to its history file, atomically; private names in it get aliases.
+
+    With `is_public`, all other values are only in the history's private file.
+    """
+    from kubefolio.pipeline.recording.states import take_state  # noqa: PLC0415  # slow to import
+
+    _append(path, partial(take_state, facts, catalogue), show, rebuilt_from, is_public)
+
+
+def write_uptime(path: str | Path, facts: FactSet, *, rebuilt_from: Collection[str] = ()) -> None:
+    """Append only the cluster's uptime, which has no names, to its history file."""
+
+    def take(last: State | None) -> State | None:
+        uptime = record_all_uptime(facts.queries, last)
+        if uptime is None or facts.observed_at is None:
+            return None
+        return State(facts.observed_at.replace(microsecond=0), cluster_of(facts), uptime=uptime)
+
+    _append(path, take, str, rebuilt_from)
+
+
+def _append(
+    path: str | Path,
+    take: Callable[[State | None], State | None],
+    show: Show,
+    rebuilt_from: Collection[str],
+    is_public: IsPublic | None = None,
+) -> None:
+    """Append the state that `take` returns for the last one."""
+    stored = read_lines(Path(path))
+    private_file = locate_private(Path(path))
+    private = read_lines(private_file) if is_public else []
+    lines = [rename(line, show) for line in join_private(stored, private)]
+    past = skim(lines)
+    state = take(past[-1] if past else None)
+    if state:
+        last = past[-1] if past else State(state.at)
+        if _is_other(last.cluster, state.cluster, rebuilt_from):
+            raise SnapshotError(describe_other_history(path, last.cluster))
+        if _is_latest(state, past):
+            lines = add_state(lines, last, state)
+    public = [select_public(line, is_public) for line in lines] if is_public else lines
+    if public == stored:
+        return
+    try:
+        if public != lines:  # first, so that a full disk loses nothing
+            write_whole(private_file.with_name(".gitignore"), b"*\n", mode=0o644)
+            write_whole(private_file, encode_lines(update_private(private, stored, lines)))
+        write_whole(Path(path), encode_lines(public), mode=0o644)
+    except OSError as error:
+        raise SnapshotError(f"{path}: can't be written ({error.strerror}). Set another path: 'history'") from error
+
+
+def _is_latest(state: State, past: list[State]) -> bool:
+    """Return whether a state is newer than all recorded ones, apart from those that are dated in the future."""
+    present = max(state.at, datetime.now(UTC)) + CLOCK_SKEW
+    return not any(state.at <= recorded.at <= present for recorded in past)
+
+
+def read_example_history() -> History:
+    return read_history(find_asset("example-history.jsonl", "examples/homelab/history.jsonl"))

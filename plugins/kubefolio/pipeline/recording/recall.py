@@ -1,0 +1,38 @@
+"""Give a collection the uptime and the traffic that the history has."""
+
+from __future__ import annotations
+
+import hmac
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.past.traffic_history import recall_traffic
+from kubefolio.facts.past.uptime_history import Memory
+from kubefolio.facts.traffic import NO_TRAFFIC
+from kubefolio.pipeline.callbacks import Warn
+from kubefolio.pipeline.edition import find_lasting_key
+from kubefolio.pipeline.options import CollectingOptions
+from kubefolio.pipeline.recording.history import is_other_history, skim_history
+from kubefolio.pipeline.recording.traffic import read_kept_traffic
+from kubefolio.privacy.decisions import Decisions
+
+_FINGERPRINT_BYTES = 5
+
+
+def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> Memory:
+    """Return what the history knows of a cluster's uptime and traffic; nothing if it's the history of another one."""
+    past = skim_history(settings.history)
+    is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
+    values = past[-1].uptime if is_ours else None
+    downtime = (past[-1].down if is_ours else None) or {}
+    key = find_lasting_key(settings, warn)
+
+    def fingerprint(text: str) -> str:
+        if key is None:
+            return ""
+        return hmac.digest(key, f"uptime {text}".encode(errors="replace"), "sha256")[:_FINGERPRINT_BYTES].hex()
+
+    if settings.edition == "private":
+        return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster), downtime=downtime)
+    traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC
+    decisions = settings.public or Decisions()
+    return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {settings.exposure}", downtime=downtime)

@@ -1,0 +1,185 @@
+"""The states in a cluster's history: every number, health and version that pages show."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.image import parse_image
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.merge import known_gitops_applications, seen
+from kubefolio.facts.past.delivery_history import record_deployments
+from kubefolio.facts.past.history import History, State, Values
+from kubefolio.facts.past.traffic_history import record_traffic
+from kubefolio.facts.past.uptime_history import record_all_uptime
+from kubefolio.facts.track_record import record_samples
+from kubefolio.measures import CATALOGUE, Catalogue, Measurement, measure_all
+from kubefolio.measures.days import record_ranges, round_down
+from kubefolio.measures.recovery import record_recovery
+from kubefolio.model.applications import Application, list_copies
+from kubefolio.model.stack import SYSTEM
+from kubefolio.model.track_record import find_track_record
+from kubefolio.model.verdict import Shown
+from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.checks.statements import Proof, try_statements
+
+GAP_MIN = 60
+"""Up to this many minutes without data, a day without an outage counts as up: Prometheus restarts too."""
+
+
+def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | None = None) -> State | None:
+    """Return the state to record for these facts after the `last` one, or None if nothing was read."""
+    if facts.observed_at is None:
+        return None
+    past = History((last,) if last else ())
+    world = World(facts, Site(catalogue=catalogue, past=past), taken=measure_all(facts, catalogue, past))
+    # What an incomplete look lacks isn't gone.
+    is_partial = world.measured["applications.total"].gap is not None
+    measured = _list_measurements(world)
+    rounded = {name: _round(measurement) for name, measurement in measured.items()}
+    measures: Values = {name: value for name, value in rounded.items() if value is not None}
+    record = find_track_record(facts)
+    return State(
+        facts.observed_at.replace(microsecond=0),
+        cluster_of(facts),
+        applications=None if is_partial else _list_applications(world),
+        versions=None if is_partial else _list_versions(world, last),
+        regrouped=None if is_partial else _list_regrouped(world),
+        measures=measures,
+        ranges=record_ranges(measured, measures, facts.observed_at, last),
+        checks=_list_checks(world),
+        down=_list_downtime(world, catalogue),
+        uptime=record_all_uptime(facts.queries, last),
+        backups=_list_backups(world, last) or None,
+        deployments=_list_deployments(facts, last),
+        traffic=record_traffic(facts.queries, last),
+        track_record=record_samples(record.past) if record and record.past else None,
+    )
+
+
+def _list_deployments(facts: FactSet, last: State | None) -> Values | None:
+    applications = attempt(lambda: known_gitops_applications(facts))
+    if isinstance(applications, Missing):
+        return None
+    return record_deployments(facts, applications, last.deployments if last else None) or None
+
+
+def _list_applications(world: World) -> Values | None:
+    if isinstance(world.applications, Missing):
+        return None
+    return {
+        f"{application.name}{suffix}": f"{application.health} {application.zone}".strip()
+        for application, suffix in list_copies(world.applications)
+    }
+
+
+def _list_regrouped(world: World) -> Values | None:
+    if isinstance(world.applications, Missing):
+        return None
+    corrections = {correction.name or correction.application[1]: correction for correction in world.facts.corrections}
+    pairs: Values = {}
+    for application in world.applications:
+        correction = corrections.get(application.name)
+        renamed = correction.application[1] if correction else ""
+        for name in application.former_names:
+            is_stated = name == renamed or "stated" in application.bonds
+            pairs[f"{application.name} ({name})"] = "stated" if is_stated else "found"
+        if correction and correction.image:  # its version has another meaning
+            pairs[f"{application.name} ({application.name})"] = "stated"
+    return pairs
+
+
+def _list_measurements(world: World) -> dict[str, Measurement]:
+    measured = dict(world.measured)
+    for measurement in filter(None, map(world.measured.get, world.site.catalogue.mentioned)):
+        if measurement.measure.unit != "text":  # `versions` has them
+            measured[measurement.measure.id] = measurement
+    return measured
+
+
+def _list_backups(world: World, last: State | None) -> Values:
+    """Return the record of backups. Only an application whose backups the owner shows gets one of its own."""
+    catalogue = world.site.catalogue
+    names = [name for name in map(parse_measure_name, catalogue.mentioned) if name.id.startswith("backups.")]
+    shown = [application for name in names for application in world.by_name.get(catalogue.refer(name.application), ())]
+    return record_recovery(world.facts, last.backups if last else None, shown)
+
+
+def _list_checks(world: World) -> Values:
+    checks: Values = {}
+    if not world.has_cluster:
+        return checks
+    for statement, proof in try_statements(world):
+        if isinstance(proof, Proof) and proof.state not in ("absent", "unknown"):
+            checks[statement.id] = proof.state
+    return checks
+
+
+def _list_downtime(world: World, catalogue: Catalogue) -> Values:
+    """Return the minutes of downtime of each day that's known, by the objective with the most."""
+    minutes: Values = {}
+    for objective in catalogue.objectives:
+        if world.measured[objective.measures[0].id].is_incomplete:
+            continue
+        for day in world.days_of(objective):
+            was_watched = day.share is not None and day.gap_min <= GAP_MIN
+            if day.down_min >= 1 or was_watched:
+                date = day.date.isoformat()
+                minutes[date] = max(round(day.down_min), int(minutes.get(date) or 0))
+    return minutes
+
+
+def _list_versions(world: World, last: State | None) -> Values | None:
+    if isinstance(world.applications, Missing):
+        return None
+    versions: Values = {}
+    for server in seen(world.facts.version):
+        versions["Kubernetes"] = str(server.git_version)
+    versions |= {software.name: software.version for software in world.stack if software.layer == SYSTEM}
+    copies = list(list_copies(world.conditions))
+    counts = Counter((_name_software(application), suffix) for application, suffix in copies)
+    for application, suffix in copies:
+        software = _name_software(application)
+        name = software if counts[software, suffix] == 1 else application.name
+        verdict = application.version_verdict
+        if isinstance(verdict, Shown) and verdict.value.is_pending:
+            if last and last.versions:  # so that the upgrade is recorded once the new version starts
+                versions[name] = last.versions.get(name, "")
+            continue
+        version = application.version
+        own: Values = {name: version}
+        if not version:
+            own |= {f"{chart.name} (chart)": str(chart.version) for chart in application.charts}
+        if not application.workloads:
+            own |= _list_declared_versions(application, version)
+        versions |= {f"{key}{suffix}": value for key, value in own.items()}
+    return {name: version for name, version in versions.items() if version}
+
+
+def _name_software(application: Application) -> str:
+    return (application.software and application.software.name) or application.name
+
+
+def _list_declared_versions(application: Application, main_version: str) -> Values:
+    """Return the other versions of an application that only Git knows: those of its charts and images."""
+    versions: Values = {}
+    for chart in application.charts:
+        if chart.version != main_version:
+            versions[f"{chart.name} (chart)"] = str(chart.version)
+    for image in map(parse_image, application.images):
+        if image.tag not in ("", main_version):
+            versions[f"{application.name} ({image.name})"] = image.tag
+    return versions
+
+
+def _round(taken: Measurement) -> str | float | None:
+    """Return a value rounded to what pages show; None if it's missing, partial, or from a snapshot."""
+    if isinstance(taken.value, Missing) or taken.gap or any(origin.from_snapshot for origin in taken.origins):
+        return None
+    if (
+        taken.bounds and taken.measure.unit == "count" and taken.value == taken.bounds.low
+    ):  # only the least that it can be
+        return None
+    return round_down(taken.value) if isinstance(taken.value, float) else taken.value

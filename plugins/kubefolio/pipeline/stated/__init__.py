@@ -1,0 +1,1 @@
+"""What the owner states about applications in `mkdocs.yml`."""
