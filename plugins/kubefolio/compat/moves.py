@@ -328,7 +328,7 @@ MOVED_NAMES = {
         "compat.constants": "AVAILABLE BY_WORKLOAD FIRING FREE IDLE LOCAL MEMORY MUTUAL_TLS NODE_NAME OF_WORKLOAD SIZE",
     },
     "measures.protection": {
-        "model.security.mesh": "Encryption MESHES Mesh ROOT_NAMESPACE runs",
+        "model.mesh": "Encryption MESHES Mesh ROOT_NAMESPACE runs",
         "model.security.workload_security": "NO_OPERATOR Protection T",
         "integrations.istio": "ISTIOD ZTUNNEL",
     },
@@ -425,6 +425,9 @@ MOVED_NAMES = {
     "pipeline": {
         "pipeline.reading.live": "GITOPS_FIELDS MAX_TEXT",
         "pipeline.read": "NO_SNAPSHOT",
+    },
+    "pipeline.read": {
+        "pipeline.recording.recorder": "is_worth_recording may_record record_state",
     },
     "portfolio.incidents": {
         "rendering.portfolio.incident_charts": "AROUND draw_bars",

@@ -20,13 +20,11 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
-from kubefolio.facts.past.history import NO_HISTORY, History
-from kubefolio.facts.past.history_parts import select_public
-from kubefolio.facts.problems import failed_sources, name_cluster
+from kubefolio.facts.problems import name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
-from kubefolio.pipeline.callbacks import Fault, Progress, Remark, Warn, ignore
+from kubefolio.pipeline.callbacks import Progress, Remark, Warn, ignore
 from kubefolio.pipeline.edition import (
     Edition,
     make_name_filter,
@@ -42,29 +40,14 @@ from kubefolio.pipeline.reading.fallback import (
 )
 from kubefolio.pipeline.reading.last_data import complete_from_last_data
 from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.pipeline.reading.losses import lists_nothing, refuse_worse_site
+from kubefolio.pipeline.reading.losses import refuse_worse_site
 from kubefolio.pipeline.reading.own_pods import finish_own_start
 from kubefolio.pipeline.reading.track_record import add_track_record, advise_on_track_record
-from kubefolio.pipeline.recording.history import (
-    describe_other_history,
-    is_other_history,
-    read_example_history,
-    skim_history,
-    write_history,
-    write_uptime,
-)
-from kubefolio.pipeline.recording.public_history import (
-    choose_public_values,
-    describe_committed,
-    is_traffic,
-    may_be_committed,
-)
 from kubefolio.pipeline.recording.recall import recall_uptime
+from kubefolio.pipeline.recording.recorder import Recorder
 from kubefolio.pipeline.recording.traffic import keep_traffic
-from kubefolio.pipeline.rules import judge_sources, list_blockers
 from kubefolio.pipeline.stated.name_filter import ALL_NAMES, NameFilter
 from kubefolio.pipeline.stated.statements import add_statements
-from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.privacy.redact import Redactor
 
 NO_SNAPSHOT = Missing("the cluster's snapshot could not be read", "failed")
@@ -126,18 +109,8 @@ def read_site(
         edition = Edition(edition.clusters, redactor.known_values, redactor.names, redactor.recall)
         if not edition.facts.example:
             write_aliases(settings, redactor, warn)
-    records = records and not list_blockers(judge_sources(edition), policy)
-    is_live = any(cluster.is_live for cluster in edition.clusters)
-    records = records and is_live and may_record(settings, edition, warn, config_file)
-    clusters = []
-    for cluster in edition.clusters:
-        own = _settings_of(settings, cluster.name)
-        clusters.append(_add_history(cluster, own, edition, catalogue, warn, config_file, records=records))
-    return replace(edition, clusters=tuple(clusters))
-
-
-def _settings_of(settings: Settings, cluster: str) -> Settings:
-    return settings.of_cluster(cluster) if cluster else settings
+    recorder = Recorder(settings, edition, catalogue, warn, config_file)
+    return recorder.attach_histories(records=records and recorder.may_record(policy))
 
 
 def _refuse_twins(read: Sequence[_Unredacted]) -> None:
@@ -159,80 +132,6 @@ def _prepare(read: _Unredacted, redactor: Redactor | None, software: tuple[Softw
     return replace(read.cluster, facts=facts)
 
 
-def _add_history(
-    cluster: Cluster,
-    settings: Settings,
-    edition: Edition,
-    catalogue: Catalogue,
-    warn: Warn,
-    config_file: Path,
-    *,
-    records: bool,
-) -> Cluster:
-    """Return the cluster with its history. `records` adds a live state; of a private one, the uptime."""
-    facts = cluster.facts
-    path = settings.history
-    past = read_example_history() if facts.example else skim_history(path, edition.recall)
-    if is_other_history(past, facts, settings.rebuilt_from):
-        warn(Fault(describe_other_history(path, past[-1].cluster)))
-        past = NO_HISTORY
-    elif records and cluster.is_live and not cluster.is_site_starting:
-        has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
-        if is_worth_recording(facts):
-            del past  # recording reads it again, and years of it are too large to hold twice
-            with _writing_history(warn):
-                record_state(cluster, settings, edition, catalogue, warn, config_file)
-            past = skim_history(path, edition.recall)
-        elif facts.edition == "public":
-            warn(f"{path}: nothing is recorded while a source can't be read")
-        elif not has_public_site:
-            with _writing_history(warn):
-                write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
-    if settings.edition == "public" and settings.decisions.traffic == "hide":
-        past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
-    return replace(cluster, past=past)
-
-
-@contextmanager
-def _writing_history(warn: Warn) -> Iterator[None]:
-    """Report a history that can't be written, and go on."""
-    try:
-        yield
-    except SnapshotError as error:
-        warn(Fault(error))
-
-
-def may_record(settings: Settings, edition: Edition, warn: Warn, config_file: Path) -> bool:
-    """Return whether this computer's aliases are those of a history that others share; if not, warn."""
-    history = Path(settings.history)
-    changed_key = describe_changed_key(edition.names)
-    if changed_key and may_be_committed(history, config_file):
-        warn(f"{history.name}: nothing is recorded. {changed_key}")
-        return False
-    return True
-
-
-def record_state(
-    cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, config_file: Path
-) -> None:
-    """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
-    catalogue = edition.adapt(catalogue)
-    is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
-    path = Path(settings.history)
-    write_history(
-        path, cluster.facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public
-    )
-    if committed := describe_committed(path, is_public):
-        warn(committed)
-
-
-def is_worth_recording(facts: FactSet) -> bool:
-    """Return whether facts belong in the history: they're public, and say how the applications are doing now."""
-    is_unread = bool(failed_sources(facts)) or lists_nothing(facts)
-    is_old = facts.deployments.origin.from_snapshot or facts.pods.origin.from_snapshot
-    return facts.edition == "public" and not (facts.example or is_unread or is_old)
-
-
 def choose_name_filter(settings: Settings, facts: FactSet, warn: Warn) -> NameFilter:
     """Return what keeps the names that this edition hides out of messages."""
     return make_name_filter(settings, facts, warn) if settings.edition == "public" else ALL_NAMES
@@ -250,7 +149,7 @@ def _read_cluster(
     with_track_record: bool,
 ) -> _Unredacted:
     """Read the cluster of this name; the only one has none."""
-    own = _settings_of(settings, name)
+    own = settings.of_cluster(name) if name else settings
     warn = _prefix_warnings(name, warn)
     fallback = None
     is_starting = False

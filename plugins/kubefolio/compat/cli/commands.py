@@ -27,8 +27,8 @@ from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.measures import load_catalogue
 from kubefolio.pipeline.edition import make_public
 from kubefolio.pipeline.publish.loop import build_again
-from kubefolio.pipeline.read import record_state
 from kubefolio.pipeline.recording.history import skim_history
+from kubefolio.pipeline.recording.recorder import record_state
 from kubefolio.rendering.pages.layout import write_tree
 from kubefolio.sources.kubernetes.rbac import render_rbac
 

@@ -1,0 +1,128 @@
+"""Decide whether a build adds to the histories of its clusters, add to them, and hand them to the pages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+from kubefolio.config.settings import Settings
+from kubefolio.core.errors import SnapshotError
+from kubefolio.core.frozen import frozen
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.fleet import Cluster
+from kubefolio.facts.past.history import NO_HISTORY, History
+from kubefolio.facts.past.history_parts import select_public
+from kubefolio.facts.problems import failed_sources
+from kubefolio.measures import Catalogue
+from kubefolio.pipeline.callbacks import Fault, Warn
+from kubefolio.pipeline.edition import (
+    Edition,
+)
+from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.reading.losses import lists_nothing
+from kubefolio.pipeline.recording.history import (
+    describe_other_history,
+    is_other_history,
+    read_example_history,
+    skim_history,
+    write_history,
+    write_uptime,
+)
+from kubefolio.pipeline.recording.public_history import (
+    choose_public_values,
+    describe_committed,
+    is_traffic,
+    may_be_committed,
+)
+from kubefolio.pipeline.rules import judge_sources, list_blockers
+from kubefolio.privacy.key_check import describe_changed_key
+
+
+@frozen
+class Recorder:
+    """The histories of the clusters in one edition of a site."""
+
+    settings: Settings
+    edition: Edition
+    catalogue: Catalogue
+    warn: Warn
+    config_file: Path
+
+    def may_record(self, policy: Policy) -> bool:
+        """Return whether the edition has live facts, which stop no build and have the history's aliases."""
+        if list_blockers(judge_sources(self.edition), policy):
+            return False
+        is_live = any(cluster.is_live for cluster in self.edition.clusters)
+        return is_live and may_record(self.settings, self.edition, self.warn, self.config_file)
+
+    def attach_histories(self, *, records: bool) -> Edition:
+        """Return the edition with each cluster's history. `records` first adds the live clusters' states."""
+        clusters = tuple(self._attach_history(cluster, records=records) for cluster in self.edition.clusters)
+        return replace(self.edition, clusters=clusters)
+
+    def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
+        """Return a cluster with its history. `records` adds a live state; of a private one, the uptime."""
+        settings = self.settings.of_cluster(cluster.name) if cluster.name else self.settings
+        facts = cluster.facts
+        path = settings.history
+        past = read_example_history() if facts.example else skim_history(path, self.edition.recall)
+        if is_other_history(past, facts, settings.rebuilt_from):
+            self.warn(Fault(describe_other_history(path, past[-1].cluster)))
+            past = NO_HISTORY
+        elif records and cluster.is_live and not cluster.is_site_starting:
+            has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
+            if is_worth_recording(facts):
+                del past  # recording reads it again, and years of it are too large to hold twice
+                with _writing_history(self.warn):
+                    record_state(cluster, settings, self.edition, self.catalogue, self.warn, self.config_file)
+                past = skim_history(path, self.edition.recall)
+            elif facts.edition == "public":
+                self.warn(f"{path}: nothing is recorded while a source can't be read")
+            elif not has_public_site:
+                with _writing_history(self.warn):
+                    write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
+        if settings.edition == "public" and settings.decisions.traffic == "hide":
+            past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
+        return replace(cluster, past=past)
+
+
+@contextmanager
+def _writing_history(warn: Warn) -> Iterator[None]:
+    """Report a history that can't be written, and go on."""
+    try:
+        yield
+    except SnapshotError as error:
+        warn(Fault(error))
+
+
+def may_record(settings: Settings, edition: Edition, warn: Warn, config_file: Path) -> bool:
+    """Return whether this computer's aliases are those of a history that others share; if not, warn."""
+    history = Path(settings.history)
+    changed_key = describe_changed_key(edition.names)
+    if changed_key and may_be_committed(history, config_file):
+        warn(f"{history.name}: nothing is recorded. {changed_key}")
+        return False
+    return True
+
+
+def record_state(
+    cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, config_file: Path
+) -> None:
+    """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
+    catalogue = edition.adapt(catalogue)
+    is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
+    path = Path(settings.history)
+    write_history(
+        path, cluster.facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public
+    )
+    if committed := describe_committed(path, is_public):
+        warn(committed)
+
+
+def is_worth_recording(facts: FactSet) -> bool:
+    """Return whether facts belong in the history: they're public, and say how the applications are doing now."""
+    is_unread = bool(failed_sources(facts)) or lists_nothing(facts)
+    is_old = facts.deployments.origin.from_snapshot or facts.pods.origin.from_snapshot
+    return facts.edition == "public" and not (facts.example or is_unread or is_old)
