@@ -26,6 +26,7 @@ from kubefolio.facts.kinship import (
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.software import Group, Software, find_known, list_publishers, plain
+from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
 from kubefolio.model.draft import Draft
 from kubefolio.model.software import our_software
 from kubefolio.model.version import list_charts, list_images, list_telling_images
@@ -42,9 +43,7 @@ _CACHED = re.compile(r"(?:^|/)(?P<registry>ghcr|quay|docker(?!/))(?:\.io|hub)?/(
 """An image's path in a pull-through cache, like `proxy/ghcr.io/acme/app`. A folder just called `docker` is none."""
 _CHART_HOST = re.compile(r"(?:(?P<purpose>charts?|helm)\.|(?:[^.]+\.)*)(?P<maker>[^.]+)\.[a-z]{2,4}")
 _PAGES_HOST = re.compile(r"(?P<account>[^.]+)\.git(?:hub|lab)\.io")
-_STORE_HOST = re.compile(
-    r"(?:^|\.)(?:git(?:ea|hub|lab)?|forgejo|registry|harbor|nexus|artifactory)\.|\.(?:lan|home|corp)$"
-)
+_STORE_HOST = re.compile(r"(?:^|\.)(?:git(?:ea|hub|lab)?|forgejo|registry|harbor|nexus|artifactory)\.")
 """Hosts for private charts, such as `harbor.example.com`, whose domain doesn't name the software's maker."""
 _FILE_TOOLS = re.compile("curl|git|git-sync|rclone")
 """Names of images that only fetch the files which a web server beside them serves."""
@@ -218,7 +217,7 @@ def find_publisher(chart: Chart) -> str:
         account = path.partition("/")[0]
     elif pages := _PAGES_HOST.fullmatch(host):
         account = pages["account"]
-    elif (site := _CHART_HOST.fullmatch(host)) and not _STORE_HOST.search(host):
+    elif (site := _CHART_HOST.fullmatch(host)) and not (_STORE_HOST.search(host) or host.endswith(LOCAL_DOMAINS)):
         is_project = site["maker"] in list_publishers() or is_similar_name(site["maker"], chart.name)
         account = site["maker"] if site["purpose"] or is_project else ""
     return "" if ALIASED.search(account) else account

@@ -58,6 +58,7 @@ def test_the_first_matching_rule_decides(rules, expected):
     ("objects", "expected"),
     [
         ([ingress_route(match="Host(`shop.lan`)")], "network"),
+        ([ingress_route(match="Host(`shop.localdomain`)")], "network"),
         ([ingress_route(match="HostRegexp(`.+`)")], "unknown"),
         ([ingress_route("lan"), LAN_ONLY], "unknown"),
         ([ingress("traefik", HOME, hosts={HOST: "blog", "shop.lan": "shop"})], "network"),

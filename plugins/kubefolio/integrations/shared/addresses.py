@@ -19,7 +19,7 @@ HOSTS: tuple[tuple[re.Pattern[str], Zone], ...] = (
 )
 """Names of clusters, clouds and tunnels. Network load balancers of AWS don't tell; annotations do."""
 SCHEMES: dict[str, Zone] = {"internal": "network", "internet-facing": "internet"}
-LOCAL_DOMAINS = (".local", ".localhost", ".lan", ".internal", ".home", ".corp", ".home.arpa")
+LOCAL_DOMAINS = (".local", ".localdomain", ".localhost", ".lan", ".internal", ".home", ".corp", ".home.arpa")
 """Public DNS has no names in these."""
 _SERVICE = re.compile(r"(?P<service>[a-z][a-z0-9-]*)(\.(?P<namespace>[a-z0-9-]+)(\.svc(\.[\w.-]*)?)?)?")
 

@@ -16,10 +16,12 @@ from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.uptime import Role
+from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
 from kubefolio.sources.prometheus.wire import Labels
 
 _DOMAIN = re.compile(r"([a-z0-9-]+\.)+[a-z][a-z0-9-]+")
-_PRIVATE_SUFFIXES = (".arpa", ".box", ".corp", ".home", ".internal", ".lan", ".local", ".localdomain", ".svc")
+_PRIVATE_SUFFIXES = (*LOCAL_DOMAINS, ".arpa", ".box", ".svc")
+"""Besides local names: reverse lookups, the names that a FRITZ!Box gives, and Services."""
 _PRIVATE_GROUPS = frozenset({"devices", "home", "internal", "lan", "local", "private"})
 """Groups of Gatus, whose series have no address."""
 
