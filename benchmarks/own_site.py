@@ -1,4 +1,7 @@
-"""The site that `kubefolio init` writes, for a cluster of any size, with a year of history."""
+"""The site that `kubefolio init` writes, for a cluster of any size, with a year of history.
+
+Earlier commits run this module too, so it imports modules by their released names.
+"""
 
 from __future__ import annotations
 
@@ -13,9 +16,9 @@ from benchmarks.costs import measure
 from benchmarks.facts import build_facts
 from benchmarks.world import list_approved
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.past.history import State, add_state, encode_lines
+from kubefolio.facts.history import State, add_state, encode_lines
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.recording.states import take_state
+from kubefolio.pipeline.states import take_state
 
 BIN = Path(sys.executable).parent
 DAYS = 365
