@@ -18,7 +18,7 @@ from benchmarks.building import HUGE, LARGE, hold_building, measure_building
 from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_others
 from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
-from benchmarks.earlier import SIZES, find_last_release, measure_against, resolve_commit
+from benchmarks.earlier import SIZES, export_commit, find_last_release, measure_against, resolve_commit
 from benchmarks.history import measure_history
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving, measure_writing
@@ -27,7 +27,9 @@ from benchmarks.track_record import measure_track_record
 from benchmarks.traffic import measure_traffic
 from benchmarks.trying import measure_trying
 from benchmarks.uptime import measure_uptime
+from benchmarks.usage import hold_usage, measure_readings
 from benchmarks.visitor import measure_filter, measure_visits
+from tests.installing import ROOT
 
 
 @dataclass(frozen=True)
@@ -62,6 +64,13 @@ def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
     measure_others(report, size, _new(folder, "others"), files, plan.rounds.short)
 
 
+def _measure_usage(report: Report, folder: Path, plan: Plan) -> None:
+    size = min(max(plan.sizes), LARGE)
+    earlier = export_commit(plan.against, folder / "source")
+    ours, theirs = measure_readings([ROOT, earlier], size, folder, plan.rounds_at(size))
+    hold_usage(report, plan.against, size, ours, theirs)
+
+
 def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
     built = {}
     for size in plan.sizes:
@@ -76,6 +85,7 @@ def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
 PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "earlier": _measure_earlier,
     "reading": _measure_reading,
+    "usage": _measure_usage,
     "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
     "uptime": lambda report, folder, _: measure_uptime(report, folder),
     "history": lambda report, folder, plan: measure_history(report, folder, plan.rounds.short),
@@ -88,6 +98,8 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
 }
 _ONLY_LARGE = ("history", "traffic", "dependencies")
 """Parts that have no small input. A quick run leaves them out, unless they're named."""
+_WITH_EARLIER = frozenset({"earlier", "usage"})
+"""Parts that need the earlier commit."""
 
 
 def main() -> None:
@@ -96,7 +108,7 @@ def main() -> None:
     for name in [name for name in os.environ if name.startswith("KUBEFOLIO_")]:
         del os.environ[name]
     parts = options.parts or [part for part in PARTS if not (options.quick and part in _ONLY_LARGE)]
-    against = resolve_commit(options.against or find_last_release()) if "earlier" in parts else ""
+    against = resolve_commit(options.against or find_last_release()) if _WITH_EARLIER.intersection(parts) else ""
     if options.quick:
         plan = Plan((30, 100), Rounds(close=1, short=1, long=1), against)
     else:

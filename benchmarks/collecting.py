@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import sys
+import time
 from functools import partial
 from pathlib import Path
 
 from benchmarks.costs import Costs, alternate, gather, measure
-from benchmarks.metrics import write_samples
+from benchmarks.metrics import list_series
 from benchmarks.own_site import BIN
 from benchmarks.read_gitops import make, upgrade
+from benchmarks.remote_write import serving_series
 from benchmarks.table import Comparison, Report, share
 from benchmarks.world import GATEWAY, build_world
 from kubefolio.integrations import KINDS
@@ -17,7 +19,6 @@ from tests.installing import build_wheel, install_with_pip
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.definitions import build_crds
 from tests.real.servers.kubeclient import ApiServer
-from tests.real.servers.prometheus import running_prometheus
 
 TYPED = """\
 import sys
@@ -82,8 +83,9 @@ def _kubectl(server: ApiServer) -> list[str | Path]:
 def measure_others(report: Report, applications: int, folder: Path, files: int, rounds: int) -> None:
     """Measure reading Prometheus with this many applications, and a repository with this many files."""
     snapshot: list[str | Path] = [BIN / "kubefolio", "snapshot", "--private", folder / "other.json"]
-    with running_prometheus(folder / "prometheus", write_samples(folder / "samples.om", applications)) as server:
-        asked = gather([measure([*snapshot, "--prometheus", server.url], folder)])
+    series = list_series(applications, int(time.time()), pods=1)
+    with serving_series(folder / "prometheus", series) as url:
+        asked = gather([measure([*snapshot, "--prometheus", url], folder)])
     first, again = _measure_git(snapshot, folder, files, rounds)
     report.table(
         "Reading Prometheus and Git",

@@ -48,7 +48,7 @@ def resolve_commit(name: str) -> str:
 def measure_against(report: Report, commit: str, sizes: Iterable[int], folder: Path, rounds: Rounds) -> None:
     """Install both versions, and let them build the same cluster in turns."""
     new = _install(ROOT, folder / "new")
-    old = _install(_export(commit, folder / "source"), folder / "old")
+    old = _install(export_commit(commit, folder / "source"), folder / "old")
     for size in sizes:
         builds = [_prepare_build(scripts, size) for scripts in (new, old)]
         ours, theirs = alternate(builds, rounds.short if size >= LARGE else rounds.close)
@@ -58,7 +58,7 @@ def measure_against(report: Report, commit: str, sizes: Iterable[int], folder: P
         report.compare(Comparison(what, f"our commit `{commit}`", CPU_AIM, ours.cpu_s, theirs.cpu_s))
 
 
-def _export(commit: str, source: Path) -> Path:
+def export_commit(commit: str, source: Path) -> Path:
     """Write the files of a commit into a new folder."""
     source.mkdir()
     archive = source.with_suffix(".tar")

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-import re
 import tempfile
 import time
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
-
-import urllib3
 
 from benchmarks.costs import take_turns
 from benchmarks.facts import read_objects
 from benchmarks.figures import Figure
-from benchmarks.metrics import HOUR_S, write_samples
+from benchmarks.metrics import HOUR_S, POD_INTERVAL_S, list_series
+from benchmarks.remote_write import Curve, Series, count_work, serving_series
 from benchmarks.table import Line, Report, share
 from benchmarks.world import build_objects, name_of
 from kubefolio.facts.factset import FactSet
@@ -25,7 +24,6 @@ from kubefolio.facts.traffic import NO_TRAFFIC, Traffic
 from kubefolio.measures import QUERIES
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.sources import prometheus
-from tests.real.servers.prometheus import running_prometheus
 
 APPLICATIONS = 1000
 FEW = 30
@@ -44,21 +42,20 @@ class _Reading(NamedTuple):
 
 def measure_traffic(report: Report, folder: Path, rounds: int) -> None:
     """Add the lines about traffic."""
-    samples = write_samples(folder / "samples.om", APPLICATIONS)
     now = datetime.now(UTC)
-    others = samples.read_text(encoding="utf-8")
-    samples.write_text("".join(_list_samples(int(now.timestamp()))) + others, encoding="utf-8")
-    with running_prometheus(folder / "prometheus", samples) as server:
+    now_s = round(now.timestamp())
+    series = chain(_list_traefik_series(now_s), list_series(APPLICATIONS, now_s, pods=1))
+    with serving_series(folder / "prometheus", series) as url:
         yesterday = now - timedelta(days=1)
         few = _build_cluster(FEW)
-        of_few = _read(server.url, now, (), few, _read(server.url, yesterday, (), few).traffic)
+        of_few = _read(url, now, (), few, _read(url, yesterday, (), few).traffic)
         cluster = _build_cluster(APPLICATIONS)
-        known = _read(server.url, yesterday, (), cluster).traffic
-        today = _read(server.url, now, (), cluster, known).traffic
+        known = _read(url, yesterday, (), cluster).traffic
+        today = _read(url, now, (), cluster, known).traffic
         readings = [
-            lambda: _read(server.url, now, QUERIES, None),
-            lambda: _read(server.url, now, (), cluster, known),
-            lambda: _read(server.url, now, (), cluster, today),
+            lambda: _read(url, now, QUERIES, None),
+            lambda: _read(url, now, (), cluster, known),
+            lambda: _read(url, now, (), cluster, today),
         ]
         others_only, new_day, same_day = take_turns(readings, rounds)
     if len(same_day[0].traffic.served) != APPLICATIONS:
@@ -79,17 +76,18 @@ def _build_cluster(applications: int) -> FactSet:
     return read_objects(item for number in range(applications) for item in build_objects(number))
 
 
-def _list_samples(now: int) -> Iterator[str]:
-    """Yield Traefik's samples. Its counters have as many as the other counters of the benchmark."""
+def _list_traefik_series(now: int) -> Iterator[Series]:
+    """Yield Traefik's series. Its counters have a sample as often as those of pods."""
     start = now - _DAYS * 24 * HOUR_S
-    target = 'job="traefik",instance="10.0.0.1:9100"'
-    yield from (f"traefik_config_reloads_total{{{target}}} 1 {at}\n" for at in range(start, now, 240))
+    times = tuple(range(start, now, POD_INTERVAL_S))
+    target = {"job": "traefik", "instance": "10.0.0.1:9100"}
+    yield Series("traefik_config_reloads_total", target, tuple(range(start, now, 240)))
     for metric in ("traefik_router_requests_total", "traefik_router_request_duration_seconds_sum"):
         for number in range(APPLICATIONS):
             service = f"{name_of(number)}-{name_of(number)}-http-80@kubernetesgateway"
             for method, code in _ANSWERS if number % 10 else (*_ANSWERS, ("GET", 502)):
-                series = f'{metric}{{{target},service="{service}",protocol="http",method="{method}",code="{code}"}}'
-                yield from (f"{series} {at - start} {at}\n" for at in range(start, now, 2 * HOUR_S))
+                labels = target | {"service": service, "protocol": "http", "method": method, "code": str(code)}
+                yield Series(metric, labels, times, Curve(0, per_second=1))
 
 
 def _read(
@@ -97,21 +95,13 @@ def _read(
 ) -> _Reading:
     """Read Prometheus once. Without a cluster, no traffic is asked for."""
     source = prometheus.PrometheusSettings(url=url, timeout_s=600)
-    cpu_before, queries_before = _count_work(url)
+    cpu_before, queries_before = count_work(url)
     began = time.process_time()
     fields = prometheus.read(source, queries, now, ignore, cluster=cluster, memory=Memory(traffic=known))
     own_cpu_s = time.process_time() - began
-    cpu_after, queries_after = _count_work(url)
+    cpu_after, queries_after = count_work(url)
     traffic = next((result.traffic for result in fields["queries"].known if result.traffic), known)
     return _Reading(own_cpu_s + cpu_after - cpu_before, queries_after - queries_before, traffic)
-
-
-def _count_work(url: str) -> tuple[float, float]:
-    """Return the CPU seconds and the queries of a Prometheus so far."""
-    text = urllib3.request("GET", f"{url}/metrics", timeout=60).data.decode()
-    cpu_s = re.findall(r"^process_cpu_seconds_total (.+)", text, re.MULTILINE)
-    queries = re.findall(r'^prometheus_http_requests_total\{.*"/api/v1/query.*\} (.+)', text, re.MULTILINE)
-    return sum(map(float, cpu_s)), sum(map(float, queries))
 
 
 if __name__ == "__main__":

@@ -10,8 +10,17 @@ import pytest
 from benchmarks.costs import measure, take_turns
 from benchmarks.earlier import find_last_release, resolve_commit
 from benchmarks.figures import Figure
+from benchmarks.metrics import list_series
+from benchmarks.read_usage import list_faults, read_usage
+from benchmarks.remote_write import serving_series
 from benchmarks.table import BEGIN, END, Comparison, Line, Report
+from benchmarks.usage import measure_readings
+from benchmarks.world import build_world
+from kubefolio.facts.base import Missing
+from kubefolio.facts.metrics import Query
 from tests.installing import ROOT
+
+NOW = 1_750_000_000
 
 
 @pytest.mark.parametrize(("rounds", "ranks"), [(1, (1, 1)), (3, (1, 3)), (5, (1, 5)), (9, (2, 8)), (21, (7, 15))])
@@ -84,6 +93,38 @@ def test_last_release_is_known_by_its_commit():
 def test_an_unknown_commit_gets_one_line():
     with pytest.raises(SystemExit, match=r"^This clone has no commit nowhere\. Fetch it"):
         resolve_commit("nowhere")
+
+
+def test_series_are_about_the_pods_of_the_cluster_on_their_nodes():
+    pods = [item for item in build_world(4, nodes=3) if item["kind"] == "Pod"]
+    memory = [series.labels for series in list_series(4, NOW) if series.name == "container_memory_working_set_bytes"]
+    places = [(pod["metadata"]["name"], pod["spec"]["nodeName"]) for pod in pods]
+    assert sorted((labels["pod"], labels["node"]) for labels in memory) == sorted(places * 3)
+
+
+def test_a_failed_query_is_a_fault_whatever_it_is_about():
+    result = Query("alerts", "ALERTS").answered(Missing("timed out", "failed"))
+    assert "The query alerts failed: timed out" in list_faults([result], 1, 1)
+
+
+@pytest.mark.real
+def test_reading_the_usage_costs_prometheus_cpu(tmp_path):
+    (cpu_s,) = measure_readings([ROOT], 3, tmp_path, rounds=1)
+    assert cpu_s.median > 0
+
+
+@pytest.mark.real
+@pytest.mark.parametrize(
+    ("metric", "fault"),
+    [
+        ("kubelet_volume_stats_used_bytes", "volume.used has no series"),
+        ("container_cpu_usage_seconds_total", "workload.cpu has 0 series instead of 3"),
+    ],
+)
+def test_an_empty_answer_stops_the_benchmark(tmp_path, metric, fault):
+    others = (series for series in list_series(3, NOW) if series.name != metric)
+    with serving_series(tmp_path, others) as url, pytest.raises(SystemExit, match=fault):
+        read_usage(url, NOW, applications=3, nodes=3)
 
 
 def test_site_is_created_without_the_helpers_of_tests():
