@@ -70,7 +70,7 @@ def test_rewriting_a_history_loses_nothing(release):
 @pytest.mark.parametrize("release", RELEASES)
 def test_what_a_release_stored_is_written_back_in_the_current_format(release):
     facts = read_snapshot(SNAPSHOTS[release])
-    assert facts.schema == 6
+    assert facts.schema == 7
     assert decode_snapshot(encode_snapshot(facts)) == facts
     history = encode_lines(decode_lines((FOLDER / release / "source/history.jsonl").read_bytes(), "history"))
     assert json.loads(history.splitlines()[0])["schema"] == 5

@@ -45,7 +45,7 @@ def test_cpu_seconds_add_up_to_the_number_of_cores(families: dict[str, Family]) 
 def test_the_namespace_of_every_application_has_cpu_usage(families: dict[str, Family]) -> None:
     seen = {each.labels["namespace"] for each in families["container_cpu_usage_seconds_total"].series}
 
-    assert seen == {app.namespace for app in load_apps()}
+    assert seen == {"default", "sandbox", *(app.namespace for app in load_apps())}
 
 
 def test_restart_counters_match_the_pods(families: dict[str, Family]) -> None:

@@ -68,7 +68,7 @@ def clusters(request, tmp_path_factory):
     with skip_or_fail_without_server(), request.param(folder, "".join(samples) + "# EOF\n") as server:
         for name in ("whole", "gap", "no-owners"):
             source = prometheus.PrometheusSettings(url=server.url, cluster=name)
-            facts[name] = replace(example, **prometheus.read(source, queries, NOW, ignore))
+            facts[name] = replace(example, **prometheus.read(source, queries, NOW, ignore, cluster=example))
     return facts
 
 
@@ -102,9 +102,8 @@ def test_an_unscraped_replica_makes_a_lower_bound(clusters, cluster, memory):
     assert row[0] == memory
 
 
-def test_the_private_page_and_doctor_say_that_usage_needs_kube_state_metrics(clusters):
-    assert "needs kube-state-metrics" in show(clusters["no-owners"], "private")
-    assert "needs kube-state-metrics" not in show(clusters["no-owners"])
-    assert "needs kube-state-metrics" not in show(clusters["whole"], "private")
+def test_only_the_charts_of_applications_need_kube_state_metrics(clusters):
+    (row,) = read_rows(show(clusters["no-owners"]), "#applications").values()
+    assert row[0] == "4 GiB"
     findings = examine_prometheus(clusters["no-owners"], "")
-    assert any("kube-state-metrics. Not measured: restarts and the usage" in finding.text for finding in findings)
+    assert any("kube-state-metrics. Not measured: restarts and the charts" in finding.text for finding in findings)

@@ -199,7 +199,8 @@ def _repository() -> Fields:
 
 
 def _metrics() -> Fields:
-    return {"queries": found(*(answer(query) for query in QUERIES), source="prometheus", locator="/api/v1/query")}
+    queries = [query for query in QUERIES if not query.id.startswith("pod.")]  # its workloads have no pods
+    return {"queries": found(*map(answer, queries), source="prometheus", locator="/api/v1/query")}
 
 
 def answer(query: Query) -> QueryResult:
@@ -210,8 +211,9 @@ def answer(query: Query) -> QueryResult:
         return QueryResult(query.id, query.promql, (Series((), points),), 0, 0, (), uptime=_uptime())
     names = {"nodename": "node-1", "model_name": "12th Gen Intel(R) Core(TM) i5-12400"}
     names |= {"namespace": "web", "workload": "web", "workload_type": "deployment"}
-    labels = tuple((U(label), U(names.get(label, label))) for label in query.labels)
-    return QueryResult(query.id, query.promql, (Series(labels, points),), query.step_s, query.window_s, ())
+    kept = [label for label in query.labels if label not in ("instance", "node")]  # those only serve to find the node
+    labels = tuple((U(label), U(names.get(label, label))) for label in kept)
+    return query.answered((Series(labels, points),))
 
 
 def _uptime() -> Uptime:

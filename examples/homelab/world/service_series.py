@@ -66,7 +66,8 @@ def reach_families(grid: Grid, cluster: Cluster) -> Iterator[Family]:
 def service_families(grid: Grid, apps: Sequence[App], world: Sequence[Obj]) -> Iterator[Family]:
     """Yield the metrics of the applications."""
     groups = [group for app in apps if (group := _main_pod(app, world))]
-    yield from _use(grid, groups, _other_workloads(apps, world, groups))
+    others = _other_workloads(apps, world, groups)
+    yield from _use(grid, groups, [*others, *_pods_of_no_application(world, [*groups, *others])])
     yield from _bans(grid)
     yield _volumes(grid, world)
     firing = ({"alertname": name, "alertstate": "firing"} | labels for name, labels in _ALERTS)
@@ -100,7 +101,7 @@ def _probes(grid: Grid) -> Iterator[Family]:
 
 @dataclass(frozen=True)
 class _Group:
-    """A workload's pods, represented by one of them, which uses the CPU of all. They share the memory."""
+    """A workload's pods, represented by one of them. They share its CPU and memory equally."""
 
     labels: dict[str, str]
     workload: tuple[str, str]
@@ -142,6 +143,26 @@ def _other_workloads(apps: Sequence[App], world: Sequence[Obj], main: Sequence[_
     return [group for group in groups.values() if group not in main]
 
 
+def _pods_of_no_application(world: Sequence[Obj], groups: Sequence[_Group]) -> Iterator[_Group]:
+    """Yield each running pod that's in none of the groups, such as a static pod."""
+    grouped = {(group.labels["namespace"], name) for group in groups for name in group.pods}
+    for pod in (each for each in world if each["kind"] == "Pod" and each["status"]["phase"] == "Running"):
+        _, namespace, name = identity(pod)
+        if (namespace, name) not in grouped:
+            container = pod["spec"]["containers"][0]
+            requests = container.get("resources", {}).get("requests", {})
+            yield _Group(
+                labels={"namespace": namespace, "pod": name, "container": container["name"]},
+                workload=_workload(pod),
+                cpu_millicores=_millicores(requests.get("cpu", "20m")),
+                memory_bytes=parse_bytes(requests.get("memory", "96Mi")),
+                restarts=0,
+                broken_since=None,
+                pods=(name,),
+                is_idle=False,
+            )
+
+
 def _delivered(item: Obj, app: App) -> bool:
     tracking = item["metadata"].get("annotations", {}).get("argocd.argoproj.io/tracking-id", "")
     return bool(tracking.startswith(f"{app.name}:"))
@@ -179,7 +200,11 @@ def _millicores(quantity: str) -> int:
 
 def _use(grid: Grid, main: Sequence[_Group], others: Sequence[_Group]) -> Iterator[Family]:
     groups = [*main, *others]
-    cpu = (Series(each.labels, hundredths(_cpu(grid, each))) for each in groups)
+    cpu = (
+        Series(each.labels | {"pod": pod}, hundredths([used // len(each.pods) for used in _cpu(grid, each)]))
+        for each in groups
+        for pod in each.pods
+    )
     yield Family("container_cpu_usage_seconds_total", "counter", tuple(cpu))
     memory = (
         Series(each.labels | {"pod": pod}, [used // len(each.pods) for used in _memory(grid, each)])

@@ -6,25 +6,38 @@
   series: node_memory_MemTotal_bytes
   gives: the usage of CPU, memory and disks
   queries: [cluster.cpu, cluster.memory, cluster.disk, cluster.disk_size, cluster.uptime, node.*]
-  advice: "In kube-prometheus-stack, set nodeExporter.enabled: true"
+  advice: ""
+  needs:
+    node_cpu_seconds_total: [cluster.cpu, node.cpu]
+    node_memory_MemAvailable_bytes: [cluster.memory, node.memory]
+    node_filesystem_avail_bytes: [cluster.disk*, node.disk*, node.fullest_disk]
+    node_boot_time_seconds: [cluster.uptime]
   if_empty: "For the CPU's model, start the node exporter with --collector.cpu.info"
 
 - id: kube-state-metrics
   name: kube-state-metrics
   problem: doesn't scrape kube-state-metrics
   series: kube_pod_container_status_restarts_total
-  gives: restarts and the usage of applications
+  gives: restarts and the charts of applications
   queries: [cluster.restarts, workload.restarts]
-  advice: "In kube-prometheus-stack, set kubeStateMetrics.enabled: true"
+  advice: ""
+  needs:
+    kube_pod_container_status_restarts_total: [cluster.restarts]
+    kube_pod_owner: [workload.restarts]
 
 - id: kubelet
   name: kubelet
   problem: doesn't scrape the kubelets
   series: kubelet_running_pods or container_memory_working_set_bytes
   gives: the usage of applications and volumes, and the time to start a pod
-  queries: [workload.cpu, workload.memory, workload.measured_pods, volume.used, volume.size, pods.startup_time]
-  advice: "In kube-prometheus-stack, set kubelet.enabled: true"
-  if_empty: The usage of applications also needs kube_pod_owner from kube-state-metrics, and not every volume reports its own
+  queries: [pod.*, workload.cpu, workload.memory, workload.measured_pods, volume.*, pods.startup_time]
+  advice: ""
+  needs:
+    container_cpu_usage_seconds_total: [pod.cpu]
+    container_memory_working_set_bytes: [pod.memory]
+    kubelet_volume_stats_used_bytes: [volume.*]
+    kubelet_pod_start_total_duration_seconds_sum: [pods.startup_time]
+  if_empty: The charts of applications need kube_pod_owner from kube-state-metrics, and the kubelet's container metrics
 
 - id: alerts
   name: Alerts

@@ -442,6 +442,12 @@ MOVED_NAMES = {
     "privacy.unapproved": {
         "compat.constants": "THEMES",
     },
+    "rendering.components.usage": {
+        "measures.pod_usage": "index_current_usage",
+        "model.usage.nodes": "is_current",
+        "model.usage.pods": "CurrentUsage list_running",
+        "model.usage.workloads": "KINDS",
+    },
     "rendering.diagram.text": {
         "compat.diagram": "list_lines",
     },

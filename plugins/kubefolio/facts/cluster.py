@@ -87,6 +87,20 @@ class Node(msgspec.Struct, frozen=True):
     """Who can reach its ports; set by `model.zones`."""
     rules: Private[NodeRules | None] = None
     """None in older snapshots and in the public edition."""
+    is_virtual: Public[bool] = False
+    """Whether it only stands for capacity elsewhere, as that of virtual-kubelet does; False in older snapshots."""
+
+    @property
+    def is_down(self) -> bool:
+        """Return whether it isn't ready, or its kubelet stopped reporting."""
+        if isinstance(self.ready, Missing):
+            return any(condition.type == "Ready" for condition in self.conditions)
+        return not self.ready
+
+    @property
+    def adds_capacity(self) -> bool:
+        """Return whether its CPU and memory belong in the cluster's totals."""
+        return not (self.is_down or self.is_virtual)
 
     @property
     def is_control_plane(self) -> bool:

@@ -63,6 +63,10 @@ class Volume(msgspec.Struct, frozen=True):
     """Its pool or file system in Ceph."""
     rules: Private[VolumeRules | None] = None
     """None in older snapshots and in the public edition."""
+    server: Private[Untrusted] = Untrusted("")
+    """The host of its NFS or SMB share."""
+    server_number: Public[int] = 0
+    """The same for volumes with the same `server`; set for the public edition."""
 
 
 class LonghornVolume(Namespaced, frozen=True):

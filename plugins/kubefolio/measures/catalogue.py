@@ -27,6 +27,7 @@ from kubefolio.measures import (
     shipped,
     traffic,
     upgrades,
+    usage,
 )
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.measures.availability import OBJECTIVES, Objective
@@ -88,6 +89,7 @@ class Catalogue:
             *dependencies.MEASURES,
             *failure.MEASURES,
             *gitops.MEASURES,
+            *map(self._ask, usage.MEASURES),
             *map(self._ask, promql.MEASURES),
             *map(self._ask, crowdsec.MEASURES),
             *self.scorer.measures,

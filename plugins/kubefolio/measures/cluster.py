@@ -9,7 +9,7 @@ from kubefolio.facts.cluster import Node, PodUsage
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import permitted
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.merge import known_routes
+from kubefolio.facts.merge import known_routes, seen
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.measures.base import Measure, Unit, Value, share
 from kubefolio.model.applications import Application
@@ -160,24 +160,34 @@ def _list_pods(facts: FactSet, application: Application) -> tuple[Pod, ...]:
     return (*application.pods, *application.finished_pods)
 
 
+def _list_real_nodes(facts: FactSet) -> list[Node]:
+    """Return the nodes that aren't virtual, or raise NotReadError if all are."""
+    nodes = [node for node in facts.nodes.known if not node.is_virtual]
+    if facts.nodes.known and not nodes:
+        raise NotReadError(Missing("all nodes are virtual", "undecidable"))
+    return nodes
+
+
 def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
     suffix = f"{resource}_{unit}"
     request: Callable[[Pod], float] = attrgetter(f"{resource}_request_{unit}")
 
     def of_nodes(field: str) -> Callable[[FactSet], float]:
         read: Callable[[Node], float | Missing] = attrgetter(f"{field}.{suffix}")
-        return lambda facts: sum(need(read(node)) for node in facts.nodes.known)
+        return lambda facts: sum(need(read(node)) for node in _list_real_nodes(facts) if node.adds_capacity)
 
     def requested(facts: FactSet) -> float:
-        return sum(request(pod) for pod in facts.pods.known if pod.node and pod.phase not in FINISHED)
+        left_out = {"", *(node.name for node in seen(facts.nodes) if not node.adds_capacity)}
+        return sum(request(pod) for pod in facts.pods.known if pod.node not in left_out and pod.phase not in FINISHED)
 
     def used(facts: FactSet) -> float:
         by_node: dict[str, float | Missing] = {usage.name: getattr(usage, suffix) for usage in facts.node_usage.known}
         if not by_node:
             raise NotReadError(Missing("metrics-server has measured no node yet", "not-reported"))
-        if any(node.name not in by_node for node in facts.nodes.known):
+        names = [node.name for node in _list_real_nodes(facts)]
+        if any(name not in by_node for name in names):
             raise NotReadError(Missing("metrics-server has not measured every node", "not-reported"))
-        return sum(map(need, by_node.values()))
+        return sum(need(by_node[name]) for name in names)
 
     def used_by(facts: FactSet, application: Application) -> float:
         read: Callable[[PodUsage], float] = attrgetter(suffix)
@@ -194,7 +204,7 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         Measure(
             f"{resource}.capacity",
             f"{title} capacity",
-            f"Sum of status.capacity.{resource} over all nodes.{threads}",
+            f"Sum of status.capacity.{resource} over the nodes that are ready and not virtual.{threads}",
             capacity,
             unit,
             adds_up=True,
@@ -202,7 +212,8 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         Measure(
             f"{resource}.allocatable",
             f"{title} allocatable",
-            f"Sum of status.allocatable.{resource} over all nodes: what pods may request.",
+            f"Sum of status.allocatable.{resource} over the nodes that are ready and not virtual: what pods may "
+            "request.",
             allocatable,
             unit,
             adds_up=True,
@@ -210,8 +221,9 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         Measure(
             f"{resource}.requested",
             f"{title} requested",
-            f"Sum of the {resource} requests of pods that are on a node and have not finished, as the scheduler "
-            "counts them: with sidecars and overhead, and with an init container's request if that is greater.",
+            f"Sum of the {resource} requests of the unfinished pods on nodes that are ready and not virtual, as the "
+            "scheduler counts them: with sidecars and overhead, and with an init container's request if that is "
+            "greater.",
             requested,
             unit,
             adds_up=True,

@@ -1,6 +1,6 @@
 """The tools that export the metrics of our queries, from `assets/exporters.yml`."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from fnmatch import fnmatchcase
 
 import msgspec
@@ -25,6 +25,7 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     gives: str
     """The numbers that need it, in words."""
     advice: str
+    """What to set; empty if the cluster's monitoring chart collects the series in `needs`."""
     images: tuple[str, ...] = ()
     """Those by which it's recognised; without any, every cluster should have it."""
     queries: tuple[str, ...] = ()
@@ -37,6 +38,8 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Why a query may have no series although the tool is scraped."""
     measures: tuple[str, ...] = ()
     """Patterns for the measures that need it, and aren't named like its queries."""
+    needs: dict[str, tuple[str, ...]] = {}
+    """Series of a monitoring chart, each with patterns for the queries that are empty without it."""
 
     @property
     def query(self) -> Query:
@@ -45,7 +48,12 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     def select_queries(self, names: Iterable[str]) -> list[str]:
         """Return those of these queries that read its metrics."""
-        return [name for name in names if any(fnmatchcase(name, pattern) for pattern in self.queries)]
+        return _select(names, self.queries)
+
+    def index_needed(self, queries: Sequence[str]) -> dict[str, list[str]]:
+        """Return those of these queries that need each series."""
+        needed = {series: _select(queries, patterns) for series, patterns in self.needs.items()}
+        return {series: names for series, names in needed.items() if names}
 
     def is_needed_for(self, measure: str) -> bool:
         """Return whether the measure of this id needs its metrics."""
@@ -54,6 +62,10 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     def is_running(self, facts: FactSet) -> bool:
         """Return whether a workload has one of its images."""
         return any(is_image_of(image, *self.images) for image in _list_images(facts))
+
+
+def _select(names: Iterable[str], patterns: Sequence[str]) -> list[str]:
+    return [name for name in names if any(fnmatchcase(name, pattern) for pattern in patterns)]
 
 
 def read_asset(name: str) -> object:

@@ -9,6 +9,8 @@ from msgspec.structs import replace
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.migrations.queries import EARLIER_DIGESTS
 from kubefolio.facts.series import BOOT_TIMES, by_node, of_nodes
+from kubefolio.measures import usage_promql as usage
+from kubefolio.measures.usage_promql import CONTAINER, REPLICA
 
 HOUR_S = 3600
 _DAY_S = 24 * HOUR_S
@@ -19,21 +21,12 @@ NODE = ("nodename",)
 CLAIM = ("namespace", "persistentvolumeclaim")
 WORKLOAD = ("namespace", "workload", "workload_type")
 
-_REPLICA = "prometheus, prometheus_replica, replica"
-_CONTAINER = "namespace, pod, container"
-_IDLE_TIME = 'node_cpu_seconds_total{mode="idle"}[15m]'
-_IDLE = f"deriv({_IDLE_TIME}) and resets({_IDLE_TIME}) == 0 and count_over_time({_IDLE_TIME}) > 1"
-"""With `rate`, the time before a series begins, after it ends or during a reboot would count as busy."""
-_AVAILABLE = "node_memory_MemAvailable_bytes"
-_MEMORY = "node_memory_MemTotal_bytes"
-_LOCAL = '{fstype!~"tmpfs|overlay|squashfs|ramfs|nfs.*|cifs|fuse.*"}'
-_FREE = f"node_filesystem_avail_bytes{_LOCAL}"
-_SIZE = f"node_filesystem_size_bytes{_LOCAL}"
-_NO_DISK = 'node_filesystem_readonly == 1 or node_filesystem_size_bytes{mountpoint=~"/boot.*|.*/kubelet/.+"}'
+_EXPORTER = ("instance", "node", *NODE)
+"""The labels by which `facts.matching` finds an exporter's node."""
+_POD = ("namespace", "pod")
 _VOLUME_USED = "kubelet_volume_stats_used_bytes"
 _VOLUME_SIZE = f"{_VOLUME_USED} + kubelet_volume_stats_available_bytes or kubelet_volume_stats_capacity_bytes"
 """Without the blocks that are reserved for root, as in the percentage of `df`."""
-_WORKING_SET = 'container_memory_working_set_bytes{container!=""}'
 _RESTARTS = "kube_pod_container_status_restarts_total"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
 _DENIED = 'cilium_drop_count_total{reason=~"Policy denied|Policy denied by denylist"}'
@@ -55,7 +48,7 @@ def _over_a_day(query: Query, observed: str = "") -> Query:
 
 def _add_up(promql: str) -> str:
     """Return the sum over all targets, each counted once."""
-    return f"sum(max by (instance) (sum by (instance, job, service, {_REPLICA}) ({promql})))"
+    return f"sum(max by (instance) (sum by (instance, job, service, {REPLICA}) ({promql})))"
 
 
 def _count_in_a_day(*counters: str) -> str:
@@ -63,28 +56,20 @@ def _count_in_a_day(*counters: str) -> str:
     return " or ".join(_add_up(f"increase({counter}[24h])") for counter in counters)
 
 
-def _select_owners() -> str:
-    """Return one series for each pod, with its workload; a CronJob's runs count as one.
-
-    kube-prometheus-stack has a rule for this. Elsewhere, the name of the pod's owner tells.
-    """
-    owners = "last_over_time(kube_pod_owner[4h])"
-    owners = f'label_replace({owners}, "workload", "$1", "owner_name", "(.+)")'
-    for kind in ("StatefulSet", "DaemonSet", "Job"):
-        owners = f'label_replace({owners}, "workload_type", "{kind.lower()}", "owner_kind", "{kind}")'
-    deployments = 'last_over_time(kube_pod_owner{owner_kind="ReplicaSet"}[4h])'
-    deployments = f'label_replace({deployments}, "workload", "$1", "owner_name", "(.+)-[^-]+")'
-    deployments = f'label_replace({deployments}, "workload_type", "deployment", "owner_kind", ".+")'
-    rule = "last_over_time(namespace_workload_pod:kube_pod_owner:relabel[4h])"
-    first = f"{rule} or on (namespace, pod) {deployments} or on (namespace, pod) {owners}"
-    named = f'label_replace({first}, "workload", "$1", "workload", "(.+)-[0-9]{{8,}}")'
-    return f"topk by (namespace, pod) (1, max by (namespace, pod, workload, workload_type) ({named}))"
+def _chart(name: str, promql: str, labels: tuple[str, ...] = (), step_s: int = HOUR_S, present: str = "") -> Query:
+    """Return a query for a week, which ends with the present value."""
+    return replace(_query(name, promql, labels, step_s), present=present or promql)
 
 
-def _by_workload(name: str, promql: str, identity: str = _CONTAINER, step_s: int = STEP_OF_USE_S) -> Query:
+def _by_workload(promql: str, identity: str = CONTAINER, window: str = "") -> str:
+    """Return the sum over each workload's pods: those that exist, or those that did within a window."""
     by_pod = f"sum by (namespace, pod) (max by ({identity}) ({promql}))"
-    joined = f"{by_pod} * on (namespace, pod) group_left (workload, workload_type) {_select_owners()}"
-    return _query(name, f"sum by ({', '.join(WORKLOAD)}) ({joined})", WORKLOAD, step_s)
+    joined = f"{by_pod} * on (namespace, pod) group_left (workload, workload_type) {usage.select_owners(window)}"
+    return f"sum by ({', '.join(WORKLOAD)}) ({joined})"
+
+
+_DISKS_USED = f"sum{of_nodes(usage.DISK_USED, 'disk')}"
+_DISKS_AVAILABLE = f"sum{of_nodes(usage.DISK_AVAILABLE, 'disk')}"
 
 
 def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = ()) -> Query:
@@ -100,8 +85,11 @@ def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = 
 INSTANT = (
     _query("volume.used", f"max by ({', '.join(CLAIM)}) ({_VOLUME_USED})", CLAIM),
     _query("volume.size", f"max by ({', '.join(CLAIM)}) ({_VOLUME_SIZE})", CLAIM),
-    _query("node.fullest_disk", by_node(f"1 - {_FREE} / {_SIZE} unless ({_NO_DISK})"), NODE),
-    _by_workload("workload.measured_pods", f"{_WORKING_SET} >= bool 0", "namespace, pod", step_s=0),
+    _query("node.fullest_disk", usage.NODE_FULLEST_DISK, _EXPORTER),
+    _query("node.disk_size", usage.NODE_DISK_SIZE, _EXPORTER),
+    _query("pod.cpu", usage.POD_CPU, _POD),
+    _query("pod.memory", usage.POD_MEMORY, _POD),
+    _query("workload.measured_pods", _by_workload(f"{usage.WORKING_SET} >= bool 0", "namespace, pod"), WORKLOAD),
     _over_a_day(
         _query("network.refused", _count_in_a_day(_DENIED, _DENIED_IN_HUBBLE)),
         observed="cilium_forward_count_total or cilium_drop_count_total or hubble_drop_total",
@@ -113,27 +101,22 @@ INSTANT = (
         )
     ),
     # The subquery joins the series from before and after kube-state-metrics moved.
-    _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({_CONTAINER}) ({_RESTARTS}))[24h:5m]))")),
+    _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({CONTAINER}) ({_RESTARTS}))[24h:5m]))")),
     _query("cluster.uptime", f"(time() - min{BOOT_TIMES}) / 86400"),
-    _query("cluster.disk_size", f"sum{of_nodes(_SIZE, 'device')}"),
-    _query("alerts.firing", f"count(max without ({_REPLICA}) ({_FIRING})) or 0 * count(ALERTS)"),
+    _query("cluster.disk_size", f"{_DISKS_USED} + {_DISKS_AVAILABLE}"),
+    _query("alerts.firing", f"count(max without ({REPLICA}) ({_FIRING})) or 0 * count(ALERTS)"),
     # Each replica of the local API counts the whole database.
     _query("crowdsec.decisions", "sum(max by (namespace, origin, reason, action) (cs_active_decisions))"),
     _query("node.cpu_model", by_node("node_cpu_info", "model_name"), (*NODE, "model_name")),
 )
 
 RANGE = (
-    _query("cluster.cpu", f"1 - avg{of_nodes(_IDLE, 'cpu')}", (), HOUR_S),
-    _query("cluster.memory", f"1 - sum{of_nodes(_AVAILABLE)} / sum{of_nodes(_MEMORY)}", (), HOUR_S),
-    _query("cluster.disk", f"1 - sum{of_nodes(_FREE, 'device')} / sum{of_nodes(_SIZE, 'device')}", (), HOUR_S),
-    _query(
-        "node.disk",
-        f"1 - sum by (nodename) ({by_node(_FREE, 'device')}) / sum by (nodename) ({by_node(_SIZE, 'device')})",
-        NODE,
-        HOUR_S,
-    ),
-    _query("node.cpu", f"1 - avg by (nodename) ({by_node(_IDLE, 'cpu')})", NODE, HOUR_S),
-    _query("node.memory", f"1 - {by_node(f'{_AVAILABLE} / {_MEMORY}')}", NODE, HOUR_S),
+    _chart("cluster.cpu", f"1 - avg{of_nodes(usage.CPU_AT_REST, 'cpu')}"),
+    _chart("cluster.memory", f"1 - sum{of_nodes(usage.MEMORY_AVAILABLE)} / sum{of_nodes(usage.MEMORY_SIZE)}"),
+    _chart("cluster.disk", usage.share_used(_DISKS_USED, _DISKS_AVAILABLE)),
+    _chart("node.disk", usage.NODE_DISK, _EXPORTER),
+    _chart("node.cpu", usage.NODE_CPU, _EXPORTER, present=usage.NODE_CPU_NOW),
+    _chart("node.memory", usage.NODE_MEMORY, _EXPORTER),
 )
 
 BLOCKS = (
@@ -147,11 +130,10 @@ BLOCKS = (
     _count_blocks("crowdsec.matches", ("cs_lapi_decisions_ok_total",), ("cs_lapi_decisions_ko_total",)),
 )
 
+_RESTARTS_IN_4_HOURS = _by_workload(f"increase({_RESTARTS}[4h])", f"{CONTAINER}, uid", "4h")
+
 USE = (
-    # A container has a new `id` after each restart.
-    _by_workload(
-        "workload.cpu", 'rate(container_cpu_usage_seconds_total{container!=""}[4h])', f"{_CONTAINER}, id, cpu"
-    ),
-    _by_workload("workload.memory", _WORKING_SET),
-    _by_workload("workload.restarts", f"increase({_RESTARTS}[4h])", f"{_CONTAINER}, uid"),
+    _chart("workload.cpu", _by_workload(usage.CPU_IN_4_HOURS, window="4h"), WORKLOAD, STEP_OF_USE_S),
+    _chart("workload.memory", _by_workload(usage.WORKING_SET), WORKLOAD, STEP_OF_USE_S),
+    replace(_chart("workload.restarts", _RESTARTS_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), counts_events=True),
 )

@@ -111,7 +111,7 @@ def test_a_node_whose_series_ended_is_in_no_total_and_keeps_its_history():
     assert read_texts(page, TOTALS) == ["2 CPU of 5 CPU", "4 GiB of 10 GiB", "40% of capacity"]
     assert read_texts(page, ".is-partial") == ["Covers only 1 of 2 nodes."] * 3
     assert read_rows(page, NODES) == {"ash.lan": ["40%"] * 3, "elm.lan": ["not measured"] * 3}
-    assert read_rows(page, ".kf-use")["elm"] == ["40%"] * 3
+    assert read_rows(page, ".kf-use")["elm.lan"] == ["40%"] * 3
     assert "What requests the most" in page
 
 
@@ -150,7 +150,9 @@ def show_inventory(world):
         (with_shop(CLUSTER, 1), ["≥ 1 GiB"], ["0.250", "1024.0", "Prometheus", "Yes"]),
         (with_shop(with_metrics_server("a", "b"), 1), ["2 GiB"], ["2.000", "2048.0", "metrics-server", ""]),
         (with_shop(with_metrics_server("a"), 0), ["≥ 1 GiB"], ["1.000", "1024.0", "metrics-server", "Yes"]),
-        (with_shop(without(CLUSTER, "pods"), 2), ["1 GiB"], ["0.250", "1024.0", "Prometheus", ""]),
+        (with_shop(without(CLUSTER, "pods"), 1), ["1 GiB"], ["0.250", "1024.0", "Prometheus", ""]),
+        (with_shop(without(CLUSTER, "pods"), 2), [], [""] * 4),
+        (with_shop(CLUSTER, 3), [], [""] * 4),
         (with_shop(CLUSTER, 2, hours_ago=4), [], [""] * 4),
         (with_shop(STOPPED, 2), [], [""] * 4),
     ],
@@ -196,8 +198,10 @@ def test_old_series_are_not_current_usage():
 
 
 @pytest.mark.parametrize("hosts", [("ash", "elm", "nas"), ("one", "two")])
-def test_machines_that_may_not_be_nodes_give_no_total_of_the_cluster(hosts):
-    page = show(with_exporters(CLUSTER, dict.fromkeys(hosts, 0)))
+def test_machines_of_an_older_snapshot_that_may_not_be_nodes_give_no_total_of_the_cluster(hosts):
+    facts = with_exporters(CLUSTER, dict.fromkeys(hosts, 0))
+    older = [replace(result, digest=BY_ID[result.id].replaces[-1]) for result in facts.queries.known]
+    page = show(replace(facts, queries=replace(facts.queries, value=tuple(older))))
     assert read_texts(page, "h1") == ["Metrics"]
     assert read_texts(page, TOTALS) == ["40% of capacity"] * 3
     assert "Which nodes this covers is not known" in page

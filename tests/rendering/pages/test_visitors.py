@@ -56,7 +56,7 @@ def test_only_the_owner_reads_what_prometheus_lacks():
     example = read_example()
     empty = (msgspec.structs.replace(result, series=(), uptime=None, traffic=None) for result in example.queries.known)
     facts = msgspec.structs.replace(example, queries=Reading(tuple(empty), example.queries.origin))
-    diagnosis = re.compile("no such series|needs kube-state-metrics")
+    diagnosis = re.compile("no such series|needs the kubelet")
     assert len({*diagnosis.findall(show(facts, PRIVATE)["metrics"])}) == 2
     assert [path for path, text in show(facts, PUBLIC).items() if diagnosis.search(text)] == []
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from kubefolio.cli.advice.charts import list_charts, name_values
 from kubefolio.cli.terminal.output import Finding, shorten
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
@@ -12,8 +13,15 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import Measurement
 from kubefolio.measures.exporters import EXPORTERS, Exporter
+from kubefolio.model.usage.pods import list_running
 
 _MAX_NAMED = 5
+_OF_EACH_NODE = {
+    "node.memory": "node_memory_MemAvailable_bytes",
+    "node.cpu": "node_cpu_seconds_total",
+    "node.fullest_disk": "node_filesystem_avail_bytes",
+}
+"""Queries that should have a series for each node, and what they read."""
 
 
 def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -> Iterator[Finding]:
@@ -32,14 +40,45 @@ def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -
         if exporter.query.id in empty:
             needs_monitor = needs_monitor or bool(exporter.labels)
             yield Finding("warning", "\n".join(_explain_unscraped(facts, exporter)), area)
-        elif lacking:
-            yield Finding("skipped", f"has nothing on {shorten(lacking, _MAX_NAMED)}\n{exporter.if_empty}", area)
+        else:
+            yield from (Finding("skipped", text, area) for text in _explain_empty(facts, exporter, lacking))
+    yield from (Finding("warning", text, area) for text in _explain_unmeasured_nodes(facts, results))
     monitors = facts.service_monitors.value
     if needs_monitor and isinstance(monitors, Missing) and monitors.cause == "absent":
         yield Finding("warning", "has no operator here. Instead of each monitor, add a scrape job for those pods", area)
     if unexplained:
         names = shorten(sorted(unexplained), _MAX_NAMED)
         yield Finding("warning", f"has nothing on {names}. Are these exporters installed?", area)
+
+
+def _explain_empty(facts: FactSet, exporter: Exporter, queries: Sequence[str]) -> Iterator[str]:
+    """Yield the advice for queries that have no series, though their exporter is scraped."""
+    needed = exporter.index_needed(queries)
+    for series, names in needed.items():
+        values = name_values(facts, [series], is_scraped=True)
+        yield "\n".join([f"has no {series}, so nothing on {shorten(names, _MAX_NAMED)}", *values])
+    if others := [query for query in queries if not any(query in names for names in needed.values())]:
+        yield f"has nothing on {shorten(others, _MAX_NAMED)}\n{exporter.if_empty}"
+
+
+def _explain_unmeasured_nodes(facts: FactSet, results: Sequence[QueryResult]) -> Iterator[str]:
+    """Yield the advice for series that only some of the running nodes have."""
+    answered = {result.id: result.series for result in results if not isinstance(result.series, Missing)}
+    nodes = [node.name for node in seen(facts.nodes) if node.adds_capacity]
+    for query, series in _OF_EACH_NODE.items():
+        measured = {dict[str, str](line.labels).get("nodename") for line in answered.get(query, ())}
+        if measured and (lacking := [node for node in nodes if node not in measured]):
+            problem = f"has no {series} of {plain(shorten(lacking, _MAX_NAMED))}"
+            values = name_values(facts, [series], is_scraped=True)
+            yield "\n".join([f"{problem}. Is the node exporter up there?", *values])
+            break
+    pods = {tuple(value for _, value in line.labels) for line in answered.get("pod.memory", ())}
+    running = list_running(seen(facts.pods))
+    unmeasured = {pod.node for pod in running} - {pod.node for pod in running if (pod.namespace, pod.name) in pods}
+    if pods and (lacking := [node for node in nodes if node in unmeasured]):
+        problem = f"has no container_memory_working_set_bytes of the pods on {plain(shorten(lacking, _MAX_NAMED))}"
+        causes = [chart.if_nodes_lack for chart in list_charts(facts) if chart.if_nodes_lack]
+        yield "\n".join([f"{problem}. Can it scrape the kubelet there?", *causes])
 
 
 def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:
@@ -56,13 +95,21 @@ def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:
     for exporter in expected:
         if exporter.query.id not in scraped:
             yield from _explain_unscraped(facts, exporter)
+        elif taken.measure.query:
+            for series in exporter.index_needed([taken.measure.query.id]):
+                yield f"It needs {series}."
+                yield from name_values(facts, [series], is_scraped=True)
 
 
 def _explain_unscraped(facts: FactSet, exporter: Exporter) -> Iterator[str]:
     """Yield the lines of the advice: what's missing, what to set, and what makes Prometheus use the monitor."""
     problem = exporter.problem or f"{exporter.name} runs, but Prometheus doesn't scrape it"
     yield f"{problem}. Not measured: {exporter.gives}"
-    yield exporter.advice
+    if exporter.needs:
+        yield f"It has no {', '.join(exporter.needs)}"
+        yield from name_values(facts, exporter.needs, is_scraped=False)
+    else:
+        yield exporter.advice
     if exporter.labels and (release := _find_release(facts)):
         yield f"kube-prometheus-stack ignores monitors without its label: add release: {release} to {exporter.labels}"
 

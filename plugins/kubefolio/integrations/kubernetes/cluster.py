@@ -52,6 +52,14 @@ K3S_ARGS = "k3s.io/node-args"
 K3S_POLICIES = "k3s.io/network-policy"
 K3S_NO_POLICIES = "k3s.io/disable-network-policy"
 """Marks of ours: k3s enforces network policies, unless its arguments turn that off."""
+_VIRTUAL_LABELS = frozenset(
+    {
+        ("type", "virtual-kubelet"),
+        ("eks.amazonaws.com/compute-type", "fargate"),
+        ("vcluster.loft.sh/fake-node", "true"),
+    }
+)
+_VIRTUAL_TAINT = "virtual-kubelet.io/provider"
 
 
 class AddressWire(Wire):
@@ -99,6 +107,11 @@ def marks(
     }
     label_keys = [key for key in LABEL_MARKS if key in (labels or {})]
     return tuple(map(Text, (*label_keys, *(key for key, value in annotations.items() if value))))
+
+
+def _is_virtual(labels: dict[str, str] | None, taints: list[scheduling.TaintWire] | None, kwok: str | None) -> bool:
+    has_label = not _VIRTUAL_LABELS.isdisjoint((labels or {}).items())
+    return has_label or kwok == "fake" or any(taint.key == _VIRTUAL_TAINT for taint in taints or ())
 
 
 def devices(capacity: Amounts | None) -> tuple[tuple[Text, int], ...]:
@@ -157,6 +170,7 @@ KINDS = (
         pool=convert(pool, LABELS),
         addresses=convert(addresses, "status.addresses"),
         region=label("topology.kubernetes.io/region"),
+        is_virtual=convert(_is_virtual, LABELS, "spec.taints", "metadata.annotations[kwok.x-k8s.io/node]"),
     ),
     Kind(
         "namespaces",

@@ -53,12 +53,14 @@ def pod_request(resource: str, number: type[int | float]) -> Conversion:
         init_statuses: list[ContainerStatusWire] | None,
     ) -> int | float:
         is_refused = "Infeasible" in (resize, find_condition(conditions, "PodResizePending").reason)
-        if is_refused and (granted := _index_granted(statuses)):
-            containers = list(granted.values())
-            init_containers = [_undo_resize(container, init_statuses) for container in init_containers or ()]
         request = parse_amount(own or {}, resource)
         if request is None:
-            request = _find_peak(resource, containers, init_containers or [])
+            wanted = _find_peak(resource, containers, init_containers or [])
+            request = wanted
+            if granted := _index_granted(statuses):
+                resized = [_undo_resize(container, init_statuses) for container in init_containers or ()]
+                held = _find_peak(resource, list(granted.values()), resized)
+                request = held if is_refused else max(wanted, held)  # a pod that shrinks still holds its place
         return number(request + _amount(overhead, resource))
 
     return convert(

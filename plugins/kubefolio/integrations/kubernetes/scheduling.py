@@ -211,7 +211,13 @@ def _read_node_rules(
     return NodeRules(pairs(labels), tuple(barring), tuple(quantities))
 
 
-def _read_volume_rules(terms: list[TermWire] | None, nfs: Wire | None) -> VolumeRules:
+class NfsWire(Wire):
+    """The source of a volume on NFS."""
+
+    server: str | None = None
+
+
+def _read_volume_rules(terms: list[TermWire] | None, nfs: NfsWire | None) -> VolumeRules:
     return VolumeRules(_read_node_terms(terms), is_nfs=nfs is not None)
 
 

@@ -2,7 +2,7 @@
 
 import re
 
-from kubefolio.integrations.kubernetes.scheduling import OF_VOLUME, TermWire
+from kubefolio.integrations.kubernetes.scheduling import OF_VOLUME, NfsWire, TermWire
 from kubefolio.integrations.shared.common import (
     LABELS,
     Amounts,
@@ -46,6 +46,13 @@ def _name_pool(filesystem: str | None, data_pool: str | None, pool: str | None) 
     return filesystem or data_pool or pool or ""
 
 
+def _name_server(nfs: NfsWire | None, of_nfs_driver: str | None, smb_source: str | None) -> str:
+    """Return the host of a share. That of SMB is in a path like `//nas/media`."""
+    smb_host = smb_source[2:].partition("/")[0] if smb_source and smb_source.startswith("//") else ""
+    of_nfs = nfs.server if nfs else None
+    return (of_nfs or of_nfs_driver or smb_host).lower()
+
+
 def _is_excluded(labels: dict[str, str] | None) -> bool:
     return (labels or {}).get(EXCLUDE_LABEL) == "true"
 
@@ -86,5 +93,7 @@ KINDS = (
         rules=OF_VOLUME,
         pool=convert(_name_pool, f"{ATTRIBUTES}.fsName", f"{ATTRIBUTES}.dataPool", f"{ATTRIBUTES}.pool"),
         storage_class="spec.storageClassName",
+        server=convert(_name_server, "spec.nfs", f"{ATTRIBUTES}.server", f"{ATTRIBUTES}.source"),
+        server_number=constant(value=0),
     ),
 )

@@ -1,6 +1,5 @@
 """The storage of applications: claims, how full they are, and their backups."""
 
-from collections.abc import Mapping
 from datetime import datetime
 
 from kubefolio.core.frozen import frozen
@@ -11,10 +10,10 @@ from kubefolio.facts.storage import LonghornVolume, VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.evidence import NodeDisks, Redundancy, StorageSystem
 from kubefolio.model.data.backups import BackupCopy, find_backups
+from kubefolio.model.data.file_systems import ByClaim, find_shared_claims, has_own_size
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
 _NOT_JUDGED = NotKnown(NOT_RECORDED)
-_ByClaim = Mapping[tuple[str, ...], float]
 
 
 @frozen
@@ -32,15 +31,18 @@ class Stored:
     archiving_fails_since: datetime | None = None
     file_system_bytes: float = 0
     """The usable size of the volume's file system, from the kubelet's metrics; 0 without them."""
+    shared_file_system: tuple[str, ...] = ()
+    """Namespace and name of the first claim on its file system, if other claims report the same bytes."""
 
     @property
     def own_bytes(self) -> float | None:
-        """Return `used`, unless the file system's size is far from the volume's: then others share it, as on NFS."""
+        """Return `used`, unless others share the file system, or its size is far from the volume's, as on NFS."""
+        if self.used is None or self.shared_file_system:
+            return None
+        if self.file_system_bytes:
+            return self.used if has_own_size(self.claim, self.file_system_bytes) else None
         size = self.claim.capacity_bytes
-        if self.used is None or isinstance(size, Missing) or not size:
-            return self.used
-        is_own = 0.75 * size <= self.file_system_bytes <= 1.1 * size if self.file_system_bytes else self.used <= size
-        return self.used if is_own else None
+        return self.used if isinstance(size, Missing) or not size or self.used <= size else None
 
     @property
     def lacks_backup(self) -> bool:
@@ -95,13 +97,14 @@ class Stored:
 class Storage:
     """Looks up the volume, usage, replicas and backups of each PVC, from indexes that are built once."""
 
-    def __init__(self, facts: FactSet, used_bytes: _ByClaim | None = None, sizes: _ByClaim | None = None) -> None:
+    def __init__(self, facts: FactSet, used_bytes: ByClaim | None = None, sizes: ByClaim | None = None) -> None:
         self.backups = find_backups(facts)
         self.unread = tuple(self.backups.unread)
         """The display names of the kinds of backup objects that couldn't be read."""
         self._longhorn = {volume.name: volume for volume in seen(facts.longhorn_volumes)}
         self._used_bytes = used_bytes or {}
         self._sizes = sizes or {}
+        self._shared = find_shared_claims(facts, self._used_bytes, self._sizes) if sizes else {}
         self._node_bound = {volume.name: volume.is_node_bound for volume in seen(facts.volumes)}
         self.systems: list[StorageSystem] = []
         self.redundancy: list[Redundancy] = []
@@ -123,4 +126,5 @@ class Storage:
             is_node_bound=self._node_bound.get(claim.volume, NOT_RECORDED),
             archiving_fails_since=self.backups.archiving_fails_since(claim),
             file_system_bytes=self._sizes.get((claim.namespace, claim.name), 0),
+            shared_file_system=self._shared.get((claim.namespace, claim.name), ()),
         )

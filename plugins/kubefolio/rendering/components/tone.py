@@ -31,8 +31,8 @@ class State:
 
 def node_state(node: Node) -> State:
     """Return the state of a node like kubectl: it isn't ready if its kubelet stopped reporting."""
-    if isinstance(node.ready, Missing) and not any(condition.type == "Ready" for condition in node.conditions):
-        return State("Unknown")
-    if node.ready is not True:
+    if node.is_down:
         return State("Not ready", "bad")
+    if isinstance(node.ready, Missing):
+        return State("Unknown")
     return State("Ready", "good") if node.schedulable else State("Cordoned", "warn")

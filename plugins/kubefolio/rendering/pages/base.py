@@ -22,6 +22,7 @@ from kubefolio.measures import Measurement, measure_all
 from kubefolio.measures.applications import Measurements
 from kubefolio.measures.audit import PublicMeasurements
 from kubefolio.measures.availability import Day, Objective, Outage, list_days, list_outages
+from kubefolio.measures.pod_usage import build_pod_meter, index_current_usage
 from kubefolio.measures.promql import read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
 from kubefolio.model.applications import Application, applications
@@ -32,6 +33,7 @@ from kubefolio.model.ownership import Key
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods_with_runs
 from kubefolio.model.stack import Recognised, recognise_stack
+from kubefolio.model.usage.pods import CurrentUsage, PodMeter
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.privacy.audit import withhold_audit
 from kubefolio.privacy.transform import WITHHELD
@@ -41,7 +43,7 @@ from kubefolio.rendering.components.links import CLUSTERS, DATA, application_pag
 from kubefolio.rendering.components.notice import Site, render_frame, site_of
 from kubefolio.rendering.components.sparkline import Trends
 from kubefolio.rendering.components.unread import render_unread
-from kubefolio.rendering.components.usage import CurrentUsage, Use, index_current_usage, index_usage
+from kubefolio.rendering.components.usage import Use, index_usage
 
 NOT_SCORED = Missing("it doesn't run in the cluster that was read", "undecidable")
 
@@ -236,6 +238,11 @@ class World:
     def current_usage(self) -> Mapping[Application, CurrentUsage]:
         """The CPU and memory of each application that's measured now."""
         return index_current_usage(self.facts, self.site.catalogue, self.application_pages, self.pods)
+
+    @cached_property
+    def pod_meter(self) -> PodMeter | None:
+        """What measures any pods; None if Prometheus's values are by workload, with CPU as a 4-hour average."""
+        return build_pod_meter(self.facts, self.site.catalogue)
 
     @property
     def lists_requests(self) -> bool:

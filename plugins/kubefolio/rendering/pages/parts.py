@@ -55,7 +55,10 @@ def join_known(*phrases: str) -> str:
 
 
 def describe_capacity(nodes: Sequence[Node], format_memory: Callable[[float], str]) -> str:
-    """Return the cores and the memory that nodes have together, as far as they're known."""
+    """Return the cores and the memory that nodes have together, as far as they're known. A virtual one has none."""
+    nodes = [node for node in nodes if not node.is_virtual]
+    if not nodes:
+        return ""
     cores = total(node.capacity.cpu_cores for node in nodes)
     memory = total(node.capacity.memory_bytes for node in nodes)
     phrases = []

@@ -196,7 +196,10 @@ def list_running_facts(world: World, application: Application) -> Iterator[Detai
             yield Detail(tr("Memory"), memory)
         else:
             cpu = CPU.format(usage.cpu_cores, is_partial=usage.is_partial)
-            cpu = tr("{cpu} (4-hour average)", cpu=cpu) if usage.source == "Prometheus" else cpu
+            if usage.source == "Prometheus" and world.pod_meter:
+                cpu = tr("{cpu} (15-minute average)", cpu=cpu)
+            elif usage.source == "Prometheus":
+                cpu = tr("{cpu} (4-hour average)", cpu=cpu)
             yield Detail(tr("CPU and memory"), f"{cpu}, {memory}")
     _cpu, _memory, restarts = world.usage[application]
     if not world.conditions[application].pod and not isinstance(restarts.points, Missing):

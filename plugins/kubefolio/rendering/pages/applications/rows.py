@@ -12,11 +12,12 @@ from kubefolio.core.language import format_number, mark, tr
 from kubefolio.facts.network import ZONES
 from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
+from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.rendering.components.condition import Condition
 from kubefolio.rendering.components.links import relative, team_page
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.components.tone import State
-from kubefolio.rendering.components.usage import CurrentUsage, qualify
+from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import name_zone

@@ -13,8 +13,8 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.model.applications import Application, is_switched_off
 from kubefolio.model.guesses import count_guesses
+from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.rendering.components.links import APPLICATIONS, relative, team_page
-from kubefolio.rendering.components.usage import CurrentUsage
 from kubefolio.rendering.pages.applications.download import list_files
 from kubefolio.rendering.pages.applications.rows import Filter, Row, build_row, list_filters
 from kubefolio.rendering.pages.base import Page, World
@@ -67,6 +67,7 @@ class ListView:
     downloads: Sequence[str] = ()
     """Links to the whole list as a file."""
     usage: Sequence[CurrentUsage] = ()
+    is_usage_by_pod: bool = False
 
 
 def list_addresses(world: World) -> list[str]:
@@ -115,6 +116,7 @@ def _build_page(
         guesses=count_guesses(world.conditions),
         downloads=[relative(address, path) for path in list_files(world) if is_whole],
         usage=[row.usage for row in rows if row.usage],
+        is_usage_by_pod=world.pod_meter is not None,
     )
     description = tr("What runs, whether it's healthy, which version, and who can reach it.")
     return Page(address, "applications/page.md.j2", title, description, view, NEEDS)

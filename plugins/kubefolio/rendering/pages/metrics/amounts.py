@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
 from kubefolio.core.language import format_percent, mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.base import Unit, format_value
+from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.parts import format_size
@@ -47,6 +48,29 @@ CPU = Resource("cpu", mark("CPU"), "cores")
 MEMORY = Resource("memory", mark("Memory"), "bytes")
 DISK = Resource("disk", mark("All disks"), "bytes")
 FULLEST_DISK = Resource("fullest_disk", mark("Fullest disk"), "bytes")
+
+
+class Amount(NamedTuple):
+    """Cores or bytes; a lower bound if a part wasn't measured."""
+
+    value: float
+    is_partial: bool = False
+
+
+def read_amount(resource: Resource, usage: CurrentUsage | None) -> Amount | None:
+    """Return the CPU or the memory in a usage; None if it wasn't measured."""
+    if usage is None or (resource is CPU and usage.cpu_cores is None):
+        return None
+    return Amount(resource.read(usage), usage.is_partial)
+
+
+def add_amounts(amounts: Sequence[Amount | None]) -> Amount | None:
+    """Return the sum of those amounts that were measured; None if none was."""
+    measured = [amount for amount in amounts if amount is not None]
+    if not measured:
+        return None
+    is_partial = len(measured) < len(amounts) or any(amount.is_partial for amount in measured)
+    return Amount(sum(amount.value for amount in measured), is_partial)
 
 
 class Bar(NamedTuple):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Mapping
 from typing import NamedTuple
 
@@ -10,10 +10,11 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod
-from kubefolio.measures.queries import HOUR_S
+from kubefolio.measures.promql import answer
+from kubefolio.model.usage.nodes import read_present
 from kubefolio.rendering.components.links import METRICS
 from kubefolio.rendering.components.tone import State, node_state
-from kubefolio.rendering.components.usage import is_current, qualify
+from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map.machines import link_applications
 from kubefolio.rendering.pages.metrics.amounts import (
@@ -29,7 +30,6 @@ from kubefolio.rendering.pages.metrics.amounts import (
     format_share,
 )
 from kubefolio.rendering.pages.parts import Link
-from kubefolio.rendering.pages.reliability.machines import read_node_usage
 
 
 class NodeRow(NamedTuple):
@@ -39,6 +39,7 @@ class NodeRow(NamedTuple):
     trouble: State | None
     applications: Link | None
     bars: list[Bar | None]
+    is_virtual: bool = False
 
 
 class NodeLoad:
@@ -64,15 +65,9 @@ class NodeLoad:
             self.shares = {resource: self._read_shares(resource) for resource in (CPU, MEMORY)}
 
     def _read_exporters(self, resource: Resource) -> dict[str, float]:
-        """Return the current shares by node. A host name may differ from its node's in case and domain."""
-        short_names = {name: name.partition(".")[0] for name in self.nodes}
-        counts = Counter(short_names.values())
-        full_names = {short: name for name, short in short_names.items() if counts[short] == 1}
-        shares = {}
-        for host, points in read_node_usage(self._world, f"node.{resource.name}").items():
-            if is_current(self._world.facts, points, HOUR_S):
-                shares[full_names.get(host.lower().partition(".")[0], host)] = points[-1].value
-        return shares
+        """Return the current shares by node."""
+        facts = self._world.facts
+        return read_present(facts, answer(facts, self._world.site.catalogue.by_id[f"node.{resource.name}"]))
 
     def read_amounts(self, resource: Resource) -> Mapping[str, float]:
         """Return what Kubernetes itself knows of each node: its usage, else its requests."""
@@ -90,19 +85,20 @@ class NodeLoad:
     def find_size(self, name: str, resource: Resource) -> float:
         """Return what a node's share is of; 0 if that's unknown. Like kubectl, it prefers what's allocatable."""
         node = self.nodes.get(name)
-        if node is None:
+        if node is None or node.is_virtual:
             return 0
         return resource.read(node.capacity if self.source == "Prometheus" else node.allocatable)
 
     def list_rows(self) -> list[NodeRow]:
-        """Return the nodes in trouble, and then the others, the fullest first."""
+        """Return the nodes in trouble, and then the others, the fullest first and the virtual ones last."""
         links = link_applications(self._world, METRICS)
         rows = []
         for name in sorted(self.nodes or set[str]().union(*self.shares.values())):
             state = node_state(self.nodes[name]) if self.nodes else None
             trouble = state if state and state.tone != "good" else None
             bars = [self._draw(name, resource) for resource in self.shares]
-            rows.append(NodeRow(name, trouble, links.get(name), bars))
+            is_virtual = bool(self.nodes) and self.nodes[name].is_virtual
+            rows.append(NodeRow(name, trouble, links.get(name), bars, is_virtual))
         return sorted(rows, key=_rank)
 
     def _draw(self, name: str, resource: Resource) -> Bar | None:
@@ -114,6 +110,8 @@ class NodeLoad:
             share = blur_requested(share, site)
             text = qualify(format_share(share, self.source), is_partial=self.lacks_pods)
             return None if self.lacks_pods and share < LEAST_SHARE else Bar(text, share)
+        if name in self.nodes and self.nodes[name].is_down:  # its last values outlast it by minutes
+            return None
         text = format_share(share, self.source)
         size = self.find_size(name, resource)
         if self.lacks_pods or not size:
@@ -130,6 +128,6 @@ class NodeLoad:
         return Bar(format_share(share, "requests"), share)
 
 
-def _rank(row: NodeRow) -> tuple[bool, float]:
+def _rank(row: NodeRow) -> tuple[bool, bool, float]:
     fullest = max((bar.length or 0 for bar in row.bars if bar), default=1)
-    return row.trouble is None, -fullest
+    return row.trouble is None, row.is_virtual, -fullest

@@ -2,16 +2,27 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import Stored
+from kubefolio.model.usage.pods import list_running
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import METRICS, relative
-from kubefolio.rendering.components.usage import list_running
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share
+from kubefolio.rendering.pages.metrics.amounts import (
+    CPU,
+    DISK,
+    MEMORY,
+    Amount,
+    Bar,
+    Resource,
+    Source,
+    format_share,
+    read_amount,
+)
 from kubefolio.rendering.pages.parts import Link, format_size
 
 _MOST = {MEMORY: 8, CPU: 3}
@@ -19,12 +30,7 @@ _MOST = {MEMORY: 8, CPU: 3}
 _MOST_VOLUMES = 5
 
 
-class _Amount(NamedTuple):
-    value: float
-    is_partial: bool = False
-
-
-_Column = dict[Application, _Amount]
+_Column = dict[Application, Amount]
 
 
 class Ranking(NamedTuple):
@@ -36,6 +42,8 @@ class Ranking(NamedTuple):
     rows: dict[Link, list[Bar | None]]
     unmeasured: int
     """Number of running applications that no source knows."""
+    applications: Sequence[Application] = ()
+    """Those that have a row."""
 
 
 class VolumeRow(NamedTuple):
@@ -46,12 +54,14 @@ class VolumeRow(NamedTuple):
     bar: Bar
     size: str
     is_shared: bool
+    other_claims: int = 0
+    """Number of further claims on its file system."""
 
 
 def rank_applications(world: World) -> Ranking:
     """Return the applications that use the most, or else those that request the most."""
     usage = world.current_usage
-    columns = {resource: _read_column(world, resource) for resource in _MOST}
+    columns = {resource: read_column(world, resource) for resource in _MOST}
     running = [application for application in world.application_pages if list_running(application.pods)]
     unmeasured = sum(application not in columns[MEMORY] for application in running)
     if not usage and not world.site.shows_gaps:
@@ -69,18 +79,18 @@ def rank_applications(world: World) -> Ranking:
     bars = [_draw(column, resource, chosen, has_marks=has_marks) for resource, column in columns.items()]
     rows = {_link(world, application): [column.get(application) for column in bars] for application in chosen}
     sources = sorted({current.source for current in usage.values()})
-    return Ranking(sources, list(columns), rows, unmeasured)
+    return Ranking(sources, list(columns), rows, unmeasured, chosen)
 
 
-def _read_column(world: World, resource: Resource) -> _Column:
+def read_column(world: World, resource: Resource) -> _Column:
+    """Return what each measured application uses; if none is measured, what each requests."""
     column = {}
     for application in world.application_pages:
-        usage = world.current_usage.get(application)
         if not world.current_usage:
             is_partial = bool(world.facts.pods.gap(application.namespace))
-            column[application] = _Amount(resource.add_requests(application.pods), is_partial)
-        elif usage and (resource is MEMORY or usage.cpu_cores is not None):
-            column[application] = _Amount(resource.read(usage), usage.is_partial)
+            column[application] = Amount(resource.add_requests(application.pods), is_partial)
+        elif amount := read_amount(resource, world.current_usage.get(application)):
+            column[application] = amount
     return column
 
 
@@ -89,7 +99,7 @@ def _read_data(world: World, applications: Sequence[Application]) -> _Column:
     for application in applications:
         volumes = _list_volumes(world, application)
         if measured := [volume.own_bytes for volume in volumes if volume.own_bytes is not None]:
-            column[application] = _Amount(sum(measured), len(measured) < len(application.claims))
+            column[application] = Amount(sum(measured), len(measured) < len(application.claims))
     return column
 
 
@@ -121,13 +131,17 @@ def _draw(
 
 
 def rank_volumes(world: World) -> tuple[list[VolumeRow], int]:
-    """Return the fullest volumes of applications, and how many were compared."""
+    """Return the fullest file systems of applications' volumes, and how many volumes were compared."""
     owners = {volume: owner for owner in world.application_pages for volume in _list_volumes(world, owner)}
+    by_file_system = defaultdict[tuple[str, ...], list[Stored]](list)
+    for volume in sorted(owners, key=lambda volume: -volume.fullness):
+        by_file_system[volume.shared_file_system or (volume.claim.namespace, volume.claim.name)].append(volume)
     rows = []
-    for volume in sorted(owners, key=lambda volume: -volume.fullness)[:_MOST_VOLUMES]:
+    for volume, *others in list(by_file_system.values())[:_MOST_VOLUMES]:
         bar = Bar(format_share(volume.fullness, "Prometheus"), volume.fullness)
         size = format_size(volume.measured_size)
-        rows.append(VolumeRow(_link(world, owners[volume]), volume.claim.name, bar, size, volume.own_bytes is None))
+        link = _link(world, owners[volume])
+        rows.append(VolumeRow(link, volume.claim.name, bar, size, volume.own_bytes is None, len(others)))
     return rows, len(owners)
 
 

@@ -9,11 +9,15 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.promql import answer, latest
-from kubefolio.rendering.components.usage import is_current
+from kubefolio.measures.usage import find_node_total
+from kubefolio.model.usage.nodes import is_current
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad
 from kubefolio.rendering.pages.reliability.machines import trace_week
+
+_MOST_DISAGREEMENT = 0.05
+"""A chart that ends further from the total is about other machines than the nodes."""
 
 
 class Total(NamedTuple):
@@ -25,26 +29,44 @@ class Total(NamedTuple):
     """Says so if those aren't exactly the cluster's nodes."""
     week: str = ""
     """The SVG path of the last 7 days."""
+    amount: float | None = None
+    """None unless it's known which nodes it covers."""
+    nodes: frozenset[str] = frozenset()
+    is_requested: bool = False
 
 
 def add_up(world: World, load: NodeLoad) -> tuple[Source, dict[Resource, Total | None]]:
     """Return the source of the totals, and the total of each resource that it can know."""
-    weeks = {resource: _read_week(world, resource) for resource in (CPU, MEMORY, DISK)}
-    if load.source != "Prometheus" and not (weeks[CPU] or weeks[MEMORY]):
+    totals = {resource: _read_prometheus(world, load, resource) for resource in (CPU, MEMORY, DISK)}
+    if load.source != "Prometheus" and not (totals[CPU] or totals[MEMORY]):
         return load.source, {resource: _add_amounts(load, resource) for resource in (CPU, MEMORY)}
-    totals: dict[Resource, Total | None] = dict.fromkeys(weeks)
-    for resource, points in weeks.items():
-        if points:
-            total = _describe(load, resource, points[-1].value, load.exported[resource])
-            if resource is DISK:
-                total = _with_disk_size(world, total, points[-1].value)
-            totals[resource] = total._replace(week=trace_week(world, points))
     return "Prometheus", totals
 
 
-def _with_disk_size(world: World, total: Total, share: float) -> Total:
+def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total | None:
+    """Return the sum of the nodes' rows, or else the answer to the query for the whole cluster."""
+    week = _read_week(world, resource)
+    of_nodes = find_node_total(world.facts, world.site.catalogue.by_id[f"cluster.{resource.name}"])
+    if of_nodes:
+        share = of_nodes.share
+        total = _describe(load, resource, share, of_nodes.nodes)
+    elif week:
+        share = week[-1].value
+        total = _describe(load, resource, share, load.exported[resource])
+    else:
+        return None
+    if resource is DISK:
+        total = _with_disk_size(total, share, of_nodes.size if of_nodes else _read_disk_size(world))
+    has_chart = week and abs(week[-1].value - share) <= _MOST_DISAGREEMENT
+    return total._replace(week=trace_week(world, week)) if has_chart else total
+
+
+def _read_disk_size(world: World) -> float | Missing:
+    return attempt(lambda: latest(world.facts, world.site.catalogue.by_id["cluster.disk_size"]))
+
+
+def _with_disk_size(total: Total, share: float, size: float | Missing) -> Total:
     """Return the total in bytes. Only Prometheus knows all disks of a node, and older snapshots lack their size."""
-    size = attempt(lambda: latest(world.facts, world.site.catalogue.by_id["cluster.disk_size"]))
     if isinstance(size, Missing):
         return total
     return total._replace(bar=Bar(DISK.format(share * size), share), size=DISK.format(size))
@@ -60,7 +82,8 @@ def _read_week(world: World, resource: Resource) -> tuple[Point, ...]:
 
 
 def _add_amounts(load: NodeLoad, resource: Resource) -> Total | None:
-    amounts = load.read_amounts(resource)
+    left_out = {name for name, node in load.nodes.items() if not node.adds_capacity}
+    amounts = {name: amount for name, amount in load.read_amounts(resource).items() if name not in left_out}
     amount = sum(amounts.values())
     is_partial = load.lacks_pods if load.source == "requests" else not load.nodes
     if not amounts or (is_partial and not amount):
@@ -72,7 +95,9 @@ def _add_amounts(load: NodeLoad, resource: Resource) -> Total | None:
     total = _describe(load, resource, amount / size, amounts)
     is_all_requests = load.source == "requests" and not is_partial
     bar = Bar(text, amount / size) if load.source == "requests" else total.bar._replace(text=text)
-    return total._replace(bar=load.describe_requested(resource, amount, size) if is_all_requests else bar)
+    if is_all_requests:
+        bar = load.describe_requested(resource, amount, size)
+    return total._replace(bar=bar, amount=amount, is_requested=load.source == "requests")
 
 
 def _add_sizes(load: NodeLoad, resource: Resource, names: Collection[str]) -> float:
@@ -89,15 +114,16 @@ def _describe(load: NodeLoad, resource: Resource, share: float, names: Collectio
         return Total(Bar(format_share(share, "Prometheus"), share), coverage=coverage)
     bar = Bar(resource.format(share * size), share)
     if not load.lacks_pods:
-        amount = sum(resource.add_requests(load.pods[name]) for name in names)
+        amount = sum(resource.add_requests(load.pods[name]) for name in sorted(names))
         requested = load.describe_requested(resource, amount, size)
         bar = bar._replace(mark=requested.length or 0, requested=requested.text)
-    return Total(bar, resource.format(size), coverage)
+    return Total(bar, resource.format(size), coverage, amount=share * size, nodes=frozenset(names))
 
 
 def _describe_coverage(load: NodeLoad, names: Collection[str]) -> str:
     if not names or not load.nodes.keys() >= set(names):
         return tr("Which nodes this covers is not known.")
-    if len(names) < len(load.nodes):
-        return tr("Covers only {count} of {whole} nodes.", count=len(names), whole=len(load.nodes))
+    whole = sum(not node.is_virtual for node in load.nodes.values())
+    if len(names) < whole:
+        return tr("Covers only {count} of {whole} nodes.", count=len(names), whole=whole)
     return ""

@@ -16,6 +16,7 @@ from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, Source, format_share
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad, NodeRow
 from kubefolio.rendering.pages.metrics.rankings import Ranking, VolumeRow, rank_applications, rank_volumes
+from kubefolio.rendering.pages.metrics.rest import Rest, describe_rest
 from kubefolio.rendering.pages.metrics.totals import Total, add_up
 from kubefolio.rendering.pages.reliability.charts import OwnChart, list_charts
 from kubefolio.rendering.pages.reliability.machines import MachineTable, build_machine_table
@@ -35,7 +36,10 @@ class _MetricsView:
     """Why the totals aren't from Prometheus, if one is configured."""
     no_pods: Missing | None
     totals: Mapping[Resource, Total | None]
+    virtual_nodes: int
     ranking: Ranking
+    rest: Rest
+    is_usage_by_pod: bool
     lacks_workloads: bool
     """Whether Prometheus answered, but without a series of any workload."""
     has_hidden: bool
@@ -62,6 +66,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
     has_prometheus = facts.queries.was_asked
     lacks_workloads = any(result.id == "workload.memory" and result.series == () for result in seen(facts.queries))
     ranking = rank_applications(world)
+    lacks_workloads = lacks_workloads and "Prometheus" not in ranking.sources
     has_full_ranking = (ranking.sources or world.lists_requests) and places.has(APPLICATIONS)
     view = _MetricsView(
         headline="" if source == "requests" and load.lacks_pods else _write_headline(source, totals),
@@ -70,7 +75,10 @@ def build_pages(world: World) -> tuple[Page, ...]:
         no_charts=_explain_no_charts(world) if has_prometheus and source != "Prometheus" else None,
         no_pods=facts.pods.gap(),
         totals=totals if any(totals.values()) else {},
+        virtual_nodes=sum(node.is_virtual for node in load.nodes.values()),
         ranking=ranking,
+        rest=describe_rest(world, ranking, totals),
+        is_usage_by_pod=world.pod_meter is not None,
         lacks_workloads=lacks_workloads and world.site.is_private,
         has_hidden=bool(world.hidden),
         node_source=load.source,

@@ -59,7 +59,8 @@ def _find_full_nodes(world: World) -> Iterator[Note]:
 
 
 def _takes_pods(node: Node) -> bool:
-    return node.schedulable and not any(taint.effect == "NoSchedule" for taint in node.taints)
+    is_open = node.schedulable and not node.is_virtual
+    return is_open and not any(taint.effect == "NoSchedule" for taint in node.taints)
 
 
 def _find_overcommitted_disks(world: World) -> Iterator[Note]:

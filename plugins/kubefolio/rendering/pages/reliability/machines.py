@@ -17,6 +17,7 @@ from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
 from kubefolio.measures.promql import answer
 from kubefolio.measures.queries import HOUR_S, WEEK_S
+from kubefolio.model.usage.nodes import index_by_node
 from kubefolio.rendering.components.encode import fill
 from kubefolio.rendering.pages.base import World
 
@@ -83,15 +84,7 @@ def build_machine_table(world: World) -> MachineTable:
 
 def read_node_usage(world: World, query: str) -> dict[str, tuple[Point, ...]]:
     """Return the used share of a resource by node, in order of time."""
-    result = answer(world.facts, world.site.catalogue.by_id[query])
-    if isinstance(result, Missing):
-        return {}
-    usage = {}
-    for series in result.known:
-        if series.labels and series.points:
-            _label, node = series.labels[0]
-            usage[str(node)] = series.points
-    return usage
+    return index_by_node(world.facts, answer(world.facts, world.site.catalogue.by_id[query]))
 
 
 def _draw_usage(world: World, points: Sequence[Point]) -> UsageCell:
@@ -121,7 +114,7 @@ def trace_week(world: World, points: Sequence[Point]) -> Markup:
 
 def _title(world: World, resource: Resource) -> str:
     """Return a column's title, with the capacity if all nodes have the same."""
-    sizes = {getattr(node.capacity, resource.capacity_field) for node in seen(world.facts.nodes)}
+    sizes = {getattr(node.capacity, resource.capacity_field) for node in seen(world.facts.nodes) if not node.is_virtual}
     size = sizes.pop() if len(sizes) == 1 else None
     if size is None or isinstance(size, Missing):
         return tr(resource.title)

@@ -1,0 +1,61 @@
+"""The shares of the nodes' CPU, memory and disk space that are in use."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import Query
+from kubefolio.measures.base import Measure
+from kubefolio.measures.promql import BY_ID, answer, latest
+from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, read_present
+
+_CAPACITIES = {"cpu": "cpu_cores", "memory": "memory_bytes"}
+
+
+def find_node_total(facts: FactSet, query: Query) -> NodeTotal | None:
+    """Return what a query like `cluster.cpu` is about, as the sum of the nodes' values.
+
+    It's None where the query's own answer counts: for an owner's query, an older snapshot, or nodes that weren't read.
+    """
+    resource = query.id.removeprefix("cluster.")
+    of_nodes = BY_ID[f"node.{resource}"]
+    result = answer(facts, of_nodes)
+    if query != BY_ID[query.id] or isinstance(result, Missing) or result.digest != of_nodes.digest:
+        return None
+    if resource in _CAPACITIES:
+        stated = {node.name: getattr(node.capacity, _CAPACITIES[resource]) for node in seen(facts.nodes)}
+        sizes: dict[str, float] = {name: size for name, size in stated.items() if not isinstance(size, Missing)}
+    else:
+        sizes = read_present(facts, answer(facts, BY_ID["node.disk_size"]))
+    return add_up_nodes(facts, read_present(facts, result), sizes)
+
+
+def _read_share(facts: FactSet, query: Query) -> float:
+    total = find_node_total(facts, query)
+    return total.share if total else latest(facts, query)
+
+
+def _measure_share(resource: str, title: str, definition: str) -> Measure:
+    query = BY_ID[f"cluster.{resource}"]
+    definition += " Only nodes that are ready count."
+    return Measure(f"{resource}.usage", title, definition, partial(_read_share, query=query), "ratio", query=query)
+
+
+MEASURES = (
+    _measure_share(
+        "cpu",
+        "CPU in use",
+        "Share of CPU time that was work, across all cores, averaged over 15 minutes. Waiting for a disk or for the "
+        "hypervisor isn't work.",
+    ),
+    _measure_share("memory", "Memory in use", "Share of the nodes' memory that isn't available (MemAvailable)."),
+    _measure_share(
+        "disk",
+        "Disk in use",
+        "Share of the nodes' local file systems that's used, as in df. Pods' volumes and network file systems don't "
+        "count.",
+    ),
+)

@@ -1,0 +1,151 @@
+"""PromQL for what nodes and pods use.
+
+One thing often has several series: from two jobs, two replicas of Prometheus, two endpoints of the kubelet, or a
+container and its predecessor. So each expression says which series are the same thing, and takes one value for it
+before it adds.
+"""
+
+CONTAINER = "namespace, pod, container"
+REPLICA = "prometheus, prometheus_replica, replica"
+_EXPORTER = "instance, node"
+_POD = "namespace, pod"
+
+
+def _average_rate(counter: str) -> str:
+    """Return a counter's mean rate in the last 15 minutes, or since its series began; after a reset, its latest rate.
+
+    Prometheus's `rate` would count the time before a series began, and VictoriaMetrics's wouldn't.
+    """
+    window = f"{counter}[15m]"
+    before = f"{counter} offset 15m"
+    of_window = f"({counter} - {before}) / (timestamp({counter}) - timestamp({before})) >= 0"
+    since_start = f"deriv({window}) and count_over_time({window}) > 1"
+    return f"(irate({window}) and resets({window}) > 0 or {of_window} or {since_start})"
+
+
+# --- nodes
+
+
+def name_exporters(by_exporter: str, metric: str) -> str:
+    """Return values of node exporters with the labels that may name their nodes, for those that have `metric` now."""
+    named = f"topk by ({_EXPORTER}) (1, group by ({_EXPORTER}, nodename) (node_uname_info))"
+    exporters = f"({named} or on ({_EXPORTER}) group by ({_EXPORTER}) ({metric}))"
+    return f"({by_exporter}) * on ({_EXPORTER}) group_left (nodename) {exporters}"
+
+
+def _add_modes(rates: str) -> str:
+    return f"sum by ({_EXPORTER}, cpu) (max by ({_EXPORTER}, cpu, mode) ({rates}))"
+
+
+def _share_of_work(rest_by_cpu: str) -> str:
+    return name_exporters(f"1 - avg by ({_EXPORTER}) ({rest_by_cpu})", _FIRST_CPU)
+
+
+_NO_WORK = 'node_cpu_seconds_total{mode=~"idle|iowait|steal"}'
+_FIRST_CPU = 'node_cpu_seconds_total{mode="idle",cpu="0"}'
+_INTERRUPTED = f"resets({_FIRST_CPU}[15m]) > 0 or count_over_time({_FIRST_CPU}[15m]) < 2"
+_JUST_BOOTED = f"idelta({_FIRST_CPU}[15m]) < 0"
+CPU_AT_REST = _add_modes(f"deriv({_NO_WORK}[15m]) unless ignoring (cpu, mode) ({_INTERRUPTED})")
+"""With `rate`, the time before a series begins, after it ends or during a reboot would count as work."""
+NODE_CPU = _share_of_work(CPU_AT_REST)
+NODE_CPU_NOW = _share_of_work(_add_modes(f"{_average_rate(_NO_WORK)} unless ignoring (cpu, mode) ({_JUST_BOOTED})"))
+
+MEMORY_AVAILABLE = "node_memory_MemAvailable_bytes"
+MEMORY_SIZE = "node_memory_MemTotal_bytes"
+NODE_MEMORY = name_exporters(f"1 - max by ({_EXPORTER}) ({MEMORY_AVAILABLE} / {MEMORY_SIZE})", MEMORY_SIZE)
+
+
+# --- file systems
+
+_SIZE = "node_filesystem_size_bytes"
+_DISK_TYPES = "ext[234]|xfs|btrfs|bcachefs|f2fs|jfs|reiserfs|ubifs|ntfs3?|fuseblk|exfat|vfat|"
+_BOOT = "/(boot|efi)(/.*)?"
+_VOLUMES = ".*/kubelet/.+|.*/pods/[^/]+/volume.*|.*/plugins/kubernetes[.]io/.+"
+_DEVICES = f'{_SIZE}{{fstype=~"{_DISK_TYPES}",mountpoint!~"{_BOOT}|{_VOLUMES}",device!~"/dev/zram.*"}}'
+_DATASETS = f'{_SIZE}{{fstype="zfs",mountpoint!~"{_BOOT}",device!~".*@.*"}}'
+"""Those of pods' volumes too: unlike the bytes of another volume, a dataset's are in no other file system."""
+
+
+def _by_device(promql: str) -> str:
+    return f"max by ({_EXPORTER}, device) ({promql})"
+
+
+def _by_file_system(aggregate: str, by_device: str) -> str:
+    """Return a value for each `disk`: a device, or a ZFS pool, whose datasets are devices like `tank/home`."""
+    named = f'label_replace({by_device}, "disk", "$1", "device", "(/.*|[^/]*).*")'
+    return f"{aggregate} by ({_EXPORTER}, disk) ({named})"
+
+
+_DISKS = _by_device(f"{_DEVICES} unless node_filesystem_readonly == 1 or {_DATASETS}")
+_AVAILABLE = _by_device("node_filesystem_avail_bytes")
+DISK_USED = _by_file_system("sum", f"{_DISKS} - ({_by_device('node_filesystem_free_bytes')} or {_AVAILABLE})")
+"""The used bytes of each file system of a node. As in `df`, blocks that are reserved for root count as nothing."""
+DISK_AVAILABLE = _by_file_system("max", f"{_AVAILABLE} and {_DISKS}")
+"""The datasets of a pool share its free space, and a quota only lowers theirs."""
+
+
+def share_used(used: str, available: str) -> str:
+    """Return used / (used + available), in a form that reads each series once."""
+    return f"1 / (1 + {available} / {used})"
+
+
+_USED_BY_NODE = f"sum by ({_EXPORTER}) ({DISK_USED})"
+_AVAILABLE_BY_NODE = f"sum by ({_EXPORTER}) ({DISK_AVAILABLE})"
+NODE_DISK = name_exporters(share_used(_USED_BY_NODE, _AVAILABLE_BY_NODE), _SIZE)
+NODE_DISK_SIZE = name_exporters(f"{_USED_BY_NODE} + {_AVAILABLE_BY_NODE}", _SIZE)
+NODE_FULLEST_DISK = name_exporters(f"max by ({_EXPORTER}) ({share_used(DISK_USED, DISK_AVAILABLE)})", _SIZE)
+
+
+# --- pods
+
+_CONTAINERS = 'container!~"|POD"'
+_WHOLE_PODS = '{container="",image="",pod!=""}'
+"""Only for pods whose containers have no series, as with cri-dockerd."""
+WORKING_SET = f"container_memory_working_set_bytes{{{_CONTAINERS}}}"
+_CPU_TIME = f'container_cpu_usage_seconds_total{{{_CONTAINERS},cpu=~"total|"}}'
+_CPU_TIME_OF_PODS = f"container_cpu_usage_seconds_total{_WHOLE_PODS}[15m]"
+_ENDED_AFTER_S = 90
+"""A container has ended if its last sample is so much older than that of another one in its pod."""
+
+
+def _add_running(values: str, metric: str, condition: str = "") -> str:
+    """Return the sum over a pod's containers, each by its newest series. One that ended stays for five minutes."""
+    newest_in_pod = f"max by ({_POD}) (timestamp({metric}))"
+    running = f"timestamp({metric}) > on ({_POD}) group_left () ({newest_in_pod} - {_ENDED_AFTER_S})"
+    return f"sum by ({_POD}) ({values} and topk by ({CONTAINER}) (1, {running}{condition}))"
+
+
+POD_MEMORY = (
+    f"({_add_running(WORKING_SET, WORKING_SET)} or max by ({_POD}) (container_memory_working_set_bytes{_WHOLE_PODS}))"
+    " > 0"  # it's 0 if the kernel has no memory cgroup
+)
+POD_CPU = (
+    _add_running(_average_rate(_CPU_TIME), _CPU_TIME, f" and count_over_time({_CPU_TIME}[15m]) > 1")
+    + f" or max by ({_POD}) (deriv({_CPU_TIME_OF_PODS}) and count_over_time({_CPU_TIME_OF_PODS}) > 1)"
+)
+
+_SOURCE = f"job, service, metrics_path, cpu, {REPLICA}"
+CPU_IN_4_HOURS = f"sum by ({CONTAINER}, {_SOURCE}) (increase({_CPU_TIME}[4h])) / 14400"
+"""By each source: a container has a new series after each restart. VictoriaMetrics's `rate` would count both fully."""
+
+
+def select_owners(window: str = "") -> str:
+    """Return one series for each pod that exists now or in a window, with its workload; a CronJob's runs count as one.
+
+    kube-prometheus-stack has a rule for this. Elsewhere, the name of the pod's owner tells.
+    """
+
+    def select(selector: str) -> str:
+        return f"last_over_time({selector}[{window}])" if window else selector
+
+    owners = select('kube_pod_owner{owner_kind!="ReplicaSet"}')
+    owners = f'label_replace({owners}, "workload", "$1", "owner_name", "(.+)")'
+    for kind in ("StatefulSet", "DaemonSet", "Job"):
+        owners = f'label_replace({owners}, "workload_type", "{kind.lower()}", "owner_kind", "{kind}")'
+    deployments = select('kube_pod_owner{owner_kind="ReplicaSet"}')
+    deployments = f'label_replace({deployments}, "workload", "$1", "owner_name", "(.+)-[^-]+")'
+    deployments = f'label_replace({deployments}, "workload_type", "deployment", "owner_kind", ".+")'
+    rule = select("namespace_workload_pod:kube_pod_owner:relabel")
+    first = f"{rule} or on ({_POD}) {deployments} or on ({_POD}) {owners}"
+    named = f'label_replace({first}, "workload", "$1", "workload", "(.+)-[0-9]{{8,}}")'
+    return f"topk by ({_POD}) (1, max by ({_POD}, workload, workload_type) ({named}))"

@@ -1,0 +1,1 @@
+"""What nodes, pods and applications use now."""

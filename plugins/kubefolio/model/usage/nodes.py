@@ -1,0 +1,52 @@
+"""How full each node is, and all of them together."""
+
+from collections.abc import Mapping
+from math import fsum
+from typing import NamedTuple
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.matching import build_node_finder
+from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import Point, QueryResult
+
+_HOUR_S = 3600
+
+
+class NodeTotal(NamedTuple):
+    """One resource of several nodes."""
+
+    share: float
+    size: float
+    nodes: frozenset[str]
+
+
+def is_current(facts: FactSet, points: tuple[Point, ...], step_s: int) -> bool:
+    """Return whether a series has a point at the last step of its query."""
+    asked_at = facts.queries.origin.observed_at
+    return bool(points and asked_at and (asked_at - points[-1].at).total_seconds() < step_s / 2)
+
+
+def index_by_node(facts: FactSet, result: QueryResult | Missing) -> dict[str, tuple[Point, ...]]:
+    """Return the points of each node, in order of time."""
+    if isinstance(result, Missing):
+        return {}
+    matched = build_node_finder(facts).match(result).known
+    return {dict[str, str](series.labels)["nodename"]: series.points for series in matched if series.points}
+
+
+def read_present(facts: FactSet, result: QueryResult | Missing) -> dict[str, float]:
+    """Return the value of each node whose series reaches the present."""
+    by_node = index_by_node(facts, result).items()
+    return {name: max(0, points[-1].value) for name, points in by_node if is_current(facts, points, _HOUR_S)}
+
+
+def add_up_nodes(facts: FactSet, shares: Mapping[str, float], sizes: Mapping[str, float]) -> NodeTotal | None:
+    """Return the used share of the measured nodes that add capacity; None if there's none."""
+    names = [node.name for node in seen(facts.nodes) if node.adds_capacity]
+    measured = [name for name in names if name in shares and sizes.get(name)]
+    if not measured:
+        return None
+    size = fsum(sizes[name] for name in measured)  # the same in any order, and aliases change the order
+    used = fsum(shares[name] * sizes[name] for name in measured)
+    return NodeTotal(used / size, size, frozenset(measured))
