@@ -1,9 +1,4 @@
 # What stands in for images from elsewhere. None has code of kubefolio, so all are kept between runs.
-FROM scratch AS busybox
-COPY bin/busybox /bin/
-RUN ["/bin/busybox", "--install", "-s", "/bin"]
-CMD ["sleep", "2147483647"]
-
 FROM localhost/base AS nginx
 STOPSIGNAL SIGQUIT
 

@@ -1,10 +1,12 @@
 """One cluster for all tests. They only run with `make node-test`."""
 
 import os
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
 
+from tests.node.busybox import load_busybox
 from tests.node.cluster import KIND, connect_to_kind, run, running_node
 from tests.node.images import load_stand_ins, prepare_workshop
 from tests.node.owner import Site
@@ -39,12 +41,12 @@ def shop():
 
 @pytest.fixture(scope="package")
 def empty_cluster(tmp_path_factory):
+    """Return a cluster whose only image of ours is busybox."""
     folder = tmp_path_factory.mktemp("node")
-    if KIND:
-        yield connect_to_kind(folder)
-    else:
-        with running_node(folder) as cluster:
-            yield cluster
+    node = nullcontext(connect_to_kind(folder)) if KIND else running_node(folder)
+    with node as cluster:
+        load_busybox(cluster)
+        yield cluster
 
 
 @pytest.fixture(scope="package")

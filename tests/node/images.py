@@ -15,12 +15,11 @@ from tests.node.packages import unpack_busybox
 from tests.real.servers.pinned import CACHE
 from tests.real.servers.programs import REPOSITORY
 
-BUSYBOX = "localhost/busybox:1"
 _IN_TRANSIT = "localhost/in-transit:1"
 """An image's name in its archive, which can't have a name with a digest."""
 _HERE = Path(__file__).parent
 _INPUTS = (_HERE / "Dockerfile", _HERE / "git-sync", REPOSITORY / "requirements/site.txt")
-_STAND_INS = ("busybox", "nginx", "git-sync", "python")
+_STAND_INS = ("nginx", "git-sync", "python")
 
 
 def prepare_workshop() -> Workshop:
@@ -47,9 +46,8 @@ def prepare_workshop() -> Workshop:
 
 
 def load_stand_ins(shop: Workshop, cluster: Cluster) -> None:
-    """Give the node busybox, and nginx and git-sync under the names that the chart has for them."""
+    """Give the node nginx and git-sync under the names that the chart has for them."""
     names = yaml.safe_load((REPOSITORY / "deploy/chart/values.yaml").read_text())["images"]
-    _load(shop, cluster, "busybox", BUSYBOX)
     _load(shop, cluster, "nginx", names["nginx"])
     _load(shop, cluster, "git-sync", names["gitSync"])
 

@@ -48,6 +48,12 @@ _FROM_DEBIAN = {
     "libs/libseccomp/libseccomp2_2.5.4-1+deb12u1_amd64.deb": (
         "108fe67957ca7cf9ba51d801118a1b37d404bea7b6e365025cd00779e9eca38d"
     ),
+    "p/prometheus/prometheus_2.42.0+ds-5+deb12u1_amd64.deb": (
+        "81d59a24fce84f7fbe97a45a4f2914b6a5881b5cd1db2a6a0e129e515e1a5f55"
+    ),
+    "p/prometheus-node-exporter/prometheus-node-exporter_1.5.0-1+b6_amd64.deb": (
+        "8cb5b39627595ea2cf3cd27be593e0e9af87023d29e1c5b8487e2f9510097e09"
+    ),
     "r/runc/runc_1.1.5+ds1-1+deb12u1_amd64.deb": ("a00351f8c0318de0b424ecf5cd0fdb69880a89f3511cae4f6fff7de3e57881c5"),
 }
 """The hash of each file in the pool of Debian 12."""
@@ -56,6 +62,8 @@ _DEBIAN_PROGRAMS = {
     "containerd": "usr/bin/containerd",
     "containerd-shim-runc-v2": "usr/bin/containerd-shim-runc-v2",
     "ctr": "usr/bin/ctr",
+    "prometheus": "usr/bin/prometheus",
+    "prometheus-node-exporter": "usr/bin/prometheus-node-exporter",
     "runc": "usr/sbin/runc",
     **dict.fromkeys(_IPTABLES, "usr/sbin/xtables-nft-multi"),
 }

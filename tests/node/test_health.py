@@ -8,8 +8,8 @@ import pytest
 import yaml
 
 from kubefolio import api
+from tests.node.busybox import BUSYBOX
 from tests.node.cluster import run, wait_for
-from tests.node.images import BUSYBOX
 from tests.node.owner import KUBEFOLIO
 
 
