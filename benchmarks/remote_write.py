@@ -16,8 +16,11 @@ import urllib3
 
 from tests.real.servers.prometheus import running_prometheus
 
-_FLAGS = ("--web.enable-remote-write-receiver", "--storage.tsdb.min-block-duration=30d")
-"""With such long blocks, Prometheus accepts old samples, and compacts nothing while it's measured."""
+_FLAGS = (
+    "--web.enable-remote-write-receiver",
+    "--storage.tsdb.min-block-duration=30d",  # it accepts old samples, and compacts nothing while it's measured
+    "--query.timeout=10m",  # a query that times out is asked again, and would count twice
+)
 _REQUEST_BYTES = 1_000_000
 _MORE = 0x80
 """In a varint, this bit says that another byte follows."""
