@@ -97,7 +97,7 @@ def find_oom_control(site):
 @contextmanager
 def building_with(site, code):
     """Let each build run this code until the block ends."""
-    hook = site.folder / "hooks/todo.py"
+    hook = site.folder / "hooks/macro_errors.py"
     original = hook.read_text()
     hook.write_text(f"import os\nos.write(2, b'{BEGUN}\\n')\n{code}\n")
     site.push()

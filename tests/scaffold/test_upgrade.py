@@ -54,15 +54,15 @@ def test_requirements_keep_the_owners_lines_and_lose_our_old_ones(own, ours, new
 
 def test_an_upgrade_refreshes_untouched_files_and_names_the_others(site):
     current = build_deploy("argocd", "me.example.net", FactSet())
-    (site / "hooks/todo.py").unlink()
-    write_deploy(current | {"Dockerfile": b'ENTRYPOINT ["kubefolio"]\n', "hooks/todo.py": b"# older\n"})
+    (site / "hooks/macro_errors.py").unlink()
+    write_deploy(current | {"Dockerfile": b'ENTRYPOINT ["kubefolio"]\n', "hooks/macro_errors.py": b"# older\n"})
     for path in (".github/workflows/image.yml", "deploy/values.yaml"):
         append(site / path, "# mine\n")
     append(site / "requirements.txt", "glightbox\n")
 
     output = init()
 
-    assert "Updated Dockerfile, hooks/todo.py, requirements.txt" in output
+    assert "Updated Dockerfile, hooks/macro_errors.py, requirements.txt" in output
     assert (site / "Dockerfile").read_bytes() == current["Dockerfile"]
     assert "image.yml: wasn't updated, because it has changes of yours" in output
     assert (site / ".github/workflows/image.yml").read_text().endswith("# mine\n")
@@ -70,6 +70,14 @@ def test_an_upgrade_refreshes_untouched_files_and_names_the_others(site):
     assert (site / "requirements.txt").read_text().endswith(".whl\nglightbox\n")
     chart = "vendor/kubefolio/Chart.yaml"
     assert (site / chart).read_bytes() != current[chart], "other requirements need another image tag"
+
+
+def test_an_upgrade_leaves_the_todo_hook_of_an_earlier_release(site):
+    hook = site / "hooks/todo.py"
+    assert not hook.exists()
+    hook.write_text("# older\n")
+    init()
+    assert hook.read_text() == "# older\n"
 
 
 def test_an_older_project_without_its_finalizer_is_named(site):

@@ -53,7 +53,7 @@ def build_files(way: str, target: Target) -> dict[str, bytes]:
     gitlab_ci = (repository.root / layout.GITLAB_CI).as_posix()
     if repository.is_gitlab and not Path(gitlab_ci).exists():
         texts.setdefault(gitlab_ci, f"include:\n  - {repository.locate(layout.find_pipeline(repository, way))}\n")
-    if Path(".schemas").is_dir() or Path("hooks/todo.py").exists():  # other sites have hooks of their own
+    if Path(".schemas").is_dir() or Path("hooks/macro_errors.py").exists():  # other sites have hooks of their own
         texts |= {path: text for path, text in read_support_files().items() if Path(path).parent.is_dir()}
     texts[find_requirements()] = requirements
     if not Path(_ATTRIBUTES).exists():  # vendor/ may have the owner's files too
