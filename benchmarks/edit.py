@@ -34,7 +34,6 @@ def measure_edits(folder: Path, env: Mapping[str, str], times: int) -> list[Edit
     """
     port = free_port()
     url = f"http://127.0.0.1:{port}/"
-    page = folder / "docs" / "index.md"
     command = [BIN / "mkdocs", "serve", "--quiet", "--dev-addr", f"127.0.0.1:{port}"]
     served = subprocess.Popen(command, cwd=folder, env={**os.environ, **env}, stdout=subprocess.DEVNULL)
     try:
@@ -44,12 +43,18 @@ def measure_edits(folder: Path, env: Mapping[str, str], times: int) -> list[Edit
             time.sleep(1)  # the server looks at its files from the first answer on
             text = f"An edit at {time.time_ns()}."
             before_s = _read_cpu_s(served.pid)
-            page.write_text(f"{page.read_text()}\n{text}\n")
+            save_page(folder, text)
             edits.append(Edit(_wait_for(url, text), _read_cpu_s(served.pid) - before_s))
         return edits
     finally:
         served.terminate()
         served.wait()
+
+
+def save_page(folder: Path, text: str) -> None:
+    """Add a paragraph to the home page of the site in a folder."""
+    page = folder / "docs" / "index.md"
+    page.write_text(f"{page.read_text()}\n{text}\n")
 
 
 def _read_cpu_s(pid: int) -> float:

@@ -15,7 +15,7 @@ _ROOT = Path(__file__).parents[1]
 
 def measure_publishing(report: Report, folder: Path, rounds: int) -> None:
     """Measure both commands in alternating rounds, with an empty cache as in a new pod, and with a full one."""
-    site = _copy_example(folder / "example")
+    site = copy_example(folder / "example")
     env = environment_of(folder)
     build: list[str | Path] = [BIN / "kubefolio", "build"]
     publish = [*build, "--into", folder / "published"]
@@ -44,7 +44,8 @@ def measure_publishing(report: Report, folder: Path, rounds: int) -> None:
     )
 
 
-def _copy_example(site: Path) -> Path:
+def copy_example(site: Path) -> Path:
+    """Copy the demo's site into a new folder, and return that folder."""
     for name in ("docs", "hooks"):
         shutil.copytree(_ROOT / name, site / name)
     for name in ("mkdocs.yml", "mkdocs.es.yml", "claims.yml", "measures.yml"):
