@@ -1,7 +1,7 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: new-venv engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
+.PHONY: new-venv engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark counts fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
 
 escape_spaces = $(subst $() ,\ ,$(1))
 # Of the Pythons in the first argument, the first that is new enough and has the module in the second.
@@ -141,6 +141,9 @@ schemas: .venv/test ## bring the JSON schemas for editors up to date with the co
 
 benchmark: .venv/test servers ## measure everything beside what one would use instead (QUICK=1: in short; ONLY=earlier: a part; AGAINST=commit)
 	$(BIN)/python -m benchmarks $(if $(QUICK),--quick,$(if $(ONLY),,--write)) $(if $(AGAINST),--against $(AGAINST)) $(ONLY)
+
+counts: .venv/test ## record the function calls and files of a build, which make test-slow checks
+	$(BIN)/python -m benchmarks.counts
 
 FUZZ ?= yaml templates expectations history
 FUZZ_S ?= 300
