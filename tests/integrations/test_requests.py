@@ -25,3 +25,10 @@ def test_a_refused_resize_leaves_what_was_granted(resize, cores):
     status = {"containerStatuses": [sized("main", "1")], "initContainerStatuses": [sized("proxy", "500m")]}
     (pod,) = read_objects([thing("v1", "Pod", "shop/shop", spec, status=status | resize)]).pods.known
     assert pod.cpu_request_cores == cores
+
+
+def test_a_pod_that_shrinks_holds_what_was_granted():
+    spec = {"containers": [sized("main", "500m")]}
+    status = {"containerStatuses": [sized("main", "2")]}
+    (pod,) = read_objects([thing("v1", "Pod", "shop/shop", spec, status=status)]).pods.known
+    assert pod.cpu_request_cores == 2

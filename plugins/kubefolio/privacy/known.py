@@ -7,6 +7,7 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
+from itertools import starmap
 
 import msgspec
 
@@ -39,6 +40,8 @@ MIN_BASE64 = 7
 """Fewer characters can be in any text."""
 NODE_LABELS = frozenset({"node", "nodename", "kubernetes_node", "exported_node"})
 """Labels that contain the name of a node."""
+_OBJECT_LABELS = frozenset({"namespace", "pod", "workload", "persistentvolumeclaim"})
+"""Labels that contain the name of an object, and must get the same alias as that object."""
 PLAIN_LABELS = frozenset(
     [
         "alertname",
@@ -160,17 +163,18 @@ def collect(shown: Iterable[FactSet], group: Callable[[Mark, str], str]) -> Foun
     return collected
 
 
-def name_nodes(node: Step, name: Step = str) -> dict[type, Step]:
+def name_nodes(node: Step, name: Step = str, label: Step = str) -> dict[type, Step]:
     """Return functions for facts in which one field says what another one contains."""
 
     def owner(fact: Owner) -> Owner:
         return msgspec.structs.replace(fact, name=node(fact.name)) if fact.kind == "Node" else fact
 
+    def pair(key: str, value: str) -> tuple[str, str]:
+        shown: str = node(value) if key in NODE_LABELS else value if key in PLAIN_LABELS else name(value)
+        return (key, shown) if key in _OBJECT_LABELS else (label(key), label(shown))
+
     def series(fact: Series) -> Series:
-        labels = tuple(
-            (key, node(value) if key in NODE_LABELS else value if key in PLAIN_LABELS else name(value))
-            for key, value in fact.labels
-        )
+        labels = tuple(starmap(pair, fact.labels))
         return fact if labels == fact.labels else msgspec.structs.replace(fact, labels=labels)
 
     def origin(fact: Origin) -> Origin:  # the path in a repository

@@ -1,0 +1,143 @@
+"""The Metrics page's ranking adds up to its totals, which only count real nodes that are up."""
+
+import pytest
+from msgspec.structs import replace
+
+from benchmarks.facts import NOW, read_objects
+from kubefolio.facts.base import Origin, Reading
+from kubefolio.facts.metrics import Point, Series
+from kubefolio.measures import CATALOGUE, measure_all
+from kubefolio.measures.owner import add_owner_measures
+from kubefolio.measures.promql import BY_ID
+from kubefolio.privacy.decisions import Choice
+from kubefolio.rendering.components.notice import Site
+from tests.model.manifests import deployment, thing
+from tests.privacy import public
+from tests.rendering.pages.rendered import read_rows, read_texts
+from tests.rendering.pages.test_metrics import GIB, TOTALS, node, pod, series, show, with_exporters
+
+REST = "#applications tfoot tr"
+
+
+def lone_pod(path, owner_kind, **requests):
+    manifest = pod("any", "a", "ash", **requests)
+    manifest["metadata"] = thing("v1", "Pod", path, {})["metadata"]
+    manifest["metadata"]["ownerReferences"] = [{"kind": owner_kind, "name": "ash", "controller": True}]
+    return manifest
+
+
+OBJECTS = [
+    *map(node, ("ash", "elm")),
+    *map(deployment, ("shop/shop", "wiki/wiki")),
+    pod("shop", "a", "ash", cpu="1", memory="2Gi"),
+    pod("wiki", "a", "elm", cpu="500m", memory="1Gi"),
+    lone_pod("kube-system/kube-apiserver-ash", "Node", cpu="250m", memory="3Gi"),
+]
+GIBS = {"shop/shop-5d9c7b8f6-a": 2, "wiki/wiki-5d9c7b8f6-a": 1, "kube-system/kube-apiserver-ash": 1.5}
+
+
+def measure(objects=OBJECTS, gibs=GIBS, hosts=("ash", "elm")):
+    """Return a cluster whose nodes are 40% full, and whose pods use so much memory and half a core each."""
+    labels = {path: tuple(zip(("namespace", "pod"), path.split("/"), strict=True)) for path in gibs}
+    memory = tuple(Series(labels[path], (Point(NOW, amount * GIB),)) for path, amount in gibs.items())
+    cpu = tuple(Series(labels[path], (Point(NOW, 0.5),)) for path in gibs)
+    results = (BY_ID["pod.memory"].answered(memory), BY_ID["pod.cpu"].answered(cpu))
+    facts = replace(read_objects(objects), queries=Reading(results, Origin("prometheus", "", NOW)))
+    return with_exporters(facts, dict.fromkeys(hosts, 0))
+
+
+def test_usage_adds_up_with_the_pods_of_kubernetes_and_the_rest():
+    page = show(measure())
+    assert read_texts(page, TOTALS)[:2] == ["4 CPU of 10 CPU", "8 GiB of 20 GiB"]
+    assert read_rows(page, "#applications") == {"shop": ["2 GiB", "0.5 CPU"], "wiki": ["1 GiB", "0.5 CPU"]}
+    assert read_texts(page, REST) == ["Kubernetes' own pods 1.5 GiB 0.5 CPU", "Outside pods 3.5 GiB 2.5 CPU"]
+
+
+def test_requests_add_up_too_unless_that_would_tell_who_lacks_them():
+    facts = read_objects(OBJECTS)
+    assert read_texts(show(facts), REST) == ["Kubernetes' own pods 3 GiB 0.25 CPU"]
+    assert read_texts(show(facts, Site()), REST) == []
+    assert "The rest of the total is not listed" in show(facts, Site())
+
+
+def test_pods_that_exceed_the_total_get_a_sentence_instead_of_a_rest():
+    page = show(measure(gibs=GIBS | {"shop/shop-5d9c7b8f6-a": 9}))
+    assert read_texts(page, REST)[-1] == "Outside pods 2.5 CPU"
+    assert "cached files" in page
+
+
+def test_a_rest_with_unmeasured_pods_is_an_upper_bound():
+    page = show(measure(gibs={"shop/shop-5d9c7b8f6-a": 2}))
+    assert read_texts(page, REST) == [
+        "1 other application not measured not measured",
+        "Kubernetes' own pods not measured not measured",
+        "Outside pods ≤ 6 GiB ≤ 3.5 CPU",
+    ]
+
+
+def test_pods_on_an_unmeasured_node_are_not_subtracted_from_the_others():
+    page = show(measure(hosts=["ash"]))
+    assert read_texts(page, REST)[-1] == "Outside pods not measured not measured"
+    assert "on nodes that the totals leave out" in page
+
+
+def test_the_usage_of_a_hidden_application_cannot_be_worked_out():
+    editions = [measure(gibs=GIBS | {"shop/shop-5d9c7b8f6-a": gibs}) for gibs in (1, 3)]
+    first, second = (show(public(facts, names=Choice(hide=("shop",))), Site()) for facts in editions)
+    assert first == second
+    assert read_texts(first, REST)[-1] == "Outside pods, and hidden applications 5.5 GiB 3 CPU"
+
+
+def test_a_node_named_like_a_namespace_changes_no_public_number():
+    objects = [node("redis"), deployment("redis/redis"), pod("redis", "a", "redis")]
+    facts = measure(objects, {"redis/redis-5d9c7b8f6-a": 2}, hosts=["redis"])
+    assert read_texts(show(public(facts), Site()), "#applications td") == ["2 GiB", "0.5 CPU", "2 GiB", "1.5 CPU"]
+
+
+def test_a_pod_that_is_being_deleted_does_not_count():
+    old = pod("shop", "old", "ash")
+    old["metadata"]["deletionTimestamp"] = NOW.isoformat()
+    page = show(measure([*OBJECTS, old], GIBS | {"shop/shop-5d9c7b8f6-old": 2}))
+    assert read_rows(page, "#applications")["shop"] == ["2 GiB", "0.5 CPU"]
+
+
+def test_an_owners_query_by_workload_gives_the_present_value(tmp_path):
+    (tmp_path / "measures.yml").write_text("queries: {workload.memory: my_memory}")
+    catalogue = add_owner_measures(CATALOGUE, str(tmp_path / "measures.yml"))
+    shop = series(7 * GIB, namespace="shop", workload="shop", workload_type="deployment")
+    facts = measure()
+    results = (*facts.queries.known, catalogue.by_id["workload.memory"].answered((shop,)))
+    facts = replace(facts, queries=replace(facts.queries, value=results))
+    assert read_rows(show(facts, Site(catalogue=catalogue)), "#applications") == {"shop": ["7 GiB", "not measured"]}
+
+
+@pytest.mark.parametrize(
+    ("part", "change"),
+    [
+        ("metadata", {"labels": {"type": "virtual-kubelet"}}),
+        ("metadata", {"labels": {"eks.amazonaws.com/compute-type": "fargate"}}),
+        ("metadata", {"labels": {"vcluster.loft.sh/fake-node": "true"}}),
+        ("metadata", {"annotations": {"kwok.x-k8s.io/node": "fake"}}),
+        ("spec", {"taints": [{"key": "virtual-kubelet.io/provider", "effect": "NoSchedule"}]}),
+        ("status", {"conditions": [{"type": "Ready", "status": "Unknown"}]}),
+        ("status", {"conditions": [{"type": "Ready", "status": "False"}]}),
+    ],
+)
+def test_a_node_that_is_virtual_or_down_adds_neither_capacity_nor_requests(part, change):
+    third = node("oak")
+    third[part] |= change
+    facts = read_objects([*OBJECTS, third, pod("wiki", "b", "oak", cpu="3", memory="1Gi")])
+    for edition in (facts, public(facts)):
+        measured = measure_all(edition)
+        assert [measured[f"cpu.{name}"].value for name in ("capacity", "allocatable", "requested")] == [10, 8, 1.75]
+        assert read_texts(show(edition), TOTALS)[0] == "1.75 CPU of 8 CPU allocatable"
+    assert "on nodes that the totals leave out" in show(facts)
+
+
+def test_a_cluster_of_virtual_nodes_has_no_capacity():
+    virtual = node("ash")
+    virtual["metadata"]["labels"] = {"type": "virtual-kubelet"}
+    facts = read_objects([virtual, deployment("shop/shop"), pod("shop", "a", "ash", cpu="1")])
+    assert measure_all(facts)["cpu.capacity"].value.missing == "all nodes are virtual"
+    assert read_texts(show(facts), TOTALS) == []
+    assert "The totals leave out 1 virtual node" in show(facts)
