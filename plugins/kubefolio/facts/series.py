@@ -25,16 +25,26 @@ def _by_exporter(promql: str, labels: tuple[str, ...]) -> str:
     return f"max by ({', '.join(('instance', *labels))}) ({promql})"
 
 
-def by_node(promql: str, *labels: str) -> str:
-    """Return a query for one value by `nodename` and these labels: of nodes only, however often they're scraped."""
+def _name(promql: str, labels: tuple[str, ...], nodes: str) -> str:
     of_exporters = _by_exporter(promql, labels)
-    names = f"max by (instance, nodename) ({_NODES})"
+    names = f"max by (instance, nodename) ({nodes})"
     return f"max by ({', '.join(('nodename', *labels))}) ({of_exporters} * on (instance) group_left (nodename) {names})"
 
 
-def of_nodes(promql: str, *labels: str) -> str:
-    """Return a query like `by_node` for a total. Where no machine has a name, it has the values of all."""
-    return f"({by_node(promql, *labels)} or ({_by_exporter(promql, labels)} unless on () count(node_uname_info)))"
+def by_node(promql: str, *labels: str) -> str:
+    """Return a query for one value by `nodename` and these labels: of nodes only, however often they're scraped."""
+    return _name(promql, labels, _NODES)
+
+
+def of_nodes(promql: str, *labels: str, metric: str = "") -> str:
+    """Return a query like `by_node` for a total. Where no machine has a name, it has the values of all.
+
+    `metric` is one that each of those machines has, if that's cheaper to read than `promql`.
+    """
+    if not metric:
+        return f"({by_node(promql, *labels)} or ({_by_exporter(promql, labels)} unless on () count(node_uname_info)))"
+    unnamed = f'label_replace(group by (instance) ({metric}), "nodename", "$1", "instance", "(.*)")'
+    return f"({_name(promql, labels, f'{_NODES} or {unnamed} unless on () count(node_uname_info)')})"
 
 
 BOOT_TIMES = of_nodes("node_boot_time_seconds")

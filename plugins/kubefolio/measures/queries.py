@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.migrations.queries import EARLIER_DIGESTS
-from kubefolio.facts.series import BOOT_TIMES, by_node, of_nodes
+from kubefolio.facts.series import BOOT_TIMES, by_node
 from kubefolio.measures import usage_promql as usage
 from kubefolio.measures.usage_promql import CONTAINER, REPLICA
 
@@ -61,17 +61,6 @@ def _chart(name: str, promql: str, labels: tuple[str, ...] = (), step_s: int = H
     return replace(_query(name, promql, labels, step_s), present=present or promql)
 
 
-def _by_workload(promql: str, identity: str = CONTAINER, window: str = "") -> str:
-    """Return the sum over each workload's pods: those that exist, or those that did within a window."""
-    by_pod = f"sum by (namespace, pod) (max by ({identity}) ({promql}))"
-    joined = f"{by_pod} * on (namespace, pod) group_left (workload, workload_type) {usage.select_owners(window)}"
-    return f"sum by ({', '.join(WORKLOAD)}) ({joined})"
-
-
-_DISKS_USED = f"sum{of_nodes(usage.DISK_USED, 'disk')}"
-_DISKS_AVAILABLE = f"sum{of_nodes(usage.DISK_AVAILABLE, 'disk')}"
-
-
 def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = ()) -> Query:
     """Return the blocks in the 24 hours before each hour of a week.
 
@@ -89,7 +78,7 @@ INSTANT = (
     _query("node.disk_size", usage.NODE_DISK_SIZE, _EXPORTER),
     _query("pod.cpu", usage.POD_CPU, _POD),
     _query("pod.memory", usage.POD_MEMORY, _POD),
-    _query("workload.measured_pods", _by_workload(f"{usage.WORKING_SET} >= bool 0", "namespace, pod"), WORKLOAD),
+    _query("workload.measured_pods", usage.by_workload(f"{usage.WORKING_SET} >= bool 0", "namespace, pod"), WORKLOAD),
     _over_a_day(
         _query("network.refused", _count_in_a_day(_DENIED, _DENIED_IN_HUBBLE)),
         observed="cilium_forward_count_total or cilium_drop_count_total or hubble_drop_total",
@@ -103,7 +92,7 @@ INSTANT = (
     # The subquery joins the series from before and after kube-state-metrics moved.
     _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({CONTAINER}) ({_RESTARTS}))[24h:5m]))")),
     _query("cluster.uptime", f"(time() - min{BOOT_TIMES}) / 86400"),
-    _query("cluster.disk_size", f"{_DISKS_USED} + {_DISKS_AVAILABLE}"),
+    _query("cluster.disk_size", usage.CLUSTER_DISK_SIZE),
     _query("alerts.firing", f"count(max without ({REPLICA}) ({_FIRING})) or 0 * count(ALERTS)"),
     # Each replica of the local API counts the whole database.
     _query("crowdsec.decisions", "sum(max by (namespace, origin, reason, action) (cs_active_decisions))"),
@@ -111,9 +100,9 @@ INSTANT = (
 )
 
 RANGE = (
-    _chart("cluster.cpu", f"1 - avg{of_nodes(usage.CPU_AT_REST, 'cpu')}"),
-    _chart("cluster.memory", f"1 - sum{of_nodes(usage.MEMORY_AVAILABLE)} / sum{of_nodes(usage.MEMORY_SIZE)}"),
-    _chart("cluster.disk", usage.share_used(_DISKS_USED, _DISKS_AVAILABLE)),
+    _chart("cluster.cpu", usage.CLUSTER_CPU),
+    _chart("cluster.memory", usage.CLUSTER_MEMORY),
+    _chart("cluster.disk", usage.CLUSTER_DISK),
     _chart("node.disk", usage.NODE_DISK, _EXPORTER),
     _chart("node.cpu", usage.NODE_CPU, _EXPORTER, present=usage.NODE_CPU_NOW),
     _chart("node.memory", usage.NODE_MEMORY, _EXPORTER),
@@ -130,10 +119,10 @@ BLOCKS = (
     _count_blocks("crowdsec.matches", ("cs_lapi_decisions_ok_total",), ("cs_lapi_decisions_ko_total",)),
 )
 
-_RESTARTS_IN_4_HOURS = _by_workload(f"increase({_RESTARTS}[4h])", f"{CONTAINER}, uid", "4h")
+_RESTARTS_IN_4_HOURS = usage.by_workload(f"increase({_RESTARTS}[4h])", f"{CONTAINER}, uid", "4h")
 
 USE = (
-    _chart("workload.cpu", _by_workload(usage.CPU_IN_4_HOURS, window="4h"), WORKLOAD, STEP_OF_USE_S),
-    _chart("workload.memory", _by_workload(usage.WORKING_SET), WORKLOAD, STEP_OF_USE_S),
+    _chart("workload.cpu", usage.by_workload(usage.CPU_IN_4_HOURS, window="4h"), WORKLOAD, STEP_OF_USE_S),
+    _chart("workload.memory", usage.by_workload(usage.WORKING_SET), WORKLOAD, STEP_OF_USE_S),
     replace(_chart("workload.restarts", _RESTARTS_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), counts_events=True),
 )

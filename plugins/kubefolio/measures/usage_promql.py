@@ -5,6 +5,8 @@ container and its predecessor. So each expression says which series are the same
 before it adds.
 """
 
+from kubefolio.facts.series import of_nodes
+
 CONTAINER = "namespace, pod, container"
 REPLICA = "prometheus, prometheus_replica, replica"
 _EXPORTER = "instance, node"
@@ -26,7 +28,7 @@ def _average_rate(counter: str) -> str:
 # --- nodes
 
 
-def name_exporters(by_exporter: str, metric: str) -> str:
+def _name_exporters(by_exporter: str, metric: str) -> str:
     """Return values of node exporters with the labels that may name their nodes, for those that have `metric` now."""
     named = f"topk by ({_EXPORTER}) (1, group by ({_EXPORTER}, nodename) (node_uname_info))"
     exporters = f"({named} or on ({_EXPORTER}) group by ({_EXPORTER}) ({metric}))"
@@ -38,21 +40,23 @@ def _add_modes(rates: str) -> str:
 
 
 def _share_of_work(rest_by_cpu: str) -> str:
-    return name_exporters(f"1 - avg by ({_EXPORTER}) ({rest_by_cpu})", _FIRST_CPU)
+    return _name_exporters(f"1 - avg by ({_EXPORTER}) ({rest_by_cpu})", _FIRST_CPU)
 
 
 _NO_WORK = 'node_cpu_seconds_total{mode=~"idle|iowait|steal"}'
 _FIRST_CPU = 'node_cpu_seconds_total{mode="idle",cpu="0"}'
 _INTERRUPTED = f"resets({_FIRST_CPU}[15m]) > 0 or count_over_time({_FIRST_CPU}[15m]) < 2"
 _JUST_BOOTED = f"idelta({_FIRST_CPU}[15m]) < 0"
-CPU_AT_REST = _add_modes(f"deriv({_NO_WORK}[15m]) unless ignoring (cpu, mode) ({_INTERRUPTED})")
+_CPU_AT_REST = _add_modes(f"deriv({_NO_WORK}[15m]) unless ignoring (cpu, mode) ({_INTERRUPTED})")
 """With `rate`, the time before a series begins, after it ends or during a reboot would count as work."""
-NODE_CPU = _share_of_work(CPU_AT_REST)
+CLUSTER_CPU = f"1 - avg{of_nodes(_CPU_AT_REST, 'cpu', metric=_FIRST_CPU)}"
+NODE_CPU = _share_of_work(_CPU_AT_REST)
 NODE_CPU_NOW = _share_of_work(_add_modes(f"{_average_rate(_NO_WORK)} unless ignoring (cpu, mode) ({_JUST_BOOTED})"))
 
-MEMORY_AVAILABLE = "node_memory_MemAvailable_bytes"
-MEMORY_SIZE = "node_memory_MemTotal_bytes"
-NODE_MEMORY = name_exporters(f"1 - max by ({_EXPORTER}) ({MEMORY_AVAILABLE} / {MEMORY_SIZE})", MEMORY_SIZE)
+_MEMORY_AVAILABLE = "node_memory_MemAvailable_bytes"
+_MEMORY_SIZE = "node_memory_MemTotal_bytes"
+CLUSTER_MEMORY = f"1 - sum{of_nodes(_MEMORY_AVAILABLE)} / sum{of_nodes(_MEMORY_SIZE)}"
+NODE_MEMORY = _name_exporters(f"1 - max by ({_EXPORTER}) ({_MEMORY_AVAILABLE} / {_MEMORY_SIZE})", _MEMORY_SIZE)
 
 
 # --- file systems
@@ -78,22 +82,27 @@ def _by_file_system(aggregate: str, by_device: str) -> str:
 
 _DISKS = _by_device(f"{_DEVICES} unless node_filesystem_readonly == 1 or {_DATASETS}")
 _AVAILABLE = _by_device("node_filesystem_avail_bytes")
-DISK_USED = _by_file_system("sum", f"{_DISKS} - ({_by_device('node_filesystem_free_bytes')} or {_AVAILABLE})")
+_DISK_USED = _by_file_system("sum", f"{_DISKS} - ({_by_device('node_filesystem_free_bytes')} or {_AVAILABLE})")
 """The used bytes of each file system of a node. As in `df`, blocks that are reserved for root count as nothing."""
-DISK_AVAILABLE = _by_file_system("max", f"{_AVAILABLE} and {_DISKS}")
+_DISK_AVAILABLE = _by_file_system("max", f"{_AVAILABLE} and {_DISKS}")
 """The datasets of a pool share its free space, and a quota only lowers theirs."""
 
 
-def share_used(used: str, available: str) -> str:
+def _share_used(used: str, available: str) -> str:
     """Return used / (used + available), in a form that reads each series once."""
     return f"1 / (1 + {available} / {used})"
 
 
-_USED_BY_NODE = f"sum by ({_EXPORTER}) ({DISK_USED})"
-_AVAILABLE_BY_NODE = f"sum by ({_EXPORTER}) ({DISK_AVAILABLE})"
-NODE_DISK = name_exporters(share_used(_USED_BY_NODE, _AVAILABLE_BY_NODE), _SIZE)
-NODE_DISK_SIZE = name_exporters(f"{_USED_BY_NODE} + {_AVAILABLE_BY_NODE}", _SIZE)
-NODE_FULLEST_DISK = name_exporters(f"max by ({_EXPORTER}) ({share_used(DISK_USED, DISK_AVAILABLE)})", _SIZE)
+_ALL_USED = f"sum{of_nodes(_DISK_USED, 'disk', metric=_SIZE)}"
+_ALL_AVAILABLE = f"sum{of_nodes(_DISK_AVAILABLE, 'disk', metric=_SIZE)}"
+CLUSTER_DISK = _share_used(_ALL_USED, _ALL_AVAILABLE)
+CLUSTER_DISK_SIZE = f"{_ALL_USED} + {_ALL_AVAILABLE}"
+
+_USED_BY_NODE = f"sum by ({_EXPORTER}) ({_DISK_USED})"
+_AVAILABLE_BY_NODE = f"sum by ({_EXPORTER}) ({_DISK_AVAILABLE})"
+NODE_DISK = _name_exporters(_share_used(_USED_BY_NODE, _AVAILABLE_BY_NODE), _SIZE)
+NODE_DISK_SIZE = _name_exporters(f"{_USED_BY_NODE} + {_AVAILABLE_BY_NODE}", _SIZE)
+NODE_FULLEST_DISK = _name_exporters(f"max by ({_EXPORTER}) ({_share_used(_DISK_USED, _DISK_AVAILABLE)})", _SIZE)
 
 
 # --- pods
@@ -124,28 +133,32 @@ POD_CPU = (
     + f" or max by ({_POD}) (deriv({_CPU_TIME_OF_PODS}) and count_over_time({_CPU_TIME_OF_PODS}) > 1)"
 )
 
+_OWNER = "workload, workload_type, owner_kind, owner_name"
+_WORKLOAD_TYPES = {"ReplicaSet": "deployment", "StatefulSet": "statefulset", "DaemonSet": "daemonset", "Job": "job"}
 _SOURCE = f"job, service, metrics_path, cpu, {REPLICA}"
 CPU_IN_4_HOURS = f"sum by ({CONTAINER}, {_SOURCE}) (increase({_CPU_TIME}[4h])) / 14400"
 """By each source: a container has a new series after each restart. VictoriaMetrics's `rate` would count both fully."""
 
 
-def select_owners(window: str = "") -> str:
-    """Return one series for each pod that exists now or in a window, with its workload; a CronJob's runs count as one.
+def by_workload(promql: str, identity: str = CONTAINER, window: str = "") -> str:
+    """Return the sum over each workload's pods: those that exist, or those that did within a window.
 
-    kube-prometheus-stack has a rule for this. Elsewhere, the name of the pod's owner tells.
+    kube-prometheus-stack has a rule that names a pod's workload. Elsewhere, the pod's owner tells.
     """
+    sources = ("namespace_workload_pod:kube_pod_owner:relabel", "kube_pod_owner")
+    rule, owner = (f"last_over_time({source}[{window}])" if window else source for source in sources)
+    owners = f"topk by ({_POD}) (1, max by ({_POD}, {_OWNER}) ({rule} or on ({_POD}) {owner}))"
+    by_pod = f"sum by ({_POD}) (max by ({identity}) ({promql}))"
+    by_owner = f"sum by (namespace, {_OWNER}) ({by_pod} * on ({_POD}) group_left ({_OWNER}) {owners})"
+    return f"sum by (namespace, workload, workload_type) ({_name_workloads(by_owner)})"
 
-    def select(selector: str) -> str:
-        return f"last_over_time({selector}[{window}])" if window else selector
 
-    owners = select('kube_pod_owner{owner_kind!="ReplicaSet"}')
-    owners = f'label_replace({owners}, "workload", "$1", "owner_name", "(.+)")'
-    for kind in ("StatefulSet", "DaemonSet", "Job"):
-        owners = f'label_replace({owners}, "workload_type", "{kind.lower()}", "owner_kind", "{kind}")'
-    deployments = select('kube_pod_owner{owner_kind="ReplicaSet"}')
-    deployments = f'label_replace({deployments}, "workload", "$1", "owner_name", "(.+)-[^-]+")'
-    deployments = f'label_replace({deployments}, "workload_type", "deployment", "owner_kind", ".+")'
-    rule = select("namespace_workload_pod:kube_pod_owner:relabel")
-    first = f"{rule} or on ({_POD}) {deployments} or on ({_POD}) {owners}"
-    named = f'label_replace({first}, "workload", "$1", "workload", "(.+)-[0-9]{{8,}}")'
-    return f"topk by ({_POD}) (1, max by ({_POD}, workload, workload_type) ({named}))"
+def _name_workloads(by_owner: str) -> str:
+    """Return series with the labels of that rule. A Deployment's ReplicaSets count as one, as do a CronJob's runs."""
+    named = f'label_join({by_owner}, "owner", "/", "owner_kind", "owner_name")'
+    named = f'label_replace({named}, "workload", "$1", "owner_name", "(.+)")'
+    named = f'label_replace({named}, "workload", "$1", "owner", "ReplicaSet/(.+)-[^-]+")'
+    named = f'label_replace({named}, "workload", "$1", "workload", "(.+)-[0-9]{{8,}}")'
+    for kind, workload_type in _WORKLOAD_TYPES.items():
+        named = f'label_replace({named}, "workload_type", "{workload_type}", "owner_kind", "{kind}")'
+    return named
