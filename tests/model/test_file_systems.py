@@ -14,6 +14,7 @@ OTHER_NAS = {"nfs": {"server": "192.168.7.51", "path": "/tank"}}
 NFS_DRIVER = {"csi": {"driver": "nfs.csi.k8s.io", "volumeAttributes": {"server": "192.168.7.50"}}}
 SMB = {"csi": {"driver": "smb.csi.k8s.io", "volumeAttributes": {"source": "//files.example.org/media"}}}
 LONGHORN = {"csi": {"driver": "driver.longhorn.io"}}
+ISCSI = {"iscsi": {"targetPortal": "192.168.7.50:3260"}}
 CEPHFS = {"csi": {"driver": "cephfs.csi.ceph.com"}}
 
 
@@ -54,6 +55,7 @@ def describe(facts, used):
         pytest.param(NAS, NAS, "100Gi", 30, (2, 2), id="datasets with quotas"),
         pytest.param(NAS, OTHER_NAS, "100Gi", 80, (2, 0), id="two addresses that may be one server"),
         pytest.param(LONGHORN, LONGHORN, "100Gi", 80, (2, 2), id="equal block volumes"),
+        pytest.param(ISCSI, ISCSI, "100Gi", 80, (2, 2), id="equal block volumes without a driver"),
         pytest.param(CEPHFS, CEPHFS, "1Gi", 80, (1, 0), id="CephFS without quotas"),
         pytest.param(local("ash"), local("ash"), "100Gi", 80, (1, 0), id="folders of a node"),
         pytest.param(local("ash"), local("elm"), "100Gi", 80, (2, 2), id="equal disks of two nodes"),

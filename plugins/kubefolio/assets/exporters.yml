@@ -36,7 +36,7 @@
     container_cpu_usage_seconds_total: [pod.cpu]
     container_memory_working_set_bytes: [pod.memory]
     kubelet_volume_stats_used_bytes: [volume.*]
-    kubelet_pod_start_total_duration_seconds_sum: [pods.startup_time]
+    kubelet_pod_start_total_duration_seconds_sum and _count: [pods.startup_time]
   if_empty: The charts of applications need kube_pod_owner from kube-state-metrics, and the kubelet's container metrics
 
 - id: alerts

@@ -9,6 +9,12 @@ PROBE_LABELS = {
 }
 """The metrics of the blackbox exporter, Gatus and Uptime Kuma, with the labels that tell probes apart."""
 
+_BOOT = "/(boot|efi)(/.*)?"
+_VOLUMES = ".*/kubelet/.+|.*/pods/[^/]+/volume.*|.*/plugins/kubernetes[.]io/.+"
+NOT_BOOT = f'mountpoint!~"{_BOOT}"'
+NEITHER_BOOT_NOR_VOLUME = f'mountpoint!~"{_BOOT}|{_VOLUMES}"'
+"""Matchers for the file systems of a node, without those for booting and the volumes of pods."""
+
 _KNOWN_NODES = "last_over_time(kube_node_info[1h])"
 _NODES = (
     "topk by (instance) (1, "

@@ -184,10 +184,10 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         by_node: dict[str, float | Missing] = {usage.name: getattr(usage, suffix) for usage in facts.node_usage.known}
         if not by_node:
             raise NotReadError(Missing("metrics-server has measured no node yet", "not-reported"))
-        names = [node.name for node in _list_real_nodes(facts)]
-        if any(name not in by_node for name in names):
+        nodes = _list_real_nodes(facts)
+        if any(node.name not in by_node or node.is_down for node in nodes):
             raise NotReadError(Missing("metrics-server has not measured every node", "not-reported"))
-        return sum(need(by_node[name]) for name in names)
+        return sum(need(by_node[node.name]) for node in nodes)
 
     def used_by(facts: FactSet, application: Application) -> float:
         read: Callable[[PodUsage], float] = attrgetter(suffix)

@@ -22,9 +22,11 @@ def build_pod_meter(facts: FactSet, catalogue: Catalogue) -> PodMeter | None:
     is_by_workload = replaced & {"workload.cpu", "workload.memory"} and not replaced & {"pod.cpu", "pod.memory"}
     cpu = answer(facts, catalogue.by_id["pod.cpu"])
     memory = answer(facts, catalogue.by_id["pod.memory"])
-    if is_by_workload or isinstance(memory, Missing):
+    if is_by_workload or isinstance(memory, Missing) or memory.from_snapshot:
         return None
-    return PodMeter(facts, None if isinstance(cpu, Missing) else cpu, memory)
+    if facts.queries.origin.from_snapshot and not facts.pods.origin.from_snapshot:  # a workload outlasts its pods
+        return None
+    return PodMeter(facts, None if isinstance(cpu, Missing) or cpu.from_snapshot else cpu, memory)
 
 
 def index_current_usage(

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from functools import partial
+from math import fsum
 
+from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
-from kubefolio.measures.base import Measure
+from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.measures.promql import BY_ID, answer, latest
 from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, read_present
 
@@ -33,9 +35,21 @@ def find_node_total(facts: FactSet, query: Query) -> NodeTotal | None:
     return add_up_nodes(facts, read_present(facts, result), sizes)
 
 
-def _read_share(facts: FactSet, query: Query) -> float:
+def _read_share(facts: FactSet, query: Query) -> float | Windowed:
+    """Return the used share. Nodes that are left out could be empty or full, so that a failure meets no target."""
     total = find_node_total(facts, query)
-    return total.share if total else latest(facts, query)
+    if total is None:
+        return latest(facts, query)
+    if not total.left_out:
+        return total.share
+    bounds = Bounds(0, 1)
+    if all(total.left_out):
+        covered = total.size / (total.size + fsum(filter(None, total.left_out)))
+        bounds = Bounds(total.share * covered, total.share * covered + 1 - covered)
+    whole = len(total.nodes) + len(total.left_out)
+    return Windowed(
+        total.share, None, "", bounds, tr("on {count} of {whole} nodes", count=len(total.nodes), whole=whole)
+    )
 
 
 def _measure_share(resource: str, title: str, definition: str) -> Measure:

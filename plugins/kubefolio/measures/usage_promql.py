@@ -5,7 +5,7 @@ container and its predecessor. So each expression says which series are the same
 before it adds.
 """
 
-from kubefolio.facts.series import of_nodes
+from kubefolio.facts.series import NEITHER_BOOT_NOR_VOLUME, NOT_BOOT, of_nodes
 
 CONTAINER = "namespace, pod, container"
 REPLICA = "prometheus, prometheus_replica, replica"
@@ -14,7 +14,7 @@ _POD = "namespace, pod"
 
 
 def _average_rate(counter: str) -> str:
-    """Return a counter's mean rate in the last 15 minutes, or since its series began; after a reset, its latest rate.
+    """Return a counter's mean rate over 15 minutes; of a younger series its trend, after a reset its latest rate.
 
     Prometheus's `rate` would count the time before a series began, and VictoriaMetrics's wouldn't.
     """
@@ -63,10 +63,8 @@ NODE_MEMORY = _name_exporters(f"1 - max by ({_EXPORTER}) ({_MEMORY_AVAILABLE} / 
 
 _SIZE = "node_filesystem_size_bytes"
 _DISK_TYPES = "ext[234]|xfs|btrfs|bcachefs|f2fs|jfs|reiserfs|ubifs|ntfs3?|fuseblk|exfat|vfat|"
-_BOOT = "/(boot|efi)(/.*)?"
-_VOLUMES = ".*/kubelet/.+|.*/pods/[^/]+/volume.*|.*/plugins/kubernetes[.]io/.+"
-_DEVICES = f'{_SIZE}{{fstype=~"{_DISK_TYPES}",mountpoint!~"{_BOOT}|{_VOLUMES}",device!~"/dev/zram.*"}}'
-_DATASETS = f'{_SIZE}{{fstype="zfs",mountpoint!~"{_BOOT}",device!~".*@.*"}}'
+_DEVICES = f'{_SIZE}{{fstype=~"{_DISK_TYPES}",{NEITHER_BOOT_NOR_VOLUME},device!~"/dev/zram.*"}}'
+_DATASETS = f'{_SIZE}{{fstype="zfs",{NOT_BOOT},device!~".*@.*"}}'
 """Those of pods' volumes too: unlike the bytes of another volume, a dataset's are in no other file system."""
 
 
@@ -108,11 +106,8 @@ NODE_FULLEST_DISK = _name_exporters(f"max by ({_EXPORTER}) ({_share_used(_DISK_U
 # --- pods
 
 _CONTAINERS = 'container!~"|POD"'
-_WHOLE_PODS = '{container="",image="",pod!=""}'
-"""Only for pods whose containers have no series, as with cri-dockerd."""
 WORKING_SET = f"container_memory_working_set_bytes{{{_CONTAINERS}}}"
 _CPU_TIME = f'container_cpu_usage_seconds_total{{{_CONTAINERS},cpu=~"total|"}}'
-_CPU_TIME_OF_PODS = f"container_cpu_usage_seconds_total{_WHOLE_PODS}[15m]"
 _ENDED_AFTER_S = 90
 """A container has ended if its last sample is so much older than that of another one in its pod."""
 
@@ -124,14 +119,9 @@ def _add_running(values: str, metric: str, condition: str = "") -> str:
     return f"sum by ({_POD}) ({values} and topk by ({CONTAINER}) (1, {running}{condition}))"
 
 
-POD_MEMORY = (
-    f"({_add_running(WORKING_SET, WORKING_SET)} or max by ({_POD}) (container_memory_working_set_bytes{_WHOLE_PODS}))"
-    " > 0"  # it's 0 if the kernel has no memory cgroup
-)
-POD_CPU = (
-    _add_running(_average_rate(_CPU_TIME), _CPU_TIME, f" and count_over_time({_CPU_TIME}[15m]) > 1")
-    + f" or max by ({_POD}) (deriv({_CPU_TIME_OF_PODS}) and count_over_time({_CPU_TIME_OF_PODS}) > 1)"
-)
+POD_MEMORY = f"{_add_running(WORKING_SET, WORKING_SET)} > 0"
+"""It's 0 if the kernel has no memory cgroup."""
+POD_CPU = _add_running(_average_rate(_CPU_TIME), _CPU_TIME, f" and count_over_time({_CPU_TIME}[15m]) > 1")
 
 _OWNER = "workload, workload_type, owner_kind, owner_name"
 _WORKLOAD_TYPES = {"ReplicaSet": "deployment", "StatefulSet": "statefulset", "DaemonSet": "daemonset", "Job": "job"}

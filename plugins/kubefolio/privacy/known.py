@@ -17,7 +17,7 @@ from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import QueryResult, Series
 from kubefolio.facts.promql_text import STRING, strip_comments
-from kubefolio.facts.series import API_SERVERS
+from kubefolio.facts.series import API_SERVERS, NEITHER_BOOT_NOR_VOLUME, NOT_BOOT
 from kubefolio.facts.workloads import Owner
 from kubefolio.privacy.aliases import HOSTS, Kind
 from kubefolio.privacy.columns import list_columns
@@ -47,6 +47,7 @@ PLAIN_LABELS = frozenset(
         "alertname",
         "alertstate",
         "code",
+        "cpu",
         "device",
         "fstype",
         "handler",
@@ -70,6 +71,7 @@ PLAIN_LABELS = frozenset(
 """Labels without names; all others may have the name of a namespace or a customer."""
 _MATCHER = re.compile(rf"(?P<label>\w+|{STRING})(?P<sign>\s*(?:=~|!~|!=|=)\s*)(?P<value>{STRING})")
 """A label in a PromQL query, as in `namespace="web"`."""
+_UPSTREAM_MATCHERS = ('reporter="destination"', NOT_BOOT, NEITHER_BOOT_NOR_VOLUME)
 _HOST = re.compile(r"[\w-]+(?:\.[\w-]+)*")
 
 Finder = Callable[[str], Iterable[tuple[Kind, str]]]
@@ -181,8 +183,8 @@ def name_nodes(node: Step, name: Step = str, label: Step = str) -> dict[type, St
         return msgspec.structs.replace(fact, locator=name(fact.locator)) if fact.source == "gitops" else fact
 
     def match(matcher: re.Match[str]) -> str:
-        is_upstreams = f"up{{{matcher[0]}}}" == API_SERVERS or matcher[0] == 'reporter="destination"'
-        if is_upstreams:  # the charts' and Istio's names, not the owner's
+        is_upstreams = f"up{{{matcher[0]}}}" == API_SERVERS or matcher[0] in _UPSTREAM_MATCHERS
+        if is_upstreams:  # the names of charts, Istio and Linux, not the owner's
             return matcher[0]
         step = node if matcher["label"] in NODE_LABELS else str if matcher["label"] in PLAIN_LABELS else name
         quote = matcher["value"][0]

@@ -88,6 +88,36 @@ def test_the_usage_of_a_hidden_application_cannot_be_worked_out():
     assert read_texts(first, REST)[-1] == "Outside pods, and hidden applications 5.5 GiB 3 CPU"
 
 
+def test_a_pod_of_no_application_in_a_hidden_namespace_gets_no_row():
+    bare = pod("shop", "b", "ash")
+    bare["metadata"] = thing("v1", "Pod", "shop/import", {})["metadata"]
+    editions = [measure([*OBJECTS, bare], GIBS | {"shop/import": gibs}) for gibs in (1, 2)]
+    first, second = (show(public(facts, names=Choice(hide=("shop",))), Site()) for facts in editions)
+    assert first == second
+
+
+def test_a_node_that_fails_meets_no_target_for_the_total():
+    down = node("oak")
+    down["status"]["conditions"] = [{"type": "Ready", "status": "False"}]
+    usage = measure_all(measure([*OBJECTS, down], hosts=("ash", "elm", "oak")))["memory.usage"]
+    assert usage.value == 0.4
+    assert (usage.bounds.low, usage.bounds.high) == pytest.approx((0.8 / 3, 1.8 / 3))
+    assert "on 2 of 3 nodes" in usage.text
+
+
+def test_pods_values_from_an_older_reading_are_not_the_present():
+    facts = measure()
+    results = tuple(replace(result, from_snapshot=result.id == "pod.memory") for result in facts.queries.known)
+    assert "What uses the most" not in show(replace(facts, queries=replace(facts.queries, value=results)))
+
+
+def test_the_public_site_prints_our_queries_of_usage_as_they_were_asked():
+    queries = [query for query in BY_ID.values() if query.id.startswith(("cluster.", "node.", "pod.", "workload."))]
+    results = tuple(query.answered(()) for query in queries)
+    facts = replace(read_objects(OBJECTS), queries=Reading(results, Origin("prometheus", "", NOW)))
+    assert public(facts).queries.known == results
+
+
 def test_a_node_named_like_a_namespace_changes_no_public_number():
     objects = [node("redis"), deployment("redis/redis"), pod("redis", "a", "redis")]
     facts = measure(objects, {"redis/redis-5d9c7b8f6-a": 2}, hosts=["redis"])

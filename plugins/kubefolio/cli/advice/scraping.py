@@ -55,10 +55,20 @@ def _explain_empty(facts: FactSet, exporter: Exporter, queries: Sequence[str]) -
     """Yield the advice for queries that have no series, though their exporter is scraped."""
     needed = exporter.index_needed(queries)
     for series, names in needed.items():
+        if series.startswith("kubelet_volume") and not _may_have_volume_metrics(facts):
+            continue
         values = name_values(facts, [series], is_scraped=True)
-        yield "\n".join([f"has no {series}, so nothing on {shorten(names, _MAX_NAMED)}", *values])
+        yield "\n".join([f"has no usable {series}, so nothing on {shorten(names, _MAX_NAMED)}", *values])
     if others := [query for query in queries if not any(query in names for names in needed.values())]:
         yield f"has nothing on {shorten(others, _MAX_NAMED)}\n{exporter.if_empty}"
+
+
+def _may_have_volume_metrics(facts: FactSet) -> bool:
+    """Return whether a running pod mounts a volume that's no folder of its node, as a hostPath is."""
+    folders = {volume.name for volume in seen(facts.volumes) if not volume.driver and volume.is_node_bound is True}
+    mounted = {(pod.namespace, name) for pod in list_running(seen(facts.pods)) for name in pod.claims}
+    claims = seen(facts.volume_claims)
+    return any((claim.namespace, claim.name) in mounted and claim.volume not in folders for claim in claims)
 
 
 def _explain_unmeasured_nodes(facts: FactSet, results: Sequence[QueryResult]) -> Iterator[str]:

@@ -74,8 +74,10 @@ def _may_be_folder(claim: VolumeClaim, volume: Volume | None, file_system_bytes:
     """Return False for a volume that a driver made for its claim. Two new ones of those have equal numbers too."""
     if not has_own_size(claim, file_system_bytes):
         return True
-    if volume:
-        return bool(volume.server or volume.server_number or not volume.driver)
+    if volume and (volume.server or volume.server_number):
+        return True
+    if volume and (volume.driver or volume.is_node_bound is True):
+        return not volume.driver  # a local path may be a folder
     return not isinstance(claim.access_modes, Missing) and any(mode.endswith("Many") for mode in claim.access_modes)
 
 

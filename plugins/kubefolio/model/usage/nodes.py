@@ -19,6 +19,8 @@ class NodeTotal(NamedTuple):
     share: float
     size: float
     nodes: frozenset[str]
+    left_out: tuple[float | None, ...] = ()
+    """The size of each real node that's down or not measured; None if that's unknown."""
 
 
 def is_current(facts: FactSet, points: tuple[Point, ...], step_s: int) -> bool:
@@ -49,4 +51,5 @@ def add_up_nodes(facts: FactSet, shares: Mapping[str, float], sizes: Mapping[str
         return None
     size = fsum(sizes[name] for name in measured)  # the same in any order, and aliases change the order
     used = fsum(shares[name] * sizes[name] for name in measured)
-    return NodeTotal(used / size, size, frozenset(measured))
+    others = {node.name for node in seen(facts.nodes) if not node.is_virtual}.difference(measured)
+    return NodeTotal(used / size, size, frozenset(measured), tuple(map(sizes.get, sorted(others))))

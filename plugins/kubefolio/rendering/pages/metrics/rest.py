@@ -11,6 +11,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application
 from kubefolio.model.usage.pods import list_running, list_silent_nodes, split_unowned
+from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import DISK, MEMORY, Amount, Bar, Resource, add_amounts, read_amount
 from kubefolio.rendering.pages.metrics.rankings import Ranking, read_column
@@ -57,7 +58,8 @@ def describe_rest(world: World, ranking: Ranking, totals: Mapping[Resource, Tota
             outside[resource] = Bar("")
             notes.append(_explain_excess(resource, ranking))
     if is_usage and has_all_pods:
-        title = tr("Outside pods, and hidden applications") if world.hidden else tr("Outside pods")
+        has_hidden = world.hidden or any(is_hidden(pod.name, pod.namespace) for pod in seen(world.facts.pods))
+        title = tr("Outside pods, and hidden applications") if has_hidden else tr("Outside pods")
         rows[title] = [Bar("") if resource is DISK else outside.get(resource) for resource in ranking.resources]
     return Rest(rows, list(dict.fromkeys(notes)))
 
@@ -84,7 +86,8 @@ def _measure_unowned(world: World, resources: Sequence[Resource]) -> Iterator[tu
     """Yield the rows of the pods that belong to no application."""
     applications = () if isinstance(world.all_applications, Missing) else world.all_applications
     titles = (tr("Kubernetes' own pods"), tr("Other pods"))
-    for title, pods in zip(titles, split_unowned(world.facts, applications), strict=True):
+    for title, unowned in zip(titles, split_unowned(world.facts, applications), strict=True):
+        pods = [pod for pod in unowned if not is_hidden(pod.name, pod.namespace)]
         if not world.current_usage and pods:
             yield title, {resource: Amount(resource.add_requests(pods)) for resource in resources}
         elif world.pod_meter and list_running(pods):
@@ -96,7 +99,7 @@ def _list_shown_pods(world: World) -> list[Pod]:
     """Return the unfinished pods that have a node, without those of hidden applications."""
     hidden = {(pod.namespace, pod.name) for application in world.hidden for pod in application.pods}
     placed = [pod for pod in seen(world.facts.pods) if pod.node and not pod.is_finished]
-    return [pod for pod in placed if (pod.namespace, pod.name) not in hidden]
+    return [pod for pod in placed if (pod.namespace, pod.name) not in hidden and not is_hidden(pod.name, pod.namespace)]
 
 
 def _has_pods_elsewhere(world: World, total: Total) -> bool:

@@ -16,8 +16,7 @@ from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Re
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad
 from kubefolio.rendering.pages.reliability.machines import trace_week
 
-_MOST_DISAGREEMENT = 0.05
-"""A chart that ends further from the total is about other machines than the nodes."""
+_MOST_DISAGREEMENT = 0.02
 
 
 class Total(NamedTuple):
@@ -56,9 +55,24 @@ def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total 
     else:
         return None
     if resource is DISK:
-        total = _with_disk_size(total, share, of_nodes.size if of_nodes else _read_disk_size(world))
-    has_chart = week and abs(week[-1].value - share) <= _MOST_DISAGREEMENT
-    return total._replace(week=trace_week(world, week)) if has_chart else total
+        has_own_size = any(query.id == "cluster.disk_size" for query in world.site.catalogue.own_queries)
+        total = _with_disk_size(
+            total, share, of_nodes.size if of_nodes and not has_own_size else _read_disk_size(world)
+        )
+    if not week or (of_nodes and _charts_other_machines(world, load)):
+        return total
+    return total._replace(week=trace_week(world, week))
+
+
+def _charts_other_machines(world: World, load: NodeLoad) -> bool:
+    """Return whether the charts' memory isn't that of the nodes. Without kube-state-metrics, they include a NAS."""
+    week = _read_week(world, MEMORY)
+    shares = load.exported[MEMORY]
+    size = _add_sizes(load, MEMORY, shares)
+    if not (week and size):
+        return False
+    used = sum(share * load.find_size(name, MEMORY) for name, share in shares.items())
+    return abs(week[-1].value - used / size) > _MOST_DISAGREEMENT
 
 
 def _read_disk_size(world: World) -> float | Missing:
