@@ -14,8 +14,8 @@ from kubefolio.sources.prometheus import PrometheusSettings, connect
 
 GUIDE = (Path(__file__).parents[1] / "guide/docs/reference/options.md").read_text("utf-8")
 LIMITS = {
-    "`history.jsonl`, in bytes": "pipeline.history.MAX_HISTORY_BYTES",
-    "`claims.yml`, in bytes": "pipeline.written.MAX_BYTES",
+    "`history.jsonl`, in bytes": "pipeline.recording.history.MAX_HISTORY_BYTES",
+    "`claims.yml`, in bytes": "pipeline.own_pages.written.MAX_BYTES",
     "A dump, in bytes": "sources.kubernetes.dump_limits.MAX_FILE_BYTES",
     "YAML in a dump, in bytes": "sources.kubernetes.dump_limits.MAX_YAML_BYTES",
     "Values in a dump's JSON": "sources.kubernetes.dump_limits.MAX_JSON_VALUES",

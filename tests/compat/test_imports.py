@@ -130,6 +130,16 @@ def test_a_package_still_has_the_modules_that_moved_out_of_it():
     assert import_module("kubefolio.sources.gitops").kustomize.Kustomize.__module__.endswith(".render.kustomize")
 
 
+def test_a_star_import_has_the_names_that_left_a_module():
+    assert {"read_site", "record_state"} <= set(import_module("kubefolio.pipeline.read").__all__)
+
+
+def test_an_assignment_to_an_old_path_reaches_the_new_one():
+    old = import_module("kubefolio.pipeline.live")
+    old.SET_BY_A_HOOK = 7
+    assert vars(import_module("kubefolio.pipeline.reading.live")).pop("SET_BY_A_HOOK") == 7
+
+
 def test_unknown_names_stay_errors():
     assert not hasattr(import_module("kubefolio.settings"), "nothing")
     with pytest.raises(ModuleNotFoundError):

@@ -21,7 +21,7 @@ def _find_name(module: str, name: str) -> object:
             return getattr(import_module(_PREFIX + home), name)
     if f"{module}.{name}" in MOVED_MODULES:
         return import_module(f"{_PREFIX}{module}.{name}")
-    if module in MOVED_MODULES and name == "__all__":
+    if name == "__all__" and (module in MOVED_MODULES or module in MOVED_NAMES):
         return _list_names(module)
     if module in MOVED_MODULES and not name.startswith("__"):
         return getattr(import_module(_PREFIX + MOVED_MODULES[module]), name)
@@ -29,8 +29,8 @@ def _find_name(module: str, name: str) -> object:
 
 
 def _list_names(module: str) -> list[str]:
-    """Return the public names of a module that moved."""
-    names = dir(import_module(_PREFIX + MOVED_MODULES[module]))
+    """Return the public names of a module that moved or lost names."""
+    names = dir(import_module(_PREFIX + MOVED_MODULES.get(module, module)))
     for moved in MOVED_NAMES.get(module, {}).values():
         names += moved.split()
     return [name for name in names if not name.startswith("_")]
@@ -45,6 +45,17 @@ def _lend_methods(borrower: type, lender_path: str) -> None:
             setattr(borrower, member, getattr(lender, member))
 
 
+class _MovedModule(ModuleType):
+    """An old path. What a hook assigns to it reaches the module that the product uses."""
+
+    def __setattr__(self, name: str, value: object) -> None:
+        if name.startswith("__") or isinstance(value, ModuleType):  # set by the import system
+            super().__setattr__(name, value)
+        else:
+            home = MOVED_MODULES[self.__name__.removeprefix(_PREFIX)]
+            setattr(import_module(_PREFIX + home), name, value)
+
+
 class _Loader(SourceFileLoader):
     """Loads a module, if it still has a file, and lets it find the names and methods that moved out."""
 
@@ -52,6 +63,7 @@ class _Loader(SourceFileLoader):
         name = self.name.removeprefix(_PREFIX)
         if name in MOVED_MODULES:
             vars(module)["__dir__"] = partial(_list_names, name)
+            module.__class__ = _MovedModule
         else:
             super().exec_module(module)
         vars(module).setdefault("__getattr__", partial(_find_name, name))

@@ -328,7 +328,7 @@ MOVED_NAMES = {
         "compat.constants": "AVAILABLE BY_WORKLOAD FIRING FREE IDLE LOCAL MEMORY MUTUAL_TLS NODE_NAME OF_WORKLOAD SIZE",
     },
     "measures.protection": {
-        "model.mesh": "Encryption MESHES Mesh ROOT_NAMESPACE runs",
+        "model.mesh": "Encryption MESHES Mesh ROOT_NAMESPACE runs",  # its old path also has the names that it lost
         "model.security.workload_security": "NO_OPERATOR Protection T",
         "integrations.istio": "ISTIOD ZTUNNEL",
     },

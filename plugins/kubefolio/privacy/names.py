@@ -237,7 +237,7 @@ class Names:
                 continue  # that still hides it, and spares its namesakes elsewhere
             if key_of(name) in shared and self.alias_of(former) in hidden_by_owner:
                 self.only_of_hidden.update(() if name in listed else (name,))
-                continue  # likewise its former name: see `model.drafts`
+                continue  # likewise its former name: see `model.grouping.drafts`
             was_hidden = any(
                 is_hidden(text) or any(map(self.is_hidden, _list_runs(text))) for text in (namespace, former)
             )

@@ -17,9 +17,7 @@ from kubefolio.facts.past.history_parts import select_public
 from kubefolio.facts.problems import failed_sources
 from kubefolio.measures import Catalogue
 from kubefolio.pipeline.callbacks import Fault, Warn
-from kubefolio.pipeline.edition import (
-    Edition,
-)
+from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.reading.losses import lists_nothing
 from kubefolio.pipeline.recording.history import (
@@ -51,7 +49,7 @@ class Recorder:
     config_file: Path
 
     def may_record(self, policy: Policy) -> bool:
-        """Return whether the edition has live facts, which stop no build and have the history's aliases."""
+        """Return whether a cluster is live, no problem stops the build, and the alias key is the history's."""
         if list_blockers(judge_sources(self.edition), policy):
             return False
         is_live = any(cluster.is_live for cluster in self.edition.clusters)
