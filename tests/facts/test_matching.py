@@ -2,7 +2,7 @@
 
 import pytest
 
-from kubefolio.facts.matching import NodeFinder, keep_running_pods
+from kubefolio.facts.matching import PARTIAL, NodeFinder, add_up_containers
 from kubefolio.facts.metrics import Point, Series
 from kubefolio.measures.promql import BY_ID
 from tests.scenarios.moments import NOW
@@ -51,7 +51,26 @@ def test_every_machine_counts_if_no_node_is_known():
     assert match(*answer, finder=NodeFinder({})) == {"nas": 1, "elm": 1}
 
 
+def add_up(pods, *containers):
+    answer = tuple(series(namespace="web", pod=name, container=container) for name, container in containers)
+    result = add_up_containers(BY_ID["pod.memory"].answered(answer), pods)
+    return {dict(line.labels)["pod"]: (line.points[0].value, PARTIAL in line.labels) for line in result.known}
+
+
 def test_only_running_pods_keep_their_series():
-    answer = tuple(series(namespace="web", pod=name) for name in ("deleted", "finished", "running"))
     pods = [pod("running"), pod("finished", phase="Succeeded")]
-    assert keep_running_pods(BY_ID["pod.memory"].answered(answer), pods).known == answer[2:]
+    assert add_up(pods, *((name, "app") for name in ("deleted", "finished", "running"))) == {"running": (1, False)}
+
+
+@pytest.mark.parametrize(
+    ("runs", "expected"),
+    [
+        ({"app": True, "proxy": True}, (2, False)),
+        ({"app": False, "proxy": True}, (1, False)),
+        ({"app": False, "proxy": False}, (0, False)),
+        ({"app": True, "proxy": True, "logs": True}, (2, True)),
+    ],
+)
+def test_a_pod_has_the_sum_of_the_containers_that_run(runs, expected):
+    pods = [pod("shop", container_runs=tuple(runs.items()))]
+    assert add_up(pods, ("shop", "app"), ("shop", "proxy")) == {"shop": expected}

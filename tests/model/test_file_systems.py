@@ -29,7 +29,10 @@ def local(node):
 def list_objects(name, source, size, node):
     """Yield a claim with its volume, and a pod that mounts it."""
     status = {"phase": "Bound", "capacity": {"storage": size}}
-    yield thing("v1", "PersistentVolumeClaim", f"media/{name}", {"volumeName": name}, status=status)
+    modes = ["ReadWriteMany" if source is CEPHFS else "ReadWriteOnce"]
+    yield thing(
+        "v1", "PersistentVolumeClaim", f"media/{name}", {"volumeName": name, "accessModes": modes}, status=status
+    )
     yield {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name}, "spec": source}
     mount = {"name": "data", "persistentVolumeClaim": {"claimName": name}}
     spec = {"nodeName": node, "containers": [{"name": "app", "image": "app:1"}], "volumes": [mount]}
@@ -56,6 +59,7 @@ def describe(facts, used):
         pytest.param(NAS, OTHER_NAS, "100Gi", 80, (2, 0), id="two addresses that may be one server"),
         pytest.param(LONGHORN, LONGHORN, "100Gi", 80, (2, 2), id="equal block volumes"),
         pytest.param(ISCSI, ISCSI, "100Gi", 80, (2, 2), id="equal block volumes without a driver"),
+        pytest.param(CEPHFS, CEPHFS, "100Gi", 80, (1, 0), id="one CephFS share twice"),
         pytest.param(CEPHFS, CEPHFS, "1Gi", 80, (1, 0), id="CephFS without quotas"),
         pytest.param(local("ash"), local("ash"), "100Gi", 80, (1, 0), id="folders of a node"),
         pytest.param(local("ash"), local("elm"), "100Gi", 80, (2, 2), id="equal disks of two nodes"),

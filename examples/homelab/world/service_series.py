@@ -111,6 +111,7 @@ class _Group:
     restarts: int
     broken_since: datetime | None
     pods: tuple[str, ...]
+    containers: tuple[str, ...]
     is_idle: bool = False
 
 
@@ -159,6 +160,7 @@ def _pods_of_no_application(world: Sequence[Obj], groups: Sequence[_Group]) -> I
                 restarts=0,
                 broken_since=None,
                 pods=(name,),
+                containers=_list_containers(pod),
                 is_idle=False,
             )
 
@@ -182,8 +184,23 @@ def _group(app: App, pod: Obj, pods: Sequence[Obj]) -> _Group:
         restarts=status["restartCount"],
         broken_since=parse_time(fault.since) if fault else None,
         pods=tuple(identity(one)[2] for one in pods if _workload(one) == _workload(pod)),
+        containers=_list_containers(pod),
         is_idle=app.name in _IDLE,
     )
+
+
+def _list_containers(pod: Obj) -> tuple[str, ...]:
+    """Return the names of a pod's containers, with its sidecars."""
+    sidecars = [each for each in pod["spec"].get("initContainers", ()) if each.get("restartPolicy") == "Always"]
+    return tuple(each["name"] for each in (*pod["spec"]["containers"], *sidecars))
+
+
+def _share(group: _Group, values: Sequence[int]) -> Iterator[tuple[dict[str, str], list[int]]]:
+    """Yield the labels of each container of a group, and its equal part of the values."""
+    part = [value // (len(group.pods) * len(group.containers)) for value in values]
+    for pod in group.pods:
+        for container in group.containers:
+            yield group.labels | {"pod": pod, "container": container}, part
 
 
 def _workload(pod: Obj) -> tuple[str, str]:
@@ -200,17 +217,9 @@ def _millicores(quantity: str) -> int:
 
 def _use(grid: Grid, main: Sequence[_Group], others: Sequence[_Group]) -> Iterator[Family]:
     groups = [*main, *others]
-    cpu = (
-        Series(each.labels | {"pod": pod}, hundredths([used // len(each.pods) for used in _cpu(grid, each)]))
-        for each in groups
-        for pod in each.pods
-    )
+    cpu = (Series(labels, hundredths(part)) for each in groups for labels, part in _share(each, _cpu(grid, each)))
     yield Family("container_cpu_usage_seconds_total", "counter", tuple(cpu))
-    memory = (
-        Series(each.labels | {"pod": pod}, [used // len(each.pods) for used in _memory(grid, each)])
-        for each in groups
-        for pod in each.pods
-    )
+    memory = (Series(labels, part) for each in groups for labels, part in _share(each, _memory(grid, each)))
     yield Family("container_memory_working_set_bytes", "gauge", tuple(memory))
     yield from _traffic(grid, main)
     owned = (Series(_owned(each) | {"pod": pod}, constant(grid, 1)) for each in groups for pod in each.pods)

@@ -12,6 +12,7 @@
     node_memory_MemAvailable_bytes: [cluster.memory, node.memory]
     node_filesystem_avail_bytes: [cluster.disk*, node.disk*, node.fullest_disk]
     node_boot_time_seconds: [cluster.uptime]
+  if_unmatched: If it has that series, add a node label with the name of each exporter's node
   if_empty: "For the CPU's model, start the node exporter with --collector.cpu.info"
 
 - id: kube-state-metrics
@@ -37,6 +38,7 @@
     container_memory_working_set_bytes: [pod.memory]
     kubelet_volume_stats_used_bytes: [volume.*]
     kubelet_pod_start_total_duration_seconds_sum and _count: [pods.startup_time]
+  if_unmatched: If it has that series, its namespace, pod and container labels must be those of the measured container
   if_empty: The charts of applications need kube_pod_owner from kube-state-metrics, and the kubelet's container metrics
 
 - id: alerts

@@ -15,6 +15,8 @@ from kubefolio.facts.workloads import Pod
 OF_NODES = "node."
 OF_PODS = "pod."
 """The beginnings of the ids of queries whose series are matched."""
+PARTIAL = (Untrusted("status"), Untrusted("partial"))
+"""The label of a pod's series that lacks a running container."""
 _NODE_NAME = Untrusted("nodename")
 
 _Ranked = tuple[int, Series]
@@ -81,12 +83,32 @@ def match_nodes(facts: FactSet) -> FactSet:
     return replace(facts, queries=replace(facts.queries, value=results))
 
 
-def keep_running_pods(result: QueryResult, pods: Iterable[Pod]) -> QueryResult:
-    """Return a result without the series of pods that don't run any more."""
-    if isinstance(result.series, Missing) or not result.id.startswith(OF_PODS):
+def add_up_containers(result: QueryResult, pods: Iterable[Pod]) -> QueryResult:
+    """Return a result with one series for each running pod. That of a container which ended stays for five minutes."""
+    if isinstance(result.series, Missing) or not result.series or not result.id.startswith(OF_PODS):
         return result
-    running = {(("namespace", pod.namespace), ("pod", pod.name)) for pod in pods if pod.phase == "Running"}
-    return replace(result, series=tuple(series for series in result.series if series.labels in running))
+    by_pod = defaultdict[tuple[str, str], dict[str, Point]](dict)
+    for series in result.series:
+        labels = defaultdict[str, str](str, series.labels)
+        if series.points:
+            by_pod[labels["namespace"], labels["pod"]][labels["container"]] = series.points[-1]
+    at = max((point.at for points in by_pod.values() for point in points.values()), default=None)
+    running = [pod for pod in pods if pod.phase == "Running"]
+    sums = [_add_containers(pod, by_pod[pod.namespace, pod.name], at) for pod in running] if at else []
+    return replace(result, series=tuple(sorted(filter(None, sums), key=lambda series: series.labels)))
+
+
+def _add_containers(pod: Pod, by_container: Mapping[str, Point], at: datetime) -> Series | None:
+    """Return the sum over a pod's running containers; None if none of them was measured."""
+    stopped = {name for name, runs in pod.container_runs if not runs}
+    expected = len(pod.container_runs) - len(stopped)
+    values = [point.value for name, point in by_container.items() if name not in stopped]
+    if not values and (expected or not stopped):
+        return None
+    labels = [(Untrusted("namespace"), pod.namespace), (Untrusted("pod"), pod.name)]
+    if len(values) < expected and "" not in by_container:  # an owner's query may be about whole pods
+        labels.append(PARTIAL)
+    return Series(tuple(labels), (Point(at, float(f"{sum(values):.12g}")),))
 
 
 def _index_unique(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:

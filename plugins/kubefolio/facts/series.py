@@ -15,12 +15,14 @@ NOT_BOOT = f'mountpoint!~"{_BOOT}"'
 NEITHER_BOOT_NOR_VOLUME = f'mountpoint!~"{_BOOT}|{_VOLUMES}"'
 """Matchers for the file systems of a node, without those for booting and the volumes of pods."""
 
+_HOST = "[[]?(.+?)[]]?(:[0-9]+)?"
 _KNOWN_NODES = "last_over_time(kube_node_info[1h])"
 _NODES = (
     "topk by (instance) (1, "
     f'(node_uname_info and on (nodename) label_replace({_KNOWN_NODES}, "nodename", "$1", "node", "(.+)")) '
     f"or (node_uname_info and on (node) {_KNOWN_NODES}) "
-    'or (label_replace(node_uname_info, "internal_ip", "$1", "instance", "(.+):[0-9]+") '
+    f'or (label_replace(node_uname_info, "node", "$1", "instance", "{_HOST}") and on (node) {_KNOWN_NODES}) '
+    f'or (label_replace(node_uname_info, "internal_ip", "$1", "instance", "{_HOST}") '
     f"and on (internal_ip) {_KNOWN_NODES}) "
     f"or (node_uname_info unless on () count({_KNOWN_NODES})))"
 )

@@ -209,6 +209,8 @@ class Pod(Namespaced, frozen=True):
     """None if it's the pod of a workload, and in older snapshots."""
     bypasses_proxy: Public[bool] = False
     """Whether an annotation lets inbound traffic past Istio's proxy."""
+    container_runs: Private[tuple[tuple[Untrusted, bool], ...]] = ()
+    """The name of each container that has a status, and whether it runs."""
 
     @property
     def is_finished(self) -> bool:

@@ -40,6 +40,8 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Patterns for the measures that need it, and aren't named like its queries."""
     needs: dict[str, tuple[str, ...]] = {}
     """Series of a monitoring chart, each with patterns for the queries that are empty without it."""
+    if_unmatched: str = ""
+    """What to do if those series exist, but don't say which node or pod they're about."""
 
     @property
     def query(self) -> Query:

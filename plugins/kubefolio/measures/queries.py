@@ -23,7 +23,7 @@ WORKLOAD = ("namespace", "workload", "workload_type")
 
 _EXPORTER = ("instance", "node", *NODE)
 """The labels by which `facts.matching` finds an exporter's node."""
-_POD = ("namespace", "pod")
+_CONTAINER = ("namespace", "pod", "container")
 _VOLUME_USED = "kubelet_volume_stats_used_bytes"
 _VOLUME_SIZE = f"{_VOLUME_USED} + kubelet_volume_stats_available_bytes or kubelet_volume_stats_capacity_bytes"
 """Without the blocks that are reserved for root, as in the percentage of `df`."""
@@ -72,12 +72,12 @@ def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = 
 
 
 INSTANT = (
-    _query("volume.used", f"max by ({', '.join(CLAIM)}) ({_VOLUME_USED})", CLAIM),
-    _query("volume.size", f"max by ({', '.join(CLAIM)}) ({_VOLUME_SIZE})", CLAIM),
+    _query("volume.used", usage.select_newest(_VOLUME_USED, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
+    _query("volume.size", usage.select_newest(_VOLUME_SIZE, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
     _query("node.fullest_disk", usage.NODE_FULLEST_DISK, _EXPORTER),
     _query("node.disk_size", usage.NODE_DISK_SIZE, _EXPORTER),
-    _query("pod.cpu", usage.POD_CPU, _POD),
-    _query("pod.memory", usage.POD_MEMORY, _POD),
+    _query("pod.cpu", usage.CONTAINER_CPU, _CONTAINER),
+    _query("pod.memory", usage.CONTAINER_MEMORY, _CONTAINER),
     _query("workload.measured_pods", usage.by_workload(f"{usage.WORKING_SET} >= bool 0", "namespace, pod"), WORKLOAD),
     _over_a_day(
         _query("network.refused", _count_in_a_day(_DENIED, _DENIED_IN_HUBBLE)),

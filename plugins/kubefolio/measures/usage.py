@@ -6,13 +6,13 @@ from functools import partial
 from math import fsum
 
 from kubefolio.core.language import tr
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.metrics import Query
+from kubefolio.facts.metrics import Point, Query
 from kubefolio.measures.base import Bounds, Measure, Windowed
-from kubefolio.measures.promql import BY_ID, answer, latest
-from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, read_present
+from kubefolio.measures.promql import BY_ID, answer, known_answer, latest
+from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, add_up_weeks, index_by_node, is_current, read_present
 
 _CAPACITIES = {"cpu": "cpu_cores", "memory": "memory_bytes"}
 
@@ -27,19 +27,27 @@ def find_node_total(facts: FactSet, query: Query) -> NodeTotal | None:
     result = answer(facts, of_nodes)
     if query != BY_ID[query.id] or isinstance(result, Missing) or result.digest != of_nodes.digest:
         return None
-    if resource in _CAPACITIES:
-        stated = {node.name: getattr(node.capacity, _CAPACITIES[resource]) for node in seen(facts.nodes)}
-        sizes: dict[str, float] = {name: size for name, size in stated.items() if not isinstance(size, Missing)}
-    else:
-        sizes = read_present(facts, answer(facts, BY_ID["node.disk_size"]))
-    return add_up_nodes(facts, read_present(facts, result), sizes)
+    return add_up_nodes(facts, read_present(facts, result), _read_sizes(facts, resource))
+
+
+def add_up_week(facts: FactSet, resource: str) -> tuple[Point, ...]:
+    """Return the used share of `cpu`, `memory` or `disk` in the last week, on the nodes that exist now."""
+    weeks = index_by_node(facts, answer(facts, BY_ID[f"node.{resource}"]))
+    return add_up_weeks(weeks, _read_sizes(facts, resource))
+
+
+def _read_sizes(facts: FactSet, resource: str) -> dict[str, float]:
+    if resource not in _CAPACITIES:
+        return read_present(facts, answer(facts, BY_ID["node.disk_size"]))
+    stated = {node.name: getattr(node.capacity, _CAPACITIES[resource]) for node in seen(facts.nodes)}
+    return {name: size for name, size in stated.items() if not isinstance(size, Missing)}
 
 
 def _read_share(facts: FactSet, query: Query) -> float | Windowed:
     """Return the used share. Nodes that are left out could be empty or full, so that a failure meets no target."""
     total = find_node_total(facts, query)
     if total is None:
-        return latest(facts, query)
+        return _read_own_answer(facts, query)
     if not total.left_out:
         return total.share
     bounds = Bounds(0, 1)
@@ -50,6 +58,14 @@ def _read_share(facts: FactSet, query: Query) -> float | Windowed:
     return Windowed(
         total.share, None, "", bounds, tr("on {count} of {whole} nodes", count=len(total.nodes), whole=whole)
     )
+
+
+def _read_own_answer(facts: FactSet, query: Query) -> float:
+    share = latest(facts, query)
+    result = known_answer(facts, query)
+    if not any(is_current(facts, series.points, query.step_s) for series in result.known):
+        raise NotReadError(Missing("Prometheus has no recent value", "not-reported"))
+    return share
 
 
 def _measure_share(resource: str, title: str, definition: str) -> Measure:

@@ -13,16 +13,28 @@ _EXPORTER = "instance, node"
 _POD = "namespace, pod"
 
 
-def _average_rate(counter: str) -> str:
+def _average_rate(counter: str, identity: str = "") -> str:
     """Return a counter's mean rate over 15 minutes; of a younger series its trend, after a reset its latest rate.
 
-    Prometheus's `rate` would count the time before a series began, and VictoriaMetrics's wouldn't.
+    Prometheus's `rate` would count the time before a series began, and VictoriaMetrics's wouldn't. Series with the same
+    `identity` labels are one counter, also if one takes over from another.
     """
+
+    def unite(promql: str) -> str:
+        return f"max by ({identity}) ({promql})" if identity else f"({promql})"
+
     window = f"{counter}[15m]"
     before = f"{counter} offset 15m"
-    of_window = f"({counter} - {before}) / (timestamp({counter}) - timestamp({before})) >= 0"
-    since_start = f"deriv({window}) and count_over_time({window}) > 1"
-    return f"(irate({window}) and resets({window}) > 0 or {of_window} or {since_start})"
+    seconds = f"{unite(f'timestamp({counter})')} - {unite(f'timestamp({before})')}"
+    of_window = f"({unite(counter)} - {unite(before)}) / ({seconds}) >= 0"
+    after_reset = unite(f"irate({window}) and resets({window}) > 0")
+    since_start = unite(f"deriv({window}) and count_over_time({window}) > 1")
+    return f"({after_reset} or {of_window} or {since_start})"
+
+
+def select_newest(values: str, identity: str, metric: str, condition: str = "") -> str:
+    """Return one value for each thing: that of its newest series. One that has ended stays for five minutes."""
+    return f"max by ({identity}) (({values}) and topk by ({identity}) (1, timestamp({metric}){condition}))"
 
 
 # --- nodes
@@ -51,7 +63,8 @@ _CPU_AT_REST = _add_modes(f"deriv({_NO_WORK}[15m]) unless ignoring (cpu, mode) (
 """With `rate`, the time before a series begins, after it ends or during a reboot would count as work."""
 CLUSTER_CPU = f"1 - avg{of_nodes(_CPU_AT_REST, 'cpu', metric=_FIRST_CPU)}"
 NODE_CPU = _share_of_work(_CPU_AT_REST)
-NODE_CPU_NOW = _share_of_work(_add_modes(f"{_average_rate(_NO_WORK)} unless ignoring (cpu, mode) ({_JUST_BOOTED})"))
+_RATES_NOW = _average_rate(_NO_WORK, f"{_EXPORTER}, cpu, mode")
+NODE_CPU_NOW = _share_of_work(_add_modes(f"{_RATES_NOW} unless on ({_EXPORTER}) ({_JUST_BOOTED})"))
 
 _MEMORY_AVAILABLE = "node_memory_MemAvailable_bytes"
 _MEMORY_SIZE = "node_memory_MemTotal_bytes"
@@ -108,20 +121,11 @@ NODE_FULLEST_DISK = _name_exporters(f"max by ({_EXPORTER}) ({_share_used(_DISK_U
 _CONTAINERS = 'container!~"|POD"'
 WORKING_SET = f"container_memory_working_set_bytes{{{_CONTAINERS}}}"
 _CPU_TIME = f'container_cpu_usage_seconds_total{{{_CONTAINERS},cpu=~"total|"}}'
-_ENDED_AFTER_S = 90
-"""A container has ended if its last sample is so much older than that of another one in its pod."""
-
-
-def _add_running(values: str, metric: str, condition: str = "") -> str:
-    """Return the sum over a pod's containers, each by its newest series. One that ended stays for five minutes."""
-    newest_in_pod = f"max by ({_POD}) (timestamp({metric}))"
-    running = f"timestamp({metric}) > on ({_POD}) group_left () ({newest_in_pod} - {_ENDED_AFTER_S})"
-    return f"sum by ({_POD}) ({values} and topk by ({CONTAINER}) (1, {running}{condition}))"
-
-
-POD_MEMORY = f"{_add_running(WORKING_SET, WORKING_SET)} > 0"
+CONTAINER_MEMORY = f"{select_newest(WORKING_SET, CONTAINER, WORKING_SET)} > 0"
 """It's 0 if the kernel has no memory cgroup."""
-POD_CPU = _add_running(_average_rate(_CPU_TIME), _CPU_TIME, f" and count_over_time({_CPU_TIME}[15m]) > 1")
+CONTAINER_CPU = select_newest(
+    _average_rate(_CPU_TIME), CONTAINER, _CPU_TIME, f" and count_over_time({_CPU_TIME}[15m]) > 1"
+)
 
 _OWNER = "workload, workload_type, owner_kind, owner_name"
 _WORKLOAD_TYPES = {"ReplicaSet": "deployment", "StatefulSet": "statefulset", "DaemonSet": "daemonset", "Job": "job"}

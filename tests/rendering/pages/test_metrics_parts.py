@@ -1,5 +1,7 @@
 """The Metrics page's ranking adds up to its totals, which only count real nodes that are up."""
 
+import re
+
 import pytest
 from msgspec.structs import replace
 
@@ -116,6 +118,19 @@ def test_the_public_site_prints_our_queries_of_usage_as_they_were_asked():
     results = tuple(query.answered(()) for query in queries)
     facts = replace(read_objects(OBJECTS), queries=Reading(results, Origin("prometheus", "", NOW)))
     assert public(facts).queries.known == results
+
+
+def test_the_totals_have_charts_although_only_the_nodes_have_series():
+    facts = measure()
+    results = tuple(result for result in facts.queries.known if not result.id.startswith("cluster."))
+    page = show(replace(facts, queries=replace(facts.queries, value=results)))
+    assert read_texts(page, ".kf-totals small span:first-child") == ["Last 7 days"] * 2
+    assert page.count(re.search(r'class="is-week".*?<path .*?>', show(facts))[0]) == 2
+
+
+def test_a_share_that_ended_within_the_hour_is_no_present_value():
+    usage = measure_all(with_exporters(read_objects(OBJECTS), {"ash": 1, "elm": 1}))["cpu.usage"]
+    assert usage.value.missing == "Prometheus has no recent value"
 
 
 def test_a_node_named_like_a_namespace_changes_no_public_number():

@@ -8,12 +8,13 @@ from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of
+from kubefolio.facts.matching import OF_NODES, OF_PODS
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import Measurement
 from kubefolio.measures.exporters import EXPORTERS, Exporter
-from kubefolio.model.usage.pods import list_running
+from kubefolio.model.usage.pods import identify_pod, list_running
 
 _MAX_NAMED = 5
 _OF_EACH_NODE = {
@@ -54,11 +55,16 @@ def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -
 def _explain_empty(facts: FactSet, exporter: Exporter, queries: Sequence[str]) -> Iterator[str]:
     """Yield the advice for queries that have no series, though their exporter is scraped."""
     needed = exporter.index_needed(queries)
+    answered = [result.id for result in seen(facts.queries) if result.series and result.id.startswith(OF_NODES)]
+    in_use = exporter.index_needed(answered)
     for series, names in needed.items():
-        if series.startswith("kubelet_volume") and not _may_have_volume_metrics(facts):
+        if series in in_use or (series.startswith("kubelet_volume") and not _may_have_volume_metrics(facts)):
             continue
-        values = name_values(facts, [series], is_scraped=True)
-        yield "\n".join([f"has no usable {series}, so nothing on {shorten(names, _MAX_NAMED)}", *values])
+        lines = [f"has no usable {series}, so nothing on {shorten(names, _MAX_NAMED)}"]
+        lines += name_values(facts, [series], is_scraped=True)
+        if any(name.startswith((OF_NODES, OF_PODS)) for name in names):
+            lines.append(exporter.if_unmatched)
+        yield "\n".join(lines)
     if others := [query for query in queries if not any(query in names for names in needed.values())]:
         yield f"has nothing on {shorten(others, _MAX_NAMED)}\n{exporter.if_empty}"
 
@@ -75,14 +81,15 @@ def _explain_unmeasured_nodes(facts: FactSet, results: Sequence[QueryResult]) ->
     """Yield the advice for series that only some of the running nodes have."""
     answered = {result.id: result.series for result in results if not isinstance(result.series, Missing)}
     nodes = [node.name for node in seen(facts.nodes) if node.adds_capacity]
+    unnamed = list(nodes)
     for query, series in _OF_EACH_NODE.items():
         measured = {dict[str, str](line.labels).get("nodename") for line in answered.get(query, ())}
-        if measured and (lacking := [node for node in nodes if node not in measured]):
-            problem = f"has no {series} of {plain(shorten(lacking, _MAX_NAMED))}"
+        if measured and (lacking := [node for node in unnamed if node not in measured]):
+            unnamed = [node for node in unnamed if node in measured]
+            problem = f"has no usable {series} of {plain(shorten(lacking, _MAX_NAMED))}"
             values = name_values(facts, [series], is_scraped=True)
             yield "\n".join([f"{problem}. Is the node exporter up there?", *values])
-            break
-    pods = {tuple(value for _, value in line.labels) for line in answered.get("pod.memory", ())}
+    pods = set(map(identify_pod, answered.get("pod.memory", ())))
     running = list_running(seen(facts.pods))
     unmeasured = {pod.node for pod in running} - {pod.node for pod in running if (pod.namespace, pod.name) in pods}
     if pods and (lacking := [node for node in nodes if node in unmeasured]):

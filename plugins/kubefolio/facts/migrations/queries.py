@@ -5,12 +5,12 @@ EARLIER_DIGESTS = {
     "mesh.encrypted": ("5df90d407085",),
     "mesh.mutual_tls": ("1b5149c30519",),
     "cluster.restarts": ("5cb40a8f79cc",),
-    "cluster.uptime": ("e623650d1160",),
+    "cluster.uptime": ("e623650d1160", "c161fb05bb08"),
     "alerts.firing": ("e4f67437a268",),
     "crowdsec.decisions": ("dbf77f4c34df", "1d303e63dda8"),
-    "node.cpu_model": ("abd495490348",),
+    "node.cpu_model": ("abd495490348", "063d85897120"),
     "cluster.cpu": ("5e0cece041f5", "cf4dcf248a9d", "dcf155232ff7"),
-    "cluster.memory": ("c569de209b55",),
+    "cluster.memory": ("c569de209b55", "247c81f5c5cc"),
     "cluster.disk": ("b52c2f322814", "9c927ef4125a"),
     "node.disk": ("7225671f2177", "3a40108d0470"),
     "node.cpu": ("e5e578beedde", "aa15f61ea2b4", "1071230d0119"),
@@ -21,5 +21,7 @@ EARLIER_DIGESTS = {
     "cluster.disk_size": ("fba8d84c20cf",),
     "node.fullest_disk": ("f64c842ba7d9",),
     "workload.measured_pods": ("a6ba12c5a10e",),
+    "volume.used": ("9ee00b3d0efd",),
+    "volume.size": ("55a48eb527b7",),
 }
 """By the name of a query. When you change one that was released, add its digest here."""

@@ -104,6 +104,16 @@ def _name_failing_container(statuses: Statuses | None, init_statuses: Statuses |
     return Text(container)
 
 
+def _list_container_runs(
+    statuses: list[ContainerStatusWire] | None, init_statuses: list[ContainerStatusWire] | None
+) -> tuple[tuple[Text, bool], ...]:
+    runs = []
+    for status in (*(statuses or ()), *(init_statuses or ())):
+        is_stopped = status.state and (status.state.waiting or status.state.terminated)
+        runs.append((Text(status.name), not is_stopped))
+    return tuple(runs)
+
+
 def _count_restarts(statuses: Statuses | None, init_statuses: Statuses | None) -> int:
     return sum(status.restart_count for status in (*(statuses or ()), *(init_statuses or ())))
 
@@ -391,6 +401,7 @@ KINDS = (
             "status.conditions",
             types=[list[ConditionWire]],
         ),
+        container_runs=convert(_list_container_runs, _STATUSES, _INIT_STATUSES),
         restarts=convert(_count_restarts, _STATUSES, _INIT_STATUSES),
         reason=convert(reason, _STATUSES, "status.reason", _INIT_STATUSES, "status.conditions"),
         failing_container=convert(_name_failing_container, _STATUSES, _INIT_STATUSES),

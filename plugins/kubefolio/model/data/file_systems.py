@@ -15,6 +15,8 @@ from kubefolio.facts.storage import Volume, VolumeClaim
 ByClaim = Mapping[tuple[str, ...], float]
 _TOLERANCE = 0.005
 """Kubelets measure the claims on one file system at different moments."""
+_NEW_VOLUME = 0.05
+"""The share of a new file system that its own records may take."""
 
 
 class _Report(NamedTuple):
@@ -56,7 +58,11 @@ def find_shared_claims(facts: FactSet, used_bytes: ByClaim, sizes: ByClaim) -> d
     for claim in seen(facts.volume_claims):
         key = (claim.namespace, claim.name)
         volume = volumes.get(claim.volume)
-        if key not in used_bytes or not sizes.get(key) or not _may_be_folder(claim, volume, sizes[key]):
+        if (
+            key not in used_bytes
+            or not sizes.get(key)
+            or not _may_be_folder(claim, volume, used_bytes[key], sizes[key])
+        ):
             continue
         node = nodes.get(key, "") if volume and volume.is_node_bound is True else ""
         server = (volume.server or volume.server_number or volume.driver) if volume else ""
@@ -70,15 +76,14 @@ def find_shared_claims(facts: FactSet, used_bytes: ByClaim, sizes: ByClaim) -> d
     return first_claims
 
 
-def _may_be_folder(claim: VolumeClaim, volume: Volume | None, file_system_bytes: float) -> bool:
+def _may_be_folder(claim: VolumeClaim, volume: Volume | None, used: float, size: float) -> bool:
     """Return False for a volume that a driver made for its claim. Two new ones of those have equal numbers too."""
-    if not has_own_size(claim, file_system_bytes):
+    if not has_own_size(claim, size):
         return True
-    if volume and (volume.server or volume.server_number):
+    if volume and (volume.server or volume.server_number or (volume.is_node_bound is True and not volume.driver)):
         return True
-    if volume and (volume.driver or volume.is_node_bound is True):
-        return not volume.driver  # a local path may be a folder
-    return not isinstance(claim.access_modes, Missing) and any(mode.endswith("Many") for mode in claim.access_modes)
+    modes = () if isinstance(claim.access_modes, Missing) else claim.access_modes
+    return any(mode.endswith("Many") for mode in modes) and used > _NEW_VOLUME * size
 
 
 def _group_alike(reports: Iterable[_Report]) -> Iterator[list[_Report]]:

@@ -1,6 +1,8 @@
 """How full each node is, and all of them together."""
 
+from collections import defaultdict
 from collections.abc import Mapping
+from datetime import datetime
 from math import fsum
 from typing import NamedTuple
 
@@ -41,6 +43,17 @@ def read_present(facts: FactSet, result: QueryResult | Missing) -> dict[str, flo
     """Return the value of each node whose series reaches the present."""
     by_node = index_by_node(facts, result).items()
     return {name: max(0, points[-1].value) for name, points in by_node if is_current(facts, points, _HOUR_S)}
+
+
+def add_up_weeks(weeks: Mapping[str, tuple[Point, ...]], sizes: Mapping[str, float]) -> tuple[Point, ...]:
+    """Return the used share at each time, of those nodes that were measured then."""
+    used = defaultdict[datetime, float](float)
+    whole = defaultdict[datetime, float](float)
+    for name, size in sizes.items():
+        for point in weeks.get(name, ()):
+            used[point.at] += point.value * size
+            whole[point.at] += size
+    return tuple(Point(at, used[at] / whole[at]) for at in sorted(whole) if whole[at])
 
 
 def add_up_nodes(facts: FactSet, shares: Mapping[str, float], sizes: Mapping[str, float]) -> NodeTotal | None:

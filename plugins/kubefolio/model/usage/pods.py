@@ -1,16 +1,15 @@
 """What pods use now, according to Prometheus or metrics-server."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.matching import PARTIAL
 from kubefolio.facts.merge import seen
-from kubefolio.facts.metrics import QueryResult
+from kubefolio.facts.metrics import QueryResult, Series
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application
 from kubefolio.model.system_namespaces import is_of_platform
-
-_ByPod = Mapping[tuple[str, ...], float]
 
 
 class CurrentUsage(NamedTuple):
@@ -47,6 +46,7 @@ class PodMeter:
         """Take Prometheus's answers by pod; without them, only metrics-server counts."""
         self._cores = _index_values(cpu)
         self._bytes = _index_values(memory)
+        self._incomplete = {*_list_incomplete(cpu), *_list_incomplete(memory)}
         self._has_warnings = any(result.warnings for result in (cpu, memory) if result)
         self._silent_nodes = list_silent_nodes(facts)
         self._reported = {(pod.namespace, pod.name): pod for pod in seen(facts.pod_usage)}
@@ -62,7 +62,8 @@ class PodMeter:
         cores = [self._cores[key] for key in keys if key in self._cores]
         if not memory:
             return None
-        is_partial = self._has_warnings or len(memory) < len(running) or 0 < len(cores) < len(running)
+        lacks_pods = len(memory) < len(running) or 0 < len(cores) < len(running)
+        is_partial = self._has_warnings or lacks_pods or not self._incomplete.isdisjoint(keys)
         return CurrentUsage("Prometheus", sum(cores) if cores else None, sum(memory), is_partial)
 
     def _read_metrics_server(self, running: list[Pod]) -> CurrentUsage | None:
@@ -75,10 +76,20 @@ class PodMeter:
         return CurrentUsage("metrics-server", cores, memory, len(measured) < len(running))
 
 
-def _index_values(result: QueryResult | None) -> _ByPod:
-    """Return the values of an instant query by namespace and pod."""
-    answered = [series for series in result.known if series.points] if result else []
-    return {tuple(value for _, value in series.labels): series.points[-1].value for series in answered}
+def identify_pod(series: Series) -> tuple[str, str]:
+    """Return the namespace and the name of the pod that a series is about."""
+    labels = dict[str, str](series.labels)
+    return labels.get("namespace", ""), labels.get("pod", "")
+
+
+def _index_values(result: QueryResult | None) -> dict[tuple[str, str], float]:
+    answer = result.known if result else ()
+    return {identify_pod(series): series.points[-1].value for series in answer if series.points}
+
+
+def _list_incomplete(result: QueryResult | None) -> list[tuple[str, str]]:
+    answer = result.known if result else ()
+    return [identify_pod(series) for series in answer if PARTIAL in series.labels]
 
 
 def split_unowned(facts: FactSet, applications: Iterable[Application]) -> tuple[list[Pod], list[Pod]]:

@@ -65,6 +65,8 @@ def describe_volume(world: World, claim: VolumeClaim) -> Volume:
         return Volume(tr("Volume of unknown size"), written="", empty=100, is_here=lacks_backup)
     if isinstance(written, Missing) or not size:
         return Volume(format_size(size), written="", empty=100, is_here=lacks_backup)
+    if written > size and not isinstance(claim.capacity_bytes, Missing):  # it got more than it asked for
+        size = max(size, claim.capacity_bytes)
     used_percent = min(100, round(100 * written / size))
     text = tr("{size} written", size=format_size(written))
     return Volume(format_size(size), written=text, empty=100 - used_percent, is_here=lacks_backup)

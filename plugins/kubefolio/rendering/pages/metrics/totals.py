@@ -9,7 +9,7 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.promql import answer, latest
-from kubefolio.measures.usage import find_node_total
+from kubefolio.measures.usage import add_up_week, find_node_total
 from kubefolio.model.usage.nodes import is_current
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share
@@ -59,13 +59,16 @@ def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total 
         total = _with_disk_size(
             total, share, of_nodes.size if of_nodes and not has_own_size else _read_disk_size(world)
         )
-    if not week or (of_nodes and _charts_other_machines(world, load)):
-        return total
-    return total._replace(week=trace_week(world, week))
+    if of_nodes and (not week or _charts_other_machines(world, load)):
+        week = add_up_week(world.facts, resource.name)
+    return total._replace(week=trace_week(world, week)) if week else total
 
 
 def _charts_other_machines(world: World, load: NodeLoad) -> bool:
-    """Return whether the charts' memory isn't that of the nodes. Without kube-state-metrics, they include a NAS."""
+    """Return whether the queries for the whole cluster cover other machines than its nodes, judged by their memory.
+
+    Those queries know the nodes that were removed this week, but they only tell a node from a NAS by its labels.
+    """
     week = _read_week(world, MEMORY)
     shares = load.exported[MEMORY]
     size = _add_sizes(load, MEMORY, shares)

@@ -90,7 +90,7 @@ def read_node_usage(world: World, query: str) -> dict[str, tuple[Point, ...]]:
 def _draw_usage(world: World, points: Sequence[Point]) -> UsageCell:
     """Return an area chart of the week, and the peak."""
     if not points:
-        return UsageCell(Markup(), tr("not read"))
+        return UsageCell(Markup(), tr("not measured"))
     peak = max(point.value for point in points)
     return UsageCell(fill(_AREA, trace_week(world, points)), format_percent(peak, 0))
 
