@@ -65,4 +65,4 @@ def add_up_nodes(facts: FactSet, shares: Mapping[str, float], sizes: Mapping[str
     size = fsum(sizes[name] for name in measured)  # the same in any order, and aliases change the order
     used = fsum(shares[name] * sizes[name] for name in measured)
     others = {node.name for node in seen(facts.nodes) if not node.is_virtual}.difference(measured)
-    return NodeTotal(used / size, size, frozenset(measured), tuple(map(sizes.get, sorted(others))))
+    return NodeTotal(round(used / size, 12), size, frozenset(measured), tuple(map(sizes.get, sorted(others))))
