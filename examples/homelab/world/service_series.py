@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
@@ -50,6 +50,10 @@ _BANS = {
 _ALERTS = (("Watchdog", {}), ("KubePodCrashLooping", {"namespace": "paperless-ngx", "container": "paperless-ngx"}))
 _WATTS = (58, 96)
 """Power of the three nodes at night and in the evening, in watts."""
+_DAYS_OF_PHOTOS = 100
+"""The time in which the photos would have grown to their size."""
+_OVERSIZED = "istiod"
+"""The workload that requests far more memory than it uses."""
 _WATCHED = 6
 """Number of volumes with a metric."""
 
@@ -73,10 +77,22 @@ def service_families(grid: Grid, apps: Sequence[App], world: Sequence[Obj]) -> I
     firing = ({"alertname": name, "alertstate": "firing"} | labels for name, labels in _ALERTS)
     yield Family("ALERTS", "gauge", tuple(Series(each, constant(grid, 1)) for each in firing))
     volumes = [each for each in world if each["kind"] == "Volume"]
-    used = (Series(_claim_labels(each), constant(grid, each["status"]["actualSize"] * 19 // 20)) for each in volumes)
+    used = (Series(_claim_labels(each), _fill(grid, each)) for each in volumes)
     yield Family("kubelet_volume_stats_used_bytes", "gauge", tuple(used))
     sizes = (Series(_claim_labels(each), constant(grid, int(each["spec"]["size"]))) for each in volumes)
     yield Family("kubelet_volume_stats_capacity_bytes", "gauge", tuple(sizes))
+
+
+def _fill(grid: Grid, volume: Obj) -> list[int]:
+    """Return the used bytes of a volume. Photos grow steadily, metrics are compacted daily, and the rest stays."""
+    now = volume["status"]["actualSize"] * 19 // 20
+    namespace = _claim_labels(volume)["namespace"]
+    ages = [grid.times[-1] - time for time in grid.times]
+    if namespace == "immich":
+        return [now - now * age // (_DAYS_OF_PHOTOS * 86400) for age in ages]
+    if namespace == "monitoring":
+        return [now - now * (age % 86400) // (12 * 86400) for age in ages]
+    return [now] * len(ages)
 
 
 def _up(grid: Grid, cluster: Cluster) -> Family:
@@ -101,7 +117,7 @@ def _probes(grid: Grid) -> Iterator[Family]:
 
 @dataclass(frozen=True)
 class _Group:
-    """A workload's pods, represented by one of them. They share its CPU and memory equally."""
+    """A workload's pods, represented by one of them. They share its CPU and memory."""
 
     labels: dict[str, str]
     workload: tuple[str, str]
@@ -111,7 +127,8 @@ class _Group:
     restarts: int
     broken_since: datetime | None
     pods: tuple[str, ...]
-    containers: tuple[str, ...]
+    containers: Mapping[str, int]
+    """The memory that each container of a pod requests, or would."""
     is_idle: bool = False
 
 
@@ -160,7 +177,7 @@ def _pods_of_no_application(world: Sequence[Obj], groups: Sequence[_Group]) -> I
                 restarts=0,
                 broken_since=None,
                 pods=(name,),
-                containers=_list_containers(pod),
+                containers=_weigh_containers(pod),
                 is_idle=False,
             )
 
@@ -184,22 +201,25 @@ def _group(app: App, pod: Obj, pods: Sequence[Obj]) -> _Group:
         restarts=status["restartCount"],
         broken_since=parse_time(fault.since) if fault else None,
         pods=tuple(identity(one)[2] for one in pods if _workload(one) == _workload(pod)),
-        containers=_list_containers(pod),
+        containers=_weigh_containers(pod),
         is_idle=app.name in _IDLE,
     )
 
 
-def _list_containers(pod: Obj) -> tuple[str, ...]:
-    """Return the names of a pod's containers, with its sidecars."""
+def _weigh_containers(pod: Obj) -> dict[str, int]:
+    """Return the memory request of a pod's containers and sidecars; a small one for those without any."""
     sidecars = [each for each in pod["spec"].get("initContainers", ()) if each.get("restartPolicy") == "Always"]
-    return tuple(each["name"] for each in (*pod["spec"]["containers"], *sidecars))
+    containers = (*pod["spec"]["containers"], *sidecars)
+    requests = {each["name"]: each.get("resources", {}).get("requests", {}) for each in containers}
+    return {name: parse_bytes(amounts.get("memory", "96Mi")) for name, amounts in requests.items()}
 
 
 def _share(group: _Group, values: Sequence[int]) -> Iterator[tuple[dict[str, str], list[int]]]:
-    """Yield the labels of each container of a group, and its equal part of the values."""
-    part = [value // (len(group.pods) * len(group.containers)) for value in values]
-    for pod in group.pods:
-        for container in group.containers:
+    """Yield the labels of each container of a group, and its part of the values."""
+    whole = len(group.pods) * sum(group.containers.values())
+    for container, weight in group.containers.items():
+        part = [value * weight // whole for value in values]
+        for pod in group.pods:
             yield group.labels | {"pod": pod, "container": container}, part
 
 
@@ -266,6 +286,7 @@ def _cpu(grid: Grid, group: _Group) -> list[int]:
 
 def _memory(grid: Grid, group: _Group) -> list[int]:
     low = group.memory_bytes * (55 + number(group.labels["pod"], 25)) // 100
+    low //= 6 if group.workload[1] == _OVERSIZED else 1
     values = wave(grid, f"memory/{group.labels['pod']}", low, low + max(4 * _MIB, low // 6))
     name, since = _NEW_VERSION
     raised = grid.index(since) if group.labels["namespace"] == name else len(values)

@@ -31,12 +31,13 @@
   problem: doesn't scrape the kubelets
   series: kubelet_running_pods or container_memory_working_set_bytes
   gives: the usage of applications and volumes, and the time to start a pod
-  queries: [pod.*, workload.cpu, workload.memory, workload.measured_pods, volume.*, pods.startup_time]
+  queries: [pod.*, container.peaks, workload.cpu, workload.memory, workload.measured_pods, volume.*, pods.startup_time]
   advice: ""
   needs:
     container_cpu_usage_seconds_total: [pod.cpu]
     container_memory_working_set_bytes: [pod.memory]
-    kubelet_volume_stats_used_bytes: [volume.*]
+    kubelet_volume_stats_used_bytes: [volume.used, volume.size, volume.week]
+    kubelet_volume_stats_capacity_bytes: [volume.resized]
     kubelet_pod_start_total_duration_seconds_sum and _count: [pods.startup_time]
   if_unmatched: If it has that series, its namespace, pod and container labels must be those of the measured container
   if_empty: The charts of applications need kube_pod_owner from kube-state-metrics, and the kubelet's container metrics

@@ -460,6 +460,12 @@ MOVED_NAMES = {
     "rendering.pages.map": {
         "compat.zones": "locate_gateways",
     },
+    "rendering.pages.metrics.rankings": {
+        "rendering.pages.metrics.volumes": "VolumeRow rank_volumes",
+    },
+    "rendering.pages.reliability.machines": {
+        "compat.week": "trace_week",
+    },
     "rendering.templates": {
         "compat.templates": "Sandbox",
     },

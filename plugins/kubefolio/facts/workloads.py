@@ -173,6 +173,15 @@ class Stop(msgspec.Struct, frozen=True):
     """How often the container has been restarted; 0 unless it's running again, or a success has restarted it."""
 
 
+class ContainerSize(msgspec.Struct, frozen=True, array_like=True):
+    """What a container of a pod requests and may use, with the defaults that the cluster added; 0 for none."""
+
+    name: Name[Untrusted]
+    memory_request: Public[int]
+    memory_limit: Public[int]
+    cpu_limit: Public[float]
+
+
 class Pod(Namespaced, frozen=True):
     node: AliasedNode[Untrusted]
     """Empty if it isn't scheduled yet."""
@@ -211,6 +220,8 @@ class Pod(Namespaced, frozen=True):
     """Whether an annotation lets inbound traffic past Istio's proxy."""
     container_runs: Private[tuple[tuple[Untrusted, bool], ...]] = ()
     """The name of each container that has a status, and whether it runs."""
+    sizes: Public[tuple[ContainerSize, ...]] = ()
+    """Of its containers and sidecars; empty in older snapshots."""
 
     @property
     def is_finished(self) -> bool:

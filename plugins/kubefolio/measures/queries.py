@@ -25,8 +25,10 @@ _EXPORTER = ("instance", "node", *NODE)
 """The labels by which `facts.matching` finds an exporter's node."""
 _CONTAINER = ("namespace", "pod", "container")
 _VOLUME_USED = "kubelet_volume_stats_used_bytes"
+_VOLUME_USED_NOW = usage.select_newest(_VOLUME_USED, ", ".join(CLAIM), _VOLUME_USED)
 _VOLUME_SIZE = f"{_VOLUME_USED} + kubelet_volume_stats_available_bytes or kubelet_volume_stats_capacity_bytes"
 """Without the blocks that are reserved for root, as in the percentage of `df`."""
+_CAPACITIES = f"(max by ({', '.join(CLAIM)}) (kubelet_volume_stats_capacity_bytes))[7d:4h]"
 _RESTARTS = "kube_pod_container_status_restarts_total"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
 _DENIED = 'cilium_drop_count_total{reason=~"Policy denied|Policy denied by denylist"}'
@@ -72,10 +74,11 @@ def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = 
 
 
 INSTANT = (
-    _query("volume.used", usage.select_newest(_VOLUME_USED, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
+    _query("volume.used", _VOLUME_USED_NOW, CLAIM),
     _query("volume.size", usage.select_newest(_VOLUME_SIZE, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
+    _query("volume.resized", f"max_over_time({_CAPACITIES}) / min_over_time({_CAPACITIES})", CLAIM),
+    _query("container.peaks", usage.CONTAINER_PEAKS, (*WORKLOAD, "container", "reason")),
     _query("node.fullest_disk", usage.NODE_FULLEST_DISK, _EXPORTER),
-    _query("node.disk_size", usage.NODE_DISK_SIZE, _EXPORTER),
     _query("pod.cpu", usage.CONTAINER_CPU, _CONTAINER),
     _query("pod.memory", usage.CONTAINER_MEMORY, _CONTAINER),
     _query("workload.measured_pods", usage.by_workload(f"{usage.WORKING_SET} >= bool 0", "namespace, pod"), WORKLOAD),
@@ -104,8 +107,10 @@ RANGE = (
     _chart("cluster.memory", usage.CLUSTER_MEMORY),
     _chart("cluster.disk", usage.CLUSTER_DISK),
     _chart("node.disk", usage.NODE_DISK, _EXPORTER),
+    _chart("node.disk_size", usage.NODE_DISK_SIZE, _EXPORTER),
     _chart("node.cpu", usage.NODE_CPU, _EXPORTER, present=usage.NODE_CPU_NOW),
     _chart("node.memory", usage.NODE_MEMORY, _EXPORTER),
+    _chart("volume.week", f"max by ({', '.join(CLAIM)}) ({_VOLUME_USED})", CLAIM, STEP_OF_USE_S, _VOLUME_USED_NOW),
 )
 
 BLOCKS = (

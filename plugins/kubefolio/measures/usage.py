@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from functools import partial
 from math import fsum
 
@@ -9,7 +10,7 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.metrics import Point, Query
+from kubefolio.facts.metrics import Query
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.measures.promql import BY_ID, answer, known_answer, latest
 from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, add_up_weeks, index_by_node, is_current, read_present
@@ -30,10 +31,15 @@ def find_node_total(facts: FactSet, query: Query) -> NodeTotal | None:
     return add_up_nodes(facts, read_present(facts, result), _read_sizes(facts, resource))
 
 
-def add_up_week(facts: FactSet, resource: str) -> tuple[Point, ...]:
-    """Return the used share of `cpu`, `memory` or `disk` in the last week, on the nodes that exist now."""
+def add_up_week(facts: FactSet, resource: str) -> dict[datetime, NodeTotal]:
+    """Return the totals of `cpu`, `memory` or `disk` in the last week, on the nodes that exist now."""
     weeks = index_by_node(facts, answer(facts, BY_ID[f"node.{resource}"]))
-    return add_up_weeks(weeks, _read_sizes(facts, resource))
+    if resource in _CAPACITIES:
+        capacities = _read_sizes(facts, resource)
+        return add_up_weeks(weeks, lambda name, _: capacities.get(name))
+    by_node = index_by_node(facts, answer(facts, BY_ID["node.disk_size"]))
+    sizes = {(name, point.at): point.value for name, points in by_node.items() for point in points}
+    return add_up_weeks(weeks, lambda name, at: sizes.get((name, at)))
 
 
 def _read_sizes(facts: FactSet, resource: str) -> dict[str, float]:

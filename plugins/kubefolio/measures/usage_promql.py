@@ -139,12 +139,17 @@ def by_workload(promql: str, identity: str = CONTAINER, window: str = "") -> str
 
     kube-prometheus-stack has a rule that names a pod's workload. Elsewhere, the pod's owner tells.
     """
+    return _join_workloads("sum", f"sum by ({_POD}) (max by ({identity}) ({promql}))", window)
+
+
+def _join_workloads(aggregate: str, by_pod: str, window: str, labels: str = "") -> str:
+    """Return an aggregate over the pods of each workload. `labels` are kept too, and begin with a comma."""
     sources = ("namespace_workload_pod:kube_pod_owner:relabel", "kube_pod_owner")
     rule, owner = (f"last_over_time({source}[{window}])" if window else source for source in sources)
     owners = f"topk by ({_POD}) (1, max by ({_POD}, {_OWNER}) ({rule} or on ({_POD}) {owner}))"
-    by_pod = f"sum by ({_POD}) (max by ({identity}) ({promql}))"
-    by_owner = f"sum by (namespace, {_OWNER}) ({by_pod} * on ({_POD}) group_left ({_OWNER}) {owners})"
-    return f"sum by (namespace, workload, workload_type) ({_name_workloads(by_owner)})"
+    joined = f"{by_pod} * on ({_POD}) group_left ({_OWNER}) {owners}"
+    by_owner = f"{aggregate} by (namespace, {_OWNER}{labels}) ({joined})"
+    return f"{aggregate} by (namespace, workload, workload_type{labels}) ({_name_workloads(by_owner)})"
 
 
 def _name_workloads(by_owner: str) -> str:
@@ -156,3 +161,15 @@ def _name_workloads(by_owner: str) -> str:
     for kind, workload_type in _WORKLOAD_TYPES.items():
         named = f'label_replace({named}, "workload_type", "{workload_type}", "owner_kind", "{kind}")'
     return named
+
+
+_KILLED = 'kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
+_KILLED_AT = (
+    f"max by ({CONTAINER}, reason) ({_KILLED})"
+    f" * on ({CONTAINER}) group_left () max by ({CONTAINER}) (kube_pod_container_status_last_terminated_timestamp)"
+)
+_HIGHEST = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[7d]))"
+CONTAINER_PEAKS = _join_workloads(
+    "max", f"({_HIGHEST} or max_over_time(({_KILLED_AT})[7d:10m]))", "7d", ", container, reason"
+)
+"""The highest memory of each workload's container, from every sample. With a `reason`, when it last ran out of it."""

@@ -40,7 +40,7 @@ MIN_BASE64 = 7
 """Fewer characters can be in any text."""
 NODE_LABELS = frozenset({"node", "nodename", "kubernetes_node", "exported_node"})
 """Labels that contain the name of a node."""
-_OBJECT_LABELS = frozenset({"namespace", "pod", "workload", "persistentvolumeclaim"})
+_OBJECT_LABELS = frozenset({"namespace", "pod", "container", "workload", "persistentvolumeclaim"})
 """Labels that contain the name of an object, and must get the same alias as that object."""
 PLAIN_LABELS = frozenset(
     [

@@ -12,7 +12,7 @@ from kubefolio.rendering.pages import list_stylesheets
 
 STYLESHEET = "assets/kubefolio.css"
 SCRIPT = "assets/kubefolio.js"
-PAGE_SCRIPTS = {"find": "kf-find", "map": "kf-map", "signed": "kf-signed"}
+PAGE_SCRIPTS = {"chart": "kf-chart", "find": "kf-find", "map": "kf-map", "signed": "kf-signed"}
 """Scripts that only some pages load → the class that those pages contain."""
 
 _SCHEME = "assets/scheme.js"

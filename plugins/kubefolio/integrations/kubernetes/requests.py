@@ -5,6 +5,7 @@ from decimal import Decimal
 import msgspec
 
 from kubefolio.facts.scheduling import Quantities
+from kubefolio.facts.workloads import ContainerSize
 from kubefolio.integrations.kubernetes.pod_security import HandlerWire, LifecycleWire, SecurityWire
 from kubefolio.integrations.kubernetes.statuses import ContainerStatusWire
 from kubefolio.integrations.shared.common import Amounts, ConditionWire, find_condition, parse_amount
@@ -74,6 +75,19 @@ def pod_request(resource: str, number: type[int | float]) -> Conversion:
         "status.containerStatuses",
         "status.initContainerStatuses",
     )
+
+
+def list_sizes(
+    containers: list[InitContainerWire] | None, init_containers: list[InitContainerWire] | None
+) -> tuple[ContainerSize, ...]:
+    """Return the memory request and the limits of a pod's containers and sidecars."""
+    sidecars = [container for container in init_containers or () if container.restart_policy == "Always"]
+    sizes = []
+    for container in (*(containers or ()), *sidecars):
+        resources = container.resources or _RequestsWire()
+        request, limit = (int(_amount(amounts, "memory")) for amounts in (resources.requests, resources.limits))
+        sizes.append(ContainerSize(Text(container.name), request, limit, float(_amount(resources.limits, "cpu"))))
+    return tuple(sizes)
 
 
 def _index_granted(statuses: list[ContainerStatusWire] | None) -> dict[str, Amounts]:

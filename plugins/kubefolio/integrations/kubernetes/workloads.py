@@ -22,7 +22,7 @@ from kubefolio.integrations.kubernetes.pod_security import (
     find_root_access,
     read_pod_security,
 )
-from kubefolio.integrations.kubernetes.requests import InitContainerWire, pod_request
+from kubefolio.integrations.kubernetes.requests import InitContainerWire, list_sizes, pod_request
 from kubefolio.integrations.kubernetes.statuses import ContainerStatusWire, StateWire
 from kubefolio.integrations.shared.common import (
     HELM,
@@ -401,6 +401,7 @@ KINDS = (
             "status.conditions",
             types=[list[ConditionWire]],
         ),
+        sizes=convert(list_sizes, "spec.containers", "spec.initContainers"),
         container_runs=convert(_list_container_runs, _STATUSES, _INIT_STATUSES),
         restarts=convert(_count_restarts, _STATUSES, _INIT_STATUSES),
         reason=convert(reason, _STATUSES, "status.reason", _INIT_STATUSES, "status.conditions"),

@@ -1,7 +1,7 @@
 """How full each node is, and all of them together."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import datetime
 from math import fsum
 from typing import NamedTuple
@@ -45,15 +45,23 @@ def read_present(facts: FactSet, result: QueryResult | Missing) -> dict[str, flo
     return {name: max(0, points[-1].value) for name, points in by_node if is_current(facts, points, _HOUR_S)}
 
 
-def add_up_weeks(weeks: Mapping[str, tuple[Point, ...]], sizes: Mapping[str, float]) -> tuple[Point, ...]:
-    """Return the used share at each time, of those nodes that were measured then."""
-    used = defaultdict[datetime, float](float)
-    whole = defaultdict[datetime, float](float)
-    for name, size in sizes.items():
-        for point in weeks.get(name, ()):
-            used[point.at] += point.value * size
-            whole[point.at] += size
-    return tuple(Point(at, used[at] / whole[at]) for at in sorted(whole) if whole[at])
+def add_up_weeks(
+    weeks: Mapping[str, tuple[Point, ...]], find_size: Callable[[str, datetime], float | None]
+) -> dict[datetime, NodeTotal]:
+    """Return the total at each time, of the nodes that existed then; none while one of them had a gap."""
+    by_time = defaultdict[datetime, dict[str, tuple[float, float]]](dict)
+    lives = []
+    for name, points in weeks.items():
+        sized = [(point, size) for point in points if (size := find_size(name, point.at))]
+        lives += [(sized[0][0].at, sized[-1][0].at)] if sized else []
+        for point, size in sized:
+            by_time[point.at][name] = (point.value * size, size)
+    totals = {}
+    for at, amounts in sorted(by_time.items()):
+        if len(amounts) == sum(first <= at <= last for first, last in lives):
+            used, whole = map(fsum, zip(*amounts.values(), strict=True))
+            totals[at] = NodeTotal(used / whole, whole, frozenset(amounts))
+    return totals
 
 
 def add_up_nodes(facts: FactSet, shares: Mapping[str, float], sizes: Mapping[str, float]) -> NodeTotal | None:

@@ -47,10 +47,7 @@ class WorkloadMeter:
     def measure(self, application: Application, pods: Mapping[Key, Collection[Pod]]) -> CurrentUsage | None:
         """Return the sum over the workloads that use memory now. An average of CPU outlasts a pod by hours."""
         running = list_running(application.pods)
-        by_workload = {key: list_running(pods.get(key, ())) for key in map(key_of, application.workloads)}
-        for pod in running:
-            if key := _find_operator_key(pod):
-                by_workload.setdefault(key, []).append(pod)
+        by_workload = group_pods(application, pods)
         expected = {key: len(own) for key, own in by_workload.items()}
         lacks_pods = self._facts.pods.gap(application.namespace)
         for workload in application.workloads:
@@ -72,12 +69,21 @@ class WorkloadMeter:
         return CurrentUsage("Prometheus", cores, memory, is_partial)
 
 
+def group_pods(application: Application, pods: Mapping[Key, Collection[Pod]]) -> dict[Key, list[Pod]]:
+    """Return the running pods of an application, by the workload that their series are about."""
+    by_workload = {key: list_running(pods.get(key, ())) for key in map(key_of, application.workloads)}
+    for pod in list_running(application.pods):
+        if key := _find_operator_key(pod):
+            by_workload.setdefault(key, []).append(pod)
+    return by_workload
+
+
 def _read_present(facts: FactSet, result: _Answer) -> dict[Key, float]:
     """Return the last value of each workload whose series reaches the present."""
     if isinstance(result, Missing):
         return {}
     current = [series for series in result.known if is_current(facts, series.points, _STEP_S)]
-    return {key: series.points[-1].value for series in current for key in _list_workload_keys(series)}
+    return {key: series.points[-1].value for series in current for key in list_workload_keys(series)}
 
 
 def index_owners(applications: Collection[Application]) -> Mapping[Key, Application]:
@@ -92,13 +98,13 @@ def sum_workloads(result: QueryResult, owners: Mapping[Key, Application]) -> Map
     """Return the usage of every application: the sum over its workloads, in order of time."""
     parts = defaultdict[Application, list[tuple[Point, ...]]](list)
     for series in result.known:
-        for key in _list_workload_keys(series):
+        for key in list_workload_keys(series):
             if owner := owners.get(key):
                 parts[owner].append(series.points)
     return {application: _add_up(of_workloads) for application, of_workloads in parts.items()}
 
 
-def _list_workload_keys(series: Series) -> list[Key]:
+def list_workload_keys(series: Series) -> list[Key]:
     """Return the workloads that a series may be about. An operator's resource has no kind there."""
     labels = {str(name): str(value) for name, value in series.labels}
     kinds = KINDS.get(labels.get("workload_type", "").lower(), ("",))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from functools import cache, cached_property, partial
 from typing import Any
 
@@ -25,6 +25,7 @@ from kubefolio.measures.availability import Day, Objective, Outage, list_days, l
 from kubefolio.measures.pod_usage import build_pod_meter, index_current_usage
 from kubefolio.measures.promql import read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
+from kubefolio.measures.volume_weeks import VolumeWeek, read_volume_weeks
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.data.storage import Storage
 from kubefolio.model.dependencies import Dependencies, Dependency, find_dependencies
@@ -37,6 +38,7 @@ from kubefolio.model.usage.pods import CurrentUsage, PodMeter
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.privacy.audit import withhold_audit
 from kubefolio.privacy.transform import WITHHELD
+from kubefolio.rendering.components.chart import WEEK, Window
 from kubefolio.rendering.components.condition import Condition, describe_condition
 from kubefolio.rendering.components.diagnosis import word_for_visitors
 from kubefolio.rendering.components.links import CLUSTERS, DATA, application_pages, relative
@@ -281,6 +283,17 @@ class World:
         used = read_volume_usage(self.facts, self.site.catalogue.by_id["volume.used"])
         sizes = read_volume_usage(self.facts, self.site.catalogue.by_id["volume.size"])
         return Storage(self.facts, used, sizes)
+
+    @cached_property
+    def volume_weeks(self) -> Mapping[tuple[str, ...], VolumeWeek]:
+        """The last week of each volume, by namespace and name of its claim."""
+        return read_volume_weeks(self.facts, self.site.catalogue)
+
+    def find_week(self, step_s: int, span: timedelta = WEEK) -> Window:
+        """Return the window of a chart that ends when Prometheus was asked."""
+        end = self.facts.queries.origin.observed_at or self.observed_at or datetime.now(UTC)
+        end = (end + timedelta(seconds=0.5)).replace(microsecond=0)  # as queries round it
+        return Window(end - span, end, step_s)
 
     @cached_property
     def application_pages(self) -> dict[Application, str]:

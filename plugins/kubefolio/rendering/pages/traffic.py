@@ -3,24 +3,28 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
+from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
 from math import inf
 from typing import NamedTuple
 
 from babel.lists import format_list
 from babel.numbers import format_compact_decimal
+from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import current_language, format_number, tr
 from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.metrics import Point
 from kubefolio.facts.traffic import WINDOW_DAYS, Tally
 from kubefolio.measures.base import Measure, Measurement, format_value, take
 from kubefolio.measures.traffic import MEASURES, count_traffic
 from kubefolio.model.applications import Application
+from kubefolio.rendering.components.chart import Window, draw_chart
 from kubefolio.rendering.pages.base import World
 
 _HEIGHT = 40
+_NO_CHART = Markup()
 _MILLION = 1_000_000
 _DIGITS = 3
 """More digits of a count would claim a precision that samples of a counter don't have."""
@@ -44,6 +48,8 @@ class TrafficView:
     bars: tuple[tuple[int, int], ...]
     """The place of each observed day in the window, and the height of its bar, up to `_HEIGHT`."""
     bars_label: str
+    chart: Markup = _NO_CHART
+    """The requests on each day, which the page shows instead of the bars."""
 
 
 def describe_traffic(world: World, application: Application | None = None) -> TrafficView | None:
@@ -61,6 +67,7 @@ def describe_traffic(world: World, application: Application | None = None) -> Tr
         figures=tuple(map(_build_figure, taken, labels)),
         bars=_list_bars(counted.tallies, counted.traffic.observed[-1][0]),
         bars_label=tr("Requests on each day: {least} to {most}", least=least, most=most),
+        chart=_draw_days(counted.tallies, counted.traffic.observed[-1][0]),
     )
 
 
@@ -79,6 +86,13 @@ def _build_figure(taken: Measurement, label: str) -> Figure:
     if taken.bounds == (taken.value, inf):
         text = tr("at least {amount}", amount=text)
     return Figure(text, label, taken.qualifier, value if isinstance(value, Missing) else None)
+
+
+def _draw_days(tallies: tuple[Tally, ...], last_day: date) -> Markup:
+    day = timedelta(days=1)
+    end = datetime.combine(last_day, time(), UTC)
+    points = [Point(datetime.combine(tally.day, time(), UTC), round(tally.requests)) for tally in tallies]
+    return draw_chart(points, "count", Window(end - (WINDOW_DAYS - 1) * day, end, int(day.total_seconds())))
 
 
 def _list_bars(tallies: tuple[Tally, ...], last_day: date) -> tuple[tuple[int, int], ...]:

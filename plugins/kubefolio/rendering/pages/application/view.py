@@ -52,6 +52,7 @@ from kubefolio.rendering.pages.application.storage import (
     warn_of_full_volume,
 )
 from kubefolio.rendering.pages.application.uptime import describe_uptime
+from kubefolio.rendering.pages.application.usage import UsageChart, list_usage_charts
 from kubefolio.rendering.pages.application.uses import Uses, describe_uses
 from kubefolio.rendering.pages.application.verdicts import explain_running
 from kubefolio.rendering.pages.base import Page, World
@@ -119,6 +120,7 @@ class ApplicationView:
     traffic: TrafficView | None = None
     has_guessed_version: bool = False
     links: tuple[Markup, ...] = ()
+    charts: tuple[UsageChart, ...] = ()
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -155,6 +157,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         traffic=describe_traffic(world, application),
         has_guessed_version=has_guessed_version(application),
         links=tuple(list_links(application)),
+        charts=tuple(list_usage_charts(world, application)),
         grounds=tuple(_list_grounds(world, application)),
     )
     headline = f"{application.name} {condition.says}".strip()

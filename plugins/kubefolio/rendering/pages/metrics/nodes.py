@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from kubefolio.core.language import format_number, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
@@ -40,6 +41,8 @@ class NodeRow(NamedTuple):
     applications: Link | None
     bars: list[Bar | None]
     is_virtual: bool = False
+    pods: str = ""
+    """Its pods, against the most that it takes; empty unless all pods were read."""
 
 
 class NodeLoad:
@@ -98,8 +101,17 @@ class NodeLoad:
             trouble = state if state and state.tone != "good" else None
             bars = [self._draw(name, resource) for resource in self.shares]
             is_virtual = bool(self.nodes) and self.nodes[name].is_virtual
-            rows.append(NodeRow(name, trouble, links.get(name), bars, is_virtual))
+            rows.append(NodeRow(name, trouble, links.get(name), bars, is_virtual, self._count_pods(name)))
         return sorted(rows, key=_rank)
+
+    def _count_pods(self, name: str) -> str:
+        if self.lacks_pods:
+            return ""
+        count = sum(not pod.is_finished for pod in self.pods[name])
+        node = self.nodes.get(name)
+        if node is None or node.is_virtual or isinstance(node.allocatable.pods, Missing):
+            return format_number(count)
+        return tr("{count} of {whole}", count=count, whole=node.allocatable.pods)
 
     def _draw(self, name: str, resource: Resource) -> Bar | None:
         share = self.shares[resource].get(name)

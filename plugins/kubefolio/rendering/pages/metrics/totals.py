@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
+
+from markupsafe import Markup
 
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.promql import answer, latest
+from kubefolio.measures.queries import HOUR_S
 from kubefolio.measures.usage import add_up_week, find_node_total
-from kubefolio.model.usage.nodes import is_current
+from kubefolio.model.usage.nodes import NodeTotal, is_current
+from kubefolio.rendering.components.chart import Mark, draw_chart
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad
-from kubefolio.rendering.pages.reliability.machines import trace_week
 
 _MOST_DISAGREEMENT = 0.02
 
@@ -27,7 +30,7 @@ class Total(NamedTuple):
     coverage: str = ""
     """Says so if those aren't exactly the cluster's nodes."""
     week: str = ""
-    """The SVG path of the last 7 days."""
+    """The chart of the last 7 days."""
     amount: float | None = None
     """None unless it's known which nodes it covers."""
     nodes: frozenset[str] = frozenset()
@@ -59,23 +62,39 @@ def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total 
         total = _with_disk_size(
             total, share, of_nodes.size if of_nodes and not has_own_size else _read_disk_size(world)
         )
-    if of_nodes and (not week or _charts_other_machines(world, load)):
-        week = add_up_week(world.facts, resource.name)
-    return total._replace(week=trace_week(world, week)) if week else total
+    return total._replace(week=_draw_week(world, resource, total, week, of_nodes))
 
 
-def _charts_other_machines(world: World, load: NodeLoad) -> bool:
-    """Return whether the queries for the whole cluster cover other machines than its nodes, judged by their memory.
+def _draw_week(world: World, resource: Resource, total: Total, week: Sequence[Point], now: NodeTotal | None) -> Markup:
+    """Return the chart of a total: in cores or bytes if the nodes' sizes give those, else in percent.
 
-    Those queries know the nodes that were removed this week, but they only tell a node from a NAS by its labels.
+    Only the query for the whole cluster knows of nodes that were removed. But it can't always tell a node from a NAS.
     """
-    week = _read_week(world, MEMORY)
-    shares = load.exported[MEMORY]
-    size = _add_sizes(load, MEMORY, shares)
-    if not (week and size):
-        return False
-    used = sum(share * load.find_size(name, MEMORY) for name, share in shares.items())
-    return abs(week[-1].value - used / size) > _MOST_DISAGREEMENT
+    window = world.find_week(HOUR_S)
+    by_time = add_up_week(world.facts, resource.name) if now else {}
+    if now and by_time and not _has_removed_nodes(world):
+        points = [Point(at, then.share * then.size) for at, then in by_time.items()]
+        return draw_chart(points, resource.unit, window, top=now.size, marks=_list_marks(total, now.size))
+    return draw_chart(week, "ratio", window, top=1, marks=_list_marks(total, 1))
+
+
+def _list_marks(total: Total, whole: float) -> list[Mark]:
+    if not total.bar.requested:
+        return []
+    return [Mark("requested", total.bar.mark * whole, tr("Requested {amount}", amount=total.bar.requested))]
+
+
+def _has_removed_nodes(world: World) -> bool:
+    """Return whether the cluster's memory is that of today's nodes now, but wasn't at an earlier time."""
+    by_time = add_up_week(world.facts, MEMORY.name)
+    first = min(by_time, default=None)
+    differs = []
+    for point in _read_week(world, MEMORY):
+        if point.at in by_time:
+            differs.append(abs(point.value - by_time[point.at].share) > _MOST_DISAGREEMENT)
+        elif first and point.at < first:
+            differs.append(True)
+    return any(differs) and not differs[-1]
 
 
 def _read_disk_size(world: World) -> float | Missing:

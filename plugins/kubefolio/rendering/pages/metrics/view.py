@@ -14,10 +14,13 @@ from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.components.links import APPLICATIONS, METRICS, RELIABILITY, relative
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, Source, format_share
+from kubefolio.rendering.pages.metrics.breakdown import Breakdown
+from kubefolio.rendering.pages.metrics.fit import FitRow, list_misfits
+from kubefolio.rendering.pages.metrics.history import LongView, draw_long_view
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad, NodeRow
-from kubefolio.rendering.pages.metrics.rankings import Ranking, VolumeRow, rank_applications, rank_volumes
-from kubefolio.rendering.pages.metrics.rest import Rest, describe_rest
+from kubefolio.rendering.pages.metrics.rankings import Ranking, rank_applications
 from kubefolio.rendering.pages.metrics.totals import Total, add_up
+from kubefolio.rendering.pages.metrics.volumes import VolumeRow, rank_volumes
 from kubefolio.rendering.pages.reliability.charts import OwnChart, list_charts
 from kubefolio.rendering.pages.reliability.machines import MachineTable, build_machine_table
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
@@ -36,9 +39,10 @@ class _MetricsView:
     """Why the totals aren't from Prometheus, if one is configured."""
     no_pods: Missing | None
     totals: Mapping[Resource, Total | None]
+    long_view: LongView | None
     virtual_nodes: int
     ranking: Ranking
-    rest: Rest
+    breakdown: Breakdown
     is_usage_by_pod: bool
     lacks_workloads: bool
     """Whether Prometheus answered, but without a series of any workload."""
@@ -50,6 +54,9 @@ class _MetricsView:
     volumes: list[VolumeRow]
     compared_volumes: int
     all_volumes: int
+    misfits: list[FitRow]
+    more_misfits: int
+    audit_label: str
     traffic: TrafficView | None
     charts: tuple[OwnChart, ...]
     inventory_link: str
@@ -63,6 +70,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
     load = NodeLoad(world)
     source, totals = add_up(world, load)
     volumes, compared_volumes = rank_volumes(world)
+    misfits, more_misfits = list_misfits(world)
     has_prometheus = facts.queries.was_asked
     lacks_workloads = any(result.id == "workload.memory" and result.series == () for result in seen(facts.queries))
     ranking = rank_applications(world)
@@ -75,9 +83,10 @@ def build_pages(world: World) -> tuple[Page, ...]:
         no_charts=_explain_no_charts(world) if has_prometheus and source != "Prometheus" else None,
         no_pods=facts.pods.gap(),
         totals=totals if any(totals.values()) else {},
+        long_view=draw_long_view(world, totals),
         virtual_nodes=sum(node.is_virtual for node in load.nodes.values()),
         ranking=ranking,
-        rest=describe_rest(world, ranking, totals),
+        breakdown=Breakdown(world, ranking, totals),
         is_usage_by_pod=world.pod_meter is not None,
         lacks_workloads=lacks_workloads and world.site.is_private,
         has_hidden=bool(world.hidden),
@@ -88,6 +97,9 @@ def build_pages(world: World) -> tuple[Page, ...]:
         volumes=volumes,
         compared_volumes=compared_volumes,
         all_volumes=len(seen(facts.volume_claims)),
+        misfits=misfits,
+        more_misfits=more_misfits,
+        audit_label=world.site.gaps_label,
         traffic=describe_traffic(world),
         charts=tuple(list_charts(world)),
         inventory_link=relative(METRICS, APPLICATIONS) if has_full_ranking else "",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 from markupsafe import Markup
 
@@ -11,8 +12,8 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.measures.base import format_value
 from kubefolio.measures.promql import answer
+from kubefolio.rendering.components.chart import draw_chart
 from kubefolio.rendering.components.diagnosis import hide_reason
-from kubefolio.rendering.components.sparkline import draw_sparkline
 from kubefolio.rendering.pages.base import World
 
 
@@ -45,10 +46,11 @@ def list_charts(world: World) -> Iterator[OwnChart]:
         if isinstance(result, Missing):
             yield OwnChart(chart.title, chart.definition, tell(result))
             continue
+        window = world.find_week(result.step_s, timedelta(seconds=result.window_s))
         lines = []
         for series in result.known:
             if series.points:
                 name = ", ".join(value for _label, value in series.labels)
-                drawing = draw_sparkline(name or chart.title, series.points, chart.unit, result.step_s)
+                drawing = draw_chart(series.points, chart.unit, window)
                 lines.append(ChartLine(name, drawing, format_value(series.points[-1].value, chart.unit)))
         yield OwnChart(chart.title, chart.definition, lines or tell(NO_SERIES))

@@ -16,15 +16,14 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
 from kubefolio.measures.promql import answer
-from kubefolio.measures.queries import HOUR_S, WEEK_S
+from kubefolio.measures.queries import HOUR_S
 from kubefolio.model.usage.nodes import index_by_node
-from kubefolio.rendering.components.encode import fill
+from kubefolio.rendering.components.chart import draw_chart
 from kubefolio.rendering.pages.base import World
 
 MAX_NODES = 12
 FULLEST = 5
 """Nodes that are shown if there are more than `MAX_NODES`."""
-_AREA = '<svg viewBox="0 0 85 100" preserveAspectRatio="none" aria-hidden="true">{}</svg>'
 
 
 class Resource(NamedTuple):
@@ -88,28 +87,11 @@ def read_node_usage(world: World, query: str) -> dict[str, tuple[Point, ...]]:
 
 
 def _draw_usage(world: World, points: Sequence[Point]) -> UsageCell:
-    """Return an area chart of the week, and the peak."""
+    """Return a chart of the week, and the peak."""
     if not points:
         return UsageCell(Markup(), tr("not measured"))
     peak = max(point.value for point in points)
-    return UsageCell(fill(_AREA, trace_week(world, points)), format_percent(peak, 0))
-
-
-def trace_week(world: World, points: Sequence[Point]) -> Markup:
-    """Return the SVG path of hourly shares, 85 wide and 100 high. Hours without data stay empty."""
-    end = world.facts.queries.origin.observed_at or points[-1].at
-    heights: dict[int, int] = {}
-    for point in points:
-        step = round((WEEK_S - (end - point.at).total_seconds()) / HOUR_S) // 2
-        heights[step] = max(heights.get(step, 1), round(100 * min(1, point.value)))
-    path = []
-    for step, height in heights.items():
-        if step - 1 not in heights:
-            path.append(f"M{step} 100")
-        path.append(f"L{step} {100 - height}")
-        if step + 1 not in heights:
-            path.append("h1V100z")
-    return fill('<path d="{}"/>', "".join(path))
+    return UsageCell(draw_chart(points, "ratio", world.find_week(HOUR_S), top=1), format_percent(peak, 0))
 
 
 def _title(world: World, resource: Resource) -> str:

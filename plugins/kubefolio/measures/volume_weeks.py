@@ -1,0 +1,35 @@
+"""What Prometheus says about the last week of each volume."""
+
+from typing import NamedTuple
+
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.metrics import Point
+from kubefolio.measures.catalogue import Catalogue
+from kubefolio.measures.promql import answer, read_volume_usage
+from kubefolio.model.usage.nodes import is_current
+
+_RESIZED = 1.02
+"""The size of a ZFS dataset wavers by less."""
+
+
+class VolumeWeek(NamedTuple):
+    """The used bytes of a volume, until now."""
+
+    points: tuple[Point, ...]
+    is_resized: bool | None
+    """None if that isn't known."""
+
+
+def read_volume_weeks(facts: FactSet, catalogue: Catalogue) -> dict[tuple[str, ...], VolumeWeek]:
+    """Return the week of each volume that's still measured, by namespace and name of its claim."""
+    result = answer(facts, catalogue.by_id["volume.week"])
+    if isinstance(result, Missing):
+        return {}
+    resizes = read_volume_usage(facts, catalogue.by_id["volume.resized"])
+    weeks = {}
+    for series in result.known:
+        claim: tuple[str, ...] = tuple(value for _, value in series.labels)
+        if is_current(facts, series.points, result.step_s):
+            weeks[claim] = VolumeWeek(series.points, resizes[claim] > _RESIZED if claim in resizes else None)
+    return weeks

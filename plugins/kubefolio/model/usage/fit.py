@@ -1,0 +1,89 @@
+"""The containers whose memory request or limit doesn't fit what they used in the last week."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from datetime import UTC, datetime, timedelta
+from typing import Literal, NamedTuple
+
+from kubefolio.facts.metrics import QueryResult
+from kubefolio.facts.workloads import ContainerSize, Pod
+from kubefolio.model.applications import Application
+from kubefolio.model.ownership import Key
+from kubefolio.model.usage.workloads import group_pods, list_workload_keys
+
+_WEEK = timedelta(days=7)
+_LEAST_OBSERVED = timedelta(days=3)
+_CLOSE = 0.9
+_LOWERED = 1.05
+"""A container that used this much more than its limit had a higher one at the time."""
+_FAR_MORE = 3
+_LEAST_UNUSED_BYTES = 128 * 2**20
+
+Problem = Literal["killed", "close", "no-request", "unused"]
+
+
+class Misfit(NamedTuple):
+    """A container of a workload, and what doesn't fit. Amounts are those of one pod."""
+
+    application: Application
+    workload: str
+    container: ContainerSize
+    problem: Problem
+    highest_bytes: float
+    killed_at: datetime | None = None
+
+    @property
+    def bytes_at_stake(self) -> float:
+        return self.container.memory_request - self.highest_bytes if self.problem == "unused" else self.highest_bytes
+
+
+class FitJudge:
+    """Compares the containers of running pods with the highest use of any pod of their workload."""
+
+    def __init__(self, peaks: QueryResult, memory: QueryResult, now: datetime) -> None:
+        """Take the answers to `container.peaks`, and to `workload.memory`, which says how long each was watched."""
+        self._now = now
+        self._highest: dict[tuple[Key, str], float] = {}
+        self._kills: dict[tuple[Key, str], datetime] = {}
+        for series in (series for series in peaks.known if series.points):
+            labels = dict[str, str](series.labels)
+            value = series.points[-1].value
+            for key in list_workload_keys(series):
+                container = (key, labels.get("container", ""))
+                if labels.get("reason"):
+                    self._kills[container] = datetime.fromtimestamp(value, UTC)
+                else:
+                    self._highest[container] = max(value, self._highest.get(container, 0))
+        self._observed = defaultdict[Key, timedelta](timedelta)
+        for series in memory.known:
+            for key in list_workload_keys(series):
+                self._observed[key] += timedelta(seconds=memory.step_s * (len(series.points) - 1))
+
+    def judge(self, application: Application, pods: Mapping[Key, Collection[Pod]]) -> Iterator[Misfit]:
+        """Yield the containers of an application that don't fit, as its newest pods have them."""
+        for key, running in group_pods(application, pods).items():
+            if not running or self._observed[key] < _LEAST_OBSERVED:
+                continue
+            newest = max(running, key=lambda pod: pod.started_at or self._now)
+            for container in newest.sizes:
+                highest = self._highest.get((key, container.name))
+                killed_at = self._find_kill(key, container, running)
+                if highest and (problem := "killed" if killed_at else _find_problem(container, highest, newest)):
+                    yield Misfit(application, key[2], container, problem, highest, killed_at)
+
+    def _find_kill(self, key: Key, container: ContainerSize, pods: Collection[Pod]) -> datetime | None:
+        """Return when a container last ran out of memory in the week. Prometheus also knows of pods that are gone."""
+        stops = [pod.last_stop for pod in pods if pod.last_stop and pod.last_stop.container == container.name]
+        times = [self._kills.get((key, container.name)), *(stop.at for stop in stops if stop.reason == "OOMKilled")]
+        return max((time for time in times if time and self._now - time <= _WEEK), default=None)
+
+
+def _find_problem(container: ContainerSize, highest: float, pod: Pod) -> Problem | None:
+    if _CLOSE * container.memory_limit <= highest <= _LOWERED * container.memory_limit:
+        return "close"
+    if not container.memory_request:
+        has_pods_request = pod.memory_request_bytes > sum(size.memory_request for size in pod.sizes)
+        return None if has_pods_request else "no-request"
+    is_far_more = container.memory_request >= max(_FAR_MORE * highest, highest + _LEAST_UNUSED_BYTES)
+    is_job = pod.owner is not None and pod.owner.kind == "Job"  # a short run has too few samples
+    return "unused" if is_far_more and not is_job else None

@@ -1,0 +1,61 @@
+"""The charts of an application: its CPU, its memory and its fullest volume."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from markupsafe import Markup
+
+from kubefolio.core.language import tr, tr_known
+from kubefolio.facts.base import Missing
+from kubefolio.facts.workloads import Pod
+from kubefolio.measures.queries import STEP_OF_USE_S
+from kubefolio.model.applications import Application
+from kubefolio.model.usage.pods import list_running
+from kubefolio.rendering.components.chart import Mark, draw_chart
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, read_amount
+from kubefolio.rendering.pages.metrics.rankings import list_measured_volumes
+from kubefolio.rendering.pages.parts import format_size
+
+
+class UsageChart(NamedTuple):
+    """A chart with its title and its present value."""
+
+    title: str
+    amount: str
+    detail: str
+    drawing: Markup
+
+
+def list_usage_charts(world: World, application: Application) -> Iterator[UsageChart]:
+    """Yield the charts that have data. The lines of requests and limits belong to the audit."""
+    if not world.facts.queries.origin.observed_at:
+        return
+    window = world.find_week(STEP_OF_USE_S)
+    running = list_running(application.pods) if world.site.shows_gaps else []
+    for resource, use in zip((CPU, MEMORY), world.usage[application], strict=False):
+        if use.step_s and not isinstance(use.points, Missing):
+            now = read_amount(resource, world.current_usage.get(application))
+            amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
+            if drawing := draw_chart(use.points, use.unit, window, marks=list(_list_marks(resource, running))):
+                yield UsageChart(tr_known(use.title), amount, "", drawing)
+    if not (world.volume_weeks and application.claims):
+        return
+    volume = max(list_measured_volumes(world, application), key=lambda volume: volume.fullness, default=None)
+    if volume and (week := world.volume_weeks.get((volume.claim.namespace, volume.claim.name))):
+        detail = tr("of {size}", size=format_size(volume.measured_size))
+        if volume.own_bytes is None:
+            detail = f"{detail}, {tr('whole file system')}"
+        drawing = draw_chart(week.points, "bytes", window, top=volume.measured_size)
+        yield UsageChart(volume.claim.name, format_size(volume.used or 0), detail, drawing)
+
+
+def _list_marks(resource: Resource, pods: Sequence[Pod]) -> Iterator[Mark]:
+    """Yield what the pods request now, and their limit if every container has one."""
+    if requested := resource.add_requests(pods):
+        yield Mark("requested", requested, tr("Requested {amount}", amount=resource.format(requested)))
+    limits = [size.cpu_limit if resource is CPU else size.memory_limit for pod in pods for size in pod.sizes]
+    if limits and all(limits) and all(pod.sizes for pod in pods):
+        yield Mark("limit", sum(limits), tr("Limit {amount}", amount=resource.format(sum(limits))))

@@ -1,0 +1,224 @@
+"""Where CPU and memory go, by application and by namespace, with the rows that make each add up to the cluster's."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from kubefolio.core.language import tr, trn
+from kubefolio.facts.base import Missing
+from kubefolio.facts.merge import seen
+from kubefolio.facts.workloads import Pod
+from kubefolio.model.usage.pods import list_running, list_silent_nodes, split_unowned
+from kubefolio.privacy.aliases import is_hidden
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.metrics.amounts import DISK, MEMORY, Amount, Bar, Resource, add_amounts, read_amount
+from kubefolio.rendering.pages.metrics.rankings import MOST_LISTED, Ranking, read_column
+from kubefolio.rendering.pages.metrics.totals import Total
+from kubefolio.rendering.pages.parts import Link
+
+_Amounts = dict[Resource, Amount | None]
+
+
+class Row(NamedTuple):
+    """What some pods use, with a cell for each resource."""
+
+    name: Link
+    cells: list[Bar | None]
+    requests: list[str]
+    """What they request of each resource; empty if the table doesn't show that."""
+
+
+class Table(NamedTuple):
+    """The largest users, and the rows that add up to the last one."""
+
+    resources: list[Resource]
+    rows: list[Row]
+    rest: list[Row]
+    cluster: Row | None
+
+
+class _Part(NamedTuple):
+    """Some pods, with what they use, or request if no usage is known."""
+
+    title: str
+    pods: Sequence[Pod]
+    amounts: _Amounts
+
+
+class Breakdown:
+    """The tables of "Where it goes", and the sentences below them."""
+
+    def __init__(self, world: World, ranking: Ranking, totals: Mapping[Resource, Total | None]) -> None:
+        self._world = world
+        self._ranking = ranking
+        self._is_usage = bool(ranking.sources)
+        self._resources = [resource for resource in ranking.resources if resource is not DISK]
+        self._totals = {
+            resource: total
+            for resource, total in totals.items()
+            if resource in self._resources and total and total.nodes and total.is_requested is not self._is_usage
+        }
+        hidden = {(pod.namespace, pod.name) for application in world.hidden for pod in application.pods}
+        placed = [pod for pod in seen(world.facts.pods) if pod.node and not pod.is_finished]
+        visible = [pod for pod in placed if not is_hidden(pod.name, pod.namespace)]
+        self._pods = [pod for pod in visible if (pod.namespace, pod.name) not in hidden]
+        self._placed = placed
+        self._has_hidden = bool(world.hidden) or len(visible) < len(placed)
+        # Where the audit is private, a small rest of the requests would tell that applications lack them.
+        self._has_rest = self._is_usage or world.site.shows_gaps
+        can_measure = world.pod_meter is not None or not self._is_usage
+        self._has_all_pods = self._has_rest and can_measure and not world.facts.pods.gap()
+        self.shows_requests = self._is_usage and world.site.shows_gaps and not world.facts.pods.gap()
+        self.notes = [] if self._has_all_pods else [tr("The rest of the total is not listed.")]
+        self.by_application = self._list_applications()
+        self.by_namespace = self._list_namespaces() if self._has_all_pods and ranking.rows else None
+
+    def _list_applications(self) -> Table:
+        ranking = self._ranking
+        rows = []
+        for application, (link, bars) in zip(dict.fromkeys(ranking.applications), ranking.rows.items(), strict=False):
+            rows.append(Row(link, bars, self._format_requests(application.pods, ranking.resources)))
+        if not self._has_rest:
+            return Table(ranking.resources, rows, [], None)
+        columns = {resource: read_column(self._world, resource) for resource in self._resources}
+        listed = []
+        others = []
+        for application in self._world.application_pages:
+            amounts = {resource: column.get(application) for resource, column in columns.items()}
+            part = _Part("", application.pods, amounts)
+            if application in ranking.applications:
+                listed.append(part)
+            elif list_running(part.pods) or any(amount and amount.value for amount in amounts.values()):
+                others.append(part)
+        rest = [self._join(trn("{count} other application", "{count} other applications", len(others)), others)]
+        rest += self._list_unowned() if self._has_all_pods else ()
+        return self._complete(ranking.resources, rows, listed, rest)
+
+    def _list_unowned(self) -> Iterator[_Part]:
+        """Yield the parts for the pods that belong to no application."""
+        known = self._world.all_applications
+        groups = split_unowned(self._world.facts, () if isinstance(known, Missing) else known)
+        for title, unowned in zip((tr("Kubernetes' own pods"), tr("Other pods")), groups, strict=True):
+            pods = [pod for pod in unowned if not is_hidden(pod.name, pod.namespace)]
+            yield self._measure(title, list_running(pods) if self._is_usage and not self.shows_requests else pods)
+
+    def _list_namespaces(self) -> Table:
+        by_namespace = defaultdict[str, list[Pod]](list)
+        for pod in self._pods:
+            by_namespace[pod.namespace].append(pod)
+        parts = [self._measure(namespace, by_namespace[namespace]) for namespace in sorted(by_namespace)]
+        chosen: dict[str, _Part] = {}
+        for resource in self._resources:
+            users = [(amount.value, part) for part in parts if (amount := part.amounts[resource]) and amount.value]
+            users.sort(key=lambda user: -user[0])
+            chosen.update((part.title, part) for _, part in users[: MOST_LISTED[resource]])
+        listed = list(chosen.values())
+        others = [part for part in parts if part.title not in chosen]
+        scales = {resource: max(_read_values(listed, resource), default=0) for resource in self._resources}
+        rows = [self._format(part, self._resources, scales) for part in listed]
+        rest = self._join(trn("{count} other namespace", "{count} other namespaces", len(others)), others)
+        return self._complete(self._resources, rows, listed, [rest])
+
+    def _measure(self, title: str, pods: Sequence[Pod]) -> _Part:
+        if not (self._is_usage and self._world.pod_meter):
+            return _Part(title, pods, {resource: Amount(resource.add_requests(pods)) for resource in self._resources})
+        usage = self._world.pod_meter.measure(pods)
+        amounts = {resource: read_amount(resource, usage) for resource in self._resources}
+        return _Part(title, pods, amounts if list_running(pods) else dict.fromkeys(amounts, Amount(0)))
+
+    def _join(self, title: str, parts: Sequence[_Part]) -> _Part:
+        amounts = {resource: add_amounts([part.amounts[resource] for part in parts]) for resource in self._resources}
+        return _Part(title if parts else "", [pod for part in parts for pod in part.pods], amounts)
+
+    def _complete(self, resources: list[Resource], rows: list[Row], listed: list[_Part], rest: list[_Part]) -> Table:
+        """Return a table with the rows for its rest, for what's outside pods, and for the cluster."""
+        rest = [part for part in rest if part.title and (part.pods or any(_read_values([part], MEMORY)))]
+        rest_rows = [self._format(part, resources, {}) for part in rest]
+        outside = [self._subtract(resource, [*listed, *rest]) for resource in resources]
+        if not self._has_all_pods:
+            return Table(resources, rows, rest_rows, None)
+        if self._is_usage:
+            title = tr("Outside pods, and hidden applications") if self._has_hidden else tr("Outside pods")
+            shown = {(pod.namespace, pod.name) for pod in self._pods}
+            hidden = [pod for pod in self._placed if (pod.namespace, pod.name) not in shown]
+            requests = self._format_requests(hidden, resources)
+            rest_rows.append(Row(Link(title, ""), outside, requests if hidden else [""] * len(requests)))
+        return Table(resources, rows, rest_rows, self._describe_cluster(resources))
+
+    def _subtract(self, resource: Resource, parts: Sequence[_Part]) -> Bar | None:
+        """Return what's left of a total without its parts, and note why if that can't be said."""
+        total = self._totals.get(resource)
+        if total is None or total.amount is None:
+            return Bar("") if resource is DISK else None
+        if self._has_pods_elsewhere(total):
+            self._note(tr("Some of these pods are on nodes that the totals leave out."))
+            return None
+        rest = total.amount - sum(_read_values(parts, resource))
+        if rest < 0 and self._is_usage:
+            self._note(_explain_excess(resource, self._ranking))
+            return Bar("")
+        bound = "≤\N{NO-BREAK SPACE}" if self._has_unmeasured_pods(resource, total) else ""
+        return Bar(bound + resource.format(rest))
+
+    def _has_pods_elsewhere(self, total: Total) -> bool:
+        """Return whether the rows count pods on nodes that aren't in a total."""
+        elsewhere = [pod for pod in self._pods if pod.node not in total.nodes]
+        if total.is_requested:
+            return bool(elsewhere)
+        if self.shows_requests and any(pod.memory_request_bytes or pod.cpu_request_cores for pod in elsewhere):
+            self._note(tr("Some of these pods are on nodes that the totals leave out."))
+        if self._world.pod_meter:
+            return self._world.pod_meter.measure(elsewhere) is not None
+        silent_nodes = list_silent_nodes(self._world.facts)
+        return any(pod.node not in silent_nodes for pod in elsewhere)
+
+    def _has_unmeasured_pods(self, resource: Resource, total: Total) -> bool:
+        """Return whether a total contains pods that no row does."""
+        amount = self._measure("", [pod for pod in self._pods if pod.node in total.nodes]).amounts[resource]
+        return amount is None or amount.is_partial
+
+    def _note(self, sentence: str) -> None:
+        if sentence not in self.notes:
+            self.notes.append(sentence)
+
+    def _describe_cluster(self, resources: Sequence[Resource]) -> Row | None:
+        if not self._totals:
+            return None
+        cells: list[Bar | None] = []
+        requests = []
+        for resource in resources:
+            total = self._totals.get(resource)
+            cells.append(Bar(total.bar.text) if total else Bar("") if resource is DISK else None)
+            requests.append(total.bar.requested if total else "")
+        return Row(Link(tr("Cluster"), ""), cells, requests if self.shows_requests else [])
+
+    def _format(self, part: _Part, resources: Sequence[Resource], scales: Mapping[Resource, float]) -> Row:
+        """Return the row of a part. Without a scale it has no bars, which would dwarf those of single applications."""
+        cells: list[Bar | None] = []
+        for resource in resources:
+            if amount := part.amounts.get(resource):
+                length = amount.value / scales[resource] if scales.get(resource) else None
+                cells.append(Bar(resource.format(amount.value, is_partial=amount.is_partial), length))
+            else:
+                cells.append(Bar("") if resource is DISK else None)
+        return Row(Link(part.title, ""), cells, self._format_requests(part.pods, resources))
+
+    def _format_requests(self, pods: Sequence[Pod], resources: Sequence[Resource]) -> list[str]:
+        if not self.shows_requests:
+            return []
+        amounts = [resource.add_requests(pods) for resource in resources]
+        return [one.format(amount) if amount else tr("None") for one, amount in zip(resources, amounts, strict=True)]
+
+
+def _read_values(parts: Sequence[_Part], resource: Resource) -> list[float]:
+    return [amount.value for part in parts if (amount := part.amounts.get(resource))]
+
+
+def _explain_excess(resource: Resource, ranking: Ranking) -> str:
+    if resource is MEMORY and "Prometheus" in ranking.sources:
+        return tr("The pods' memory exceeds the total, because it includes cached files, and the nodes' doesn't.")
+    if resource is MEMORY:
+        return tr("The pods' memory exceeds the total, because pods and nodes are measured differently.")
+    return tr("The pods' CPU exceeds the total, because pods and nodes are measured over different times.")

@@ -1,0 +1,99 @@
+"""The fullest volumes, and their trends. Hidden applications aren't listed, and trends belong to the audit."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from typing import NamedTuple
+
+from kubefolio.core.language import tr, trn
+from kubefolio.model.data.storage import Stored
+from kubefolio.model.usage.growth import Growth, find_growth
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.metrics.amounts import Bar, format_share
+from kubefolio.rendering.pages.metrics.rankings import link_application, list_measured_volumes
+from kubefolio.rendering.pages.parts import Link, format_size
+
+_MOST = 5
+"""So many of the fullest are listed, and at most so many others that will be full soon."""
+_NOTICEABLE = 0.002
+"""The share of a volume's size by which its bytes must change."""
+_DAYS_IN_WORDS = 14
+
+
+class VolumeRow(NamedTuple):
+    """A volume, and how full it is."""
+
+    application: Link
+    name: str
+    bar: Bar
+    size: str
+    is_shared: bool
+    other_claims: int = 0
+    """Number of further claims on its file system."""
+    trend: str = ""
+    is_filling: bool = False
+
+
+def rank_volumes(world: World) -> tuple[list[VolumeRow], int]:
+    """Return the fullest file systems of applications' volumes, and how many volumes were compared."""
+    owners = {volume: owner for owner in world.application_pages for volume in list_measured_volumes(world, owner)}
+    by_file_system = defaultdict[tuple[str, ...], list[Stored]](list)
+    for volume in sorted(owners, key=lambda volume: -volume.fullness):
+        by_file_system[volume.shared_file_system or (volume.claim.namespace, volume.claim.name)].append(volume)
+    groups = list(by_file_system.values())
+    days_left = {group[0]: _find_days_left(world, group[0]) for group in groups} if world.site.shows_gaps else {}
+    filling = [group for group in groups[_MOST:] if days_left.get(group[0])]
+    filling.sort(key=lambda group: days_left[group[0]])
+    rows = []
+    for volume, *others in (*groups[:_MOST], *filling[:_MOST]):
+        row = VolumeRow(
+            application=link_application(world, owners[volume]),
+            name=volume.claim.name,
+            bar=Bar(format_share(volume.fullness, "Prometheus"), volume.fullness),
+            size=format_size(volume.measured_size),
+            is_shared=volume.own_bytes is None,
+            other_claims=len(others),
+            trend=_word_trend(world, volume) if world.site.shows_gaps else "",
+            is_filling=bool(days_left.get(volume)),
+        )
+        rows.append(row)
+    return rows, len(owners)
+
+
+def _find_growth(world: World, volume: Stored) -> Growth | None:
+    week = world.volume_weeks.get((volume.claim.namespace, volume.claim.name))
+    return find_growth(week.points, volume.measured_size - (volume.used or 0)) if week else None
+
+
+def _find_days_left(world: World, volume: Stored) -> float:
+    """Return the days until a volume is full; 0 if there's no forecast."""
+    week = world.volume_weeks.get((volume.claim.namespace, volume.claim.name))
+    growth = _find_growth(world, volume) if week and week.is_resized is False else None
+    return growth.days_left or 0 if growth else 0
+
+
+def _word_trend(world: World, volume: Stored) -> str:
+    growth = _find_growth(world, volume)
+    if growth is None:
+        return ""
+    if days_left := _find_days_left(world, volume):
+        return _word_forecast(days_left)
+    if world.volume_weeks[volume.claim.namespace, volume.claim.name].is_resized:
+        return tr("Resized")
+    least = _NOTICEABLE * volume.measured_size
+    if growth.swing < least:
+        return tr("Steady")
+    if abs(growth.change) < growth.swing / 2:
+        return tr("Varies by {size}", size=format_size(growth.swing))
+    size = format_size(abs(growth.change))
+    if growth.change > 0:
+        return trn("Up {size} in {count} day", "Up {size} in {count} days", round(growth.days), size=size)
+    return trn("Down {size} in {count} day", "Down {size} in {count} days", round(growth.days), size=size)
+
+
+def _word_forecast(days: float) -> str:
+    if days < 1:
+        return tr("Full within a day")
+    if days < _DAYS_IN_WORDS:
+        return trn("Full in about {count} day", "Full in about {count} days", round(days))
+    return trn("Full in about {count} week", "Full in about {count} weeks", round(days / 7))
