@@ -9,6 +9,7 @@ import urllib3
 from tests.model.manifests import thing
 from tests.real.servers.process import wait_until
 from tests.rendering.pages.rendered import read_rows, read_texts
+from tests.rendering.pages.test_metrics import APPLICATIONS, NODES, REQUESTED, USED
 
 GIB = 2**30
 UNITS = {"CPU": 1, "MiB": 2**20, "GiB": GIB, "TiB": 2**40, "%": 0.01}
@@ -85,14 +86,14 @@ def check_usage(page, prometheus, namespaces):
     disk = ("(node_filesystem_size_bytes - node_filesystem_avail_bytes)", "node_filesystem_size_bytes")
     assert _read_amounts(read_texts(page, ".kf-totals dt + dd")) == ask(*cpu, *memory, *disk, rel=0.001)
 
-    nodes = read_rows(page, "#nodes .kf-amounts")
+    nodes = read_rows(page, NODES, *USED, "Fullest disk")
     assert len(nodes) == 3
     for name, cells in nodes.items():
         on_node = f'and on (instance) node_uname_info{{nodename="{name}"}}'
         shares = [f"sum({used} {on_node}) / sum({size} {on_node})" for used, size in (cpu, memory, disk)]
         assert _read_amounts(cells) == ask(*shares, abs=0.005)
 
-    applications = read_rows(page, "#applications")
+    applications = read_rows(page, APPLICATIONS, "Memory", "CPU")
     for name, namespace in namespaces.items():
         pods = f'{{namespace="{namespace}",container=""}}'
         usage = (f"container_memory_working_set_bytes{pods}", f"rate(container_cpu_usage_seconds_total{pods}[5m])")
@@ -107,7 +108,7 @@ def check_requests(metrics_page, architecture_page, plane):
         re.DOTALL | re.MULTILINE,
     )
     assert "not usage" in metrics_page
-    rows = read_rows(re.sub(r"under 1(%|&#37;)", "0%", metrics_page), "#nodes")
+    rows = read_rows(re.sub(r"under 1(%|&#37;)", "0%", metrics_page), NODES, *REQUESTED)
     assert rows == {name: [cpu, memory] for name, _, _, cpu, memory in described}
     cores = sum(int(number) / (1000 if milli else 1) for _, number, milli, _, _ in described)
     assert cores >= 3.1 + 1.7

@@ -17,6 +17,7 @@ from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import END, NOW, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
 from tests.rendering.pages.rendered import read_rows, read_texts
+from tests.rendering.pages.test_metrics import APPLICATIONS, NODES, VOLUMES
 
 GIB = 2**30
 
@@ -86,24 +87,25 @@ def test_time_without_samples_is_not_busy(clusters, name):
 def test_an_empty_disk_does_not_hide_a_full_one(clusters):
     page = show(clusters["whole"])
     name = clusters["whole"].nodes.known[0].name
-    assert read_texts(page, "#nodes thead th:last-child") == ["Fullest disk", "All disks"]
-    assert [read_rows(page, table)[name][-1] for table in ("#nodes .kf-amounts", ".kf-use")] == ["97%", "15%"]
+    assert read_rows(page, NODES, "Fullest disk")[name] == ["97%"]
+    (words,) = read_texts(page, '.kf-use [data-label="All disks"] p')
+    assert " 15%" in words
 
 
 def test_a_volume_is_as_full_as_its_file_system(clusters):
-    rows = read_rows(show(clusters["whole"]), "#volumes")
+    rows = read_rows(show(clusters["whole"]), VOLUMES, "In use", "Size")
     assert list(rows.values()) == [["100%", "4.6 GiB"], ["5%", "100 GiB"]]
     assert read_texts(show(clusters["whole"]), "#volumes td small") == ["whole file system"]
 
 
 @pytest.mark.parametrize(("cluster", "memory"), [("whole", "4 GiB"), ("gap", "≥ 2 GiB")])
 def test_an_unscraped_replica_makes_a_lower_bound(clusters, cluster, memory):
-    (row,) = read_rows(show(clusters[cluster]), "#applications").values()
-    assert row[0] == memory
+    (row,) = read_rows(show(clusters[cluster]), APPLICATIONS, "Memory").values()
+    assert row == [memory]
 
 
 def test_only_the_charts_of_applications_need_kube_state_metrics(clusters):
-    (row,) = read_rows(show(clusters["no-owners"]), "#applications").values()
-    assert row[0] == "4 GiB"
+    (row,) = read_rows(show(clusters["no-owners"]), APPLICATIONS, "Memory").values()
+    assert row == ["4 GiB"]
     findings = examine_prometheus(clusters["no-owners"], "")
     assert any("kube-state-metrics. Not measured: restarts and the charts" in finding.text for finding in findings)

@@ -16,12 +16,24 @@ from tests.real.stacks.parts import MIB, Cluster
 OTHER_APPLICATIONS = "other-applications"
 OWN_PODS = "own-pods"
 OUTSIDE_PODS = "outside-pods"
+CLUSTER_ROW = "cluster"
+_RANKING = "#applications table:first-of-type"
 _EXTRA_ROWS = {
     r"\d+ other applications?": OTHER_APPLICATIONS,
     r"Kubernetes. own pods": OWN_PODS,
     r"Outside pods": OUTSIDE_PODS,
+    r"Cluster": CLUSTER_ROW,
 }
-_COLUMNS = {"CPU": "cpu", "Memory": "memory", "Data in volumes": "data", "Fullest disk": "disk", "All disks": "disk"}
+_COLUMNS = {
+    "CPU": "cpu",
+    "Memory": "memory",
+    "Data in volumes": "data",
+    "Fullest disk": "disk",
+    "All disks": "disk",
+    "CPU requested": "cpu-requested",
+    "Memory requested": "memory-requested",
+    "Pods": "pods",
+}
 _AMOUNT = re.compile(r"(?P<bound>≥ |< |under )?(?P<number>-?\d[\d,]*(\.\d+)?) ?(?P<unit>%|CPU|[KMGTP]?i?B)?")
 _BYTES = {unit: 1024**power for power, unit in enumerate(("B", "KiB", "MiB", "GiB", "TiB", "PiB"))}
 
@@ -66,7 +78,8 @@ def read_site(folder: Path, cluster: Cluster) -> Site:
     for application, row in inventory.items():
         numbers += _read_inventory(application, row)
         numbers += _read_application(application, _parse(folder / "applications" / application / "index.md"))
-    rows = [_name_ranking_row(heading) for heading, _cells in _list_rows(metrics, "#applications table")]
+    rows = [_name_ranking_row(heading) for heading, _cells in _list_rows(metrics, _RANKING)]
+    rows = [row for row in rows if row != CLUSTER_ROW]
     return Site({name: shown for name, shown in numbers if shown}, rows, _read_text(metrics, "#applications"))
 
 
@@ -115,7 +128,7 @@ def _list_rows(page: Tag, selector: str) -> Iterator[tuple[str, dict[str, str]]]
 
 
 def _read_cells(prefix: str, cells: dict[str, str]) -> _Numbers:
-    """Yield the amounts in the columns of usage. Those of requests have other titles."""
+    """Yield the amounts in the columns whose titles are known."""
     for title, text in cells.items():
         if title in _COLUMNS:
             yield f"{prefix}/{_COLUMNS[title]}", _read_amount(text)
@@ -126,12 +139,12 @@ def _read_totals(metrics: Tag) -> _Numbers:
     yield "headline/cpu", _find_amount(r"(\d+%) of the CPU .* in use", headline)
     yield "headline/memory", _find_amount(r"(\d+%) of the memory are in use", headline)
     for total in metrics.select(".kf-totals > div"):
-        if resource := _COLUMNS.get(_read_text(total, "dt")):
+        if (resource := _COLUMNS.get(_read_text(total, "dt"))) in ("cpu", "memory", "disk"):
             text = _read_text(total, "dd")
             is_share = "% of capacity" in text
             yield f"total/{resource}/used", None if is_share else _read_amount(text)
             yield f"total/{resource}/size", _find_amount(r"^[^:]*?(?:CPU|B) of (.+)", text)
-            yield f"total/{resource}/requested", _find_amount(r"Line: (.+) requested", text)
+            yield f"total/{resource}/requested", _find_amount(r"(?:Line:|Requested) (.+)", text)
 
 
 def _name_ranking_row(heading: str) -> str:
@@ -139,7 +152,7 @@ def _name_ranking_row(heading: str) -> str:
 
 
 def _read_ranking(metrics: Tag) -> _Numbers:
-    for heading, cells in _list_rows(metrics, "#applications table"):
+    for heading, cells in _list_rows(metrics, _RANKING):
         name = _name_ranking_row(heading)
         yield from _read_cells(f"ranking/{name}", cells)
         if name == OTHER_APPLICATIONS:
@@ -167,7 +180,7 @@ def _read_nodes(metrics: Tag, names: dict[str, str]) -> _Numbers:
     for heading, cells in _list_rows(metrics, "#nodes .kf-use"):
         strangers += heading not in names
         for resource, text in zip(("cpu", "memory", "disk"), cells.values(), strict=True):
-            yield f"peak/{names.get(heading)}/{resource}", _read_amount(text)
+            yield f"peak/{names.get(heading)}/{resource}", _find_amount(r"(?:Highest|Steady at) (.+)", text)
     yield "node/rows-of-no-node", _read_amount(str(strangers))
 
 

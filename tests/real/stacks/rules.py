@@ -23,7 +23,7 @@ def check_number(shown: Shown | None, truth: Truth, stack: Stack) -> Iterator[st
         yield f"needless bound: it says {shown.text}, though every part is measured"
 
 
-def check_editions(private: Shown | None, public: Shown | None) -> Iterator[str]:
-    """The public site has the numbers of the private one."""
-    if private != public:
+def check_editions(private: Shown | None, public: Shown | None, truth: Truth) -> Iterator[str]:
+    """The public site has the numbers of the private one, except those of the audit."""
+    if public != (None if truth.is_audit else private):
         yield f"differs: the private site says {private and private.text}, the public one {public and public.text}"

@@ -53,7 +53,7 @@ def report(broken):
 def test_number_is_true_on_both_sites(result, number):
     private, public = (site.numbers.get(number) for site in result.editions.values())
     broken = [*rules.check_number(private, result.truths[number], result.case.stack)]
-    broken += rules.check_editions(private, public)
+    broken += rules.check_editions(private, public, result.truths[number])
     report(broken)
 
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from tests.real.stacks.charts import NO_BOOT_TIME, NO_HOST_METRICS, NO_START_DURATIONS, Lack
 from tests.real.stacks.objects import REQUESTED_BYTES, REQUESTED_CORES
-from tests.real.stacks.pages import OTHER_APPLICATIONS, OUTSIDE_PODS, OWN_PODS
+from tests.real.stacks.pages import CLUSTER_ROW, OTHER_APPLICATIONS, OUTSIDE_PODS, OWN_PODS
 from tests.real.stacks.parts import (
     DAY,
     HOUR,
@@ -43,6 +43,8 @@ class Truth(NamedTuple):
     """Whether a part of it can't be seen, so that the site may add `≥`."""
     is_optional: bool = False
     """Whether the site may leave it out, on any stack."""
+    is_audit: bool = False
+    """Whether only the private site may have it."""
 
 
 _Truths = Iterator[tuple[str, Truth]]
@@ -106,6 +108,7 @@ def _list_totals(cluster: Cluster, now: float) -> _Truths:
         yield f"total/{resource}/used", Truth(used, needs=_OF_HOSTS)
         yield f"total/{resource}/size", Truth(size, needs=_OF_HOSTS)
         yield f"total/{resource}/requested", Truth(containers * request, needs=_OF_HOSTS)
+        yield f"ranking/{CLUSTER_ROW}/{resource}", Truth(used, needs=_OF_HOSTS)
         yield f"measure/{resource}.usage", Truth(used / size, needs=_OF_HOSTS)
         yield f"headline/{resource}", Truth(used / size, is_optional=True)  # a dead node may be a reason for none
     disks = [disk for node in nodes for disk in node.disks]
@@ -120,6 +123,7 @@ def _list_totals(cluster: Cluster, now: float) -> _Truths:
 def _list_nodes(cluster: Cluster, now: float) -> _Truths:
     yield "node/rows-of-no-node", Truth(0)
     for node in cluster.nodes:
+        yield f"node/{node.name}/pods", Truth(sum(pod.claims_to_run for _workload, pod in cluster.list_pods(node)))
         shares = {"disk": max(disk.used / disk.size for disk in node.disks)}
         for resource in _RESOURCES:
             shares[resource] = _use_of_node(cluster, node, resource, now) / _size_of_node(node, resource)
@@ -183,8 +187,10 @@ def _list_ranking(cluster: Cluster, now: float) -> _Truths:
     ranked = rank_applications(cluster, now)
     others = [application for application in cluster.applications if application not in ranked]
     rows = {application: [application] for application in ranked} | {OTHER_APPLICATIONS: others, OWN_PODS: [""]}
-    for resource in _RESOURCES:
+    for resource, request in zip(_RESOURCES, (REQUESTED_CORES, REQUESTED_BYTES), strict=True):
         for row, applications in rows.items():
+            containers = sum(len(pod.group_runs()) for pod in _list_pods(cluster, *applications) if pod.claims_to_run)
+            yield f"ranking/{row}/{resource}-requested", Truth(containers * request, is_audit=True)
             yield f"ranking/{row}/{resource}", _use_of_applications(cluster, applications, resource, now)
         total = _use_of_cluster(cluster, resource, now)
         outside = total - _use_of_pods((pod for _workload, pod in cluster.list_pods()), resource, now)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import cache
 
-from bs4 import BeautifulSoup
+from bs4 import BeautifulSoup, Tag
 
 from kubefolio.rendering.pages.base import File
 from tests.privacy import edition
@@ -42,13 +42,19 @@ def seen(page: str) -> Parts:
     return take_apart(to_html(body(page)))
 
 
-def read_rows(page: str, table: str) -> dict[str, list[str]]:
-    """Return the first text in each cell of the tables that a CSS selector finds, by that of the row's heading."""
+def read_rows(page: str, tables: str, *columns: str, part: str = "tbody") -> dict[str, list[str]]:
+    """Return the first text of the cells in the columns with these headings, by that of the row's heading."""
     rows = {}
-    for row in BeautifulSoup(page, "html.parser").select(f"{table} tbody tr"):
-        name, *cells = (" ".join(next(cell.stripped_strings, "").split()) for cell in row.select("th, td"))
-        rows[name] = cells
+    for table in BeautifulSoup(page, "html.parser").select(tables):
+        headings = [_read_first_text(heading) for heading in table.select("thead th")]
+        for row in table.select(f"{part} tr"):
+            cells = dict(zip(headings, map(_read_first_text, row.select("th, td")), strict=True))
+            rows[cells[headings[0]]] = [cells[column] for column in columns]
     return rows
+
+
+def _read_first_text(element: Tag) -> str:
+    return " ".join(next(element.stripped_strings, "").split())
 
 
 def read_texts(page: str, selector: str) -> list[str]:

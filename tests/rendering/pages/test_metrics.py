@@ -32,6 +32,10 @@ from tests.scenarios.objects import found
 GIB = 2**30
 PRIVATE = Site(edition="private")
 NODES = "#nodes .kf-amounts"
+APPLICATIONS = "#applications table:first-of-type"
+VOLUMES = "#volumes table"
+USED = ("CPU", "Memory")
+REQUESTED = ("CPU requested", "Memory requested")
 TOTALS = ".kf-totals dt + dd"
 
 
@@ -91,8 +95,8 @@ def test_requests_are_called_requests_and_leave_out_pods_that_hold_no_place():
     page = show(CLUSTER)
     assert read_texts(page, "h1") == ["Metrics: Pods request 25% of the CPU and 37% of the memory"]
     assert read_texts(page, TOTALS) == ["2 CPU of 8 CPU allocatable", "6 GiB of 16 GiB allocatable"]
-    assert read_rows(page, NODES) == {"ash.lan": ["25%", "50%"], "elm.lan": ["25%", "25%"]}
-    assert read_rows(page, "#applications") == {"shop": ["6 GiB", "2 CPU"]}
+    assert read_rows(page, NODES, *REQUESTED) == {"ash.lan": ["25%", "50%"], "elm.lan": ["25%", "25%"]}
+    assert read_rows(page, APPLICATIONS, *REQUESTED) == {"shop": ["2 CPU", "6 GiB"]}
 
 
 def test_what_metrics_server_lacks_is_not_zero():
@@ -101,8 +105,8 @@ def test_what_metrics_server_lacks_is_not_zero():
     assert read_texts(page, "h1") == ["Metrics"]
     assert read_texts(page, TOTALS) == ["3 CPU of 4 CPU allocatable", "2 GiB of 8 GiB allocatable"]
     assert read_texts(page, ".is-partial") == ["Covers only 1 of 2 nodes."] * 2
-    assert read_rows(page, NODES) == {"ash.lan": ["75%", "25%"], "elm.lan": ["not measured"] * 2}
-    assert read_rows(page, "#applications") == {"shop": ["≥ 1 GiB", "≥ 0.5 CPU"]}
+    assert read_rows(page, NODES, *USED) == {"ash.lan": ["75%", "25%"], "elm.lan": ["not measured"] * 2}
+    assert read_rows(page, APPLICATIONS, *USED) == {"shop": ["≥ 0.5 CPU", "≥ 1 GiB"]}
     assert "1 running application was not measured" in page
 
 
@@ -110,8 +114,8 @@ def test_a_node_whose_series_ended_is_in_no_total_and_keeps_its_history():
     page = show(with_exporters(CLUSTER, {"Ash": 0, "elm": 1}))
     assert read_texts(page, TOTALS) == ["2 CPU of 5 CPU", "4 GiB of 10 GiB", "40% of capacity"]
     assert read_texts(page, ".is-partial") == ["Covers only 1 of 2 nodes."] * 3
-    assert read_rows(page, NODES) == {"ash.lan": ["40%"] * 3, "elm.lan": ["not measured"] * 3}
-    assert read_rows(page, ".kf-use")["elm.lan"] == ["40%"] * 3
+    assert read_rows(page, NODES, *USED, "All disks") == {"ash.lan": ["40%"] * 3, "elm.lan": ["not measured"] * 3}
+    assert read_texts(page, ".kf-use tr:-soup-contains(elm) .kf-chart p") == ["Steady at 40%"] * 3
     assert "What requests the most" in page
 
 
@@ -121,7 +125,7 @@ def test_an_application_with_a_pod_on_a_silent_node_has_a_lower_bound():
     ash, elm = CLUSTER.nodes.known
     for is_ready, memory in ((True, "1 GiB"), (False, "≥ 1 GiB")):
         facts = replace(CLUSTER, queries=queries, nodes=found(ash, replace(elm, ready=is_ready)))
-        assert read_rows(show(facts), "#applications") == {"shop": [memory, "not measured"]}
+        assert read_rows(show(facts), APPLICATIONS, *USED) == {"shop": ["not measured", memory]}
 
 
 def with_shop(facts, pods, hours_ago=0):
@@ -166,7 +170,7 @@ def test_all_pages_and_the_download_agree_on_usage(facts, memory, cells):
     ] == memory
     assert list(csv.reader(download.build_files(world)[0].content.splitlines()))[1][-4:] == cells
     page = show(facts)
-    assert read_rows(page, "#applications")["shop"][:1] == memory if memory else "What uses the most" not in page
+    assert read_rows(page, APPLICATIONS, "Memory")["shop"] == memory if memory else "Where it goes" not in page
 
 
 def test_only_the_private_inventory_falls_back_to_requests():
@@ -184,7 +188,8 @@ def test_an_older_snapshot_compares_volumes_with_their_claims():
     example = read_example()
     results = tuple(result for result in example.queries.known if result.id != "volume.size")
     older = replace(example, queries=replace(example.queries, value=results))
-    assert read_rows(show(older), "#volumes")["immich"] == read_rows(show(example), "#volumes")["immich"]
+    then, now = (read_rows(show(facts), VOLUMES, "In use", "Size") for facts in (older, example))
+    assert then["immich"] == now["immich"]
 
 
 def test_a_lower_bound_does_not_wrap():
@@ -211,7 +216,7 @@ def test_the_requests_of_some_namespaces_are_a_lower_bound():
     partial = Partial(Missing("only some namespaces may be read", "forbidden"), ("shop", "wiki"))
     facts = replace(CLUSTER, pods=Reading(CLUSTER.pods.value, replace(CLUSTER.pods.origin, partial=partial)))
     assert read_texts(show(facts), "h1") == ["Metrics"]
-    assert read_rows(show(facts), NODES)["ash.lan"] == ["≥ 25%", "≥ 50%"]
+    assert read_rows(show(facts), NODES, *REQUESTED)["ash.lan"] == ["≥ 25%", "≥ 50%"]
     assert read_texts(show(without(facts, "nodes")), TOTALS) == ["≥ 2 CPU", "≥ 6 GiB"]
 
 
@@ -223,12 +228,13 @@ def test_forbidden_pods_request_nothing_that_is_shown():
 
 def test_a_private_audit_does_not_tell_who_lacks_requests():
     site = Site(has_private_audit=True)
-    assert read_texts(show(read_example()), "#applications title")
-    assert not read_texts(show(read_example(), site), "#applications title")
+    assert "Memory requested" in read_texts(show(read_example()), "#applications th")
+    assert "request" not in read_texts(show(read_example(), site), "#applications")[0]
     passing = [replace(pod, memory_request_bytes=pod.memory_request_bytes or GIB) for pod in CLUSTER.pods.known]
     for facts in (CLUSTER, replace(CLUSTER, pods=found(*passing))):
-        assert read_rows(show(facts, Site()), "#applications") == {"shop": ["6 GiB"]}
-        assert read_rows(show(facts, site), "#applications") == {}
+        assert read_rows(show(facts, Site()), APPLICATIONS, "Memory requested") == {"shop": ["6 GiB"]}
+        assert "CPU requested" not in read_texts(show(facts, Site()), "#applications th")
+        assert read_rows(show(facts, site), APPLICATIONS) == {}
 
 
 def read_lone_wiki(**requests):
@@ -239,8 +245,8 @@ def read_lone_wiki(**requests):
 def test_a_public_node_without_requests_looks_like_one_with_small_requests(site):
     lacking = read_lone_wiki()
     passing = read_lone_wiki(cpu="30m", memory="64Mi")
-    assert read_rows(show(lacking), NODES) == {"elm.lan": ["0%", "0%"]}
-    assert read_rows(show(lacking, site), NODES) == {"elm.lan": ["under 1%", "under 1%"]}
+    assert read_rows(show(lacking), NODES, *REQUESTED) == {"elm.lan": ["0%", "0%"]}
+    assert read_rows(show(lacking, site), NODES, *REQUESTED) == {"elm.lan": ["under 1%", "under 1%"]}
     assert show(lacking, site) == show(passing, site)
     for facts in (lacking, passing):
         (pool,) = list_pools(World(facts, site))
@@ -259,7 +265,7 @@ def test_the_mark_on_a_public_node_is_a_whole_percentage():
 def test_a_hidden_application_is_in_the_totals_only():
     page = show(public(CLUSTER, names=Choice(hide=("shop",))), Site(publishes_gaps=True))
     assert read_texts(page, TOTALS) == read_texts(show(CLUSTER), TOTALS)
-    assert read_rows(page, "#applications") == {}
+    assert read_rows(page, APPLICATIONS) == {}
     assert read_texts(page, "#nodes a") == ["1 application"]
 
 
@@ -273,7 +279,7 @@ def test_the_pods_of_an_operator_count_for_their_application():
     own = [series for series in memory.known if ("namespace", "immich") in series.labels]
     assert any(("workload_type", "cluster") in series.labels for series in own)
     used = sum(series.points[-1].value for series in own)
-    assert read_rows(show(example), "#applications")["immich"][0] == f"{round(used / GIB, 1):g} GiB"
+    assert read_rows(show(example), APPLICATIONS, "Memory")["immich"] == [f"{round(used / GIB, 1):g} GiB"]
 
 
 def test_a_link_to_the_filtered_list_survives_other_addresses():
@@ -300,4 +306,4 @@ def test_only_an_idle_application_uses_0_cpu(cores, text):
     world = World(facts, PRIVATE)
     _label, detail = next(list_running_facts(world, world.applications[0]))
     assert " ".join(detail.split()) == f"{text}, 1 GiB"
-    assert read_rows(show(facts), "#applications") == {"wiki": ["1 GiB", text]}
+    assert read_rows(show(facts), APPLICATIONS, *USED) == {"wiki": [text, "1 GiB"]}

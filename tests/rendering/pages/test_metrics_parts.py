@@ -1,7 +1,5 @@
 """The Metrics page's ranking adds up to its totals, which only count real nodes that are up."""
 
-import re
-
 import pytest
 from msgspec.structs import replace
 
@@ -15,10 +13,25 @@ from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from tests.model.manifests import deployment, thing
 from tests.privacy import public
+from tests.rendering.pages.drawn import read_charts
 from tests.rendering.pages.rendered import read_rows, read_texts
-from tests.rendering.pages.test_metrics import GIB, TOTALS, node, pod, series, show, with_exporters
+from tests.rendering.pages.test_metrics import (
+    APPLICATIONS,
+    GIB,
+    REQUESTED,
+    TOTALS,
+    USED,
+    node,
+    pod,
+    series,
+    show,
+    with_exporters,
+)
 
-REST = "#applications tfoot tr"
+
+def read_rest(page, columns=USED):
+    """Return the rows that make the applications add up, and their total."""
+    return read_rows(page, APPLICATIONS, *columns, part="tfoot")
 
 
 def lone_pod(path, owner_kind, **requests):
@@ -51,35 +64,43 @@ def measure(objects=OBJECTS, gibs=GIBS, hosts=("ash", "elm")):
 def test_usage_adds_up_with_the_pods_of_kubernetes_and_the_rest():
     page = show(measure())
     assert read_texts(page, TOTALS)[:2] == ["4 CPU of 10 CPU", "8 GiB of 20 GiB"]
-    assert read_rows(page, "#applications") == {"shop": ["2 GiB", "0.5 CPU"], "wiki": ["1 GiB", "0.5 CPU"]}
-    assert read_texts(page, REST) == ["Kubernetes' own pods 1.5 GiB 0.5 CPU", "Outside pods 3.5 GiB 2.5 CPU"]
+    assert read_rows(page, APPLICATIONS, *USED) == {"shop": ["0.5 CPU", "2 GiB"], "wiki": ["0.5 CPU", "1 GiB"]}
+    assert read_rest(page) == {
+        "Kubernetes' own pods": ["0.5 CPU", "1.5 GiB"],
+        "Outside pods": ["2.5 CPU", "3.5 GiB"],
+        "Cluster": ["4 CPU", "8 GiB"],
+    }
 
 
 def test_requests_add_up_too_unless_that_would_tell_who_lacks_them():
     facts = read_objects(OBJECTS)
-    assert read_texts(show(facts), REST) == ["Kubernetes' own pods 3 GiB 0.25 CPU"]
-    assert read_texts(show(facts, Site()), REST) == []
+    assert read_rest(show(facts), REQUESTED) == {
+        "Kubernetes' own pods": ["0.25 CPU", "3 GiB"],
+        "Cluster": ["1.75 CPU", "6 GiB"],
+    }
+    assert read_rest(show(facts, Site())) == {}
     assert "The rest of the total is not listed" in show(facts, Site())
 
 
 def test_pods_that_exceed_the_total_get_a_sentence_instead_of_a_rest():
     page = show(measure(gibs=GIBS | {"shop/shop-5d9c7b8f6-a": 9}))
-    assert read_texts(page, REST)[-1] == "Outside pods 2.5 CPU"
+    assert read_rest(page)["Outside pods"] == ["2.5 CPU", ""]
     assert "cached files" in page
 
 
 def test_a_rest_with_unmeasured_pods_is_an_upper_bound():
     page = show(measure(gibs={"shop/shop-5d9c7b8f6-a": 2}))
-    assert read_texts(page, REST) == [
-        "1 other application not measured not measured",
-        "Kubernetes' own pods not measured not measured",
-        "Outside pods ≤ 6 GiB ≤ 3.5 CPU",
-    ]
+    assert read_rest(page) == {
+        "1 other application": ["not measured"] * 2,
+        "Kubernetes' own pods": ["not measured"] * 2,
+        "Outside pods": ["≤ 3.5 CPU", "≤ 6 GiB"],
+        "Cluster": ["4 CPU", "8 GiB"],
+    }
 
 
 def test_pods_on_an_unmeasured_node_are_not_subtracted_from_the_others():
     page = show(measure(hosts=["ash"]))
-    assert read_texts(page, REST)[-1] == "Outside pods not measured not measured"
+    assert read_rest(page)["Outside pods"] == ["not measured"] * 2
     assert "on nodes that the totals leave out" in page
 
 
@@ -87,7 +108,7 @@ def test_the_usage_of_a_hidden_application_cannot_be_worked_out():
     editions = [measure(gibs=GIBS | {"shop/shop-5d9c7b8f6-a": gibs}) for gibs in (1, 3)]
     first, second = (show(public(facts, names=Choice(hide=("shop",))), Site()) for facts in editions)
     assert first == second
-    assert read_texts(first, REST)[-1] == "Outside pods, and hidden applications 5.5 GiB 3 CPU"
+    assert read_rest(first)["Outside pods, and hidden applications"] == ["3 CPU", "5.5 GiB"]
 
 
 def test_a_pod_of_no_application_in_a_hidden_namespace_gets_no_row():
@@ -110,7 +131,7 @@ def test_a_node_that_fails_meets_no_target_for_the_total():
 def test_pods_values_from_an_older_reading_are_not_the_present():
     facts = measure()
     results = tuple(replace(result, from_snapshot=result.id == "pod.memory") for result in facts.queries.known)
-    assert "What uses the most" not in show(replace(facts, queries=replace(facts.queries, value=results)))
+    assert "Where it goes" not in show(replace(facts, queries=replace(facts.queries, value=results)))
 
 
 def test_the_public_site_prints_our_queries_of_usage_as_they_were_asked():
@@ -124,8 +145,9 @@ def test_the_totals_have_charts_although_only_the_nodes_have_series():
     facts = measure()
     results = tuple(result for result in facts.queries.known if not result.id.startswith("cluster."))
     page = show(replace(facts, queries=replace(facts.queries, value=results)))
-    assert read_texts(page, ".kf-totals small span:first-child") == ["Last 7 days"] * 2
-    assert page.count(re.search(r'class="is-week".*?<path .*?>', show(facts))[0]) == 2
+    charts = read_charts(page, ".kf-totals")
+    assert [chart.words for chart in charts] == ["Steady at 4 CPU", "Steady at 8 GiB"]
+    assert charts == read_charts(show(facts), ".kf-totals")[:2]
 
 
 def test_a_share_that_ended_within_the_hour_is_no_present_value():
@@ -136,14 +158,16 @@ def test_a_share_that_ended_within_the_hour_is_no_present_value():
 def test_a_node_named_like_a_namespace_changes_no_public_number():
     objects = [node("redis"), deployment("redis/redis"), pod("redis", "a", "redis")]
     facts = measure(objects, {"redis/redis-5d9c7b8f6-a": 2}, hosts=["redis"])
-    assert read_texts(show(public(facts), Site()), "#applications td") == ["2 GiB", "0.5 CPU", "2 GiB", "1.5 CPU"]
+    page = show(public(facts), Site())
+    assert list(read_rows(page, APPLICATIONS, *USED).values()) == [["0.5 CPU", "2 GiB"]]
+    assert read_rest(page) == {"Outside pods": ["1.5 CPU", "2 GiB"], "Cluster": ["2 CPU", "4 GiB"]}
 
 
 def test_a_pod_that_is_being_deleted_does_not_count():
     old = pod("shop", "old", "ash")
     old["metadata"]["deletionTimestamp"] = NOW.isoformat()
     page = show(measure([*OBJECTS, old], GIBS | {"shop/shop-5d9c7b8f6-old": 2}))
-    assert read_rows(page, "#applications")["shop"] == ["2 GiB", "0.5 CPU"]
+    assert read_rows(page, APPLICATIONS, *USED)["shop"] == ["0.5 CPU", "2 GiB"]
 
 
 def test_an_owners_query_by_workload_gives_the_present_value(tmp_path):
@@ -153,7 +177,7 @@ def test_an_owners_query_by_workload_gives_the_present_value(tmp_path):
     facts = measure()
     results = (*facts.queries.known, catalogue.by_id["workload.memory"].answered((shop,)))
     facts = replace(facts, queries=replace(facts.queries, value=results))
-    assert read_rows(show(facts, Site(catalogue=catalogue)), "#applications") == {"shop": ["7 GiB", "not measured"]}
+    assert read_rows(show(facts, Site(catalogue=catalogue)), APPLICATIONS, *USED) == {"shop": ["not measured", "7 GiB"]}
 
 
 @pytest.mark.parametrize(

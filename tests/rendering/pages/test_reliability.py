@@ -16,6 +16,7 @@ from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.reliability.view import build_pages
+from tests.rendering.pages.drawn import read_charts
 from tests.scenarios import SITE
 from tests.scenarios.objects import U
 
@@ -76,5 +77,7 @@ def test_a_nodes_chart_is_empty_where_it_has_no_data() -> None:
         return (Series(((U("nodename"), U("a")),), points),) if one.id == "node.cpu" else one.known
 
     drawing, peak = view(with_series(fall), WITHOUT_METRICS).machines.rows["a"][0]
-    assert '"M0 100L0 10L1 90h1V100zM50 100L50 70h1V100z"' in drawing
+    (chart,) = read_charts(drawing, "")
+    hours = [[(round(168 * place), round(share, 2)) for place, share in run] for run in chart.runs]
+    assert hours == [[(0, 0.9), (1, 0.5), (2, 0.1)], [(100, 0.3)]]
     assert peak == "90%"
