@@ -34,13 +34,14 @@ class Browser:
 
     @contextmanager
     def page(
-        self, *, width: int = 1280, height: int = 900, dark: bool = False, scripts: bool = True
+        self, *, width: int = 1280, height: int = 900, dark: bool = False, scripts: bool = True, touch: bool = False
     ) -> Iterator[api.Page]:
         """Open a page without cookies or cache of earlier ones; sizes in CSS pixels, `dark` as the visitor's wish."""
         context = self.engine.new_context(
             viewport={"width": width, "height": height},
             color_scheme="dark" if dark else "light",
             java_script_enabled=scripts,
+            has_touch=touch,
         )
         try:
             context.set_default_timeout(_TIMEOUT_MS)

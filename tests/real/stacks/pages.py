@@ -171,11 +171,11 @@ def _find_node_names(inventory: dict[str, dict[str, str]], cluster: Cluster) -> 
 
 
 def _read_nodes(metrics: Tag, names: dict[str, str]) -> _Numbers:
-    """Yield the present shares and the peaks, and how many rows have a number but aren't about a real node."""
+    """Yield the present shares and the peaks, and how many rows have a share but aren't about a real node."""
     strangers = 0
     for heading, cells in _list_rows(metrics, "#nodes .kf-amounts"):
         numbers = list(_read_cells(f"node/{names.get(heading)}", cells))
-        strangers += heading not in names and any(shown for _name, shown in numbers)
+        strangers += heading not in names and any(shown for name, shown in numbers if not name.endswith("pods"))
         yield from numbers
     for heading, cells in _list_rows(metrics, "#nodes .kf-use"):
         strangers += heading not in names

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from datetime import date, datetime
 from typing import NamedTuple
 
 from bs4 import BeautifulSoup, Tag
@@ -23,11 +22,6 @@ class Chart(NamedTuple):
     marks: dict[str, float]
     """The value at which each horizontal line is, by the words of its legend."""
     words: str
-
-    def list_days(self, year: int) -> list[date]:
-        """Return the dates on the axis. Those without a year are in the given one."""
-        texts = [text if text.count(" ") == 2 else f"{text} {year}" for text in self.dates]
-        return [datetime.strptime(f"{text}Z", "%d %b %Y%z").date() for text in texts]
 
 
 def read_amount(text: str) -> float:

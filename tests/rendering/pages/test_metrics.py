@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from msgspec.structs import replace
 
-from benchmarks.facts import NOW, add_usage, read_objects
+from benchmarks.facts import NOW, read_objects
 from benchmarks.world import build_world
 from kubefolio.facts.base import Missing, Origin, Partial, Reading
 from kubefolio.facts.cluster import NodeUsage, PodUsage
@@ -25,6 +25,8 @@ from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.metrics.view import build_pages
 from tests.model.manifests import deployment, thing
 from tests.privacy import public
+from tests.rendering.pages.drawn import read_charts
+from tests.rendering.pages.measured import add_week, record
 from tests.rendering.pages.rendered import read_rows, read_texts
 from tests.scenarios import without
 from tests.scenarios.objects import found
@@ -293,9 +295,13 @@ def test_a_link_to_the_filtered_list_survives_other_addresses():
 
 @pytest.mark.slow
 def test_a_large_cluster_has_a_small_page():
-    facts = add_usage(read_objects(build_world(1000, 100)), 1000)
-    page = show(with_exporters(facts, {node.name: 0 for node in facts.nodes.known}))
+    facts = add_week(read_objects(build_world(1000, 100)))
+    traffic = [result for result in read_example().queries.known if result.traffic]
+    facts = replace(facts, queries=replace(facts.queries, value=(*facts.queries.known, *traffic)))
+    page = show(facts, Site(edition="private", past=record(range(365))))
     assert len(read_rows(page, NODES)) == 100
+    assert [len(read_rows(page, table)) for table in (VOLUMES, "#fit table")] == [10, 10]
+    assert [len(read_charts(page, part)) for part in ("#cluster", "#nodes", "#traffic")] == [6, 15, 1]
     assert len(page.encode()) < 150_000  # which leaves 50 kB for a theme
 
 

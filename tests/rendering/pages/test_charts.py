@@ -1,0 +1,158 @@
+"""The longer view, the table of namespaces, and what charts and tables keep private."""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from bs4 import BeautifulSoup
+
+from benchmarks.facts import NOW, read_objects
+from kubefolio.facts.metrics import Point
+from kubefolio.privacy.decisions import Choice
+from kubefolio.rendering.components.chart import WEEK, Window, draw_chart
+from kubefolio.rendering.components.notice import Site
+from tests.privacy import public
+from tests.rendering.pages.drawn import read_amount, read_charts
+from tests.rendering.pages.measured import GIB, MIB, add_week, container, list_objects, record, show_application
+from tests.rendering.pages.rendered import read_rows, read_texts
+from tests.rendering.pages.test_metrics import APPLICATIONS, PRIVATE, REQUESTED, USED, VOLUMES, node, show
+
+NAMESPACES = "#applications table:nth-of-type(2)"
+WITHOUT_GAPS = [Site(), Site(has_private_audit=True), Site(has_private_audit=True, publishes_gaps=True)]
+SHOP = container(request=512, limit=1024, cores=0.5)
+
+
+def measure(shop=SHOP, diary=SHOP, **usage):
+    objects = [*list_objects("shop", [shop], pods=2, gibs=10), *list_objects("diary", [diary], gibs=10)]
+    return add_week(read_objects([node("ash"), *objects]), **usage)
+
+
+def draw(values, unit):
+    points = [Point(NOW - timedelta(hours=len(values) - hour), value) for hour, value in enumerate(values)]
+    (chart,) = read_charts(draw_chart("Load", points, unit, Window(NOW - WEEK, NOW, 3600)), "")
+    return chart
+
+
+@pytest.mark.parametrize(
+    ("values", "unit"),
+    [
+        ([0, 0], "cores"),
+        ([0.0004, 0.003], "cores"),
+        ([0, 1], "count"),
+        ([5, 123_456_789], "count"),
+        ([900 * MIB, 1023 * MIB], "bytes"),
+        ([93 * GIB], "bytes"),
+        ([-350, -20], "count"),
+        ([0.2, 1.7], "ratio"),
+    ],
+)
+def test_the_axis_has_three_different_labels_and_room_for_any_values(values, unit):
+    chart = draw(values, unit)
+    top, middle, bottom = chart.ticks
+    assert bottom <= min(values) <= max(values) <= top
+    assert bottom < middle < top
+    assert [value for _, value in chart.runs[0]] == pytest.approx(values, abs=(top - bottom) / 200)
+
+
+def test_only_an_idle_application_has_a_highest_value_of_0_cpu():
+    assert draw([0, 0], "cores").words == "Steady at 0 CPU"
+    assert not draw([0.001, 0.003], "cores").words.startswith("Highest 0 CPU")
+
+
+def test_the_longer_view_has_a_gap_where_a_day_has_no_record():
+    runs = [range(60, 49, -1), [48], range(20, -1, -1)]
+    page = show(measure(), replace(PRIVATE, past=record(age for run in runs for age in run)))
+    assert read_texts(page, "#cluster .kf-switch label") == ["7 days", "Since 21 Sep"]
+    charts = read_charts(page, "#cluster .is-second")
+    assert len(charts) == 3
+    for chart in charts:
+        drawn = [[(round(60 - 60 * place), round(share, 3)) for place, share in run] for run in chart.runs]
+        assert drawn == [[(age, round(0.9 - age / 1000, 3)) for age in run] for run in runs]
+        assert chart.dates == ["21 Sep", "11 Oct", "31 Oct", "20 Nov"]
+        assert chart.words == "Highest 90%, on 20 Nov"
+
+
+@pytest.mark.parametrize(("days_ago", "is_offered"), [((), False), (range(8), False), (range(9), True), ([400], False)])
+def test_the_longer_view_is_offered_once_it_covers_more_than_a_week(days_ago, is_offered):
+    page = show(measure(), replace(PRIVATE, past=record(days_ago)))
+    assert bool(read_texts(page, "#cluster .kf-switch")) == bool(read_texts(page, "#cluster .is-second")) == is_offered
+
+
+@pytest.mark.parametrize("hidden", [(), ("team-3",)])
+@pytest.mark.parametrize("table", [APPLICATIONS, NAMESPACES])
+def test_usage_and_requests_add_up_by_application_and_by_namespace(table, hidden):
+    mibs = {f"app-{number}": 20 + 9 * number for number in range(24)}
+    objects = [node("ash")]
+    for number, name in enumerate(mibs):
+        objects += list_objects(name, [container(request=100 + number, cores=0.05)], namespace=f"team-{number // 2}")
+    facts = public(add_week(read_objects(objects), mibs), names=Choice(hide=hidden))
+    page = show(facts, Site(publishes_gaps=True))
+    rows = read_rows(page, table, *USED, *REQUESTED, part=":is(tbody, tfoot)")
+    assert any(re.fullmatch(r"\d+ other \w+", name) for name in rows)
+    for *parts, total in zip(*rows.values(), strict=True):
+        amounts = [read_amount(part) for part in parts if part]
+        rounding = 0.005 * len(amounts) if "CPU" in total else 0.15 * GIB
+        assert sum(amounts) == pytest.approx(read_amount(total), abs=rounding)
+
+
+def test_a_namespace_has_the_sum_of_its_applications():
+    objects = [one for name in ("shop", "till") for one in list_objects(name, [SHOP], pods=2, namespace="store")]
+    page = show(add_week(read_objects([node("ash"), *objects])))
+    assert read_rows(page, NAMESPACES, *REQUESTED) == {"store": ["2 CPU", "2 GiB"]}
+    parts = [read_amount(memory) for (memory,) in read_rows(page, APPLICATIONS, "Memory").values()]
+    assert read_amount(*read_rows(page, NAMESPACES, "Memory")["store"]) == pytest.approx(sum(parts), abs=MIB)
+
+
+def publish(facts, site, hide=()):
+    """Return the HTML of the shop's charts, and of the tables of applications, volumes and containers."""
+    facts = public(facts, names=Choice(publish=("shop", "data", "app"), hide=hide))
+    parts = BeautifulSoup(show_application(facts, "shop", site), "html.parser").select(".kf-totals")
+    parts += BeautifulSoup(show(facts, site), "html.parser").select("#applications, #volumes, #fit")
+    assert len(parts) == 4
+    return "".join(map(str, parts))
+
+
+AUDITED = {
+    "no request": {"shop": container()},
+    "a large request": {"shop": container(request=4000, limit=4000, cores=2)},
+    "a tight limit": {"shop": container(request=100, limit=256, cores=0.5)},
+    "a kill": {"killed": ["shop"]},
+}
+
+
+@pytest.mark.parametrize("change", AUDITED)
+def test_requests_limits_and_kills_only_show_if_the_audit_and_the_gaps_are_published(change):
+    usual, changed = measure(), measure(**AUDITED[change])
+    for site in WITHOUT_GAPS:
+        assert publish(usual, site) == publish(changed, site)
+    assert publish(usual, Site(publishes_gaps=True)) != publish(changed, Site(publishes_gaps=True))
+
+
+@pytest.mark.parametrize("site", [*WITHOUT_GAPS, Site(publishes_gaps=True)])
+def test_so_do_trends_and_the_table_of_containers(site):
+    text = publish(measure(killed=["shop"]), site)
+    words = ("Trend", "Full in about", "forecast", "Ran out of memory", "Requested", "Limit")
+    assert [word in text for word in words] == [site not in WITHOUT_GAPS] * len(words)
+    assert "shop" in read_rows(text, VOLUMES)
+
+
+@pytest.mark.parametrize("site", [*WITHOUT_GAPS, Site(publishes_gaps=True)])
+def test_the_usage_of_a_hidden_application_changes_no_chart_or_table(site):
+    usual = publish(measure(), site, hide=("diary",))
+    assert publish(measure(mibs={"diary": 1000}, killed=["diary"]), site, hide=("diary",)) == usual
+    assert "diary" not in usual
+
+
+def test_a_container_with_a_private_name_is_listed_by_its_alias():
+    facts = public(measure(shop=container("payroll")), names=Choice(publish=("shop",)))
+    page = show(facts, Site(publishes_gaps=True))
+    assert "shop" in read_rows(page, "#fit table")
+    assert "payroll" not in page
+
+
+def test_charts_add_at_most_6_kb_to_an_applications_page():
+    page = show_application(measure(), "shop", PRIVATE)
+    (section,) = (part for part in page.split("<section") if "kf-chart" in part)
+    assert len(read_charts(page, ".kf-totals")) == 3
+    assert len(section.encode()) < 5_800  # which leaves room for the tag of the script
