@@ -29,7 +29,7 @@
 - id: kubelet
   name: kubelet
   problem: doesn't scrape the kubelets
-  series: kubelet_running_pods or container_memory_working_set_bytes
+  series: kubelet_running_pods or container_memory_working_set_bytes or kubelet_volume_stats_used_bytes
   gives: the usage of applications and volumes, and the time to start a pod
   queries: [pod.*, container.peaks, workload.cpu, workload.memory, workload.measured_pods, volume.*, pods.startup_time]
   advice: ""

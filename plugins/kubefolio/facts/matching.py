@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from msgspec.structs import replace
 
@@ -17,6 +17,8 @@ OF_PODS = "pod."
 """The beginnings of the ids of queries whose series are matched."""
 PARTIAL = (Untrusted("status"), Untrusted("partial"))
 """The label of a pod's series that lacks a running container."""
+_UNTIL_SCRAPED = timedelta(seconds=90)
+"""For so long after a restart, a container's newest sample may be its predecessor's."""
 _NODE_NAME = Untrusted("nodename")
 
 _Ranked = tuple[int, Series]
@@ -102,7 +104,9 @@ def _add_containers(pod: Pod, by_container: Mapping[str, Point], at: datetime) -
     """Return the sum over a pod's running containers; None if none of them was measured."""
     stopped = {name for name, runs in pod.container_runs if not runs}
     expected = len(pod.container_runs) - len(stopped)
-    values = [point.value for name, point in by_container.items() if name not in stopped]
+    stop = pod.last_stop
+    replaced = stop.container if stop and stop.at and at - stop.at < _UNTIL_SCRAPED else None
+    values = [point.value for name, point in by_container.items() if name not in stopped and name != replaced]
     if not values and (expected or not stopped):
         return None
     labels = [(Untrusted("namespace"), pod.namespace), (Untrusted("pod"), pod.name)]

@@ -28,7 +28,8 @@ _VOLUME_USED = "kubelet_volume_stats_used_bytes"
 _VOLUME_USED_NOW = usage.select_newest(_VOLUME_USED, ", ".join(CLAIM), _VOLUME_USED)
 _VOLUME_SIZE = f"{_VOLUME_USED} + kubelet_volume_stats_available_bytes or kubelet_volume_stats_capacity_bytes"
 """Without the blocks that are reserved for root, as in the percentage of `df`."""
-_CAPACITIES = f"(max by ({', '.join(CLAIM)}) (kubelet_volume_stats_capacity_bytes))[7d:4h]"
+_CAPACITY = "kubelet_volume_stats_capacity_bytes[7d]"
+_RESIZED = " / ".join(f"{end} by ({', '.join(CLAIM)}) ({end}_over_time({_CAPACITY}))" for end in ("max", "min"))
 _RESTARTS = "kube_pod_container_status_restarts_total"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
 _DENIED = 'cilium_drop_count_total{reason=~"Policy denied|Policy denied by denylist"}'
@@ -76,7 +77,7 @@ def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = 
 INSTANT = (
     _query("volume.used", _VOLUME_USED_NOW, CLAIM),
     _query("volume.size", usage.select_newest(_VOLUME_SIZE, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
-    _query("volume.resized", f"max_over_time({_CAPACITIES}) / min_over_time({_CAPACITIES})", CLAIM),
+    _query("volume.resized", _RESIZED, CLAIM),
     _query("container.peaks", usage.CONTAINER_PEAKS, (*WORKLOAD, "container", "reason")),
     _query("node.fullest_disk", usage.NODE_FULLEST_DISK, _EXPORTER),
     _query("pod.cpu", usage.CONTAINER_CPU, _CONTAINER),

@@ -168,8 +168,14 @@ _KILLED_AT = (
     f"max by ({CONTAINER}, reason) ({_KILLED})"
     f" * on ({CONTAINER}) group_left () max by ({CONTAINER}) (kube_pod_container_status_last_terminated_timestamp)"
 )
-_HIGHEST = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[7d]))"
-CONTAINER_PEAKS = _join_workloads(
-    "max", f"({_HIGHEST} or max_over_time(({_KILLED_AT})[7d:10m]))", "7d", ", container, reason"
+_HIGHEST = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[3d]))"
+_HIGHEST_BEFORE = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[4d] offset 3d))"
+_PEAKS = (
+    f'{_HIGHEST} or label_replace({_HIGHEST_BEFORE}, "reason", "earlier", "reason", "")'
+    f" or max_over_time(({_KILLED_AT})[7d:10m])"
 )
-"""The highest memory of each workload's container, from every sample. With a `reason`, when it last ran out of it."""
+CONTAINER_PEAKS = _join_workloads("max", f"({_PEAKS})", "7d", ", container, reason")
+"""The highest memory of each workload's container in the last three days, from every sample.
+
+With the `reason` "earlier", it's that of the four days before. With "OOMKilled", it's the time of its last kill.
+"""

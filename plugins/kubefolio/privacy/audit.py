@@ -25,7 +25,7 @@ _BLANKS: dict[type, dict[str, object]] = {
     Container: dict.fromkeys(
         ("liveness_probe", "readiness_probe", "run_as_non_root", "read_only_root", "privileged"), False
     ),
-    Pod: {"fates": None},
+    Pod: {"fates": None, "sizes": ()},
     VolumeClaim: {"stated_backup": False, "stated_off_cluster": False},
     LonghornVolume: {"last_backup_at": None},
     Database: dict.fromkeys(

@@ -96,6 +96,11 @@ def _explain_unmeasured_nodes(facts: FactSet, results: Sequence[QueryResult]) ->
         problem = f"has no container_memory_working_set_bytes of the pods on {plain(shorten(lacking, _MAX_NAMED))}"
         causes = [chart.if_nodes_lack for chart in list_charts(facts) if chart.if_nodes_lack]
         yield "\n".join([f"{problem}. Can it scrape the kubelet there?", *causes])
+    elif pods and (
+        names := [pod.name for pod in running if pod.node in nodes and (pod.namespace, pod.name) not in pods]
+    ):
+        problem = f"has no container_memory_working_set_bytes of the pods {plain(shorten(names, _MAX_NAMED))}"
+        yield f"{problem}. They may have just started, or run in a sandbox such as gVisor"
 
 
 def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:

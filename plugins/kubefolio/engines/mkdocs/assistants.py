@@ -24,7 +24,14 @@ _CELL = re.compile(r"<t[hd]\b[^>]*>(.*?)</t[hd]>", re.DOTALL)
 _TAG = re.compile(r"<[^>]*>")
 _LINK_TARGET = re.compile(r"(?<=\]\()[^)]+")
 _MARKS = (
-    (re.compile(r'<svg\b.*?</svg>|<a class="headerlink.*?</a>|<span class="kf-icon[^>]*>[^<]*', re.DOTALL), ""),
+    (re.compile(r'<div class="kf-chart__.*?</div>'), ""),
+    (
+        re.compile(
+            r'<svg\b.*?</svg>|<a class="headerlink.*?</a>|<span class="kf-icon[^>]*>[^<]*',
+            re.DOTALL,
+        ),
+        "",
+    ),
     (re.compile(r'<a\b[^>]*?\bhref="([^"#][^"]*)"[^>]*>(.*?)</a>', re.DOTALL), r"[\2](\1)"),
     (re.compile(r"<h([1-6])\b[^>]*>"), lambda match: f"\0{'#' * int(match[1])} "),
     (re.compile(r"<li\b[^>]*>|<dt>"), "\0- "),

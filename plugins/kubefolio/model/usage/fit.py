@@ -30,6 +30,7 @@ class Misfit(NamedTuple):
     container: ContainerSize
     problem: Problem
     highest_bytes: float
+    """0 if it was killed before any sample."""
     killed_at: datetime | None = None
 
     @property
@@ -44,13 +45,16 @@ class FitJudge:
         """Take the answers to `container.peaks`, and to `workload.memory`, which says how long each was watched."""
         self._now = now
         self._highest: dict[tuple[Key, str], float] = {}
+        self._old: set[tuple[Key, str]] = set()
         self._kills: dict[tuple[Key, str], datetime] = {}
         for series in (series for series in peaks.known if series.points):
             labels = dict[str, str](series.labels)
             value = series.points[-1].value
             for key in list_workload_keys(series):
                 container = (key, labels.get("container", ""))
-                if labels.get("reason"):
+                if labels.get("reason") == "earlier":
+                    self._old.add(container)
+                if labels.get("reason") == "OOMKilled":
                     self._kills[container] = datetime.fromtimestamp(value, UTC)
                 else:
                     self._highest[container] = max(value, self._highest.get(container, 0))
@@ -66,10 +70,12 @@ class FitJudge:
                 continue
             newest = max(running, key=lambda pod: pod.started_at or self._now)
             for container in newest.sizes:
-                highest = self._highest.get((key, container.name))
-                killed_at = self._find_kill(key, container, running)
-                if highest and (problem := "killed" if killed_at else _find_problem(container, highest, newest)):
-                    yield Misfit(application, key[2], container, problem, highest, killed_at)
+                highest = self._highest.get((key, container.name), 0)
+                is_old = (key, container.name) in self._old
+                if killed_at := self._find_kill(key, container, running):
+                    yield Misfit(application, key[2], container, "killed", highest, killed_at)
+                elif highest and is_old and (problem := _find_problem(container, highest, newest)):
+                    yield Misfit(application, key[2], container, problem, highest)
 
     def _find_kill(self, key: Key, container: ContainerSize, pods: Collection[Pod]) -> datetime | None:
         """Return when a container last ran out of memory in the week. Prometheus also knows of pods that are gone."""

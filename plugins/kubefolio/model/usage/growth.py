@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kubefolio.facts.metrics import Point
 
 _DAY = timedelta(days=1)
-_LEAST_DAYS = 5
+_LEAST_TIME = timedelta(days=5)
 _HORIZON_DAYS = 90
 _LONGEST_GAP = timedelta(hours=36)
 _RECENT = timedelta(hours=36)
@@ -38,14 +38,14 @@ def find_growth(points: Sequence[Point], available: float) -> Growth | None:
     values = [point.value for point in points]
     change = values[-1] - values[0]
     days_left = None
-    if days >= _LEAST_DAYS and change > 0 and available > 0 and _is_steady(points):
+    if change > 0 and available > 0 and _is_steady(points):
         days_left = available / (change / days)
     is_near = days_left is not None and days_left <= _HORIZON_DAYS
     return Growth(change, max(values) - min(values), days, days_left if is_near else None)
 
 
 def _is_steady(points: Sequence[Point]) -> bool:
-    """Return whether a growth had no clean-up, no step and no long gap, kept its pace, and goes on."""
+    """Return whether a growth lasted, had no clean-up, step or long gap, and goes on at half its pace or more."""
     first, last = points[0], points[-1]
     change = last.value - first.value
     values = [point.value for point in points]
@@ -54,6 +54,9 @@ def _is_steady(points: Sequence[Point]) -> bool:
     longest_gap = max(later.at - earlier.at for earlier, later in pairwise(points))
     on_line = [first.value + change * ((point.at - first.at) / (last.at - first.at)) for point in points]
     strayed = max(abs(value - expected) for value, expected in zip(values, on_line, strict=True))
-    before_recent = next(point.value for point in reversed(points) if point.at <= last.at - _RECENT)
     is_even = max(largest_step, strayed) <= _MOST_AT_ONCE * change and freed <= _MOST_FREED * change
-    return is_even and longest_gap <= _LONGEST_GAP and last.value - before_recent > _MOST_FREED * change
+    began_at = max(point.at for point in points if point.value <= first.value)
+    if not is_even or longest_gap > _LONGEST_GAP or last.at - began_at < _LEAST_TIME:
+        return False
+    before_recent = next(point.value for point in reversed(points) if point.at <= last.at - _RECENT)
+    return last.value - before_recent >= change * (_RECENT / (last.at - first.at)) / 2

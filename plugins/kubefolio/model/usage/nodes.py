@@ -48,7 +48,7 @@ def read_present(facts: FactSet, result: QueryResult | Missing) -> dict[str, flo
 def add_up_weeks(
     weeks: Mapping[str, tuple[Point, ...]], find_size: Callable[[str, datetime], float | None]
 ) -> dict[datetime, NodeTotal]:
-    """Return the total at each time, of the nodes that existed then; none while one of them had a gap."""
+    """Return the total at each time, of the nodes that were measured then. Others with a gap are left out."""
     by_time = defaultdict[datetime, dict[str, tuple[float, float]]](dict)
     lives = []
     for name, points in weeks.items():
@@ -58,9 +58,9 @@ def add_up_weeks(
             by_time[point.at][name] = (point.value * size, size)
     totals = {}
     for at, amounts in sorted(by_time.items()):
-        if len(amounts) == sum(first <= at <= last for first, last in lives):
-            used, whole = map(fsum, zip(*amounts.values(), strict=True))
-            totals[at] = NodeTotal(used / whole, whole, frozenset(amounts))
+        gaps = sum(first <= at <= last for first, last in lives) - len(amounts)
+        used, whole = map(fsum, zip(*amounts.values(), strict=True))
+        totals[at] = NodeTotal(used / whole, whole, frozenset(amounts), (None,) * gaps)
     return totals
 
 

@@ -34,7 +34,7 @@ def list_silent_nodes(facts: FactSet) -> set[str]:
 
 def prefer_complete(scraped: CurrentUsage | None, reported: CurrentUsage | None) -> CurrentUsage | None:
     """Return the usage from Prometheus, unless that from metrics-server covers more."""
-    if scraped is None or (scraped.is_partial and reported and not reported.is_partial):
+    if scraped is None or (reported and not reported.is_partial and (scraped.is_partial or scraped.cpu_cores is None)):
         return reported
     return scraped
 

@@ -6,8 +6,10 @@ Labels are HTML, which keeps its size while the drawing stretches.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from bisect import bisect_left
+from collections.abc import Sequence
 from datetime import datetime, timedelta
+from decimal import Decimal
 from functools import lru_cache
 from math import floor, log, log10
 from operator import attrgetter
@@ -15,10 +17,10 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.language import current_language, localise, tr
+from kubefolio.core.language import current_language, format_percent, localise, tr
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
-from kubefolio.rendering.components.encode import fill, format_day
+from kubefolio.rendering.components.encode import encode, fill, format_day
 
 WEEK = timedelta(days=7)
 _DAY_S = 86400
@@ -29,6 +31,15 @@ _ROUND_TOPS = (1, 2, 4, 6, 8, 10)
 _GAP = 1.6
 """Points that are more steps apart have a gap between them. A range's last step may be half a step longer."""
 _DATES = 4
+_FARTHEST_MARK = 20
+"""A mark that's more times the highest value would flatten the line, so it's only given in words."""
+_OVERSHOOT = 1.02
+_LEAST_TOP = 1e-6
+_WHOLE_PERCENT = 0.01
+_SMALL = 10
+"""Smaller values are written with three digits, and others with two decimals."""
+_TIME = attrgetter("at")
+_VALUE = attrgetter("value")
 _CHART = (
     '<div class="kf-chart" data-search-exclude><div class="kf-chart__y" aria-hidden="true">{}</div>'
     '<svg viewBox="0 {} {} {}" preserveAspectRatio="none" role="img" aria-label="{}"'
@@ -54,45 +65,70 @@ class Mark(NamedTuple):
     text: str
 
 
+class _Frame(dict[datetime, tuple[float, str]]):
+    """What all charts of a window share. It gives the place of each time, as a number and as text."""
+
+    def __init__(self, window: Window) -> None:
+        super().__init__()
+        self._window = window
+        self.steps = _write_number(max(1, self[window.end][0]))
+        self.start = f"{window.start:%Y-%m-%dT%H:%MZ}"
+        self.dates = _label_dates(window)
+
+    def __missing__(self, at: datetime) -> tuple[float, str]:
+        place = (at - self._window.start).total_seconds() / self._window.step_s
+        self[at] = (place, f"{place:.5g}")
+        return self[at]
+
+
 def draw_chart(
-    points: Sequence[Point], unit: Unit, window: Window, *, top: float = 0, marks: Sequence[Mark] = ()
+    title: str, points: Sequence[Point], unit: Unit, window: Window, *, top: float = 0, marks: Sequence[Mark] = ()
 ) -> Markup:
     """Return a chart of points in order of time; nothing if none is in the window. `top` is the capacity, if any."""
-    shown = [point for point in points if point.at >= window.start]
+    shown = points[bisect_left(points, window.start, key=_TIME) :]
     if not shown:
         return Markup()
-    peak = max(shown, key=attrgetter("value"))
-    lowest = min(shown, key=attrgetter("value")).value
-    highest = max(peak.value, *(mark.value for mark in marks), top)
-    divisor, symbol = _choose_scale(unit, max(highest, -lowest))
-    axis_top = top / divisor if 0 < top == highest else _round_up(highest / divisor, is_whole=unit == "count")
-    axis_bottom = -_round_up(-lowest / divisor, is_whole=unit == "count") if lowest < 0 else 0
-    steps = _write_number(max(1, (window.end - window.start).total_seconds() / window.step_s))
-    lines = [f'<path class="is-{mark.kind}" d="M0 {_write_number(-mark.value / divisor)}H{steps}"/>' for mark in marks]
-    words = _describe_peak(peak, unit, window, is_steady=len(shown) > 1 and peak.value == lowest)
-    language = current_language().code
+    peak = max(shown, key=_VALUE)
+    lowest = min(map(_VALUE, shown))
+    drawn = [mark for mark in marks if mark.value <= max(top, _FARTHEST_MARK * peak.value)]
+    highest = max((peak.value, *map(_VALUE, drawn)))
+    divisor, symbol = _choose_scale(unit, max(highest, top, -lowest))
+    is_whole = unit == "count"
+    axis_bottom = -_round_up(-lowest / divisor, is_whole=is_whole) if lowest < 0 else 0
+    if top and highest <= _OVERSHOOT * top:
+        axis_top = top / divisor
+    else:
+        axis_top = 0 if axis_bottom and highest <= 0 else _round_up(highest / divisor, is_whole=is_whole)
+    frame = _lay_out(window, current_language().code)
+    lines = [
+        f'<path class="is-{mark.kind}" d="M0 {_write_number(-mark.value / divisor)}H{frame.steps}"/>' for mark in drawn
+    ]
+    legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
+    legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
     return fill(
         _CHART,
-        _label_values(axis_top, axis_bottom, symbol, language),
-        _write_number(-axis_top),
-        steps,
+        _label_values(axis_top, axis_bottom, symbol, current_language().code),
+        _write_number(0 - axis_top),
+        frame.steps,
         _write_number(axis_top - axis_bottom),
-        words,
-        f"{window.start:%Y-%m-%dT%H:%MZ}",
+        encode(title),
+        frame.start,
         window.step_s,
         symbol,
         Markup("".join(lines)),  # noqa: S704  # only numbers and our own words
-        "".join(_trace(shown, window, divisor)),
-        _label_dates(window, language),
-        words,
-        Markup().join(fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in marks),
+        _trace(shown, frame, divisor),
+        frame.dates,
+        _describe_peak(peak, unit, window, is_steady=len(shown) > 1 and peak.value == lowest),
+        Markup("".join(legend)),  # noqa: S704  # filled above
     )
 
 
-def format_amount(value: float, unit: Unit) -> str:
-    """Return a value of a chart, without decimals that don't matter."""
-    text = format_value(round(value, 2) if unit == "ratio" and abs(value) >= 0.01 else value, unit)  # noqa: PLR2004
-    return text.replace(localise(".00"), "").replace(localise(".0\N{NO-BREAK SPACE}"), "\N{NO-BREAK SPACE}")
+def _format_amount(value: float, unit: Unit) -> str:
+    """Return a value of a chart, without decimals that don't matter. Near 0 and 100%, those of a share do."""
+    is_middling = unit == "ratio" and _WHOLE_PERCENT <= value <= 1 - _WHOLE_PERCENT
+    if is_middling:
+        return format_percent(value, 0)
+    return format_value(value, unit).replace(localise(".0\N{NO-BREAK SPACE}"), "\N{NO-BREAK SPACE}")
 
 
 def _choose_scale(unit: Unit, largest: float) -> tuple[float, str]:
@@ -109,7 +145,7 @@ def _round_up(value: float, *, is_whole: bool) -> float:
     """Return the least round number that isn't below a value. For whole things, half of it is whole too."""
     if value <= 0 or (is_whole and value <= 2):  # noqa: PLR2004
         return 2 if is_whole else 1
-    magnitude = 10.0 ** floor(log10(value))
+    magnitude = 10.0 ** floor(log10(max(value, _LEAST_TOP)))
     return next(digit * magnitude for digit in _ROUND_TOPS if digit * magnitude >= value * (1 - 1e-9))
 
 
@@ -117,36 +153,45 @@ def _write_number(value: float) -> str:
     return f"{value:.4g}" if abs(value) < 1000 else f"{value:.0f}"  # noqa: PLR2004
 
 
-def _trace(points: Sequence[Point], window: Window, divisor: float) -> Iterator[str]:
-    """Yield the commands of the line. Each run begins with a line of length 0, which shows a lone point as a dot."""
-    start = window.start
-    step = timedelta(seconds=window.step_s)
+def _trace(points: Sequence[Point], frame: _Frame, divisor: float) -> str:
+    """Return the line. Each run begins with a line of length 0, which shows a lone point as a dot."""
+    commands = []
     previous = -2 * _GAP
     for point in points:
-        place = (point.at - start) / step
-        height = -point.value / divisor
-        pair = f"{place:.5g} {height:.3g}" if -1000 < height < 1000 else f"{place:.5g} {height:.0f}"  # noqa: PLR2004
-        yield f" {pair}" if place - previous < _GAP else f"M{pair} {pair}"
+        place, x = frame[point.at]
+        height = point.value / divisor
+        y = f"{-height:.3g}" if -_SMALL < height < _SMALL else f"{round(-height, 2):.10g}"
+        commands.append(f" {x} {y}" if place - previous < _GAP else f"M{x} {y} {x} {y}")
         previous = place
+    return "".join(commands)
 
 
 def _describe_peak(peak: Point, unit: Unit, window: Window, *, is_steady: bool) -> str:
-    amount = format_amount(peak.value, unit)
+    amount = _format_amount(peak.value, unit)
     if is_steady:
         return tr("Steady at {amount}", amount=amount)
     return tr("Highest {amount}, on {day}", amount=amount, day=format_day(peak.at, window.end))
 
 
+def _write_label(value: float) -> str:
+    """Return a number with three digits that matter, and no exponent."""
+    return localise(f"{Decimal(f'{value:.3g}'):,f}")
+
+
 @lru_cache(maxsize=256)
 def _label_values(top: float, bottom: float, symbol: str, _language: str) -> Markup:
     """Return the labels of the vertical axis, from the top, where the unit is."""
-    labels = [localise(f"{float(f'{value:.3g}'):,.10g}") for value in (top, (top + bottom) / 2, bottom)]
+    labels = [_write_label(value) for value in (top, (top + bottom) / 2, bottom)]
     separator = "" if symbol in ("", "%") else "\N{NO-BREAK SPACE}"
     return fill("<span>{}{}{}</span><span>{}</span><span>{}</span>", labels[0], separator, symbol, *labels[1:])
 
 
 @lru_cache(maxsize=16)
-def _label_dates(window: Window, _language: str) -> Markup:
+def _lay_out(window: Window, _language: str) -> _Frame:
+    return _Frame(window)
+
+
+def _label_dates(window: Window) -> Markup:
     """Return the labels of the horizontal axis: the times at its ends, and evenly between them, in UTC."""
     span = window.end - window.start
     times = [window.start + span * place / (_DATES - 1) for place in range(_DATES)]

@@ -92,7 +92,8 @@ def _draw_days(tallies: tuple[Tally, ...], last_day: date) -> Markup:
     day = timedelta(days=1)
     end = datetime.combine(last_day, time(), UTC)
     points = [Point(datetime.combine(tally.day, time(), UTC), round(tally.requests)) for tally in tallies]
-    return draw_chart(points, "count", Window(end - (WINDOW_DAYS - 1) * day, end, int(day.total_seconds())))
+    window = Window(end - (WINDOW_DAYS - 1) * day, end, int(day.total_seconds()))
+    return draw_chart(tr("Requests on each day"), points, "count", window)
 
 
 def _list_bars(tallies: tuple[Tally, ...], last_day: date) -> tuple[tuple[int, int], ...]:

@@ -39,8 +39,9 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
         if use.step_s and not isinstance(use.points, Missing):
             now = read_amount(resource, world.current_usage.get(application))
             amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
-            if drawing := draw_chart(use.points, use.unit, window, marks=list(_list_marks(resource, running))):
-                yield UsageChart(tr_known(use.title), amount, "", drawing)
+            title = tr_known(use.title)
+            if drawing := draw_chart(title, use.points, use.unit, window, marks=list(_list_marks(resource, running))):
+                yield UsageChart(title, amount, "", drawing)
     if not (world.volume_weeks and application.claims):
         return
     volume = max(list_measured_volumes(world, application), key=lambda volume: volume.fullness, default=None)
@@ -48,7 +49,7 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
         detail = tr("of {size}", size=format_size(volume.measured_size))
         if volume.own_bytes is None:
             detail = f"{detail}, {tr('whole file system')}"
-        drawing = draw_chart(week.points, "bytes", window, top=volume.measured_size)
+        drawing = draw_chart(tr("In use"), week.points, "bytes", window, top=volume.measured_size)
         yield UsageChart(volume.claim.name, format_size(volume.used or 0), detail, drawing)
 
 

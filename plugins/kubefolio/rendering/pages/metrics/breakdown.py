@@ -64,7 +64,6 @@ class Breakdown:
         placed = [pod for pod in seen(world.facts.pods) if pod.node and not pod.is_finished]
         visible = [pod for pod in placed if not is_hidden(pod.name, pod.namespace)]
         self._pods = [pod for pod in visible if (pod.namespace, pod.name) not in hidden]
-        self._placed = placed
         self._has_hidden = bool(world.hidden) or len(visible) < len(placed)
         # Where the audit is private, a small rest of the requests would tell that applications lack them.
         self._has_rest = self._is_usage or world.site.shows_gaps
@@ -141,10 +140,7 @@ class Breakdown:
             return Table(resources, rows, rest_rows, None)
         if self._is_usage:
             title = tr("Outside pods, and hidden applications") if self._has_hidden else tr("Outside pods")
-            shown = {(pod.namespace, pod.name) for pod in self._pods}
-            hidden = [pod for pod in self._placed if (pod.namespace, pod.name) not in shown]
-            requests = self._format_requests(hidden, resources)
-            rest_rows.append(Row(Link(title, ""), outside, requests if hidden else [""] * len(requests)))
+            rest_rows.append(Row(Link(title, ""), outside, [""] * len(resources) if self.shows_requests else []))
         return Table(resources, rows, rest_rows, self._describe_cluster(resources))
 
     def _subtract(self, resource: Resource, parts: Sequence[_Part]) -> Bar | None:
@@ -152,8 +148,11 @@ class Breakdown:
         total = self._totals.get(resource)
         if total is None or total.amount is None:
             return Bar("") if resource is DISK else None
-        if self._has_pods_elsewhere(total):
+        elsewhere = [pod for pod in self._pods if pod.node not in total.nodes]
+        is_counted = self._counts_any(elsewhere)
+        if is_counted or (self.shows_requests and resource.add_requests(elsewhere)):
             self._note(tr("Some of these pods are on nodes that the totals leave out."))
+        if is_counted:
             return None
         rest = total.amount - sum(_read_values(parts, resource))
         if rest < 0 and self._is_usage:
@@ -162,13 +161,10 @@ class Breakdown:
         bound = "≤\N{NO-BREAK SPACE}" if self._has_unmeasured_pods(resource, total) else ""
         return Bar(bound + resource.format(rest))
 
-    def _has_pods_elsewhere(self, total: Total) -> bool:
-        """Return whether the rows count pods on nodes that aren't in a total."""
-        elsewhere = [pod for pod in self._pods if pod.node not in total.nodes]
-        if total.is_requested:
+    def _counts_any(self, elsewhere: Sequence[Pod]) -> bool:
+        """Return whether the rows' amounts include any of these pods."""
+        if not self._is_usage:
             return bool(elsewhere)
-        if self.shows_requests and any(pod.memory_request_bytes or pod.cpu_request_cores for pod in elsewhere):
-            self._note(tr("Some of these pods are on nodes that the totals leave out."))
         if self._world.pod_meter:
             return self._world.pod_meter.measure(elsewhere) is not None
         silent_nodes = list_silent_nodes(self._world.facts)

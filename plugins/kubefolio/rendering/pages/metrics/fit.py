@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
+from kubefolio.facts.merge import seen
 from kubefolio.measures.promql import answer
 from kubefolio.model.usage.fit import FitJudge, Misfit
 from kubefolio.privacy.aliases import is_hidden
@@ -47,6 +48,15 @@ def list_misfits(world: World) -> tuple[list[FitRow], int]:
     return [_describe(world, misfit) for misfit in chosen], len(misfits) - len(chosen)
 
 
+def explain_no_misfits(world: World) -> Missing | None:
+    """Return why the containers couldn't be compared, if Prometheus was asked and didn't give a whole answer."""
+    asked = (result for result in seen(world.facts.queries) if result.id == "container.peaks")
+    result = next(asked, None) if world.site.is_private else None
+    if result and isinstance(result.series, Missing):
+        return result.series
+    return Missing("Prometheus's answer may be incomplete", "failed") if result and result.warnings else None
+
+
 def _describe(world: World, misfit: Misfit) -> FitRow:
     container = misfit.container
     is_urgent = misfit.problem in _URGENT
@@ -59,7 +69,8 @@ def _describe(world: World, misfit: Misfit) -> FitRow:
     has_own_name = misfit.workload not in (misfit.application.name, container.name)
     name = f"{misfit.workload}: {container.name}" if has_own_name else container.name
     link = link_application(world, misfit.application)
-    return FitRow(link, name, format_size(misfit.highest_bytes), setting, _word(world, misfit), is_urgent)
+    highest = format_size(misfit.highest_bytes) if misfit.highest_bytes else tr("not measured")
+    return FitRow(link, name, highest, setting, _word(world, misfit), is_urgent)
 
 
 def _word(world: World, misfit: Misfit) -> str:

@@ -38,7 +38,7 @@ def draw_long_view(world: World, totals: Mapping[Resource, Total | None]) -> Lon
     if today - start <= WEEK:
         return None
     window = Window(start, today, int(_DAY.total_seconds()))
-    charts = {resource: draw_chart(points, "ratio", window, top=1) for resource, points in days.items()}
+    charts = {resource: draw_chart(tr(resource.title), days[resource], "ratio", window, top=1) for resource in days}
     return LongView(tr("Since {day}", day=format_day(start, now)), charts)
 
 

@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
-from kubefolio.facts.metrics import Point
+from kubefolio.facts.metrics import NO_SERIES, Point
 from kubefolio.measures.promql import answer, latest
 from kubefolio.measures.queries import HOUR_S
 from kubefolio.measures.usage import add_up_week, find_node_total
@@ -20,6 +20,8 @@ from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Re
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad
 
 _MOST_DISAGREEMENT = 0.02
+_MOSTLY = 0.9
+"""If all nodes were measured for less of the week, a chart shows the share of those that were, without gaps."""
 
 
 class Total(NamedTuple):
@@ -58,10 +60,7 @@ def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total 
     else:
         return None
     if resource is DISK:
-        has_own_size = any(query.id == "cluster.disk_size" for query in world.site.catalogue.own_queries)
-        total = _with_disk_size(
-            total, share, of_nodes.size if of_nodes and not has_own_size else _read_disk_size(world)
-        )
+        total = _with_disk_size(total, share, _find_disk_size(world, of_nodes))
     return total._replace(week=_draw_week(world, resource, total, week, of_nodes))
 
 
@@ -71,11 +70,14 @@ def _draw_week(world: World, resource: Resource, total: Total, week: Sequence[Po
     Only the query for the whole cluster knows of nodes that were removed. But it can't always tell a node from a NAS.
     """
     window = world.find_week(HOUR_S)
+    title = tr(resource.title)
     by_time = add_up_week(world.facts, resource.name) if now else {}
     if now and by_time and not _has_removed_nodes(world):
-        points = [Point(at, then.share * then.size) for at, then in by_time.items()]
-        return draw_chart(points, resource.unit, window, top=now.size, marks=_list_marks(total, now.size))
-    return draw_chart(week, "ratio", window, top=1, marks=_list_marks(total, 1))
+        amounts = [Point(at, then.share * then.size) for at, then in by_time.items() if not then.left_out]
+        if len(amounts) >= _MOSTLY * len(by_time):
+            return draw_chart(title, amounts, resource.unit, window, top=now.size, marks=_list_marks(total, now.size))
+        week = [Point(at, then.share) for at, then in by_time.items()]
+    return draw_chart(title, week, "ratio", window, top=1, marks=_list_marks(total, 1))
 
 
 def _list_marks(total: Total, whole: float) -> list[Mark]:
@@ -97,7 +99,13 @@ def _has_removed_nodes(world: World) -> bool:
     return any(differs) and not differs[-1]
 
 
-def _read_disk_size(world: World) -> float | Missing:
+def _find_disk_size(world: World, of_nodes: NodeTotal | None) -> float | Missing:
+    """Return what the share of disks is of. An owner's query for that share needs their query for the size."""
+    replaced = {query.id for query in world.site.catalogue.own_queries}
+    if "cluster.disk_size" not in replaced and "cluster.disk" in replaced:
+        return NO_SERIES
+    if "cluster.disk_size" not in replaced and of_nodes:
+        return of_nodes.size
     return attempt(lambda: latest(world.facts, world.site.catalogue.by_id["cluster.disk_size"]))
 
 

@@ -34,6 +34,14 @@ class VolumeRow(NamedTuple):
     is_filling: bool = False
 
 
+class _Trend(NamedTuple):
+    words: str
+    days_left: float = 0
+
+
+_NO_TREND = _Trend("")
+
+
 def rank_volumes(world: World) -> tuple[list[VolumeRow], int]:
     """Return the fullest file systems of applications' volumes, and how many volumes were compared."""
     owners = {volume: owner for owner in world.application_pages for volume in list_measured_volumes(world, owner)}
@@ -41,11 +49,12 @@ def rank_volumes(world: World) -> tuple[list[VolumeRow], int]:
     for volume in sorted(owners, key=lambda volume: -volume.fullness):
         by_file_system[volume.shared_file_system or (volume.claim.namespace, volume.claim.name)].append(volume)
     groups = list(by_file_system.values())
-    days_left = {group[0]: _find_days_left(world, group[0]) for group in groups} if world.site.shows_gaps else {}
-    filling = [group for group in groups[_MOST:] if days_left.get(group[0])]
-    filling.sort(key=lambda group: days_left[group[0]])
+    trends = {group[0]: _find_trend(world, group[0]) for group in groups} if world.site.shows_gaps else {}
+    filling = [group for group in groups[_MOST:] if trends.get(group[0], _NO_TREND).days_left]
+    filling.sort(key=lambda group: trends[group[0]].days_left)
     rows = []
     for volume, *others in (*groups[:_MOST], *filling[:_MOST]):
+        trend = trends.get(volume, _NO_TREND)
         row = VolumeRow(
             application=link_application(world, owners[volume]),
             name=volume.claim.name,
@@ -53,35 +62,27 @@ def rank_volumes(world: World) -> tuple[list[VolumeRow], int]:
             size=format_size(volume.measured_size),
             is_shared=volume.own_bytes is None,
             other_claims=len(others),
-            trend=_word_trend(world, volume) if world.site.shows_gaps else "",
-            is_filling=bool(days_left.get(volume)),
+            trend=trend.words,
+            is_filling=bool(trend.days_left),
         )
         rows.append(row)
     return rows, len(owners)
 
 
-def _find_growth(world: World, volume: Stored) -> Growth | None:
+def _find_trend(world: World, volume: Stored) -> _Trend:
     week = world.volume_weeks.get((volume.claim.namespace, volume.claim.name))
-    return find_growth(week.points, volume.measured_size - (volume.used or 0)) if week else None
+    growth = find_growth(week.points, volume.measured_size - (volume.used or 0)) if week else None
+    if week is None or growth is None:
+        return _NO_TREND
+    if growth.days_left and week.is_resized is False:
+        return _Trend(_word_forecast(growth.days_left), growth.days_left)
+    if week.is_resized and volume.own_bytes is not None:  # a dataset without a quota changes size with its neighbours
+        return _Trend(tr("Resized"))
+    return _Trend(_word_growth(growth, volume.measured_size))
 
 
-def _find_days_left(world: World, volume: Stored) -> float:
-    """Return the days until a volume is full; 0 if there's no forecast."""
-    week = world.volume_weeks.get((volume.claim.namespace, volume.claim.name))
-    growth = _find_growth(world, volume) if week and week.is_resized is False else None
-    return growth.days_left or 0 if growth else 0
-
-
-def _word_trend(world: World, volume: Stored) -> str:
-    growth = _find_growth(world, volume)
-    if growth is None:
-        return ""
-    if days_left := _find_days_left(world, volume):
-        return _word_forecast(days_left)
-    if world.volume_weeks[volume.claim.namespace, volume.claim.name].is_resized:
-        return tr("Resized")
-    least = _NOTICEABLE * volume.measured_size
-    if growth.swing < least:
+def _word_growth(growth: Growth, volume_bytes: float) -> str:
+    if growth.swing < _NOTICEABLE * volume_bytes:
         return tr("Steady")
     if abs(growth.change) < growth.swing / 2:
         return tr("Varies by {size}", size=format_size(growth.swing))

@@ -51,6 +51,6 @@ def list_charts(world: World) -> Iterator[OwnChart]:
         for series in result.known:
             if series.points:
                 name = ", ".join(value for _label, value in series.labels)
-                drawing = draw_chart(series.points, chart.unit, window)
+                drawing = draw_chart(chart.title, series.points, chart.unit, window)
                 lines.append(ChartLine(name, drawing, format_value(series.points[-1].value, chart.unit)))
         yield OwnChart(chart.title, chart.definition, lines or tell(NO_SERIES))

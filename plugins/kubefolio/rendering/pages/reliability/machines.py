@@ -77,7 +77,7 @@ def build_machine_table(world: World) -> MachineTable:
         )
     rows = {}
     for name in names:
-        rows[name] = [_draw_usage(world, column.get(name, ())) for column in columns]
+        rows[name] = [_draw_usage(world, use, column.get(name, ())) for use, column in zip(USES, columns, strict=True)]
     return MachineTable([_title(world, resource) for resource in USES], rows, note)
 
 
@@ -86,12 +86,13 @@ def read_node_usage(world: World, query: str) -> dict[str, tuple[Point, ...]]:
     return index_by_node(world.facts, answer(world.facts, world.site.catalogue.by_id[query]))
 
 
-def _draw_usage(world: World, points: Sequence[Point]) -> UsageCell:
+def _draw_usage(world: World, resource: Resource, points: Sequence[Point]) -> UsageCell:
     """Return a chart of the week, and the peak."""
     if not points:
         return UsageCell(Markup(), tr("not measured"))
     peak = max(point.value for point in points)
-    return UsageCell(draw_chart(points, "ratio", world.find_week(HOUR_S), top=1), format_percent(peak, 0))
+    drawing = draw_chart(tr(resource.title), points, "ratio", world.find_week(HOUR_S), top=1)
+    return UsageCell(drawing, format_percent(peak, 0))
 
 
 def _title(world: World, resource: Resource) -> str:
