@@ -150,19 +150,22 @@ def test_node_peaks_match_promtool(name: str, built: Built) -> None:
     query, column = CATALOGUE.by_id[name], ["node.cpu", "node.memory", "node.disk"].index(name) + 1
     for one in promtool(built, query.promql, *span(query)):
         ((*_, cells),) = [built.cells("metrics/index.md", one["metric"]["nodename"])]
-        assert cells[column] == f"{max(float(value) for _, value in one['values']):.0%}"
+        assert f"Highest {max(float(value) for _, value in one['values']):.0%}, on " in cells[column]
 
 
-@pytest.mark.parametrize(
-    "query", [q for q in CATALOGUE.queries if q.labels and not q.watches], ids=lambda query: query.id
-)
+LABELLED = [one for one in CATALOGUE.queries if one.labels and not one.watches and not one.id.startswith("pod.")]
+"""Nothing is asked about pods without a cluster."""
+
+
+@pytest.mark.parametrize("query", LABELLED, ids=lambda query: query.id)
 def test_every_data_point_matches_promtool(query: Query, built: Built) -> None:
     found = next(result for result in built.facts.queries.known if result.id == query.id)
     known = {one.labels: {p.at.timestamp(): p.value for p in one.points} for one in found.known}
     answers = promtool(built, query.promql, *(span(query) if query.step_s else ()))
     assert len(known) == len(answers) > 0
     for one in answers:
-        labels = tuple(sorted(one["metric"].items()))
+        only_for_matching = ("instance", "node") if query.id.startswith("node.") else ()
+        labels = tuple(sorted(label for label in one["metric"].items() if label[0] not in only_for_matching))
         values = {at: pytest.approx(float(text), rel=1e-11) for at, text in one.get("values") or [one["value"]]}
         assert known[labels] == values
 
