@@ -163,6 +163,9 @@ def test_every_data_point_matches_promtool(query: Query, built: Built) -> None:
     known = {one.labels: {p.at.timestamp(): p.value for p in one.points} for one in found.known}
     answers = promtool(built, query.promql, *(span(query) if query.step_s else ()))
     assert len(known) == len(answers) > 0
+    for now in promtool(built, query.present) if query.present else ():  # it gives a chart's last point
+        (line,) = (one for one in answers if one["metric"] == now["metric"])
+        line["values"][-1] = now["value"]
     for one in answers:
         only_for_matching = ("instance", "node") if query.id.startswith("node.") else ()
         labels = tuple(sorted(label for label in one["metric"].items() if label[0] not in only_for_matching))
