@@ -20,10 +20,11 @@
   problem: doesn't scrape kube-state-metrics
   series: kube_pod_container_status_restarts_total
   gives: restarts and the charts of applications
-  queries: [cluster.restarts, workload.restarts]
+  queries: [cluster.restarts, cluster.removed_nodes, workload.restarts]
   advice: ""
   needs:
     kube_pod_container_status_restarts_total: [cluster.restarts]
+    kube_node_info: [cluster.removed_nodes]
     kube_pod_owner: [workload.restarts]
 
 - id: kubelet

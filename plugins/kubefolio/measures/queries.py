@@ -30,6 +30,7 @@ _VOLUME_SIZE = f"{_VOLUME_USED} + kubelet_volume_stats_available_bytes or kubele
 """Without the blocks that are reserved for root, as in the percentage of `df`."""
 _CAPACITY = "kubelet_volume_stats_capacity_bytes[7d]"
 _RESIZED = " / ".join(f"{end} by ({', '.join(CLAIM)}) ({end}_over_time({_CAPACITY}))" for end in ("max", "min"))
+_NODES_OF_WEEK = "group by (node) (last_over_time(kube_node_info[7d]))"
 _RESTARTS = "kube_pod_container_status_restarts_total"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
 _DENIED = 'cilium_drop_count_total{reason=~"Policy denied|Policy denied by denylist"}'
@@ -96,6 +97,7 @@ INSTANT = (
     # The subquery joins the series from before and after kube-state-metrics moved.
     _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({CONTAINER}) ({_RESTARTS}))[24h:5m]))")),
     _query("cluster.uptime", f"(time() - min{BOOT_TIMES}) / 86400"),
+    _query("cluster.removed_nodes", f"count({_NODES_OF_WEEK}) - count(group by (node) (kube_node_info))"),
     _query("cluster.disk_size", usage.CLUSTER_DISK_SIZE),
     _query("alerts.firing", f"count(max without ({REPLICA}) ({_FIRING})) or 0 * count(ALERTS)"),
     # Each replica of the local API counts the whole database.

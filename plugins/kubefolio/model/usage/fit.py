@@ -14,12 +14,10 @@ from kubefolio.model.usage.workloads import group_pods, list_workload_keys
 _WEEK = timedelta(days=7)
 _LEAST_OBSERVED = timedelta(days=3)
 _CLOSE = 0.9
-_LOWERED = 1.05
-"""A container that used this much more than its limit had a higher one at the time."""
 _FAR_MORE = 3
 _LEAST_UNUSED_BYTES = 128 * 2**20
 
-Problem = Literal["killed", "close", "no-request", "unused"]
+Problem = Literal["killed", "over", "close", "no-request", "unused"]
 
 
 class Misfit(NamedTuple):
@@ -85,8 +83,8 @@ class FitJudge:
 
 
 def _find_problem(container: ContainerSize, highest: float, pod: Pod) -> Problem | None:
-    if _CLOSE * container.memory_limit <= highest <= _LOWERED * container.memory_limit:
-        return "close"
+    if container.memory_limit and highest >= _CLOSE * container.memory_limit:
+        return "over" if highest > container.memory_limit else "close"
     if not container.memory_request:
         has_pods_request = pod.memory_request_bytes > sum(size.memory_request for size in pod.sizes)
         return None if has_pods_request else "no-request"

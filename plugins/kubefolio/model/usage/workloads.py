@@ -6,7 +6,7 @@ list pods, and with an owner's queries.
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from operator import attrgetter
 
 from kubefolio.facts.base import Missing
@@ -84,6 +84,23 @@ def _read_present(facts: FactSet, result: _Answer) -> dict[Key, float]:
         return {}
     current = [series for series in result.known if is_current(facts, series.points, _STEP_S)]
     return {key: series.points[-1].value for series in current for key in list_workload_keys(series)}
+
+
+def list_partly_watched(cpu: _Answer, memory: _Answer) -> frozenset[datetime]:
+    """Return the times of CPU's steps that begin or end at a time when no workload was measured."""
+    if isinstance(cpu, Missing) or isinstance(memory, Missing):
+        return frozenset()
+    watched = {point.at for series in memory.known for point in series.points}
+    times = {point.at for series in cpu.known for point in series.points}
+    step = timedelta(seconds=cpu.step_s)
+    if not watched:
+        return frozenset()
+    first = max(times | watched) - timedelta(seconds=cpu.window_s)
+
+    def is_watched(time: datetime) -> bool:
+        return time < first or any(abs(time - other) <= step / 2 for other in watched)
+
+    return frozenset(at for at in times if not (is_watched(at) and is_watched(at - step)))
 
 
 def index_owners(applications: Collection[Application]) -> Mapping[Key, Application]:

@@ -6,6 +6,7 @@ Labels are HTML, which keeps its size while the drawing stretches.
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -31,6 +32,8 @@ _ROUND_TOPS = (1, 2, 4, 6, 8, 10)
 _GAP = 1.6
 """Points that are more steps apart have a gap between them. A range's last step may be half a step longer."""
 _DATES = 4
+_WITH_YEAR = timedelta(days=300)
+"""Dates that are so old have their year, and fewer of them fit."""
 _FARTHEST_MARK = 20
 """A mark that's more times the highest value would flatten the line, so it's only given in words."""
 _OVERSHOOT = 1.02
@@ -38,6 +41,7 @@ _LEAST_TOP = 1e-6
 _WHOLE_PERCENT = 0.01
 _SMALL = 10
 """Smaller values are written with three digits, and others with two decimals."""
+_LONE_POINT = re.compile(r"M[^ M]+(?: [^ M]+){3}(?=M|$)")
 _TIME = attrgetter("at")
 _VALUE = attrgetter("value")
 _CHART = (
@@ -93,7 +97,7 @@ def draw_chart(
     drawn = [mark for mark in marks if mark.value <= max(top, _FARTHEST_MARK * peak.value)]
     highest = max((peak.value, *map(_VALUE, drawn)))
     divisor, symbol = _choose_scale(unit, max(highest, top, -lowest))
-    is_whole = unit == "count"
+    is_whole = unit == "count" and all(float(point.value).is_integer() for point in shown)
     axis_bottom = -_round_up(-lowest / divisor, is_whole=is_whole) if lowest < 0 else 0
     if top and highest <= _OVERSHOOT * top:
         axis_top = top / divisor
@@ -103,6 +107,9 @@ def draw_chart(
     lines = [
         f'<path class="is-{mark.kind}" d="M0 {_write_number(-mark.value / divisor)}H{frame.steps}"/>' for mark in drawn
     ]
+    line = _trace(shown, frame, divisor)
+    if dots := "".join(_LONE_POINT.findall(line)):
+        lines.append(f'<g class="is-dots"><path d="{dots}"/></g>')
     legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
     legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
     return fill(
@@ -116,18 +123,20 @@ def draw_chart(
         window.step_s,
         symbol,
         Markup("".join(lines)),  # noqa: S704  # only numbers and our own words
-        _trace(shown, frame, divisor),
+        line,
         frame.dates,
         _describe_peak(peak, unit, window, is_steady=len(shown) > 1 and peak.value == lowest),
         Markup("".join(legend)),  # noqa: S704  # filled above
     )
 
 
-def _format_amount(value: float, unit: Unit) -> str:
+def format_amount(value: float, unit: Unit) -> str:
     """Return a value of a chart, without decimals that don't matter. Near 0 and 100%, those of a share do."""
     is_middling = unit == "ratio" and _WHOLE_PERCENT <= value <= 1 - _WHOLE_PERCENT
     if is_middling:
         return format_percent(value, 0)
+    if unit == "count" and abs(value) < _SMALL:  # it may be a rate
+        return _write_label(value)
     return format_value(value, unit).replace(localise(".0\N{NO-BREAK SPACE}"), "\N{NO-BREAK SPACE}")
 
 
@@ -167,7 +176,7 @@ def _trace(points: Sequence[Point], frame: _Frame, divisor: float) -> str:
 
 
 def _describe_peak(peak: Point, unit: Unit, window: Window, *, is_steady: bool) -> str:
-    amount = _format_amount(peak.value, unit)
+    amount = format_amount(peak.value, unit)
     if is_steady:
         return tr("Steady at {amount}", amount=amount)
     return tr("Highest {amount}, on {day}", amount=amount, day=format_day(peak.at, window.end))
@@ -194,7 +203,8 @@ def _lay_out(window: Window, _language: str) -> _Frame:
 def _label_dates(window: Window) -> Markup:
     """Return the labels of the horizontal axis: the times at its ends, and evenly between them, in UTC."""
     span = window.end - window.start
-    times = [window.start + span * place / (_DATES - 1) for place in range(_DATES)]
+    count = _DATES if span < _WITH_YEAR else _DATES - 1
+    times = [window.start + span * place / (count - 1) for place in range(count)]
     if span.total_seconds() < (_DATES - 1) * _DAY_S and window.step_s < _DAY_S:
         labels = [format_day(time, window.end, clock=True) for time in (window.start, window.end)]
     else:

@@ -23,7 +23,7 @@ from kubefolio.measures.applications import Measurements
 from kubefolio.measures.audit import PublicMeasurements
 from kubefolio.measures.availability import Day, Objective, Outage, list_days, list_outages
 from kubefolio.measures.pod_usage import build_pod_meter, index_current_usage
-from kubefolio.measures.promql import read_volume_usage
+from kubefolio.measures.promql import answer, read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
 from kubefolio.measures.volume_weeks import VolumeWeek, read_volume_weeks
 from kubefolio.model.applications import Application, applications
@@ -35,6 +35,7 @@ from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods_with_runs
 from kubefolio.model.stack import Recognised, recognise_stack
 from kubefolio.model.usage.pods import CurrentUsage, PodMeter
+from kubefolio.model.usage.workloads import list_partly_watched
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.privacy.audit import withhold_audit
 from kubefolio.privacy.transform import WITHHELD
@@ -288,6 +289,12 @@ class World:
     def volume_weeks(self) -> Mapping[tuple[str, ...], VolumeWeek]:
         """The last week of each volume, by namespace and name of its claim."""
         return read_volume_weeks(self.facts, self.site.catalogue)
+
+    @cached_property
+    def partly_watched(self) -> frozenset[datetime]:
+        """The times whose average CPU of applications is too low, because Prometheus missed a part of it."""
+        cpu, memory = (answer(self.facts, self.site.catalogue.by_id[f"workload.{name}"]) for name in ("cpu", "memory"))
+        return list_partly_watched(cpu, memory)
 
     def find_week(self, step_s: int, span: timedelta = WEEK) -> Window:
         """Return the window of a chart that ends when Prometheus was asked."""

@@ -40,7 +40,10 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
             now = read_amount(resource, world.current_usage.get(application))
             amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
             title = tr_known(use.title)
-            if drawing := draw_chart(title, use.points, use.unit, window, marks=list(_list_marks(resource, running))):
+            points = use.points
+            if resource is CPU and world.partly_watched:
+                points = tuple(point for point in points if point.at not in world.partly_watched)
+            if drawing := draw_chart(title, points, use.unit, window, marks=list(_list_marks(resource, running))):
                 yield UsageChart(title, amount, "", drawing)
     if not (world.volume_weeks and application.claims):
         return

@@ -62,9 +62,10 @@ class Breakdown:
         }
         hidden = {(pod.namespace, pod.name) for application in world.hidden for pod in application.pods}
         placed = [pod for pod in seen(world.facts.pods) if pod.node and not pod.is_finished]
-        visible = [pod for pod in placed if not is_hidden(pod.name, pod.namespace)]
-        self._pods = [pod for pod in visible if (pod.namespace, pod.name) not in hidden]
-        self._has_hidden = bool(world.hidden) or len(visible) < len(placed)
+        hidden.update((pod.namespace, pod.name) for pod in placed if is_hidden(pod.name, pod.namespace))
+        self._pods = [pod for pod in placed if (pod.namespace, pod.name) not in hidden]
+        self._hidden_pods = [pod for pod in placed if (pod.namespace, pod.name) in hidden]
+        self._has_hidden = bool(world.hidden or hidden)
         # Where the audit is private, a small rest of the requests would tell that applications lack them.
         self._has_rest = self._is_usage or world.site.shows_gaps
         can_measure = world.pod_meter is not None or not self._is_usage
@@ -140,7 +141,8 @@ class Breakdown:
             return Table(resources, rows, rest_rows, None)
         if self._is_usage:
             title = tr("Outside pods, and hidden applications") if self._has_hidden else tr("Outside pods")
-            rest_rows.append(Row(Link(title, ""), outside, [""] * len(resources) if self.shows_requests else []))
+            requests = self._format_requests(self._hidden_pods, resources)
+            rest_rows.append(Row(Link(title, ""), outside, requests if self._hidden_pods else [""] * len(requests)))
         return Table(resources, rows, rest_rows, self._describe_cluster(resources))
 
     def _subtract(self, resource: Resource, parts: Sequence[_Part]) -> Bar | None:

@@ -9,14 +9,14 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.measures.promql import answer
 from kubefolio.model.usage.fit import FitJudge, Misfit
-from kubefolio.privacy.aliases import is_hidden
+from kubefolio.privacy.aliases import if_public, is_hidden
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.rankings import link_application
 from kubefolio.rendering.pages.parts import Link, format_size
 
 _MOST = 10
-_URGENT = ("killed", "close")
+_URGENT = ("killed", "over", "close")
 
 
 class FitRow(NamedTuple):
@@ -43,7 +43,7 @@ def list_misfits(world: World) -> tuple[list[FitRow], int]:
     judge = FitJudge(peaks, memory, now)
     found = [misfit for application in world.application_pages for misfit in judge.judge(application, world.pods)]
     misfits = [misfit for misfit in found if not is_hidden(misfit.workload, misfit.container.name)]
-    misfits.sort(key=lambda misfit: (misfit.problem != "killed", misfit.problem != "close", -misfit.bytes_at_stake))
+    misfits.sort(key=lambda misfit: (misfit.problem != "killed", misfit.problem not in _URGENT, -misfit.bytes_at_stake))
     chosen = sorted(misfits[:_MOST], key=lambda misfit: -misfit.highest_bytes)
     return [_describe(world, misfit) for misfit in chosen], len(misfits) - len(chosen)
 
@@ -67,7 +67,8 @@ def _describe(world: World, misfit: Misfit) -> FitRow:
         request = container.memory_request
         setting = tr("request {size}", size=format_size(request)) if request else tr("no request")
     has_own_name = misfit.workload not in (misfit.application.name, container.name)
-    name = f"{misfit.workload}: {container.name}" if has_own_name else container.name
+    names = (misfit.workload, container.name) if has_own_name else (container.name,)
+    name = ": ".join(filter(if_public, names))
     link = link_application(world, misfit.application)
     highest = format_size(misfit.highest_bytes) if misfit.highest_bytes else tr("not measured")
     return FitRow(link, name, highest, setting, _word(world, misfit), is_urgent)
@@ -76,6 +77,8 @@ def _describe(world: World, misfit: Misfit) -> FitRow:
 def _word(world: World, misfit: Misfit) -> str:
     if misfit.killed_at:
         return tr("Ran out of memory on {day}", day=format_day(misfit.killed_at, world.observed_at))
+    if misfit.problem == "over":
+        return tr("Used more than the limit that it has now")
     if misfit.problem == "close":
         return tr("Came close to its limit")
     if misfit.problem == "no-request":

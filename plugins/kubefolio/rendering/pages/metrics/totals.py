@@ -19,7 +19,6 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad
 
-_MOST_DISAGREEMENT = 0.02
 _MOSTLY = 0.9
 """If all nodes were measured for less of the week, a chart shows the share of those that were, without gaps."""
 
@@ -67,12 +66,12 @@ def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total 
 def _draw_week(world: World, resource: Resource, total: Total, week: Sequence[Point], now: NodeTotal | None) -> Markup:
     """Return the chart of a total: in cores or bytes if the nodes' sizes give those, else in percent.
 
-    Only the query for the whole cluster knows of nodes that were removed. But it can't always tell a node from a NAS.
+    `week` is from the query for the whole cluster, which also knows of the nodes that were removed.
     """
     window = world.find_week(HOUR_S)
     title = tr(resource.title)
     by_time = add_up_week(world.facts, resource.name) if now else {}
-    if now and by_time and not _has_removed_nodes(world):
+    if now and by_time and not (week and _has_removed_nodes(world)):
         amounts = [Point(at, then.share * then.size) for at, then in by_time.items() if not then.left_out]
         if len(amounts) >= _MOSTLY * len(by_time):
             return draw_chart(title, amounts, resource.unit, window, top=now.size, marks=_list_marks(total, now.size))
@@ -87,16 +86,8 @@ def _list_marks(total: Total, whole: float) -> list[Mark]:
 
 
 def _has_removed_nodes(world: World) -> bool:
-    """Return whether the cluster's memory is that of today's nodes now, but wasn't at an earlier time."""
-    by_time = add_up_week(world.facts, MEMORY.name)
-    first = min(by_time, default=None)
-    differs = []
-    for point in _read_week(world, MEMORY):
-        if point.at in by_time:
-            differs.append(abs(point.value - by_time[point.at].share) > _MOST_DISAGREEMENT)
-        elif first and point.at < first:
-            differs.append(True)
-    return any(differs) and not differs[-1]
+    count = attempt(lambda: latest(world.facts, world.site.catalogue.by_id["cluster.removed_nodes"]))
+    return not isinstance(count, Missing) and count > 0
 
 
 def _find_disk_size(world: World, of_nodes: NodeTotal | None) -> float | Missing:

@@ -10,9 +10,8 @@ from markupsafe import Markup
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NO_SERIES
-from kubefolio.measures.base import format_value
 from kubefolio.measures.promql import answer
-from kubefolio.rendering.components.chart import draw_chart
+from kubefolio.rendering.components.chart import draw_chart, format_amount
 from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.pages.base import World
 
@@ -52,5 +51,5 @@ def list_charts(world: World) -> Iterator[OwnChart]:
             if series.points:
                 name = ", ".join(value for _label, value in series.labels)
                 drawing = draw_chart(chart.title, series.points, chart.unit, window)
-                lines.append(ChartLine(name, drawing, format_value(series.points[-1].value, chart.unit)))
+                lines.append(ChartLine(name, drawing, format_amount(series.points[-1].value, chart.unit)))
         yield OwnChart(chart.title, chart.definition, lines or tell(NO_SERIES))
