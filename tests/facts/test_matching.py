@@ -1,9 +1,12 @@
 """Which node or pod a series is about."""
 
+from datetime import timedelta
+
 import pytest
 
 from kubefolio.facts.matching import PARTIAL, NodeFinder, add_up_containers
 from kubefolio.facts.metrics import Point, Series
+from kubefolio.facts.workloads import Stop
 from kubefolio.measures.promql import BY_ID
 from tests.scenarios.moments import NOW
 from tests.scenarios.objects import pod
@@ -74,3 +77,9 @@ def test_only_running_pods_keep_their_series():
 def test_a_pod_has_the_sum_of_the_containers_that_run(runs, expected):
     pods = [pod("shop", container_runs=tuple(runs.items()))]
     assert add_up(pods, ("shop", "app"), ("shop", "proxy")) == {"shop": expected}
+
+
+@pytest.mark.parametrize(("seconds_ago", "expected"), [(30, {}), (120, {"shop": (1, False)})])
+def test_a_container_that_just_restarted_is_not_measured_by_its_predecessor(seconds_ago, expected):
+    stop = Stop("app", "OOMKilled", 137, NOW - timedelta(seconds=seconds_ago))
+    assert add_up([pod("shop", container_runs=(("app", True),), last_stop=stop)], ("shop", "app")) == expected

@@ -132,7 +132,11 @@ FITS = {
         [use("sidecar", {ALWAYS: 1900}), use("sidecar", {ALWAYS: 126}, container="proxy")],
         ["126 MiB", "limit 128 MiB", CLOSE],
     ),
-    "lowered": ([LIMITED], [use("lowered", {ALWAYS: 900, 2 * DAY: 200})], None),
+    "lowered": (
+        [LIMITED],
+        [use("lowered", {ALWAYS: 900, 2 * DAY: 200})],
+        ["900 MiB", "limit 512 MiB", "Used more than the limit that it has now"],
+    ),
     "no-request": (
         [container()],
         [use("no-request", spike(100, 300))],

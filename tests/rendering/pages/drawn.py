@@ -48,7 +48,7 @@ def _read_chart(chart: Tag) -> Chart:
         return ticks[0] + (y - top) / height * (ticks[-1] - ticks[0])
 
     runs = []
-    for run in chart.select_one("path:not([class])")["d"].split("M")[1:]:
+    for run in chart.select_one("svg > path:not([class])")["d"].split("M")[1:]:
         numbers = list(map(float, run.split()))
         pairs = dict.fromkeys(zip(numbers[::2], numbers[1::2], strict=True))
         runs.append([((x - left) / width, measure(y)) for x, y in pairs])

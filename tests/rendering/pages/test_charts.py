@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 from bs4 import BeautifulSoup
+from msgspec.structs import replace as replace_fact
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.metrics import Point
@@ -58,6 +59,26 @@ def test_the_axis_has_three_different_labels_and_room_for_any_values(values, uni
 def test_only_an_idle_application_has_a_highest_value_of_0_cpu():
     assert draw([0, 0], "cores").words == "Steady at 0 CPU"
     assert not draw([0.001, 0.003], "cores").words.startswith("Highest 0 CPU")
+
+
+@pytest.mark.parametrize(
+    ("values", "unit", "words"),
+    [([0.99, 0.996], "ratio", "Highest 99.60%"), ([0.25, 0.5], "count", "Highest 0.5,")],
+)
+def test_the_highest_value_keeps_the_decimals_that_matter(values, unit, words):
+    assert draw(values, unit).words.startswith(words)
+
+
+def test_cpu_that_prometheus_only_partly_watched_is_a_gap():
+    facts = measure()
+    outage = NOW - timedelta(hours=40)
+    results = []
+    for result in facts.queries.known:
+        lines = [replace_fact(line, points=tuple(p for p in line.points if p.at != outage)) for line in result.known]
+        results.append(replace_fact(result, series=tuple(lines)) if result.id == "workload.memory" else result)
+    facts = replace_fact(facts, queries=replace_fact(facts.queries, value=tuple(results)))
+    cpu, *_ = read_charts(show_application(facts, "shop", PRIVATE), ".kf-totals")
+    assert [len(run) for run in cpu.runs] == [32, 9]
 
 
 def test_the_longer_view_has_a_gap_where_a_day_has_no_record():
