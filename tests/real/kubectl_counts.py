@@ -92,12 +92,15 @@ def condition(item: Obj, name: str) -> str:
 
 def count_capacity(listed: Listed) -> dict[str, float]:
     numbers: dict[str, float] = {}
-    holding = [p for p in listed.of("pods") if p["spec"].get("nodeName") and p["status"]["phase"] not in FINISHED]
+    ready = {node["metadata"]["name"]: node for node in listed.of("nodes") if condition(node, "Ready") == "True"}
+    holding = [
+        p for p in listed.of("pods") if p["spec"].get("nodeName") in ready and p["status"]["phase"] not in FINISHED
+    ]
     containers = [container for pod in holding for container in pod["spec"]["containers"]]
     for resource in ("cpu", "memory"):
         requested = amounts(c.get("resources", {}).get("requests", {}).get(resource) for c in containers)
-        allocatable = amounts(node["status"]["allocatable"][resource] for node in listed.of("nodes"))
-        capacity = amounts(node["status"]["capacity"][resource] for node in listed.of("nodes"))
+        allocatable = amounts(node["status"]["allocatable"][resource] for node in ready.values())
+        capacity = amounts(node["status"]["capacity"][resource] for node in ready.values())
         numbers |= {f"{resource}.capacity": float(capacity), f"{resource}.allocatable": float(allocatable)}
         numbers |= {f"{resource}.requested": float(requested)}
         numbers |= {f"{resource}.requested_share": float(requested / allocatable)}

@@ -61,7 +61,8 @@ def test_only_failed_queries_come_from_the_snapshot(settings: Settings, server: 
     (result,) = stood_in(facts)
     recorded = {one.id: one for one in read_snapshot(Path(settings.snapshot or "")).queries.known}
     assert result == msgspec.structs.replace(recorded[BROKEN.id], from_snapshot=True)
-    assert [one.id for one in facts.queries.known] == sorted(query.id for query in QUERIES)
+    without_pods = [query.id for query in QUERIES if not query.id.startswith("pod.")]
+    assert [one.id for one in facts.queries.known] == sorted(without_pods)
     assert facts.queries.origin.observed_at == NOON
     assert not facts.queries.origin.from_snapshot
     assert list_problems(facts) == (f"prometheus: query {BROKEN.id} failed, so this is from the last snapshot",)

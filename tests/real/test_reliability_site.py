@@ -257,4 +257,4 @@ def test_custom_measures_match_promtool_on_all_pages(built: Built, tmp_path: Pat
     assert len(answers) == 3
     for one in answers:
         assert len(one["values"]) == 13
-        assert f"{one['metric']['node']} {format_value(float(one['values'][-1][1]), 'ratio')}" in page
+        assert f"{one['metric']['node']}: {format_value(float(one['values'][-1][1]), 'ratio')}" in page

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.language import current_language, format_percent, localise, tr
+from kubefolio.core.language import current_language, localise, tr
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
 from kubefolio.rendering.components.encode import encode, fill, format_day
@@ -38,12 +38,12 @@ _FARTHEST_MARK = 20
 """A mark that's more times the highest value would flatten the line, so it's only given in words."""
 _OVERSHOOT = 1.02
 _LEAST_TOP = 1e-6
-_WHOLE_PERCENT = 0.01
 _SMALL = 10
 """Smaller values are written with three digits, and others with two decimals."""
 _LONE_POINT = re.compile(r"M[^ M]+(?: [^ M]+){3}(?=M|$)")
 _TIME = attrgetter("at")
 _VALUE = attrgetter("value")
+_MARK = '<path class="is-{}" d="M0 {}H{}"/>'
 _CHART = (
     '<div class="kf-chart" data-search-exclude><div class="kf-chart__y" aria-hidden="true">{}</div>'
     '<svg viewBox="0 {} {} {}" preserveAspectRatio="none" role="img" aria-label="{}"'
@@ -104,12 +104,10 @@ def draw_chart(
     else:
         axis_top = 0 if axis_bottom and highest <= 0 else _round_up(highest / divisor, is_whole=is_whole)
     frame = _lay_out(window, current_language().code)
-    lines = [
-        f'<path class="is-{mark.kind}" d="M0 {_write_number(-mark.value / divisor)}H{frame.steps}"/>' for mark in drawn
-    ]
+    lines = [fill(_MARK, mark.kind, _write_number(-mark.value / divisor), frame.steps) for mark in drawn]
     line = _trace(shown, frame, divisor)
     if dots := "".join(_LONE_POINT.findall(line)):
-        lines.append(f'<g class="is-dots"><path d="{dots}"/></g>')
+        lines.append(fill('<g class="is-dots"><path d="{}"/></g>', dots))
     legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
     legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
     return fill(
@@ -122,19 +120,16 @@ def draw_chart(
         frame.start,
         window.step_s,
         symbol,
-        Markup("".join(lines)),  # noqa: S704  # only numbers and our own words
+        Markup().join(lines),
         line,
         frame.dates,
         _describe_peak(peak, unit, window, is_steady=len(shown) > 1 and peak.value == lowest),
-        Markup("".join(legend)),  # noqa: S704  # filled above
+        Markup().join(legend),
     )
 
 
 def format_amount(value: float, unit: Unit) -> str:
-    """Return a value of a chart, without decimals that don't matter. Near 0 and 100%, those of a share do."""
-    is_middling = unit == "ratio" and _WHOLE_PERCENT <= value <= 1 - _WHOLE_PERCENT
-    if is_middling:
-        return format_percent(value, 0)
+    """Return a value of a chart, without decimals that don't matter."""
     if unit == "count" and abs(value) < _SMALL:  # it may be a rate
         return _write_label(value)
     return format_value(value, unit).replace(localise(".0\N{NO-BREAK SPACE}"), "\N{NO-BREAK SPACE}")
