@@ -11,6 +11,7 @@ from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.measures.promql import answer
+from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.chart import draw_chart, format_amount
 from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.pages.base import World
@@ -48,7 +49,7 @@ def list_charts(world: World) -> Iterator[OwnChart]:
         window = world.find_week(result.step_s, timedelta(seconds=result.window_s))
         lines = []
         for series in result.known:
-            if series.points:
+            if series.points and not is_hidden(*(value for _label, value in series.labels)):
                 name = ", ".join(value for _label, value in series.labels)
                 drawing = draw_chart(chart.title, series.points, chart.unit, window)
                 lines.append(ChartLine(name, drawing, format_amount(series.points[-1].value, chart.unit)))
