@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from decimal import Decimal
 from functools import lru_cache
-from math import floor, log, log10
+from math import floor, isclose, log, log10
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -37,7 +37,11 @@ _WITH_YEAR = timedelta(days=300)
 _FARTHEST_MARK = 20
 """A mark that's more times the highest value would flatten the line, so it's only given in words."""
 _OVERSHOOT = 1.02
+_MOST_ROOM = 8
+"""The axis has the unit of the values, unless the capacity would then have five digits."""
+_STEADY = 1e-5
 _LEAST_TOP = 1e-6
+_THOUSAND = 1000
 _SMALL = 10
 """Smaller values are written with three digits, and others with two decimals."""
 _LONE_POINT = re.compile(r"M[^ M]+(?: [^ M]+){3}(?=M|$)")
@@ -96,7 +100,7 @@ def draw_chart(
     lowest = min(map(_VALUE, shown))
     drawn = [mark for mark in marks if mark.value <= max(top, _FARTHEST_MARK * peak.value)]
     highest = max((peak.value, *map(_VALUE, drawn)))
-    divisor, symbol = _choose_scale(unit, max(highest, top, -lowest))
+    divisor, symbol = _choose_scale(unit, max(highest, top / _MOST_ROOM, -lowest))
     is_whole = unit == "count" and all(float(point.value).is_integer() for point in shown)
     axis_bottom = -_round_up(-lowest / divisor, is_whole=is_whole) if lowest < 0 else 0
     if top and highest <= _OVERSHOOT * top:
@@ -123,7 +127,7 @@ def draw_chart(
         Markup().join(lines),
         line,
         frame.dates,
-        _describe_peak(peak, unit, window, is_steady=len(shown) > 1 and peak.value == lowest),
+        _describe_peak(peak, unit, window, is_steady=len(shown) > 1 and isclose(peak.value, lowest, rel_tol=_STEADY)),
         Markup().join(legend),
     )
 
@@ -154,7 +158,7 @@ def _round_up(value: float, *, is_whole: bool) -> float:
 
 
 def _write_number(value: float) -> str:
-    return f"{value:.4g}" if abs(value) < 1000 else f"{value:.0f}"  # noqa: PLR2004
+    return f"{value:.4g}" if abs(value) < _THOUSAND else f"{value:.0f}"
 
 
 def _trace(points: Sequence[Point], frame: _Frame, divisor: float) -> str:
@@ -178,8 +182,9 @@ def _describe_peak(peak: Point, unit: Unit, window: Window, *, is_steady: bool) 
 
 
 def _write_label(value: float) -> str:
-    """Return a number with three digits that matter, and no exponent."""
-    return localise(f"{Decimal(f'{value:.3g}'):,f}")
+    """Return a number with at least three digits that matter, and no exponent."""
+    digits = f"{value:.3g}" if abs(value) < _THOUSAND else f"{value:.0f}"
+    return localise(f"{Decimal(digits):,f}")
 
 
 @lru_cache(maxsize=256)
