@@ -13,11 +13,13 @@ from kubefolio.facts.metrics import Point
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.chart import WEEK, Window, draw_chart
 from kubefolio.rendering.components.notice import Site
+from tests.measures.test_owner import ONE, loaded
 from tests.privacy import public
 from tests.rendering.pages.drawn import read_amount, read_charts
 from tests.rendering.pages.measured import GIB, MIB, add_week, container, list_objects, record, show_application
 from tests.rendering.pages.rendered import read_rows, read_texts
-from tests.rendering.pages.test_metrics import APPLICATIONS, PRIVATE, REQUESTED, USED, VOLUMES, node, show
+from tests.rendering.pages.test_metrics import APPLICATIONS, PRIVATE, REQUESTED, USED, VOLUMES, node, series, show
+from tests.scenarios.healthy import answer
 
 NAMESPACES = "#applications table:nth-of-type(2)"
 WITHOUT_GAPS = [Site(), Site(has_private_audit=True), Site(has_private_audit=True, publishes_gaps=True)]
@@ -163,6 +165,18 @@ def test_the_usage_of_a_hidden_application_changes_no_chart_or_table(site):
     usual = publish(measure(), site, hide=("diary",))
     assert publish(measure(mibs={"diary": 1000}, killed=["diary"]), site, hide=("diary",)) == usual
     assert "diary" not in usual
+
+
+def test_the_owners_chart_has_no_line_of_a_hidden_application(tmp_path):
+    catalogue = loaded(tmp_path, ONE)
+    (chart,) = catalogue.charts
+    facts = measure()
+    lines = (series(1, app="shop", code="200"), series(2, app="diary", code="200"))
+    result = replace_fact(answer(chart.query), series=lines)
+    facts = replace_fact(facts, queries=replace_fact(facts.queries, value=(*facts.queries.known, result)))
+    facts = public(facts, names=Choice(publish=("shop",), hide=("diary",)))
+    (drawn,) = read_charts(show(facts, Site(catalogue=catalogue)), ".kf-own")
+    assert drawn.words == "Steady at 1"
 
 
 def test_a_container_with_a_private_name_is_listed_by_its_alias():
