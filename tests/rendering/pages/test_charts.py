@@ -10,6 +10,7 @@ from msgspec.structs import replace as replace_fact
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.metrics import Point
+from kubefolio.model.usage.nodes import add_up_weeks
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.chart import WEEK, Window, draw_chart
 from kubefolio.rendering.components.notice import Site
@@ -65,7 +66,13 @@ def test_only_an_idle_application_has_a_highest_value_of_0_cpu():
 
 @pytest.mark.parametrize(
     ("values", "unit", "words"),
-    [([0.99, 0.996], "ratio", "Highest 99.60%"), ([0.25, 0.5], "count", "Highest 0.5,")],
+    [
+        ([0.99, 0.996], "ratio", "Highest 99.60%"),
+        ([0.25, 0.5], "count", "Highest 0.5,"),
+        ([10.4, 12.6], "count", "Highest 12.6,"),
+        ([1_000_000, 1_000_005], "count", "Highest 1,000,005,"),
+        ([-0.0, 0], "count", "Steady at 0"),
+    ],
 )
 def test_the_highest_value_keeps_the_decimals_that_matter(values, unit, words):
     assert draw(values, unit).words.startswith(words)
@@ -81,6 +88,13 @@ def test_cpu_that_prometheus_only_partly_watched_is_a_gap():
     facts = replace_fact(facts, queries=replace_fact(facts.queries, value=tuple(results)))
     cpu, *_ = read_charts(show_application(facts, "shop", PRIVATE), ".kf-totals")
     assert [len(run) for run in cpu.runs] == [32, 9]
+
+
+def test_the_clusters_line_does_not_drop_when_a_node_falls_silent():
+    weeks = {"ash": series(0.5).points, "elm": series(0.5, hours_ago=49).points}
+    totals = add_up_weeks(weeks, lambda _name, _at: 8)
+    assert {total.size for total in totals.values() if not total.left_out} == {16}
+    assert sum(bool(total.left_out) for total in totals.values()) == 49
 
 
 def test_the_longer_view_has_a_gap_where_a_day_has_no_record():
@@ -184,6 +198,12 @@ def test_a_container_with_a_private_name_is_listed_by_its_alias():
     page = show(facts, Site(publishes_gaps=True))
     assert "shop" in read_rows(page, "#fit table")
     assert "payroll" not in page
+
+
+@pytest.mark.parametrize(("mibs", "is_over"), [(1024.004, False), (1100, True)])
+def test_a_few_pages_above_the_limit_are_not_blamed_on_an_earlier_limit(mibs, is_over):
+    (text,) = read_texts(show(measure(mibs={"shop": mibs}), PRIVATE), "#fit table")
+    assert ("Used more than the limit that it has now" in text) == is_over
 
 
 def test_charts_add_at_most_6_kb_to_an_applications_page():

@@ -14,6 +14,8 @@ from kubefolio.model.usage.workloads import group_pods, list_workload_keys
 _WEEK = timedelta(days=7)
 _LEAST_OBSERVED = timedelta(days=3)
 _CLOSE = 0.9
+_OVER = 1.02
+"""A container at its limit can be measured a few pages above it."""
 _FAR_MORE = 3
 _LEAST_UNUSED_BYTES = 128 * 2**20
 
@@ -43,7 +45,7 @@ class FitJudge:
         """Take the answers to `container.peaks`, and to `workload.memory`, which says how long each was watched."""
         self._now = now
         self._highest: dict[tuple[Key, str], float] = {}
-        self._old: set[tuple[Key, str]] = set()
+        self._long_watched: set[tuple[Key, str]] = set()
         self._kills: dict[tuple[Key, str], datetime] = {}
         for series in (series for series in peaks.known if series.points):
             labels = dict[str, str](series.labels)
@@ -51,7 +53,7 @@ class FitJudge:
             for key in list_workload_keys(series):
                 container = (key, labels.get("container", ""))
                 if labels.get("reason") == "earlier":
-                    self._old.add(container)
+                    self._long_watched.add(container)
                 if labels.get("reason") == "OOMKilled":
                     self._kills[container] = datetime.fromtimestamp(value, UTC)
                 else:
@@ -69,10 +71,10 @@ class FitJudge:
             newest = max(running, key=lambda pod: pod.started_at or self._now)
             for container in newest.sizes:
                 highest = self._highest.get((key, container.name), 0)
-                is_old = (key, container.name) in self._old
+                is_long_watched = (key, container.name) in self._long_watched
                 if killed_at := self._find_kill(key, container, running):
                     yield Misfit(application, key[2], container, "killed", highest, killed_at)
-                elif highest and is_old and (problem := _find_problem(container, highest, newest)):
+                elif highest and is_long_watched and (problem := _find_problem(container, highest, newest)):
                     yield Misfit(application, key[2], container, problem, highest)
 
     def _find_kill(self, key: Key, container: ContainerSize, pods: Collection[Pod]) -> datetime | None:
@@ -84,7 +86,7 @@ class FitJudge:
 
 def _find_problem(container: ContainerSize, highest: float, pod: Pod) -> Problem | None:
     if container.memory_limit and highest >= _CLOSE * container.memory_limit:
-        return "over" if highest > container.memory_limit else "close"
+        return "over" if highest > _OVER * container.memory_limit else "close"
     if not container.memory_request:
         has_pods_request = pod.memory_request_bytes > sum(size.memory_request for size in pod.sizes)
         return None if has_pods_request else "no-request"

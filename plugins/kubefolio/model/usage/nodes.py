@@ -48,17 +48,17 @@ def read_present(facts: FactSet, result: QueryResult | Missing) -> dict[str, flo
 def add_up_weeks(
     weeks: Mapping[str, tuple[Point, ...]], find_size: Callable[[str, datetime], float | None]
 ) -> dict[datetime, NodeTotal]:
-    """Return the total at each time, of the nodes that were measured then. Others with a gap are left out."""
+    """Return the total at each time, of the nodes that were measured then. Those measured earlier are left out."""
     by_time = defaultdict[datetime, dict[str, tuple[float, float]]](dict)
-    lives = []
+    beginnings = []
     for name, points in weeks.items():
         sized = [(point, size) for point in points if (size := find_size(name, point.at))]
-        lives += [(sized[0][0].at, sized[-1][0].at)] if sized else []
+        beginnings += [sized[0][0].at] if sized else []
         for point, size in sized:
             by_time[point.at][name] = (point.value * size, size)
     totals = {}
     for at, amounts in sorted(by_time.items()):
-        gaps = sum(first <= at <= last for first, last in lives) - len(amounts)
+        gaps = sum(began_at <= at for began_at in beginnings) - len(amounts)
         used, whole = map(fsum, zip(*amounts.values(), strict=True))
         totals[at] = NodeTotal(used / whole, whole, frozenset(amounts), (None,) * gaps)
     return totals

@@ -43,7 +43,7 @@ _STEADY = 1e-5
 _LEAST_TOP = 1e-6
 _THOUSAND = 1000
 _SMALL = 10
-"""Smaller values are written with three digits, and others with two decimals."""
+"""In a line's path, smaller heights are written with three digits, and others with two decimals."""
 _LONE_POINT = re.compile(r"M[^ M]+(?: [^ M]+){3}(?=M|$)")
 _TIME = attrgetter("at")
 _VALUE = attrgetter("value")
@@ -127,14 +127,14 @@ def draw_chart(
         Markup().join(lines),
         line,
         frame.dates,
-        _describe_peak(peak, unit, window, is_steady=len(shown) > 1 and isclose(peak.value, lowest, rel_tol=_STEADY)),
+        _describe_peak(peak, lowest if len(shown) > 1 else None, unit, window),
         Markup().join(legend),
     )
 
 
 def format_amount(value: float, unit: Unit) -> str:
     """Return a value of a chart, without decimals that don't matter."""
-    if unit == "count" and abs(value) < _SMALL:  # it may be a rate
+    if unit == "count":  # it may be a rate
         return _write_label(value)
     return format_value(value, unit).replace(localise(".0\N{NO-BREAK SPACE}"), "\N{NO-BREAK SPACE}")
 
@@ -174,16 +174,17 @@ def _trace(points: Sequence[Point], frame: _Frame, divisor: float) -> str:
     return "".join(commands)
 
 
-def _describe_peak(peak: Point, unit: Unit, window: Window, *, is_steady: bool) -> str:
+def _describe_peak(peak: Point, lowest: float | None, unit: Unit, window: Window) -> str:
+    """Return the words below a chart. A single point has no lowest value."""
     amount = format_amount(peak.value, unit)
-    if is_steady:
+    if lowest is not None and isclose(peak.value, lowest, rel_tol=_STEADY) and format_amount(lowest, unit) == amount:
         return tr("Steady at {amount}", amount=amount)
     return tr("Highest {amount}, on {day}", amount=amount, day=format_day(peak.at, window.end))
 
 
 def _write_label(value: float) -> str:
     """Return a number with at least three digits that matter, and no exponent."""
-    digits = f"{value:.3g}" if abs(value) < _THOUSAND else f"{value:.0f}"
+    digits = f"{value:z.3g}" if abs(value) < _THOUSAND else f"{value:.0f}"
     return localise(f"{Decimal(digits):,f}")
 
 

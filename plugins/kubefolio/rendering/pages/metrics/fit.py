@@ -48,7 +48,7 @@ def list_misfits(world: World) -> tuple[list[FitRow], int]:
     return [_describe(world, misfit) for misfit in chosen], len(misfits) - len(chosen)
 
 
-def explain_no_misfits(world: World) -> Missing | None:
+def explain_unjudged(world: World) -> Missing | None:
     """Return why the containers couldn't be compared, if Prometheus was asked and didn't give a whole answer."""
     asked = (result for result in seen(world.facts.queries) if result.id == "container.peaks")
     result = next(asked, None) if world.site.is_private else None

@@ -15,7 +15,7 @@ from kubefolio.rendering.components.links import APPLICATIONS, METRICS, RELIABIL
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, Source, format_share
 from kubefolio.rendering.pages.metrics.breakdown import Breakdown
-from kubefolio.rendering.pages.metrics.fit import FitRow, explain_no_misfits, list_misfits
+from kubefolio.rendering.pages.metrics.fit import FitRow, explain_unjudged, list_misfits
 from kubefolio.rendering.pages.metrics.history import LongView, draw_long_view
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad, NodeRow
 from kubefolio.rendering.pages.metrics.rankings import Ranking, rank_applications
@@ -56,7 +56,7 @@ class _MetricsView:
     all_volumes: int
     misfits: list[FitRow]
     more_misfits: int
-    no_misfits: Missing | None
+    why_unjudged: Missing | None
     audit_label: str
     traffic: TrafficView | None
     charts: tuple[OwnChart, ...]
@@ -100,7 +100,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         all_volumes=len(seen(facts.volume_claims)),
         misfits=misfits,
         more_misfits=more_misfits,
-        no_misfits=explain_no_misfits(world),
+        why_unjudged=explain_unjudged(world),
         audit_label=world.site.gaps_label,
         traffic=describe_traffic(world),
         charts=tuple(list_charts(world)),
