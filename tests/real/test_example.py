@@ -9,7 +9,7 @@ from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.measures.exporters import EXPORTERS
 from kubefolio.measures.queries import BLOCKS
 
-NOT_SCRAPED = {query.id for query in BLOCKS} | {exporter.query.id for exporter in EXPORTERS}
+NOT_SCRAPED = {query.id for query in BLOCKS} | {exporter.query.id for exporter in EXPORTERS} | {"cluster.removed_nodes"}
 """Measures without metrics in the example."""
 
 
