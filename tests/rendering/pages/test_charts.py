@@ -9,7 +9,8 @@ from bs4 import BeautifulSoup
 from msgspec.structs import replace as replace_fact
 
 from benchmarks.facts import NOW, read_objects
-from kubefolio.facts.metrics import Point
+from kubefolio.facts.metrics import Point, Series
+from kubefolio.measures.promql import BY_ID
 from kubefolio.model.usage.nodes import add_up_weeks
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.chart import WEEK, Window, draw_chart
@@ -95,6 +96,16 @@ def test_the_clusters_line_does_not_drop_when_a_node_falls_silent():
     totals = add_up_weeks(weeks, lambda _name, _at: 8)
     assert {total.size for total in totals.values() if not total.left_out} == {16}
     assert sum(bool(total.left_out) for total in totals.values()) == 49
+
+
+@pytest.mark.parametrize(("removed", "is_in_percent"), [(0, False), (1, True)])
+def test_the_clusters_chart_is_in_percent_after_a_node_was_removed(removed, is_in_percent):
+    facts = measure()
+    week = BY_ID["cluster.memory"].answered((series(0.4),))
+    count = BY_ID["cluster.removed_nodes"].answered((Series((), (Point(NOW, removed),)),))
+    facts = replace_fact(facts, queries=replace_fact(facts.queries, value=(*facts.queries.known, week, count)))
+    _cpu, memory, *_ = read_charts(show(facts), ".kf-totals")
+    assert (memory.words == "Steady at 40%") == is_in_percent
 
 
 def test_the_longer_view_has_a_gap_where_a_day_has_no_record():
