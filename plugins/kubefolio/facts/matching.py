@@ -18,7 +18,7 @@ OF_PODS = "pod."
 PARTIAL = (Untrusted("status"), Untrusted("partial"))
 """The label of a pod's series that lacks a running container."""
 _UNTIL_SCRAPED = timedelta(seconds=90)
-"""For so long after a container ended, its last sample may be taken for that of its successor."""
+"""For this long after a container ended, its last sample may be taken for that of its successor."""
 _NODE_NAME = Untrusted("nodename")
 
 _Ranked = tuple[int, Series]

@@ -10,7 +10,7 @@ from kubefolio.measures.promql import answer, read_volume_usage
 from kubefolio.model.usage.nodes import is_current
 
 _RESIZED = 1.02
-"""The size of a ZFS dataset wavers by less."""
+"""A volume was resized if its size changed by more than this factor. That of a ZFS dataset varies slightly."""
 
 
 class VolumeWeek(NamedTuple):

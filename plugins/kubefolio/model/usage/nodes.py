@@ -48,7 +48,7 @@ def read_present(facts: FactSet, result: QueryResult | Missing) -> dict[str, flo
 def add_up_weeks(
     weeks: Mapping[str, tuple[Point, ...]], find_size: Callable[[str, datetime], float | None]
 ) -> dict[datetime, NodeTotal]:
-    """Return the total at each time, of the nodes that were measured then. Those measured earlier are left out."""
+    """Return the total of the measured nodes at each time. A node whose series has a gap counts in `left_out`."""
     by_time = defaultdict[datetime, dict[str, tuple[float, float]]](dict)
     beginnings = []
     for name, points in weeks.items():

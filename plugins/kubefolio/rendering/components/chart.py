@@ -30,13 +30,14 @@ _SYMBOLS = {"cores": "CPU", "seconds": "s", "minutes": "min", "days": "d", "watt
 _ROUND_TOPS = (1, 2, 4, 6, 8, 10)
 """The first digits of an axis's top. Half of each is round too."""
 _GAP = 1.6
-"""Points that are more steps apart have a gap between them. A range's last step may be half a step longer."""
+"""Points more than this many steps apart have a gap between them. A range's last step may be half a step longer."""
 _DATES = 4
 _WITH_YEAR = timedelta(days=300)
-"""Dates that are so old have their year, and fewer of them fit."""
+"""In a window this long, dates include their year, so fewer of them fit."""
 _FARTHEST_MARK = 20
-"""A mark that's more times the highest value would flatten the line, so it's only given in words."""
+"""A mark above this multiple of the highest value would flatten the line, so it's only given in words."""
 _OVERSHOOT = 1.02
+"""The axis ends at the capacity unless a value exceeds this multiple of it."""
 _MOST_ROOM = 8
 """The axis has the unit of the values, unless the capacity would then have five digits."""
 _STEADY = 1e-5

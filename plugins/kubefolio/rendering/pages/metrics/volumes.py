@@ -14,7 +14,7 @@ from kubefolio.rendering.pages.metrics.rankings import link_application, list_me
 from kubefolio.rendering.pages.parts import Link, format_size
 
 _MOST = 5
-"""So many of the fullest are listed, and at most so many others that will be full soon."""
+"""The table lists this many of the fullest volumes, and at most as many others that will be full soon."""
 _NOTICEABLE = 0.002
 """The share of a volume's size by which its bytes must change."""
 _DAYS_IN_WORDS = 14
