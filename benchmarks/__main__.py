@@ -133,12 +133,12 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"run only these: {', '.join(PARTS)}")
     parser.add_argument("--against", metavar="COMMIT", help="the earlier commit (default: the last release)")
     parser.add_argument("--quick", action="store_true", help="one round, 30 and 100 applications")
-    parser.add_argument("--write", action="store_true", help="put the result into guide/docs/benchmarks.md")
+    parser.add_argument("--write", action="store_true", help="put the results into the guide's two tables")
     options = parser.parse_args()
     if unknown := [part for part in options.parts if part not in PARTS]:
         parser.error(f"there is no part {unknown[0]}. Choose from {', '.join(PARTS)}")
     if options.write and (options.parts or options.quick):
-        parser.error("the guide's table needs a full run. Leave out --write, or --quick and the parts")
+        parser.error("the guide's tables need a full run. Leave out --write, or --quick and the parts")
     return options
 
 

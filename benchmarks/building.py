@@ -61,9 +61,9 @@ def measure_building(report: Report, applications: int, folder: Path, rounds: in
         commands[PLAIN] = partial(measure, [BIN / "mkdocs", "build", "--quiet"], plain, env)
         if applications in _UNCACHED_AIMS:
             commands[UNCACHED] = lambda: measure(build, ours, without_cache(folder))
+        commands[ZENSICAL] = partial(measure, [BIN / "zensical", "build", "--clean"], plain, env)
     if applications == LARGE:
         commands[CHECK] = partial(measure, [BIN / "kubefolio", "check"], ours, env)
-        commands[ZENSICAL] = partial(measure, [BIN / "zensical", "build", "--clean"], plain, env)
     costs = dict(zip(commands, alternate(list(commands.values()), rounds), strict=True))
     rows = [(name, cost, None if name == PLAIN else costs.get(PLAIN)) for name, cost in costs.items()]
     report.table(f"Building, {applications} applications", rows)
@@ -95,8 +95,10 @@ def hold_building(report: Report, built: dict[int, Built]) -> None:
     ours = costs[OURS]
     smallest = built[min(built)]
     further_ms = (ours.cpu_s - smallest.costs[OURS].cpu_s) * (1000 / (LARGE - smallest.applications))
+    memory = f"Build {LARGE:,} applications: memory"
+    report.compare(Comparison(memory, "plain MkDocs", None, ours.memory_mb, costs[PLAIN].memory_mb, "MB"))
     report.hold(
-        Line(f"Build {LARGE:,} applications: memory", 400, ours.memory_mb, "MB"),
+        Line(memory, 400, ours.memory_mb, "MB"),
         Line("CPU for each further application", None, further_ms, "ms"),
         share("`check`, compared with `build`: time", 50, costs[CHECK].wall_s, ours.wall_s),
     )
@@ -114,7 +116,9 @@ def _compare_times(built: Built) -> Iterator[Comparison]:
     size = built.applications
     plain_s = built.costs[PLAIN].wall_s
     what = f"Build {size:,} applications"
-    yield Comparison(f"{what}: time", "plain MkDocs", _TIME_AIMS[size], built.costs[OURS].wall_s, plain_s)
+    ours_s = built.costs[OURS].wall_s
+    yield Comparison(f"{what}: time", "plain MkDocs", _TIME_AIMS[size], ours_s, plain_s)
+    yield Comparison(f"{what}: time", "Zensical", None, ours_s, built.costs[ZENSICAL].wall_s)
     if uncached := built.costs.get(UNCACHED):
         yield Comparison(
             f"{what} without a cache: time", "plain MkDocs", _UNCACHED_AIMS[size], uncached.wall_s, plain_s

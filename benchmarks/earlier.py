@@ -12,7 +12,7 @@ from pathlib import Path
 from benchmarks.building import LARGE
 from benchmarks.costs import Cost, Rounds, measure, share_core
 from benchmarks.own_site import environment_of
-from benchmarks.table import Comparison, Report
+from benchmarks.table import Report, share
 from tests.installing import ROOT, UV, build_wheel, run
 
 CPU_AIM = 105
@@ -55,7 +55,7 @@ def measure_against(report: Report, commit: str, sizes: Iterable[int], folder: P
         rows = [("This checkout", ours, theirs), (f"`{commit}`", theirs, None)]
         report.table(f"Building {size} applications, compared with an earlier commit", rows)
         what = f"Build {size:,} applications: CPU"
-        report.compare(Comparison(what, f"our commit `{commit}`", CPU_AIM, ours.cpu_s, theirs.cpu_s))
+        report.hold(share(f"{what}, against our commit `{commit}`", CPU_AIM, ours.cpu_s, theirs.cpu_s))
 
 
 def export_commit(commit: str, source: Path) -> Path:

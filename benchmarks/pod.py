@@ -16,7 +16,7 @@ from benchmarks.costs import choose_core
 from benchmarks.earlier import create_site_with, export_commit, install_version, resolve_commit
 from benchmarks.figures import Figure
 from benchmarks.own_site import environment_of
-from benchmarks.table import Comparison, Report
+from benchmarks.table import Report, share
 from tests.installing import ROOT
 from tests.real.servers.process import running, wait_until
 
@@ -62,7 +62,7 @@ def measure_pod(report: Report, folder: Path, rounds: int) -> None:
         runs = [measure_round(pods) for _ in range(rounds)]
     ours, theirs = map(Figure, zip(*runs, strict=True))
     report.say(f"A later round in the pod: this checkout {ours.show('s', 2)}, `{BASELINE}` {theirs.show('s', 2)}")
-    report.compare(Comparison("A later round in the pod: CPU", f"our commit `{BASELINE}`", CPU_AIM, ours, theirs))
+    report.hold(share(f"A later round in the pod: CPU, against our commit `{BASELINE}`", CPU_AIM, ours, theirs))
 
 
 @contextmanager

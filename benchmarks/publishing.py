@@ -9,7 +9,7 @@ from pathlib import Path
 
 from benchmarks.costs import gather, measure, share_core
 from benchmarks.own_site import BIN, environment_of, without_cache
-from benchmarks.table import Comparison, Line, Report
+from benchmarks.table import Line, Report, share
 
 _ROOT = Path(__file__).parents[1]
 
@@ -30,7 +30,7 @@ def measure_publishing(report: Report, folder: Path, rounds: int) -> None:
     uncached, first = share_core(commands, rounds)
     rows = [("`kubefolio build`", uncached, None), ("`build --into`, the first round", first, uncached)]
     report.table("Publishing the example with an empty cache, on one core", rows)
-    report.compare(Comparison("First `build --into`: CPU", "`build`", 125, first.cpu_s, uncached.cpu_s))
+    report.hold(share("First `build --into`: CPU, against `build`", 125, first.cpu_s, uncached.cpu_s))
     later = gather([publish_again()])
     report.hold(Line("A later round of `build --into` on the example: memory", 200, later.memory_mb, "MB"))
 

@@ -16,7 +16,7 @@ from benchmarks.edit import MKDOCS, Edit, measure_edits
 from benchmarks.facts import build_facts
 from benchmarks.figures import Figure
 from benchmarks.own_site import BIN, environment_of
-from benchmarks.table import Comparison, Line, Report
+from benchmarks.table import Comparison, Report
 from kubefolio.facts.snapshot import write_snapshot
 
 EDITS = 3
@@ -24,12 +24,8 @@ PAGES = 15
 APPLICATIONS = 35
 _AIM = 25
 """Target for the CPU until a saved page is served, as a percentage of that of plain MkDocs."""
-_PLAIN = "the site without us"
-_PREVIEWS = {
-    _PLAIN: MKDOCS,
-    "`mkdocs serve --dirty` without us": (*MKDOCS, "--dirty"),
-    "Zensical without us": ("zensical", "serve"),
-}
+_PLAIN = "plain MkDocs"
+_PREVIEWS = {_PLAIN: MKDOCS, "MkDocs with `--dirty`": (*MKDOCS, "--dirty"), "Zensical": ("zensical", "serve")}
 _SECTIONS = 6
 _SECTION = """
 ## Step {number}
@@ -90,19 +86,13 @@ def _compare_saves(report: Report, applications: int, site: Path, plain: Path, f
     ours, *others = (_gather(turns) for turns in take_turns(servers, ceil(rounds / EDITS)))
     theirs = dict(zip(_PREVIEWS, others, strict=True))
     what = f"Save a page, {applications:,} applications"
-    report.compare(Comparison(f"{what}: CPU until it's served", _PLAIN, _AIM, ours.cpu_s, theirs[_PLAIN].cpu_s))
-    whole = ours.whole_cpu_s / theirs[_PLAIN].whole_cpu_s * 100
-    report.hold(
-        Line(f"{what}: CPU with the build that follows, against {_PLAIN}", None, whole, "%"),
-        Line(f"{what}: CPU until it's served", None, ours.cpu_s * 1000, "ms"),
-        Line(f"{what}: time until it's served", None, ours.wall_s, "s"),
-    )
     for name, saves in theirs.items():
-        if name != _PLAIN:
-            cpu = ours.cpu_s / saves.cpu_s * 100
-            report.hold(Line(f"{what}: CPU until it's served, against {name}", None, cpu, "%"))
-        wall = ours.wall_s / saves.wall_s * 100
-        report.hold(Line(f"{what}: time until it's served, against {name}", None, wall, "%"))
+        aim = _AIM if name == _PLAIN else None
+        report.compare(Comparison(f"{what}: CPU", name, aim, ours.cpu_s * 1000, saves.cpu_s * 1000, "ms"))
+    for name, saves in theirs.items():
+        report.compare(Comparison(f"{what}: time", name, None, ours.wall_s, saves.wall_s))
+    whole = f"{what}: CPU with the build that follows"
+    report.compare(Comparison(whole, _PLAIN, None, ours.whole_cpu_s, theirs[_PLAIN].whole_cpu_s))
 
 
 def _gather(turns: list[list[Edit]]) -> _Saves:

@@ -1,4 +1,4 @@
-"""The results as Markdown: tables of costs and the targets for the terminal, and the comparisons for the guide."""
+"""The results as Markdown: tables of costs for the terminal, and the comparisons and the targets for the guide."""
 
 from __future__ import annotations
 
@@ -14,10 +14,9 @@ from benchmarks.figures import Figure
 
 HEAD = "| | Rounds | CPU, s | Wall, s | Memory, MB | CPU compared |\n|---|---:|---:|---:|---:|---:|"
 TARGETS = "| | Target | Measured | Verdict |\n|---|---:|---:|---|"
-COMPARISONS = (
-    "| Task | kubefolio | Compared with | Its cost | Ratio | Target | Verdict |\n|---|---:|---|---:|---:|---:|---|"
-)
-PAGE = Path(__file__).parents[1] / "guide" / "docs" / "benchmarks.md"
+COMPARISONS = "| Task | kubefolio | Compared with | Its cost | Ratio |\n|---|---:|---|---:|---:|"
+PAGE = Path(__file__).parents[1] / "guide/docs/benchmarks.md"
+TARGETS_PAGE = PAGE.parent / "contributing/measuring-speed.md"
 BEGIN = "<!-- measured: begin -->"
 END = "<!-- measured: end -->"
 
@@ -67,7 +66,7 @@ class Line:
         return f"| {self.what} | {self.aim:,g} {self.unit} | {measured} | {self.verdict} |"
 
 
-def share(what: str, aim: float, ours: Figure, theirs: Figure) -> Line:
+def share(what: str, aim: float | None, ours: Figure, theirs: Figure) -> Line:
     """Return a target for our cost as a percentage of theirs."""
     return Line(what, aim, ours / theirs * 100, "%")
 
@@ -78,8 +77,8 @@ class Comparison:
 
     what: str
     instead: str
-    aim: float
-    """In percent."""
+    aim: float | None
+    """In percent. None for a ratio that's published without a target."""
     ours: Figure
     theirs: Figure
     unit: str = "s"
@@ -92,10 +91,10 @@ class Comparison:
     @property
     def row(self) -> str:
         """Return the row of the guide's table."""
-        digits = 0 if self.unit == "MB" else 1
+        digits = 1 if self.unit == "s" else 0
         ours, theirs = (cost.show(self.unit, digits) for cost in (self.ours, self.theirs))
         ratio = self.line.figure.show("%", 0)
-        return f"| {self.what} | {ours} | {self.instead} | {theirs} | {ratio} | {self.aim:,g} % | {self.line.verdict} |"
+        return f"| {self.what} | {ours} | {self.instead} | {theirs} | {ratio} |"
 
 
 @dataclass
@@ -128,7 +127,7 @@ class Report:
         print(*(line.row for line in lines), sep="\n", end="\n\n", flush=True)
 
     def compare(self, *comparisons: Comparison) -> None:
-        """Add rows to the guide's table, and their targets."""
+        """Add rows to the users' table, and their targets. Comparisons with earlier releases don't belong there."""
         self.comparisons.extend(comparisons)
         self.hold(*(comparison.line for comparison in comparisons))
 
@@ -136,15 +135,12 @@ class Report:
         """Print all targets again."""
         self.say("\n".join(["### Targets\n", TARGETS, *(line.row for line in self.lines), "", self._describe()]))
 
-    def write(self, page: Path = PAGE) -> None:
-        """Write the comparisons, and the other targets that aren't met, between the markers of the guide's page."""
-        before, _, rest = page.read_text(encoding="utf-8").partition(BEGIN)
-        after = rest.partition(END)[2]
-        blocks = [BEGIN, "\n".join([COMPARISONS, *(comparison.row for comparison in self.comparisons)])]
-        compared = [comparison.line for comparison in self.comparisons]
-        if others := [line.row for line in self.lines if not line.is_met and line not in compared]:
-            blocks += ["Of our other targets, these are missed or in doubt:", "\n".join([TARGETS, *others])]
-        page.write_text(before + "\n\n".join([*blocks, self._describe(), END]) + after, encoding="utf-8")
+    def write(self, page: Path = PAGE, targets_page: Path = TARGETS_PAGE) -> None:
+        """Write the comparisons into the users' page, and the targets into the contributors' page."""
+        comparisons = [comparison.row for comparison in self.comparisons]
+        targets = [line.row for line in self.lines if line.aim is not None]
+        _fill(page, "\n".join([COMPARISONS, *comparisons, "", self._describe()]))
+        _fill(targets_page, "\n".join([TARGETS, *targets]))
 
     def _describe(self) -> str:
         """Return the machine and the day in a sentence."""
@@ -154,6 +150,13 @@ class Report:
             f"Python {platform.python_version()}; load {min(self.loads):.1f} to {max(self.loads):.1f}. "
             "Times and ratios differ between machines."
         )
+
+
+def _fill(page: Path, text: str) -> None:
+    """Replace what's between the markers of a page."""
+    before, _, rest = page.read_text(encoding="utf-8").partition(BEGIN)
+    after = rest.partition(END)[2]
+    page.write_text(f"{before}{BEGIN}\n\n{text}\n\n{END}{after}", encoding="utf-8")
 
 
 def _processor() -> str:

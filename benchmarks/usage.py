@@ -12,7 +12,7 @@ from benchmarks.costs import measure, take_turns
 from benchmarks.figures import Figure
 from benchmarks.metrics import HOUR_S, count_nodes, list_series
 from benchmarks.remote_write import count_work, serving_series
-from benchmarks.table import Comparison, Report
+from benchmarks.table import Report, share
 from tests.installing import ROOT
 
 CPU_AIM = 100
@@ -31,7 +31,7 @@ def hold_usage(report: Report, commit: str, applications: int, ours: Figure, the
     """Add the line about Prometheus' CPU time."""
     report.say(f"Prometheus' CPU: this checkout {ours.show('s', 2)}, `{commit}` {theirs.show('s', 2)}")
     what = f"Read the usage of {applications:,} applications: Prometheus' CPU"
-    report.compare(Comparison(what, f"our commit `{commit}`", CPU_AIM, ours, theirs))
+    report.hold(share(f"{what}, against our commit `{commit}`", CPU_AIM, ours, theirs))
 
 
 def _measure_reading(source: Path, url: str, now: int, applications: int) -> float:

@@ -95,20 +95,22 @@ def test_a_later_round_in_the_pod_changes_the_pages_and_counts_the_cpu_of_its_fo
     assert cpu_s > 0.1
 
 
-def test_guide_gets_spreads_and_every_missed_target(tmp_path):
-    page = tmp_path / "benchmarks.md"
-    page.write_text(f"Before\n{BEGIN}\nstale\n{END}\nAfter\n")
+def test_users_get_costs_with_spreads_and_contributors_get_the_targets(tmp_path):
+    pages = [tmp_path / "users.md", tmp_path / "contributors.md"]
+    for page in pages:
+        page.write_text(f"Before\n{BEGIN}\nstale\n{END}\nAfter\n")
+    ours, theirs = Figure((3.0, 2.8, 3.2)), Figure((2.0, 2.0, 2.0))
     report = Report()
-    report.compare(Comparison("Build", "MkDocs", 120, Figure((3.0, 2.8, 3.2)), Figure((2.0, 2.0, 2.0))))
-    report.hold(Line("Large page", 10, 12, "kB"), Line("Small page", 10, 8, "kB"))
-    report.write(page)
-    text = page.read_text()
-    assert (
-        "| Build | 3.0 s (2.8 to 3.2) | MkDocs | 2.0 s (2.0 to 2.0) | 150 % (140 to 160) | 120 % | **missed** |" in text
-    )
-    assert "| Large page | 10 kB | 12.0 kB | **missed** |" in text
-    assert [word for word in ("Before", "stale", "Small page", "After") if word in text] == ["Before", "After"]
-    assert text.count("| Build") == 1
+    report.compare(Comparison("Build", "MkDocs", 120, ours, theirs), Comparison("Build", "Zensical", None, ours, ours))
+    report.hold(Line("Large page", 10, 12, "kB"))
+    report.write(*pages)
+    users, contributors = (page.read_text() for page in pages)
+    assert "| Build | 3.0 s (2.8 to 3.2) | MkDocs | 2.0 s (2.0 to 2.0) | 150 % (140 to 160) |\n" in users
+    assert "| Build, against MkDocs | 120 % | 150.0 % (140.0 to 160.0) | **missed** |" in contributors
+    assert "| Large page | 10 kB | 12.0 kB | **missed** |" in contributors
+    words = ("Before", "stale", "Zensical", "missed", "After")
+    assert [word for word in words if word in users] == ["Before", "Zensical", "After"]
+    assert [word for word in words if word in contributors] == ["Before", "missed", "After"]
 
 
 def test_a_failed_command_stops_the_benchmark_with_its_message():
