@@ -2,11 +2,23 @@
 
 # Old file: new file.
 pages:
-  decisions/claims.md: decisions/measures-and-claims.md
-  decisions/editions.md: decisions/private-data.md
-  decisions/git-reading.md: decisions/reading-git.md
-  decisions/look.md: decisions/pages-and-design.md
-  decisions/many-clusters.md: decisions/several-clusters.md
+  decisions/claims.md: contributing/decisions/measures-and-claims.md
+  decisions/dependencies.md: contributing/decisions/dependencies.md
+  decisions/editions.md: contributing/decisions/private-data.md
+  decisions/git-reading.md: contributing/decisions/reading-git.md
+  decisions/history.md: contributing/decisions/history.md
+  decisions/index.md: contributing/decisions/index.md
+  decisions/languages.md: contributing/decisions/languages.md
+  decisions/look.md: contributing/decisions/pages-and-design.md
+  decisions/many-clusters.md: contributing/decisions/several-clusters.md
+  decisions/measures-and-claims.md: contributing/decisions/measures-and-claims.md
+  decisions/pages-and-design.md: contributing/decisions/pages-and-design.md
+  decisions/private-data.md: contributing/decisions/private-data.md
+  decisions/publishing.md: contributing/decisions/publishing.md
+  decisions/reading-git.md: contributing/decisions/reading-git.md
+  decisions/reading-the-cluster.md: contributing/decisions/reading-the-cluster.md
+  decisions/several-clusters.md: contributing/decisions/several-clusters.md
+  explanation/after-may-2027.md: explanation/engines.md
   explanation/editions.md: how-to/choose-whats-public.md
   explanation/honesty.md: explanation/trusting-the-numbers.md
   how-to/applications.md: how-to/correct-the-applications.md
@@ -44,9 +56,10 @@ pages:
   reference/rules.md: reference/checks.md
   reference/statements.md: reference/required-evidence.md
   reference/systems.md: reference/supported-systems.md
+  threat-model/tests.md: contributing/tests-of-the-threat-model.md
   tutorials/your-cluster.md: tutorials/your-first-site.md
 
-# For each file, the anchors that it lost, and the heading that has taken the place of each.
+# For each file, the anchors that it lost, and what has taken the place of each: a heading there, or another page.
 anchors:
   benchmarks.md:
     building-100-applications: benchmarks
@@ -57,6 +70,8 @@ anchors:
     building-30-applications: benchmarks
     building-300-applications: benchmarks
     in-the-browser-on-a-cpu-4-times-slower: benchmarks
+    more-benchmarks: contributing/measuring-speed.md#more-benchmarks
+    noise: contributing/measuring-speed.md#noise
     publishing-the-example: benchmarks
     reading-100-applications-1785-objects: benchmarks
     reading-1000-applications-17835-objects: benchmarks
@@ -65,9 +80,18 @@ anchors:
     reading-prometheus-and-git: benchmarks
     the-cache: method
     the-first-page-of-a-repository-with-70-applications: benchmarks
+    what-is-measured: contributing/measuring-speed.md#what-is-measured
 
   explanation/accuracy.md:
     only-imitated: what-isnt-tested
+
+  explanation/architecture.md:
+    from-an-object-to-a-sentence: contributing/packages.md#from-an-object-to-a-sentence
+    packages: contributing/packages.md
+
+  explanation/engines.md:
+    how-it-works: contributing/packages.md#engines
+    what-to-do: after-may-2027
 
   explanation/trusting-the-numbers.md:
     worse-data-never-replaces-better: when-data-would-be-lost
@@ -78,6 +102,7 @@ anchors:
   how-to/check-your-claims.md:
     evidencejson: check-in-ci
     expectations: check-a-sentence
+    list-whats-in-the-cluster: how-to/use-cluster-data-in-your-pages.md#describe-your-nodes
     results: check-a-sentence
 
   how-to/choose-whats-public.md:
@@ -103,9 +128,18 @@ anchors:
   how-to/show-dependencies.md:
     what-counts: show-dependencies
 
+  how-to/show-resource-usage.md:
+    read-the-numbers: reference/resource-usage.md
+    what-visitors-see: reference/resource-usage.md#what-visitors-see
+
+  how-to/show-results.md:
+    traffic: how-to/show-traffic.md
+
   how-to/show-uptime.md:
-    if-a-query-fails: time-without-data
+    if-a-query-fails: reference/uptime.md#if-a-query-fails
     the-site-remembers: retention
+    time-without-data: reference/uptime.md#time-without-data
+    traffic: how-to/show-traffic.md
 
   how-to/show-your-backups.md:
     storage: show-your-backups
@@ -126,6 +160,12 @@ anchors:
   how-to/write-your-portfolio.md:
     diagrams-tabs-and-admonitions: link-previews-diagrams-and-tabs
     link-previews-and-search-engines: link-previews-diagrams-and-tabs
+
+  reference/backups.md:
+    storage: in-the-cluster
+
+  reference/deployment.md:
+    what-runs-in-the-tests: contributing/what-the-tests-run.md#deployment
 
   reference/exposure.md:
     ingress-nginx-and-envoy-gateway: controllers
@@ -160,3 +200,13 @@ anchors:
     talos: cluster
     upgrades: delivery
     workloads: applications
+
+  reference/supported-systems.md:
+    ci-runners: contributing/what-the-tests-run.md#ci-runners
+    windows-and-other-pythons: contributing/what-the-tests-run.md#windows-and-other-pythons
+
+  reference/uptime.md:
+    probes-in-the-traffic: reference/traffic.md#probes-in-the-traffic
+    public-and-private-routes: reference/traffic.md#public-and-private-routes
+    requests-that-may-have-failed: reference/traffic.md#requests-that-may-have-failed
+    traffic: reference/traffic.md

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import logging
 import re
 from pathlib import Path
@@ -26,6 +27,7 @@ REDIRECT_PAGE = """\
 <p>This page has <a href="{url}">moved</a>.</p>
 </html>
 """
+MOVED_SECTIONS = "<script>{{ const url = {urls}[location.hash]; if (url) location.replace(url) }}</script>"
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
@@ -41,10 +43,16 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
     return files
 
 
-def on_page_content(html: str, page: Page, **_: object) -> str:
-    """Put each lost anchor into the heading that has taken its place."""
-    for anchor, heading in REDIRECTS["anchors"].get(page.file.src_uri, {}).items():
-        html, count = re.subn(rf'<h\d id="{heading}">', rf'\g<0><span id="{anchor}"></span>', html)
+def on_page_content(html: str, page: Page, files: Files, **_: object) -> str:
+    """Put each lost anchor into the heading that has taken its place, or send its visitors to another page."""
+    moved = {}
+    for anchor, target in REDIRECTS["anchors"].get(page.file.src_uri, {}).items():
+        path, separator, heading = target.partition("#")
+        if file := files.get_file_from_path(path):
+            moved[f"#{anchor}"] = file.url_relative_to(page.file) + separator + heading
+        # Without JavaScript, the anchor of a section that's on another page leads to the title.
+        place = r'<h1 id=".+?">' if file else rf'<h\d id="{target}">'
+        html, count = re.subn(place, rf'\g<0><span id="{anchor}"></span>', html)
         if not count:
-            log.warning("redirects.yml: %s has no heading #%s for #%s", page.file.src_uri, heading, anchor)
-    return html
+            log.warning("redirects.yml: %s has no heading #%s for #%s", page.file.src_uri, target, anchor)
+    return html + MOVED_SECTIONS.format(urls=json.dumps(moved)) if moved else html

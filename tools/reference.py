@@ -191,6 +191,14 @@ _TOPICS = {
 """The sections of the page of the measures, with the first parts of their names."""
 _TOPIC_BY_PREFIX = {prefix: topic for topic, prefixes in _TOPICS.items() for prefix in prefixes.split()}
 _LONGER_WINDOWS = ("90d", "365d")
+_RULE_PAGES = {
+    ("api.", "probes."): "uptime.md",
+    ("traffic.",): "traffic.md",
+    ("backups.",): "backups.md#results",
+    ("failure.",): "node-failures.md",
+    ("gitops.share", "gitops.owned", "gitops.unmanaged"): "protections.md#manual-changes",
+}
+"""The pages that have the rules of measures, by how the measures' names begin."""
 
 
 def list_measures() -> Iterator[str]:
@@ -228,11 +236,13 @@ def _describe_measures(measures: list[Measure]) -> Iterator[tuple[str, str]]:
 
 
 def _define(measure: Measure) -> str:
-    """Return a measure's definition, with its period if only its title names that."""
+    """Return a measure's definition with its period. If a page has its rules, a link replaces all but one sentence."""
+    page = next((page for starts, page in _RULE_PAGES.items() if measure.id.startswith(starts)), None)
+    text = re.split(r"(?<=\.) ", measure.definition)[0] if page else measure.definition
     period = re.search(r"(\d+) (hours|days)$", measure.title)
-    if period and f" {period[1]} " not in measure.definition:
-        return f"{measure.definition} It covers the last {period[0]}."
-    return measure.definition
+    if period and f" {period[1]} " not in text:
+        text += f" It covers the last {period[0]}."
+    return f"{text} See [the rules]({page})." if page else text
 
 
 def _prefix(measure: Measure) -> str:
