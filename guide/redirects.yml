@@ -99,6 +99,9 @@ anchors:
   how-to/add-a-language.md:
     what-stays-in-english: a-site-in-spanish
 
+  how-to/add-badges.md:
+    factsjson: let-your-cluster-sign-it
+
   how-to/check-your-claims.md:
     evidencejson: check-in-ci
     expectations: check-a-sentence
@@ -121,7 +124,11 @@ anchors:
   how-to/keep-a-history.md:
     check-a-sentence-about-your-upgrades: delivery-metrics
 
+  how-to/look-things-up.md:
+    see-which-certificate-expires-next: see-why-and-where
+
   how-to/say-who-can-reach-what.md:
+    fix-a-route-that-isnt-served: reference/exposure.md#controllers
     sign-in: what-to-write
     what-each-zone-needs: what-to-write
 
@@ -200,6 +207,9 @@ anchors:
     talos: cluster
     upgrades: delivery
     workloads: applications
+
+  reference/portfolio-pages.md:
+    incidents: how-to/write-your-portfolio.md#incidents
 
   reference/supported-systems.md:
     ci-runners: contributing/what-the-tests-run.md#ci-runners

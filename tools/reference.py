@@ -195,6 +195,9 @@ _RULE_PAGES = {
     ("api.", "probes."): "uptime.md",
     ("traffic.",): "traffic.md",
     ("backups.",): "backups.md#results",
+    ("databases.availability",): "backups.md#results",
+    ("cpu.usage", "memory.usage"): "resource-usage.md#nodes-and-totals",
+    ("disk.usage",): "resource-usage.md#disks-and-volumes",
     ("failure.",): "node-failures.md",
     ("gitops.share", "gitops.owned", "gitops.unmanaged"): "protections.md#manual-changes",
 }
