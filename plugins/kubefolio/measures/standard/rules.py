@@ -406,7 +406,8 @@ RULES: tuple[Rule, ...] = (
         why="If a process that runs as root escapes its container, it's root on the node.",
         checked="Each container or its pod sets runAsNonRoot: true, and none sets runAsUser: 0, as the restricted "
         "Pod Security Standard requires. A user ID alone doesn't count.",
-        fix="Set securityContext.runAsNonRoot: true for the pod, and runAsUser if the image names its user by name.",
+        fix="Set securityContext.runAsNonRoot: true for the pod. "
+        "If the image's user isn't a number, set runAsUser too.",
         check=check_non_root,
     ),
     Rule(
