@@ -11,6 +11,7 @@ from jinja2 import Environment, StrictUndefined, UndefinedError
 from kubefolio.core.errors import PageError
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures import measure_all
+from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.prose import Printed
 from kubefolio.rendering.markdown_extension import find
 from tests.scenarios import SHARES_HOSTILE, scenario
@@ -54,6 +55,22 @@ def test_missing_facts_cannot_be_counted_or_taken_for_zero() -> None:
 def test_unknown_field_stops_the_build(text: str, said: str) -> None:
     with pytest.raises((UndefinedError, PageError), match=re.escape(said)):
         written(text, scenario("healthy"))
+
+
+@pytest.mark.parametrize(
+    ("text", "meant", "unread"),
+    [
+        ("{{ facts.pvcs }}", "volume_claims", "kopiur_policies"),
+        ("{{ facts.sts }}", "stateful_sets", "schema"),
+        ("{{ facts.nodes[0].size }}", "capacity", "nodes"),
+    ],
+)
+def test_a_field_that_resembles_none_is_answered_with_those_that_exist(text, meant, unread):
+    with pytest.raises(UndefinedError, match="Choose from: ") as caught:
+        written(text, read_example())
+    offered = str(caught.value).partition("Choose from: ")[2].split(", ")
+    assert meant in offered
+    assert unread not in offered
 
 
 def test_hostile_facts_are_escaped_in_macros() -> None:

@@ -30,7 +30,7 @@ _INSTRUCTIONS = re.compile(
     re.MULTILINE,
 )
 """Parts of a page that address us, and not its readers."""
-_SNIPPET = re.compile(r"""--8<--\s+["']?([^\s"':]+)""")
+SNIPPET = re.compile(r"""--8<--\s+["']?([^\s"':]+)""")
 _MANIFEST = re.compile(r"^(?:- )?apiVersion:", re.MULTILINE)
 _COMMENT = re.compile(r"(?<!\S)#.*")
 _MAX_BYTES = 4 << 20
@@ -135,7 +135,7 @@ def _read_published(folder: Path, base: Path, skipped: Collection[Path] = ()) ->
     for path in sorted(folder.rglob("*")):
         if path not in skipped and (text := _read_text(path)):
             yield path, text
-            for snippet in _SNIPPET.findall(text):
+            for snippet in SNIPPET.findall(text):
                 yield base / snippet, _read_text(base / snippet)
 
 

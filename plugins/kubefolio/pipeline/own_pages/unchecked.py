@@ -10,7 +10,7 @@ from pathlib import Path
 from kubefolio.core.front_matter import FRONT_MATTER
 from kubefolio.core.page_text import blank_code
 from kubefolio.core.text import line_at
-from kubefolio.pipeline.own_pages.own_texts import read_own_files
+from kubefolio.pipeline.own_pages.own_texts import SNIPPET, read_own_files
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.rendering.mentions import NOT_PROSE
 
@@ -22,6 +22,10 @@ _LEFT = re.compile(
 _SIGNS = (b"claim:", b"claims:", b"measure:", b"measures:", b"{{")
 """A page without these needs no closer look."""
 _IN_FRONT_MATTER = "Move it from the front matter into the page's text. Without 'title:', its '# heading' is the title"
+_OUTSIDE_PAGES = (
+    "Macros don't run in snippets, templates or settings. "
+    "Move it into a page, or into a file in docs/ that the page reads with {% include 'FILE' %}"
+)
 
 
 def find_unchecked(site: Path, config_file: Path) -> Iterator[str]:
@@ -40,7 +44,7 @@ def find_unchecked(site: Path, config_file: Path) -> Iterator[str]:
             reported.add(typed)
             texts = texts or dict(read_own_files(config_file))
             if place := _locate(_list_spellings(left), str(page), texts):
-                advice = _IN_FRONT_MATTER if left["macro"] and _is_front_matter(place, texts) else _advise(left)
+                advice = _advise(left, place, texts)
                 yield f"{place}: {typed} is published as you typed it, and isn't checked. {advice}"
 
 
@@ -50,9 +54,20 @@ def _is_front_matter(place: str, texts: Mapping[str, str]) -> bool:
     return front is not None and int(line) <= front[0].count("\n")
 
 
-def _advise(left: re.Match[str]) -> str:
+def _is_page(place: str, texts: Mapping[str, str]) -> bool:
+    """Return whether a place is in one of the owner's Markdown files that no other one includes."""
+    path = place.rpartition(":")[0]
+    snippets = (snippet for text in texts.values() for snippet in SNIPPET.findall(text))
+    return path.endswith(".md") and not any(f"/{path}".endswith(f"/{Path(name).as_posix()}") for name in snippets)
+
+
+def _advise(left: re.Match[str], place: str, texts: Mapping[str, str]) -> str:
+    if left["macro"] and _is_front_matter(place, texts):
+        return _IN_FRONT_MATTER
     if "portfolio" in (left["macro"] or ""):
         return "Write it as a paragraph of its own, between empty lines"
+    if left["macro"] and not _is_page(place, texts):
+        return _OUTSIDE_PAGES
     if left["macro"]:
         return "It needs the 'macros' plugin, and 'render_macros: true' if that's off for this page"
     return (

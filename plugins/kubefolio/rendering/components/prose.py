@@ -14,6 +14,8 @@ from kubefolio.core.errors import PageError
 from kubefolio.core.language import tr
 from kubefolio.core.owner_file import suggest
 from kubefolio.facts.base import Missing, Reading
+from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.merge import seen
 from kubefolio.measures import Measurement
 from kubefolio.rendering.components.encode import printable
 from kubefolio.rendering.components.masking import MaskedText, hide_tags, mask
@@ -44,7 +46,17 @@ class Printed:
             return _expose(getattr(self._value, name))
         if isinstance(self._value, Missing):
             raise _UnknownFieldError(f"facts: {name!r} isn't known: {self._reason()}. {_CHECK_FIRST}")
-        raise _UnknownFieldError(suggest("field", name, dir(self)))
+        raise _UnknownFieldError(self._describe_unknown(name))
+
+    def _describe_unknown(self, name: str) -> str:
+        """Return the closest field, or else a list of them. Of the many kinds, that has those which were found."""
+        fields = listed = dir(self)
+        if isinstance(self._value, FactSet):
+            kinds = dict(readings(self._value))
+            fields = [*self._computed, *kinds]
+            listed = [*self._computed, *(kind for kind, reading in kinds.items() if seen(reading))]
+        text = suggest("field", name, fields)
+        return text if text.endswith("?") or not listed else f"{text}. Choose from: {', '.join(listed)}"
 
     def __dir__(self) -> list[str]:
         return [*getattr(self._value, "__struct_fields__", ()), *self._computed]
