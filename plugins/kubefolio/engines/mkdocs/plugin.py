@@ -32,6 +32,7 @@ from kubefolio.engines.mkdocs import home_map, internals
 from kubefolio.engines.mkdocs.assistants import add_markdown
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, find_ids, take_notes
+from kubefolio.engines.mkdocs.hints import list_hints
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.navigation import arrange, find_listing, tidy_section
 from kubefolio.engines.mkdocs.optional_files import OptionalFiles
@@ -98,6 +99,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self._has_written_menu = False
         self._empty = frozenset[str]()
         self._macros_package = ""
+        self._hints: set[str] = set()
         self._key = EnterKey()
         self._kept = KeptPages()
         self._optional = OptionalFiles()
@@ -396,8 +398,12 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
 
     @event_priority(-95)  # after the other languages, before the gate
     def on_post_build(self, *, config: MkDocsConfig) -> None:
-        """Add the icons and search languages that the site uses."""
+        """Add the icons and search languages that the site uses, and log the hints that are new."""
         self._optional.write_used(config)
+        for hint in list_hints(self.content):
+            if hint not in self._hints and not self.content.given:
+                self._hints.add(hint)
+                log.info(hint)
 
     @event_priority(-100)  # other plugins may compare the builder
     def on_serve(self, server: LiveReloadServer, /, *, config: MkDocsConfig, builder: Any) -> LiveReloadServer:  # noqa: ANN401

@@ -1,0 +1,22 @@
+"""What the log tells someone who has just added the plugin to their site."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from kubefolio.pipeline.content import Content
+
+
+def list_hints(content: Content) -> Iterator[str]:
+    """Yield what a new history is, and in a preview, how to see real names and how to add Prometheus."""
+    is_serving = content.policy.is_serving
+    names = content.edition.names
+    if is_serving and names and names.refused:
+        yield "this is the public site, so private names are replaced. To see the real ones: kubefolio serve"
+    for cluster in content.edition.clusters:
+        settings = content.settings.of_cluster(cluster.name) if cluster.name else content.settings
+        if is_serving and settings.sources.kubernetes and not settings.sources.prometheus:
+            yield "for uptime and traffic, set sources.prometheus to its URL. To look for that: kubefolio doctor"
+        if names and cluster.is_live and len(cluster.past) <= 1:
+            yield f"each build adds the day's numbers to {Path(settings.history).name}, for trends. Commit it"
