@@ -1,8 +1,12 @@
 """`init` asks what only the owner knows, once and on every path, and what it tells them to type or paste works."""
 
+import os
+import pty
 import re
+import shlex
 import socket
 import subprocess
+import sys
 from pathlib import Path
 
 import click.testing
@@ -12,6 +16,7 @@ from kubefolio.cli import main
 from kubefolio.cli.deploy.online import find_pages_url
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.core.files import tried_file, write_whole
 from kubefolio.facts.snapshot import write_snapshot
 from tests.cli.test_exposure import HIDDEN
 from tests.model.manifests import thing
@@ -83,6 +88,30 @@ def test_a_wrong_answer_is_asked_again(site):
     assert "Not answered" not in said
     assert_answered()
     assert "already has a site. To edit" in run("init", answers=[], code=2)
+
+
+@pytest.mark.parametrize(("typed", "name"), [("", "Robin Example"), ("Ann", "Ann")])
+def test_in_a_terminal_typing_replaces_the_suggestion(typed, name):
+    ours, theirs = pty.openpty()
+    question = "from kubefolio.cli.setup.questions import ask; print('<' + ask('Your name', 'Robin Example') + '>')"
+    with subprocess.Popen([sys.executable, "-c", question], stdin=theirs, stdout=theirs):
+        os.close(theirs)
+        said = b""
+        while b"Robin Example" not in said:
+            said += os.read(ours, 1024)
+        os.write(ours, f"{typed}\n".encode())
+        while b">\r\n" not in said:
+            said += os.read(ours, 1024)
+    os.close(ours)
+    assert f"<{name}>" in said.decode()
+
+
+def test_enter_chooses_no_deployment_even_if_the_cluster_has_argo_cd():
+    write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\nargocd\n".encode())
+    said = run("init", ".", "--name", "Ann", answers=["", "2", ""])
+    assert "argocd builds in your cluster" in said
+    assert Path("mkdocs.yml").exists()
+    assert [path for path in ("deploy", "vendor", ".github") if Path(path).exists()] == []
 
 
 @pytest.mark.parametrize("site", SITES)

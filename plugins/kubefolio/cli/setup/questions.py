@@ -29,13 +29,10 @@ _SOURCES = """
 
 def ask(question: str, default: str, check: Callable[[str], str] = str) -> str:
     """Ask until `check` takes the answer without a KubefolioError, and return what it makes of it."""
-    is_typed_in = False
     with suppress(ImportError):  # Windows has no readline
-        import readline  # noqa: PLC0415  # only needed for questions
+        import readline  # noqa: F401, PLC0415  # it gives `input` the arrow keys
 
-        readline.set_startup_hook(lambda: readline.insert_text(default))
-        is_typed_in = "libedit" not in str(readline.__doc__)  # as on macOS
-    if default and not is_typed_in:
+    if default:
         question = f"{question} [{plain_lines(default)}]"
     while True:
         try:
