@@ -9,6 +9,7 @@ import sys
 import textwrap
 from dataclasses import dataclass
 from importlib.metadata import version
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -52,6 +53,14 @@ class Computer:
         done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0 or "doctor" in command, done.stdout + done.stderr
         return done.stdout + done.stderr
+
+    def push(self, site: Path) -> None:
+        """Commit everything, and push it to a new repository beside the site."""
+        self.run(site, "git", "init", "--bare", "../origin.git")
+        self.run(site, "git", "remote", "add", "origin", site.parent / "origin.git")
+        self.run(site, "git", "add", ".")
+        self.run(site, "git", "commit", "--message=Add my site")
+        self.run(site, "git", "push", "--set-upstream", "origin", "HEAD")
 
 
 def install(environment: Path, *what: str | Path, folder: Path) -> Path:
@@ -126,11 +135,29 @@ def test_doctor_lists_only_the_commands_of_the_next_step(deployed: Deployed) -> 
     ]
 
 
-def test_doctor_checks_each_step_to_the_public_site(deployed: Deployed, computer: Computer) -> None:
+def test_doctor_checks_the_site_in_the_cluster(deployed: Deployed, computer: Computer) -> None:
     said = computer.run(deployed.folder, "kubefolio", "doctor", "--deploy", KUBECONFIG=deployed.kubeconfig)
     assert f"✓ Argo CD  Application {deployed.name} is synced and healthy" in said
     assert "✓ Rights   may list what the site shows, and nothing else" in said
-    assert f"✗ Address  {HOST} isn't in DNS" in said
+    assert "- Site     not checked: it needs the steps above" in said
+
+
+def test_serve_only_mentions_the_history_of_a_pod_that_runs(deployed, computer, apiserver):
+    def preview():
+        environment = os.environ | {"KUBECONFIG": deployed.kubeconfig, "HOME": str(computer.home)}
+        streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+        command = [computer.program, "serve"]
+        with subprocess.Popen(command, cwd=deployed.folder, env=environment, text=True, **streams) as server:
+            said = "".join(takewhile(lambda line: "Open http" not in line, server.stdout))
+            assert server.poll() is None, said
+            server.terminate()
+        return said
+
+    assert "kubectl" not in preview()
+    target = ("--namespace", deployed.name, f"deployment/{deployed.name}")
+    ready = '--patch={"status": {"replicas": 1, "readyReplicas": 1}}'
+    apiserver.kubectl("patch", *target, "--subresource=status", "--type=merge", ready)
+    assert f" exec -n {deployed.name} deploy/{deployed.name} -c builder" in preview()
 
 
 def test_an_old_role_is_named_with_what_it_lacks(deployed, computer, apiserver):
@@ -185,8 +212,10 @@ def test_a_github_pages_site_works_in_a_subfolder(
     (tmp_path / "nginx.conf").write_text(CONF)
     serve_site(tmp_path / "www", tmp_path / "nginx.conf", port=port)
 
+    computer.push(site)
     said = computer.run(site, "kubefolio", "doctor", "--deploy", SITE_URL=f"{url}/")
     assert re.search(rf"✓ Site +{url}/ has data from ", said), said
+    assert re.search(r"  Next\n +kubefolio \w+.*\n$", said), said
     listed = re.findall("<loc>(.+)</loc>", urllib3.request("GET", f"{url}/sitemap.xml").data.decode())
     assert f"{url}/applications/" in listed
     assert {urllib3.request("HEAD", one).status for one in listed} == {200}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import re
+import shlex
 import socket
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
@@ -21,6 +22,7 @@ from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.core.errors import SettingsError
 from kubefolio.scaffold.layout import find_values
+from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 
 @click.command("serve")
@@ -36,19 +38,22 @@ def serve_command(ctx: click.Context, port: int | None = None, *, public: bool =
     """
     need_site()
     ctx.with_resource(override(edition="public" if public else "private"))
-    load_settings(CONFIG)  # report mistakes before anything starts
-    _mention_pods_history()
+    settings = load_settings(CONFIG)  # report mistakes before anything starts
+    if settings.sources.kubernetes:
+        _mention_pods_history(settings.sources.kubernetes)
     serve(listener=ctx.with_resource(hold_port(port)))
 
 
-def _mention_pods_history() -> None:
-    """Say that a site in the cluster has a history of its own, and how to preview with that."""
+def _mention_pods_history(cluster: KubernetesSettings) -> None:
+    """Say that a site that runs in the cluster has a history of its own, and how to preview with that."""
     with suppress(SettingsError):  # `doctor --deploy` reports it
         if read_config(Path(find_values())).get("mode") == "live" and "history" not in read_overrides():
-            from kubefolio.cli.deploy.argocd import read_application  # noqa: PLC0415  # slow to import
+            from kubefolio.cli.deploy import argocd  # noqa: PLC0415  # slow to import
 
-            site = read_application()
-            pod = f"kubectl exec -n {site.namespace} deploy/{site.name} -c builder"
+            site = argocd.read_application()
+            if not argocd.has_pod(site, cluster):
+                return
+            pod = f"{shlex.join(argocd.name_kubectl(cluster))} exec -n {site.namespace} deploy/{site.name} -c builder"
             steps = (
                 f"{pod} -- sh -c 'cat $KUBEFOLIO_HISTORY' > ~/pod-history.jsonl",
                 "KUBEFOLIO_HISTORY=~/pod-history.jsonl kubefolio serve",

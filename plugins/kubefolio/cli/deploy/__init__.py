@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -11,7 +10,7 @@ from pathlib import Path
 import msgspec
 
 from kubefolio.cli.advice.disclosure import examine_histories
-from kubefolio.cli.deploy.argocd import check_application, read_application
+from kubefolio.cli.deploy.argocd import check_application, name_kubectl, read_application
 from kubefolio.cli.deploy.files import (
     check_files,
     check_pipeline,
@@ -38,23 +37,52 @@ from kubefolio.scaffold.repository import find_remote
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
+_AGAIN = "kubefolio doctor --deploy"
+_WRITE = "kubefolio serve  # to go on writing; a push publishes it"
+
 
 def check_deploy() -> Iterator[Finding]:
-    """Yield the state of each step. Only the first that fails has commands: the others depend on it."""
-    has_failed = False
-    for finding in _check_steps():
-        yield replace(finding, next="") if has_failed else finding
-        has_failed |= finding.level == "error"
+    """Yield the state of each step, and always what to type next. The steps after a failed one have no commands."""
+    findings = _check_steps()
+    levels = [finding.level for finding in findings]
+    if "error" in levels:
+        last = levels.index("error")
+        step = f"{_AGAIN}  # once you've corrected the first error"
+    else:
+        last = len(findings) - 1
+        step = f"{_AGAIN}  # once you've dealt with the warnings" if "warning" in levels else _WRITE
+    yield from findings[:last]
+    yield replace(findings[last], next=findings[last].next or step)
+    yield from (replace(finding, next="") for finding in findings[last + 1 :])
 
 
-def _check_steps() -> Iterator[Finding]:
+def _check_steps() -> list[Finding]:
+    """Return the state of each step. Nobody is asked about the site's address while an earlier one fails."""
     way = find_way()
     if not way:
         step = "kubefolio init --deploy argocd  # or image, or pages"
-        yield Finding("error", "nothing publishes it yet", "Site", next=step)
-        return
+        return [Finding("error", "nothing publishes it yet", "Site", next=step)]
     settings = load_settings(CONFIG)
     remote = find_remote(Path())
+    findings = list(_check_folder(way, settings))
+    if way == "pages":
+        facts = FactSet()
+        url = find_pages_url(remote)
+        findings.append(check_pushed(remote, remote, may_be_public=settings.publishes_gaps))
+    else:
+        cluster = settings.sources.kubernetes or KubernetesSettings()
+        with working("Reading the cluster") as progress:
+            facts = msgspec.structs.replace(FactSet(), **kubernetes.read(cluster, datetime.now(UTC), progress))
+        url = f"https://{read_config(Path(find_values())).get('host') or ''}/"
+        findings += _check_argocd(settings, remote, cluster, facts)
+    if read_mode() == "collector":
+        return findings
+    if any(finding.level == "error" for finding in findings):
+        return [*findings, Finding("skipped", "not checked: it needs the steps above", "Site")]
+    return [*findings, *check_online(url, remote, facts)]
+
+
+def _check_folder(way: str, settings: Settings) -> Iterator[Finding]:
     unsafe = [finding for finding in examine_histories(settings) if finding.next]
     for finding in check_files(settings):  # an error holds back the command that would commit it
         yield replace(finding, level="error") if finding in unsafe else finding
@@ -62,23 +90,11 @@ def _check_steps() -> Iterator[Finding]:
     yield from check_settings(settings)
     if way != "argocd":
         yield from check_snapshots(settings)
-    if way == "pages":
-        yield check_pushed(remote, remote, may_be_public=settings.publishes_gaps)
-        yield from check_online(find_pages_url(remote), remote, FactSet())
-    else:
-        yield from _check_argocd(settings, remote)
 
 
-def _check_argocd(settings: Settings, remote: str) -> Iterator[Finding]:
+def _check_argocd(settings: Settings, remote: str, cluster: KubernetesSettings, facts: FactSet) -> Iterator[Finding]:
     application = read_application()
-    cluster = settings.sources.kubernetes or KubernetesSettings()
-    with working("Reading the cluster") as step:
-        facts = msgspec.structs.replace(FactSet(), **kubernetes.read(cluster, datetime.now(UTC), step))
-    kubectl = ["kubectl", "--context", cluster.context] if cluster.context else ["kubectl"]
-    if cluster.kubeconfig and os.pathsep not in cluster.kubeconfig:  # kubectl takes several only from $KUBECONFIG
-        kubectl += ["--kubeconfig", cluster.kubeconfig]
     values = read_config(Path(find_values()))
-    url = f"https://{values.get('host') or ''}/"
     mode = read_mode()
 
     yield from check_values(application, facts, settings.sources, cluster)
@@ -89,6 +105,4 @@ def _check_argocd(settings: Settings, remote: str) -> Iterator[Finding]:
     yield check_pushed(remote, wanted, may_be_public=may_be_public)
     if mode == "image":
         yield from check_tag()
-    yield from check_application(application, facts, kubectl)
-    if mode != "collector":
-        yield from check_online(url, remote, facts)
+    yield from check_application(application, facts, name_kubectl(cluster))

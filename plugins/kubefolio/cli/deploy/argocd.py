@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import json
+import os
 import re
 import shlex
+import time
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import quote
 
 import msgspec
 import yaml
@@ -15,7 +19,7 @@ from kubefolio.cli.deploy.rights import check_rights
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.load import load_settings
-from kubefolio.core.errors import SettingsError
+from kubefolio.core.errors import SettingsError, SourceError
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication
@@ -28,6 +32,10 @@ from kubefolio.privacy.aliases import key_path, read_key
 from kubefolio.scaffold.layout import find_application
 from kubefolio.scaffold.release import has_source
 from kubefolio.scaffold.repository import run, to_https
+from kubefolio.sources.http import FetchError
+from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
+
+_PATIENCE_S = 2
 
 
 @frozen
@@ -73,6 +81,24 @@ def read_application() -> SiteApplication:
     ) as error:
         text = "has no valid Argo CD Application. Correct it, or delete it and run: kubefolio init --deploy argocd"
         raise SettingsError(f"{find_application()}: {text}") from error
+
+
+def name_kubectl(cluster: KubernetesSettings) -> list[str]:
+    """Return kubectl with the options that lead it to a cluster."""
+    kubectl = ["kubectl", "--context", cluster.context] if cluster.context else ["kubectl"]
+    if cluster.kubeconfig and os.pathsep not in cluster.kubeconfig:  # kubectl takes several only from $KUBECONFIG
+        kubectl += ["--kubeconfig", cluster.kubeconfig]
+    return kubectl
+
+
+def has_pod(site: SiteApplication, cluster: KubernetesSettings) -> bool:
+    """Return whether the site's Deployment has a ready pod; False if the cluster doesn't say so at once."""
+    path = f"/apis/apps/v1/namespaces/{quote(site.namespace)}/deployments/{quote(site.name)}"
+    try:
+        deployment = json.loads(connect(cluster).get(path, time.monotonic() + _PATIENCE_S))
+    except (SourceError, FetchError, ValueError):
+        return False
+    return bool(deployment.get("status", {}).get("readyReplicas"))
 
 
 def check_application(site: SiteApplication, facts: FactSet, kubectl: list[str]) -> Iterator[Finding]:

@@ -45,8 +45,8 @@ def check_online(url: str, remote: str, facts: FactSet) -> Iterator[Finding]:
     """Yield whether the URL serves the site, and whether it's the latest build."""
     host = urlsplit(url).hostname
     if not host:
-        needed = "the site's address" if remote else "a repository"
-        yield Finding("skipped", f"not checked: it needs {needed}", "Site")
+        step = f"kubefolio init --deploy {find_way()} --address HOST"
+        yield Finding("skipped", "not checked: it needs the site's address", "Site", next=step)
         return
     try:
         socket.getaddrinfo(host, 443)
