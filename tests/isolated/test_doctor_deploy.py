@@ -46,12 +46,20 @@ def test_a_new_site_gets_its_first_step_and_no_lookup(computer, way, first):
     assert "Looked up" not in said
 
 
-def test_a_mistake_that_no_command_corrects_ends_with_doctor_again(computer):
+@pytest.mark.parametrize(
+    ("file", "line", "reason"),
+    [
+        ("deploy/values.yaml", "contentSecurityPolicy: {img-src: everything}", "write a list"),
+        ("deploy/application.yaml", "]", "has no valid Argo CD Application"),
+        ("mkdocs.yml", "]", "mkdocs.yml:"),
+    ],
+)
+def test_a_mistake_that_no_command_corrects_ends_with_doctor_again(computer, file, line, reason):
     site = create_site(computer, "--deploy", "argocd", "--address", HOST)
-    with (site / "deploy/values.yaml").open("a") as values:
-        values.write("\ncontentSecurityPolicy: {img-src: everything}\n")
+    with (site / file).open("a") as opened:
+        opened.write(f"\n{line}\n")
     said, steps = examine(computer, site)
-    assert "write a list" in said
+    assert reason in said
     assert steps == ["kubefolio doctor --deploy"]
     assert "Looked up" not in said
 

@@ -139,7 +139,7 @@ def test_doctor_checks_the_site_in_the_cluster(deployed: Deployed, computer: Com
     said = computer.run(deployed.folder, "kubefolio", "doctor", "--deploy", KUBECONFIG=deployed.kubeconfig)
     assert f"✓ Argo CD  Application {deployed.name} is synced and healthy" in said
     assert "✓ Rights   may list what the site shows, and nothing else" in said
-    assert "- Site     not checked: it needs the steps above" in said
+    assert f"- Site     https://{HOST}/ is not checked: it needs the steps above" in said
 
 
 def test_serve_only_mentions_the_history_of_a_pod_that_runs(deployed, computer, apiserver):

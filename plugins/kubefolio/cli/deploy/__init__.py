@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import msgspec
 
@@ -37,7 +38,8 @@ from kubefolio.scaffold.repository import find_remote
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
-_AGAIN = "kubefolio doctor --deploy"
+AFTER_CORRECTING = "kubefolio doctor --deploy  # once you've corrected the first error"
+_AFTER_WARNINGS = "kubefolio doctor --deploy  # once you've dealt with the warnings"
 _WRITE = "kubefolio serve  # to go on writing; a push publishes it"
 
 
@@ -47,10 +49,10 @@ def check_deploy() -> Iterator[Finding]:
     levels = [finding.level for finding in findings]
     if "error" in levels:
         last = levels.index("error")
-        step = f"{_AGAIN}  # once you've corrected the first error"
+        step = AFTER_CORRECTING
     else:
         last = len(findings) - 1
-        step = f"{_AGAIN}  # once you've dealt with the warnings" if "warning" in levels else _WRITE
+        step = _AFTER_WARNINGS if "warning" in levels else _WRITE
     yield from findings[:last]
     yield replace(findings[last], next=findings[last].next or step)
     yield from (replace(finding, next="") for finding in findings[last + 1 :])
@@ -78,7 +80,8 @@ def _check_steps() -> list[Finding]:
     if read_mode() == "collector":
         return findings
     if any(finding.level == "error" for finding in findings):
-        return [*findings, Finding("skipped", "not checked: it needs the steps above", "Site")]
+        address = f"{url} is " if urlsplit(url).hostname else ""
+        return [*findings, Finding("skipped", f"{address}not checked: it needs the steps above", "Site")]
     return [*findings, *check_online(url, remote, facts)]
 
 

@@ -101,7 +101,7 @@ def _find_format() -> str:
     return "" if form == "markdown" else form
 
 
-def show_error(error: KubefolioError | OSError) -> int:
+def show_error(error: KubefolioError | OSError, *, step: str = "") -> int:
     """Print an error and return its exit code: 2 for a mistake in a file, 3 for a failed source, else 1."""
     text = str(error)
     if isinstance(error, OSError) and error.filename:
@@ -113,7 +113,8 @@ def show_error(error: KubefolioError | OSError) -> int:
     for message in texts:
         place = _PLACE.match(message)
         file, line = (place[1], int(place[2])) if place else ("", 0)
-        findings.append(Finding("error", message[place.end() :] if place else message, file=file, line=line))
+        reason = message[place.end() :] if place else message
+        findings.append(Finding("error", reason, file=file, line=line, next=step))
     code = 2 if isinstance(error, SettingsError | LedgerError) else 3 if isinstance(error, SourceError) else 1
     return show(findings, code=code, err=not _find_format())
 
