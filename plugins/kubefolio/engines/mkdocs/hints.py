@@ -17,6 +17,6 @@ def list_hints(content: Content) -> Iterator[str]:
     for cluster in content.edition.clusters:
         settings = content.settings.of_cluster(cluster.name) if cluster.name else content.settings
         if is_serving and settings.sources.kubernetes and not settings.sources.prometheus:
-            yield "for uptime and traffic, set sources.prometheus to its URL. To look for that: kubefolio doctor"
+            yield "uptime and traffic need Prometheus: set sources.prometheus to its URL. To find it: kubefolio doctor"
         if names and cluster.is_live and len(cluster.past) <= 1:
             yield f"each build adds the day's numbers to {Path(settings.history).name}, for trends. Commit it"
