@@ -79,3 +79,36 @@ def test_the_steps_lead_to_the_address_which_is_looked_up_last(computer):
     said, steps = examine(computer, site)
     assert f"Looked up {HOST}" in said
     assert steps == [f"add {HOST} to DNS"]
+
+
+@pytest.mark.parametrize(("file", "text"), [("snapshot.json", '{"x'), ("docs/more.md", "[x](missing.md)")])
+def test_a_site_for_pages_that_would_not_build_in_ci_is_not_looked_up(computer, file, text):
+    site = create_site(computer, "--deploy", "pages", "--address", HOST)
+    computer.run(site, "kubefolio", "snapshot", "--from", "../home.json")
+    (site / file).write_text(text)
+    computer.push(site)
+    said, steps = examine(computer, site)
+    assert steps == ["kubefolio build --from snapshot.json"]
+    assert "Looked up" not in said
+
+
+def test_the_steps_push_from_no_branch_and_leave_a_built_site_out(computer):
+    site = create_site(computer, "--deploy", "none", "--address", HOST)
+    computer.run(site, "kubefolio", "snapshot", "--from", "../home.json")
+    (site / ".gitignore").unlink()
+    computer.push(site)
+    computer.run(site, "sh", "-ec", "git switch --detach; mkdir site; touch site/index.html")
+    computer.run(site, "kubefolio", "init", "--deploy", "pages")
+    _, steps = examine(computer, site)
+    computer.run(site, "sh", "-ec", "\n".join(steps))
+    pushed = computer.run(site, "git", "ls-tree", "--name-only", "origin/my-site").split()
+    assert ".github" in pushed
+    assert "site" not in pushed
+
+
+def test_a_remote_that_only_this_computer_reaches_is_not_left_to_init(computer):
+    site = create_site(computer, "--deploy", "argocd", "--address", HOST)
+    computer.push(site)
+    said, steps = examine(computer, site)
+    assert "to a URL that your cluster can reach" in said
+    assert steps == ["kubefolio doctor --deploy"]

@@ -24,6 +24,8 @@ class Cluster:
     past: History = NO_HISTORY
     is_site_starting: bool = False
     """Whether the site's own pods are starting, and the facts show them as they are once this build is served."""
+    had_history: bool = True
+    """False if nothing was recorded before this build."""
 
 
 Fleet = tuple[Cluster, ...]

@@ -23,9 +23,9 @@ HINTS = {
 DUMP = {"kubernetes": {"dump": "dump.yaml"}}
 
 
-def write_dump(folder, name, day):
+def write_dump(folder, name):
     workload = deployment(f"{name}/{name}")
-    workload["metadata"]["creationTimestamp"] = datetime(2026, 3, day, tzinfo=UTC).isoformat()
+    workload["metadata"]["creationTimestamp"] = datetime(2026, 3, 1, tzinfo=UTC).isoformat()
     (folder / "dump.yaml").write_text(yaml.safe_dump(workload))
 
 
@@ -52,17 +52,17 @@ def list_hints(config_file, command, caplog):
     ],
 )
 def test_each_hint_is_logged_once_and_only_where_it_applies(command, name, options, expected, tmp_path, caplog):
-    write_dump(tmp_path, name, 1)
+    write_dump(tmp_path, name)
     config_file = write_site(tmp_path, {}, [{"kubefolio": options}, "kubefolio/gate"])
     assert list_hints(config_file, command, caplog) == expected
 
 
-def test_a_history_of_two_days_needs_no_explanation(tmp_path, caplog):
+@pytest.mark.parametrize("command", ["build", "serve"])
+def test_a_history_that_exists_needs_no_explanation(command, tmp_path, caplog):
     config_file = write_site(tmp_path, {}, [{"kubefolio": {"sources": DUMP}}, "kubefolio/gate"])
-    for day in (1, 2):
-        write_dump(tmp_path, "fernledger", day)
-        build_site(config_file)
-    assert "history" not in list_hints(config_file, "serve", caplog)
+    write_dump(tmp_path, "fernledger")
+    build_site(config_file)
+    assert "history" not in list_hints(config_file, command, caplog)
 
 
 @pytest.mark.parametrize(

@@ -23,7 +23,7 @@ from kubefolio.cli.deploy.files import (
     read_mode,
 )
 from kubefolio.cli.deploy.online import check_online, find_pages_url
-from kubefolio.cli.deploy.trial import check_build
+from kubefolio.cli.deploy.trial import check_build, check_pages_build
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
@@ -70,6 +70,8 @@ def _check_steps() -> list[Finding]:
     if way == "pages":
         facts = FactSet()
         url = find_pages_url(remote)
+        if not _has_error(findings):
+            findings.append(check_pages_build(settings))
         findings.append(check_pushed(remote, remote, may_be_public=settings.publishes_gaps))
     else:
         cluster = settings.sources.kubernetes or KubernetesSettings()
@@ -79,10 +81,14 @@ def _check_steps() -> list[Finding]:
         findings += _check_argocd(settings, remote, cluster, facts)
     if read_mode() == "collector":
         return findings
-    if any(finding.level == "error" for finding in findings):
+    if _has_error(findings):
         address = f"{url} is " if urlsplit(url).hostname else ""
         return [*findings, Finding("skipped", f"{address}not checked: it needs the steps above", "Site")]
     return [*findings, *check_online(url, remote, facts)]
+
+
+def _has_error(findings: list[Finding]) -> bool:
+    return any(finding.level == "error" for finding in findings)
 
 
 def _check_folder(way: str, settings: Settings) -> Iterator[Finding]:

@@ -24,6 +24,7 @@ from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.frozen import frozen
+from kubefolio.core.git_ignore import exclude_from_git
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -88,6 +89,8 @@ def add_deploy(way: str, address: str, cluster: TargetCluster, *, asks: bool, im
 
     with override(sources=[]):
         changes = update_site(build_files(way, Target(address, cluster.facts, routing, settings.sources, image)))
+
+    exclude_from_git(Path(str(read_config(CONFIG).get("site_dir") or "site")))  # the next step is `git add .`
 
     problems = [Finding("warning", doubt, file=values) for doubt in doubts]
     if way != "pages":

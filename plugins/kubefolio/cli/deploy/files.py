@@ -160,6 +160,8 @@ def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Fin
         outside = sorted(filter(os.path.exists, {*pipelines, (repository.root / GITLAB_CI).as_posix()}))
         if outside and run("git", "status", "--porcelain", *outside):
             steps = [*(f"git add {path}" for path in outside), COMMIT]
+    if run("git", "rev-parse", "--abbrev-ref", "HEAD") == "HEAD":
+        steps.insert(0, "git switch --create my-site  # you're on no branch")
     if not remote:
         name = shlex.quote(repository.root.resolve().name)
         visibility = "--public" if may_be_public else "--private"
@@ -167,6 +169,9 @@ def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Fin
         return Finding("error", "not pushed to a repository yet", "Git", next="\n".join(steps))
     if wanted != remote:
         text = f"pushed to {remote}, but {find_application()} names {wanted}"
+        if not remote.startswith("http"):  # `init` can't turn it into a URL for the cluster
+            text += f".\nSet the repository there and in {find_values()} to a URL that your cluster can reach"
+            return Finding("error", text, "Git")
         return Finding("error", text, "Git", next=f"kubefolio init --deploy {find_way()}\n{COMMIT}\ngit push")
     if steps or run("git", "rev-list", "--count", "@{push}..HEAD") != "0":
         steps.append("git push" if run("git", "rev-parse", "@{push}") else "git push --set-upstream origin HEAD")

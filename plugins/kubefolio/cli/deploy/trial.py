@@ -45,21 +45,29 @@ def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[Finding]
     else:
         command = name_build(settings) if has_snapshots else "kubefolio build"
     with TemporaryDirectory(prefix="kubefolio-") as folder:
-        if not _build(command, folder):
-            yield Finding("error", "the public site doesn't build", "Build", next=f"{command}  # says why")
+        build = _build(command, folder)
+        yield build
+        if build.level == "ok":
+            yield _check_policy(Path(folder, "site"), values, settings)
+        else:
             yield Finding("skipped", "not checked: it needs the build", "Policy")
-            return
-        yield Finding("ok", "the public site builds on this computer", "Build")
-        yield _check_policy(Path(folder, "site"), values, settings)
 
 
-def _build(command: str, folder: str) -> bool:
+def check_pages_build(settings: Settings) -> Finding:
+    """Return whether the command of the pipeline for Pages succeeds on this computer."""
+    with TemporaryDirectory(prefix="kubefolio-") as folder:
+        return _build(name_build(settings), folder)
+
+
+def _build(command: str, folder: str) -> Finding:
     """Return whether a build succeeds. The owner's site and history stay as they are."""
     arguments = [sys.executable, "-m", *command.split(), f"--site-dir={folder}/site"]
     with working("Building the site"), override(edition="public", history=f"{folder}/history.jsonl"):
         copy_committed_history(load_settings(CONFIG), CONFIG)
         build = subprocess.run(arguments, env=export_overrides(), capture_output=True, check=False)  # noqa: S603  # ours
-    return build.returncode == 0
+    if build.returncode:
+        return Finding("error", "the public site doesn't build", "Build", next=f"{command}  # says why")
+    return Finding("ok", "the public site builds on this computer", "Build")
 
 
 def _check_policy(site: Path, values: dict[str, Any], settings: Settings) -> Finding:

@@ -86,12 +86,12 @@ def show(findings: Sequence[Finding], *, code: int | None = None, err: bool = Fa
         click.echo(f"  {sign}{area}{mark_commands(head)}", err=err)
         for line in rest:
             click.echo(f"    {mark_commands(line)}" if line else "", err=err)
-    if (
-        steps := []
-        if quiet
-        else list(dict.fromkeys(step for finding in findings for step in finding.next.splitlines()))
-    ):
-        show_next([*meta.get("first_steps", ()), *steps], err=err)
+    steps: dict[str, str] = {}  # each command once, whatever its comment
+    for finding in findings:
+        for step in finding.next.splitlines():
+            steps.setdefault(step.partition("  #")[0], step)
+    if steps and not quiet:
+        show_next([*meta.get("first_steps", ()), *steps.values()], err=err)
     return code
 
 

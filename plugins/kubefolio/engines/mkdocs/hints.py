@@ -18,5 +18,6 @@ def list_hints(content: Content) -> Iterator[str]:
         settings = content.settings.of_cluster(cluster.name) if cluster.name else content.settings
         if is_serving and settings.sources.kubernetes and not settings.sources.prometheus:
             yield "uptime and traffic need Prometheus: set sources.prometheus to its URL. To find it: kubefolio doctor"
-        if names and cluster.is_live and len(cluster.past) <= 1:
-            yield f"each build adds the day's numbers to {Path(settings.history).name}, for trends. Commit it"
+        if names and cluster.is_live and not cluster.had_history and (is_serving or cluster.past):
+            history = Path(settings.history).name
+            yield f"`mkdocs build` records each day's numbers in {history}, for trends. Commit that file"

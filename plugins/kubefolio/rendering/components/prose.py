@@ -15,7 +15,6 @@ from kubefolio.core.language import tr
 from kubefolio.core.owner_file import suggest
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
-from kubefolio.facts.merge import seen
 from kubefolio.measures import Measurement
 from kubefolio.rendering.components.encode import printable
 from kubefolio.rendering.components.masking import MaskedText, hide_tags, mask
@@ -49,12 +48,12 @@ class Printed:
         raise _UnknownFieldError(self._describe_unknown(name))
 
     def _describe_unknown(self, name: str) -> str:
-        """Return the closest field, or else a list of them. Of the many kinds, that has those which were found."""
+        """Return the closest field, or else a list of them. Of the many kinds, that has those which were read."""
         fields = listed = dir(self)
         if isinstance(self._value, FactSet):
             kinds = dict(readings(self._value))
             fields = [*self._computed, *kinds]
-            listed = [*self._computed, *(kind for kind, reading in kinds.items() if seen(reading))]
+            listed = [*self._computed, *(kind for kind in kinds if not isinstance(kinds[kind].value, Missing))]
         text = suggest("field", name, fields)
         return text if text.endswith("?") or not listed else f"{text}. Choose from: {', '.join(listed)}"
 
