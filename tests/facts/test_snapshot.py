@@ -164,3 +164,12 @@ def test_replicas_share_their_equal_parts_in_memory() -> None:
     first, second = decode_snapshot(encode_snapshot(saved)).pods.known
     assert (first, second) == replicas
     assert first.node is second.node
+
+
+def test_series_share_their_times_in_memory() -> None:
+    facts = scenario("healthy")
+    results = decode_snapshot(encode_snapshot(facts)).queries.known
+    answers = [result.series for result in results if not isinstance(result.series, Missing)]
+    times = [point.at for answer in answers for series in answer for point in series.points]
+    assert results == facts.queries.known
+    assert len(times) > len(set(times)) == len(set(map(id, times)))

@@ -2,6 +2,7 @@
 
 import math
 from datetime import UTC, datetime
+from functools import lru_cache
 from itertools import groupby
 from typing import Literal
 
@@ -81,7 +82,13 @@ def parse_answer(body: bytes, query: Query) -> tuple[tuple[Series, ...] | Missin
 def _parse_points(samples: list[Sample]) -> tuple[Point, ...]:
     """Return the points that are finite numbers, with twelve digits: Prometheus sums in no fixed order."""
     numbers = ((at, float(f"{float(text):.12g}")) for at, text in samples)
-    return tuple(Point(datetime.fromtimestamp(at, UTC), value) for at, value in numbers if math.isfinite(value))
+    return tuple(Point(_parse_time(at), value) for at, value in numbers if math.isfinite(value))
+
+
+@lru_cache(maxsize=4096)
+def _parse_time(unix_s: float) -> datetime:
+    """Return one object for each time. All series of a query have the same steps."""
+    return datetime.fromtimestamp(unix_s, UTC)
 
 
 def parse_timeline(samples: list[Sample], minutes: range) -> Timeline:
