@@ -29,6 +29,36 @@ def test_skimming_keeps_the_last_state_and_all_changes(lines):
     assert History(skimmed).changes == History(whole).changes
 
 
+NAMES = [f"app-{number}" for number in range(30)]
+UPGRADES = st.none() | st.dictionaries(st.sampled_from([*NAMES, "new"]), st.sampled_from(["1", "2", None]), max_size=2)
+
+
+@given(st.lists(UPGRADES, max_size=12))
+def test_skimming_keeps_each_version_of_many_applications(upgrades):
+    days = enumerate([dict.fromkeys(NAMES, "1"), *upgrades])
+    lines = [State(FIRST_DAY + timedelta(days=day), versions=versions) for day, versions in days]
+    whole = list(unfold(lines))
+    skimmed = skim(lines)
+    assert skimmed == whole
+    assert type(skimmed[-1].versions) is dict
+    assert History(skimmed).changes == History(whole).changes
+
+
+def test_a_daily_upgrade_doesnt_cost_a_copy_of_all_versions():
+    first = State(FIRST_DAY, versions={f"app-{number}": "1" for number in range(2000)})
+    lines = [first, *(State(FIRST_DAY + timedelta(days=day), versions={f"app-{day}": "2"}) for day in range(1, 200))]
+
+    def find_peak(read):
+        tracemalloc.start()
+        try:
+            list(read(lines))
+            return tracemalloc.get_traced_memory()[1]
+        finally:
+            tracemalloc.stop()
+
+    assert find_peak(skim) < find_peak(unfold) / 5
+
+
 def record(file):
     write_history(file, scenario("healthy"))
 

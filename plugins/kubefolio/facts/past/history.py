@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
+from collections import ChainMap
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
 from functools import cached_property, partial
@@ -75,6 +76,8 @@ VERSION_GROUPS = ("versions", "revisions")
 """Groups whose values can contain a private name."""
 NAMED_GROUPS = ("applications", "regrouped", *VERSION_GROUPS)
 """Groups whose keys can be private names."""
+_FEW = 0.1
+"""The share of the versions that may change before a skimmed state gets a whole copy of them."""
 _ALIAS = re.compile(r"\bname-[b-df-hj-np-tv-z2-9]{7}")
 
 
@@ -145,7 +148,7 @@ def unfold(lines: Iterable[State]) -> Iterator[State]:
 def skim(lines: Sequence[State]) -> list[State]:
     """Return the state at each line. Only the last has the growing groups: a copy in each takes quadratic memory."""
     without_days = dict.fromkeys(GROWING_GROUPS)
-    states = list(unfold(msgspec.structs.replace(line, **without_days) for line in lines))
+    states = list(_share_versions(lines, unfold(msgspec.structs.replace(line, **without_days) for line in lines)))
     for group in GROWING_GROUPS:
         values: Values = {}
         for line in lines:
@@ -154,6 +157,23 @@ def skim(lines: Sequence[State]) -> list[State]:
             kept = {key: value for key, value in values.items() if value is not None}
             states[-1] = msgspec.structs.replace(states[-1], **{group: kept})
     return states
+
+
+def _share_versions(lines: Sequence[State], states: Iterable[State]) -> Iterator[State]:
+    """Yield the state at each line. While few versions change, it has only those, over an earlier state's."""
+    earlier: Values = {}
+    changed: Values = {}
+    for line, state in zip(lines, states, strict=True):
+        changed = changed | (line.versions or {})
+        if line is lines[-1] or None in changed.values() or len(changed) > _FEW * len(earlier):
+            earlier = state.versions or {}
+            changed = {}
+        yield msgspec.structs.replace(state, versions=ChainMap(changed, earlier)) if changed else state
+
+
+def _flatten(values: Values | ChainMap[str, Any] | None) -> Values:
+    """Return a group in a form that's quick to go through."""
+    return {**values.maps[1], **values.maps[0]} if isinstance(values, ChainMap) else values or {}
 
 
 def skip_misdated(states: Sequence[State]) -> list[State]:
@@ -304,8 +324,8 @@ def _compare(before: State, after: State, down: Values) -> Iterator[Change]:
         yield from (Change(after.at, "added", name) for name in _list_lacking(new, before, regrouped))
         yield from (Change(after.at, "removed", name) for name in _list_lacking(old, after, regrouped))
     copies = [name for name in new or () if _without_environment(name) in regrouped] if regrouped else []
-    old = before.versions or {}
-    new = after.versions or {}
+    old = _flatten(before.versions)
+    new = _flatten(after.versions)
     for name in () if old is new else [name for name, value in new.items() if old.get(name, value) != value]:
         if plain(name) in map(plain, (*regrouped, *copies)):  # the version is that of another image
             continue
