@@ -47,7 +47,7 @@ __all__ = ["COMMIT", "SHARED_BY", "Application", "applications", "list_copies"]
 _UNJUDGED = NotKnown(NOT_RECORDED)
 
 
-@dataclass(frozen=True, eq=False)
+@dataclass(frozen=True, eq=False, slots=True, weakref_slot=True)
 class Application:
     """Workloads that belong together, with their Services, routes, PVCs and verdicts. Compared by identity."""
 
