@@ -103,6 +103,7 @@ def read_site(
         fact_sets = chain.from_iterable(unredacted.fact_sets for unredacted in read)
         redactor = make_redactor(settings, tuple(fact_sets), warn)
     edition = Edition(tuple(_prepare(unredacted, redactor, settings.software, warn) for unredacted in read))
+    read.clear()  # the histories can use the memory of the private facts
     refuse_worse_site(edition.clusters, policy)
 
     if redactor:
@@ -110,7 +111,10 @@ def read_site(
         if not edition.facts.example:
             write_aliases(settings, redactor, warn)
     recorder = Recorder(settings, edition, catalogue, warn, config_file)
-    return recorder.attach_histories(records=records and recorder.may_record(policy))
+    edition = recorder.attach_histories(records=records and recorder.may_record(policy))
+    if redactor:
+        redactor.texts.free_memory()  # the edition keeps it, for `recall`
+    return edition
 
 
 def _refuse_twins(read: Sequence[_Unredacted]) -> None:

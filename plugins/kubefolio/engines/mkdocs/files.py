@@ -25,9 +25,11 @@ class _GeneratedFile(File):
         return str(path)
 
     def copy_file(self, dirty: bool = False) -> None:  # noqa: FBT001, FBT002  # as in MkDocs
-        """Write the file as bytes: on Windows, MkDocs would give text CRLF."""
+        """Write the file as bytes: on Windows, MkDocs would give text CRLF. From then on, it's read from there."""
         self._content = self.content_bytes
         super().copy_file(dirty)
+        self._content = None
+        self.abs_src_path = self.abs_dest_path
 
 
 def generate_file(config: MkDocsConfig, path: str, content: str | bytes) -> File:

@@ -4,9 +4,9 @@ Pods on a failed node still count: no kubelet confirms that they ended, so the s
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, partial
 from itertools import chain
 
 from kubefolio.facts.scheduling import PodTerm, Spread, recorded
@@ -53,7 +53,7 @@ class Affinities:
         self._none = Ties()
         self._ties = defaultdict[tuple[str, str], Ties](Ties)
         self._by_namespace = defaultdict[str, list[Pod]](list)
-        self._by_label = cache(self._index_labels)
+        self._by_label = cache(partial(_index_labels, self._by_namespace))  # no cycle, which would keep all pods
         avoiding = defaultdict[PodTerm, list[Pod]](list)
         joining = defaultdict[PodTerm, list[Pod]](list)
         spreading = defaultdict[Spread, list[Pod]](list)
@@ -112,9 +112,10 @@ class Affinities:
             selected += (pod for pod in chain(*rarest) if term.selector.selects(dict(recorded(pod.rules).labels)))
         return selected
 
-    def _index_labels(self, namespace: str) -> defaultdict[tuple[str, str], list[Pod]]:
-        index = defaultdict[tuple[str, str], list[Pod]](list)
-        for pod in self._by_namespace[namespace]:
-            for label in (_ANY_LABEL, *recorded(pod.rules).labels):
-                index[label].append(pod)
-        return index
+
+def _index_labels(by_namespace: Mapping[str, list[Pod]], namespace: str) -> defaultdict[tuple[str, str], list[Pod]]:
+    index = defaultdict[tuple[str, str], list[Pod]](list)
+    for pod in by_namespace[namespace]:
+        for label in (_ANY_LABEL, *recorded(pod.rules).labels):
+            index[label].append(pod)
+    return index

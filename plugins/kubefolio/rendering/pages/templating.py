@@ -31,7 +31,14 @@ def page_environment(folder: str = "rendering/pages") -> Environment:
 
 def render_template(name: str, view: object) -> str:
     """Return a template below `pages/`, filled with its data."""
-    return page_environment().get_template(name).render(view=view).strip()
+    template = page_environment().get_template(name)
+    context = template.new_context({"view": view})
+    try:
+        return "".join(template.root_render_func(context)).strip()
+    except Exception:  # noqa: BLE001  # Jinja raises it again, with the template's lines
+        template.environment.handle_exception()
+    finally:
+        context.vars.clear()  # its macros refer back to it, so only a rare collection would free the data
 
 
 def remove_blank_lines(html: str) -> str:
