@@ -135,13 +135,14 @@ def _allows(pattern: str, source: str) -> bool:
 def _list_loads(site: Path, file: str, *, is_generated: bool) -> set[_Load]:
     if not (file.endswith((".html", ".css")) or fnmatchcase(file, "assets/inline.*.js")):
         return set()
-    text = (site / file).read_text("utf-8", "replace")
+    data = (site / file).read_bytes()
+    if is_generated and file.endswith(".html"):  # only the owner's note can load something that their own pages don't
+        data = data.partition(b'<h2 id="notes">')[2]
+    text = data.decode("utf-8", "replace")
     if file.endswith(".css"):
         return set(_list_in_styles(text))
     if file.endswith(".js"):
         return set(_list_in_script(text))
-    if is_generated:  # only the owner's note can load something that their own pages don't
-        text = text.partition('<h2 id="notes">')[2]
     loads = {load for element in _MAY_LOAD.finditer(text) for load in _parse_element(element[0])}
     return loads - {("style-src", INLINE)} if has_diagram(text) else loads
 

@@ -7,7 +7,7 @@ from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.diagram.layers import list_layers
 from kubefolio.rendering.diagram.text import Box, Diagram
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.templating import page_environment, remove_blank_lines
+from kubefolio.rendering.pages.templating import fill_template, page_environment, remove_blank_lines
 
 
 def write_html(diagram: Diagram, world: World, page: str) -> Markup:
@@ -20,7 +20,8 @@ def write_html(diagram: Diagram, world: World, page: str) -> Markup:
         return relative(page, address) if address else ""
 
     template = page_environment("rendering/diagram").get_template("diagram.html.j2")
-    html = template.render(
+    html = fill_template(
+        template,
         diagram=diagram,
         layers=list_layers(diagram),
         link=link,

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from functools import cache
 
-from jinja2 import Environment
+from jinja2 import Environment, Template
 from markupsafe import Markup
 
 from kubefolio.core.files import package_path
@@ -31,10 +31,14 @@ def page_environment(folder: str = "rendering/pages") -> Environment:
 
 def render_template(name: str, view: object) -> str:
     """Return a template below `pages/`, filled with its data."""
-    template = page_environment().get_template(name)
-    context = template.new_context({"view": view})
+    return fill_template(page_environment().get_template(name), view=view).strip()
+
+
+def fill_template(template: Template, **variables: object) -> str:
+    """Return what `Template.render` does, and let go of the variables."""
+    context = template.new_context(variables)
     try:
-        return "".join(template.root_render_func(context)).strip()
+        return "".join(template.root_render_func(context))
     except Exception:  # noqa: BLE001  # Jinja raises it again, with the template's lines
         template.environment.handle_exception()
     finally:
