@@ -2,6 +2,7 @@
 
 import gc
 import weakref
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
@@ -10,7 +11,7 @@ from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.model.failure.affinity import Affinities
 from kubefolio.model.failure.nodes import NodeIndex
 from kubefolio.rendering.pages.application.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PackedDocument, World
 from kubefolio.rendering.pages.layout import render_page
 from tests.privacy import redactor
 from tests.scenarios import SITE, scenario
@@ -49,10 +50,22 @@ def test_a_redactor_that_freed_its_memory_hides_the_same():
     assert before.nodes != facts.nodes
 
 
+def configure(site):
+    return SimpleNamespace(site_dir=site, use_directory_urls=True, plugins=SimpleNamespace(_current_plugin=""))
+
+
 def test_a_generated_file_can_still_be_read_once_it_is_written(tmp_path):
-    config = SimpleNamespace(site_dir=tmp_path, use_directory_urls=True, plugins=SimpleNamespace(_current_plugin=""))
-    file = generate_file(config, "llms.txt", "Łucja\n")
+    file = generate_file(configure(tmp_path), "llms.txt", "Łucja\n")
     file.copy_file()
     file.copy_file()
     assert file.content_string == "Łucja\n"
     assert file.abs_src_path == str(tmp_path / "llms.txt")
+
+
+def test_a_plugin_reads_and_replaces_the_text_of_a_packed_page(tmp_path):
+    text = "# Łucja \udc80\n" * 100
+    page = PackedDocument("a/index.md", text, {}, ())
+    file = generate_file(configure(tmp_path), page.path, page)
+    assert file.content_string == page.content == replace(page, path="b/index.md").content == text
+    file.content_string = "Other"
+    assert file.content_bytes == b"Other"

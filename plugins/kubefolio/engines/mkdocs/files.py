@@ -11,9 +11,17 @@ from pathlib import Path
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File
 
+from kubefolio.rendering.pages.base import Document
+
 
 class _GeneratedFile(File):
     """A file in memory, which is only saved if a plugin asks for its path."""
+
+    document: Document
+
+    @cached_property
+    def _content(self) -> str | bytes | None:  # type: ignore[override]  # a page's text, if a plugin asks for it
+        return self.document.content
 
     @cached_property
     def abs_src_path(self) -> str:
@@ -32,8 +40,11 @@ class _GeneratedFile(File):
         self.abs_src_path = self.abs_dest_path
 
 
-def generate_file(config: MkDocsConfig, path: str, content: str | bytes) -> File:
+def generate_file(config: MkDocsConfig, path: str, content: str | bytes | Document) -> File:
     """Return a new file of the site, for a path below docs/."""
-    file = _GeneratedFile.generated(config, path, content=content)
+    file = _GeneratedFile.generated(config, path, content="" if isinstance(content, Document) else content)
+    if isinstance(content, Document):
+        vars(file)["document"] = content
+        del vars(file)["_content"]
     del file.abs_src_path  # MkDocs has set it to None
     return file

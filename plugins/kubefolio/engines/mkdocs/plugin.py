@@ -239,7 +239,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         taken = {file.dest_uri: file.src_uri for file in files}
         for generated in self.content.made:
             # As bytes, which no system changes: facts.json may be signed.
-            data = generated.content if isinstance(generated, Document) else generated.content.encode()
+            data = generated if isinstance(generated, Document) else generated.content.encode()
             file = generate_file(config, generated.path, data)
             file.dest_uri = f"{self.content.places.above}{file.dest_uri}"
             if theirs := taken.get(file.dest_uri):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import zlib
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
@@ -368,6 +369,18 @@ class Document(File):
     """Its front matter."""
     sections: tuple[Section, ...]
     keywords: tuple[str, ...] = ()
+
+
+class PackedDocument(Document):
+    """A generated page that keeps its text compressed, because MkDocs only needs the sections."""
+
+    @property
+    def content(self) -> str:
+        return zlib.decompress(vars(self)["packed"]).decode("utf-8", "surrogatepass")
+
+    @content.setter
+    def content(self, text: str) -> None:
+        vars(self)["packed"] = zlib.compress(text.encode("utf-8", "surrogatepass"), zlib.Z_BEST_SPEED)
 
 
 BuildFiles = Callable[[World], tuple[File, ...]]

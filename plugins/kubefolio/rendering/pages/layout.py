@@ -30,7 +30,7 @@ from kubefolio.rendering.look import read_assets
 from kubefolio.rendering.pages import FILES, MENU, PAGES, SPECS
 from kubefolio.rendering.pages.badges.files import build_files as badges
 from kubefolio.rendering.pages.badges.files import choose_badges
-from kubefolio.rendering.pages.base import Document, File, Page, World
+from kubefolio.rendering.pages.base import Document, File, PackedDocument, Page, World
 from kubefolio.rendering.pages.clusters.view import build_first_page, build_overview
 from kubefolio.rendering.pages.data.view import build_status
 from kubefolio.rendering.pages.evidence.view import build_files as evidence_files
@@ -123,7 +123,7 @@ def _place(file: File, site: Site, root: str = "") -> File:
         return html
 
     sections = tuple((level, finish(heading), finish(body)) for level, heading, body in file.sections)
-    return replace(file, path=path, content=adapt(file.content), sections=sections)
+    return PackedDocument(path, adapt(file.content), file.meta, sections, file.keywords)
 
 
 def render_shared(site: Site) -> Iterator[File]:
