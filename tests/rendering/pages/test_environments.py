@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 import msgspec
+import pytest
 
 from kubefolio.facts.repository import ApplicationVersions, EnvironmentVersion, Repository
 from kubefolio.rendering.pages.base import World
@@ -64,6 +65,15 @@ def test_only_different_applications_have_a_row_grouped_by_reason() -> None:
         (1, "v247", "late"),
     ]
     assert [name for name, _, _ in view.same] == ["web"]
+
+
+@pytest.mark.parametrize("versions", [("1.3.0", "1.3.0", "1.4.0"), ("v9", "", "v10"), ("2.0", "1.9.1", "1.9.2")])
+def test_production_is_not_behind_an_older_version(versions) -> None:
+    view = page({"router": versions})
+    assert view.heading == "No application is waiting for production"
+    (group,) = view.groups
+    assert group.title == "Newer in production"
+    assert [cell.text for cell in group.rows[0].cells if cell.tone == "new"] == [versions[-1]]
 
 
 def test_applications_without_a_version_are_not_called_equal() -> None:

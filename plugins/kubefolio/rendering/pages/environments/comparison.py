@@ -11,6 +11,7 @@ from typing import Literal
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
+from kubefolio.core.versions import find_direction
 from kubefolio.facts.repository import ApplicationVersions, EnvironmentVersion
 from kubefolio.facts.stages import production, promotion
 from kubefolio.model.version import COMMIT
@@ -21,8 +22,8 @@ MAX_COLUMNS = 5
 _MAX_NAMES_IN_TITLE = 2
 _RELEASE = re.compile(r"v?(\d+)")
 """Version numbers that can be counted."""
-Progress = Literal["waiting", "tried", "absent", "same"]
-"""Another version just before production; other differences; missing somewhere; no difference."""
+Progress = Literal["waiting", "ahead", "tried", "absent", "same"]
+"""Another version just before production; an older one there; other differences; missing somewhere; no difference."""
 
 
 @frozen
@@ -78,7 +79,7 @@ class Comparison:
         if self._production is not None and (in_production := self.texts[self._production]):
             earlier = [text for text in self.texts[: self._production] if text]
             if earlier and earlier[-1] != in_production:
-                return "waiting"
+                return "ahead" if find_direction(earlier[-1], in_production) == "upgraded" else "waiting"
         if len({text for text in self.texts if text}) > 1:
             return "tried"
         return "same" if all(self.texts) else "absent"
@@ -94,6 +95,8 @@ class Comparison:
             return "absent"
         if self.progress == "waiting" and self._production in indexes:
             return "late"
+        if self.progress == "ahead":
+            return "new" if self._production in indexes else ""
         reference = self._deployed[-1] if self._production is None else self._production
         if self.progress != "absent" and text != self.texts[reference]:
             return "new"

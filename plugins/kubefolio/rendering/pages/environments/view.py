@@ -85,7 +85,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
 
 def _build_view(world: World, applications: Sequence[ApplicationVersions], columns: Columns) -> EnvironmentsView:
     links = {name: relative(ENVIRONMENTS, world.application_pages[named[-1]]) for name, named in world.by_name.items()}
-    differing: dict[Progress, list[Row]] = {"waiting": [], "tried": [], "absent": []}
+    differing: dict[Progress, list[Row]] = {"waiting": [], "ahead": [], "tried": [], "absent": []}
     same = []
     unnamed = []
     withheld = {name for hidden in world.hidden for name in (hidden.name, *hidden.former_names)}.difference(links)
@@ -150,5 +150,7 @@ def _name_group(progress: Progress, columns: Columns) -> Note:
     if progress == "tried":
         return Note(tr("Being tried"), tr("not everywhere yet"))
     final = columns.titles[columns.production].lower()
+    if progress == "ahead":
+        return Note(tr("Newer in {environment}", environment=final), "")
     before = columns.titles[columns.production - 1].lower()
     return Note(tr("Waiting for {environment}", environment=final), tr("in {environment} already", environment=before))
