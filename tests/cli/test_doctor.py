@@ -14,6 +14,7 @@ from click.testing import CliRunner
 from kubefolio.cli import main
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.pipeline.read import read_example
+from tests.model.manifests import deployment
 
 EXAMPLE = encode_snapshot(read_example()).decode().replace('"example": true', '"example": false')
 
@@ -71,12 +72,23 @@ def test_a_misspelt_option_of_mkdocs_is_an_error() -> None:
     assert code == 1
 
 
+def test_a_cluster_without_prometheus_is_told_so_and_gets_each_command_once() -> None:
+    service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "fernledger", "namespace": "fernledger"}}
+    system = {**service, "metadata": {"name": "kube-dns", "namespace": "kube-system"}}
+    Path("dump.yaml").write_text(yaml.safe_dump_all([service, system, deployment("fernledger/fernledger")]))
+    write_site(sources={"kubernetes": {"dump": "dump.yaml"}})
+    _, said = doctor()
+    assert "Found none in the cluster" in said
+    assert said.partition("Next")[2].count("kubefolio review") == 1
+
+
 def test_an_unreachable_cluster_is_an_error() -> None:
     write_site(sources={"kubernetes": "home"})
     code, said = doctor()
     assert "✗ Cluster     home doesn't answer at 127.0.0.1:9. Is your VPN on?" in said
     assert "kubectl --context home get nodes    has to work first" in said
     assert "! Prometheus  not connected, so uptime and usage are missing" in said
+    assert "Found none" not in said
     assert code == 1
 
 

@@ -60,7 +60,7 @@ def advise_connecting(facts: FactSet, area: str) -> Finding:
     text = "not connected, so uptime and usage are missing"
     if candidates := list_candidates(seen(facts.services)):
         text += f"\nSet sources.prometheus to {candidates[0].url}"
-    else:
+    elif not facts.services.gap():
         text += "\nFound none in the cluster. Install one, such as kube-prometheus-stack, or set sources.prometheus"
     return Finding("warning", text, area)
 
