@@ -47,6 +47,12 @@ def test_without_a_site_doctor_says_how_to_start() -> None:
     assert doctor() == (0, "\n  - No site in this folder. To start one: kubefolio try\n")
 
 
+def test_without_a_site_there_is_nothing_to_deploy() -> None:
+    code, said = doctor("--deploy")
+    assert "kubefolio init" in said.partition("Next")[2]
+    assert code == 1
+
+
 def test_a_site_without_sources_shows_the_demo_and_the_context_to_try() -> None:
     write_site()
     code, said = doctor()
