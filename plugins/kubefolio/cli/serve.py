@@ -32,7 +32,7 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 @click.option("--public", is_flag=True, help="Show what visitors get, without private names and data.")
 @click.pass_context
 def serve_command(ctx: click.Context, port: int | None = None, *, public: bool = False) -> None:
-    """Preview your site while you edit. It shows real names: only this computer can open it.
+    """Preview your site while you edit. It shows real names, so only this computer can open it.
 
     Press Enter to read your cluster again.
     """
