@@ -14,6 +14,7 @@ from kubefolio.core.front_matter import FRONT_MATTER
 from kubefolio.core.mermaid import may_have_diagram
 from kubefolio.core.page_text import blank_todos
 from kubefolio.engines.mkdocs import internals
+from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.engines.mkdocs.internals import Built
 from kubefolio.pipeline.inputs import read_if_there, stamp
 from kubefolio.pipeline.own_pages.written import PAGE_SUFFIXES, read_title, split_front
@@ -59,8 +60,10 @@ def render_saved(before: Inputs, now: Inputs, languages: Iterable[Built]) -> lis
         if not all(module.startswith(_REPEATABLE) for module in internals.list_page_listeners(built.config)):
             raise NeedsBuildError("a plugin or hook may need all pages")
         for file in built.files:
+            if not file.page or isinstance(file.page, GeneratedPage):  # asking for its path would write it to disk
+                continue
             source = file.abs_src_path or ""
-            if file.page and source in saved and Path(file.abs_dest_path).is_file():  # a translation has no drafts
+            if source in saved and Path(file.abs_dest_path).is_file():  # a translation has no drafts
                 _reset(file.page, saved[source])
                 internals.render_page(file.page, built)
                 unused.discard(source)
