@@ -15,7 +15,8 @@ _TAG = re.compile(
 )
 _STAGES = {"a": "alpha", "b": "beta", "dev": "0", "snapshot": "0", "nightly": "0", "canary": "0"}
 """Stages that the alphabet would put in the wrong place."""
-_HASH = re.compile(r"@?sha256:\w+|\bg?(?=\d*[a-f])[0-9a-f]{7,}\b|(?<![\w.])\d{7}(?![\w.])")
+_HASH = re.compile(r"@?sha256:\w+|\bg?(?=\d*[a-f])[0-9a-f]{7,}\b|(?<![\w.])\d{7}(?![\w.])|\bname-\w{7}\b")
+"""A digest, a commit, or the alias that stands for one on a public site."""
 _DIGITS = re.compile(r"\d+", re.ASCII)
 _RELEASE = re.compile(r"v?(\d{1,6}\.\d{1,6})(?!\d)", re.ASCII)
 _MAX_CHARACTERS = 256

@@ -76,6 +76,17 @@ def test_production_is_not_behind_an_older_version(versions) -> None:
     assert [cell.text for cell in group.rows[0].cells if cell.tone == "new"] == [versions[-1]]
 
 
+@pytest.mark.parametrize(
+    ("names", "versions"),
+    [
+        (STAGES, ("", "name-3dk2m9q", "name-7xw4b2c")),
+        (("dev-a", "dev-b", "dev-c", "staging-a", "staging-b", "prod"), ("", "", "", "1.3.0", "1.5.0", "1.4.0")),
+    ],
+)
+def test_production_is_only_newer_if_every_version_before_it_is_older(names, versions) -> None:
+    assert "is behind in 1 of 1" in page({"router": versions}, names).heading
+
+
 def test_applications_without_a_version_are_not_called_equal() -> None:
     rows = [ApplicationVersions(U("web"), U("apps"), tuple(EnvironmentVersion(U(name), U("")) for name in STAGES))]
     repository = Repository(U("r"), U(""), U(""), None, 1, 1, tuple(map(U, STAGES)), U(""))

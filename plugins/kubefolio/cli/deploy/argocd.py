@@ -95,7 +95,8 @@ def has_pod(site: SiteApplication, cluster: KubernetesSettings) -> bool:
     """Return whether the site's Deployment has a ready pod; False if the cluster doesn't say so at once."""
     path = f"/apis/apps/v1/namespaces/{quote(site.namespace)}/deployments/{quote(site.name)}"
     try:
-        deployment = json.loads(connect(cluster).get(path, time.monotonic() + _PATIENCE_S))
+        connection = connect(msgspec.structs.replace(cluster, exec_timeout_s=_PATIENCE_S))
+        deployment = json.loads(connection.get(path, time.monotonic() + _PATIENCE_S))
     except (SourceError, FetchError, ValueError):
         return False
     return bool(deployment.get("status", {}).get("readyReplicas"))

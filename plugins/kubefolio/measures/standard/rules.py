@@ -424,8 +424,8 @@ RULES: tuple[Rule, ...] = (
         why="A privileged container, or one on the host's network or with its processes, can take over the node.",
         checked="Each workload meets the baseline Pod Security Standard: no privileged containers, host namespaces, "
         "hostPath volumes, host ports, extra capabilities, unsafe sysctls or unconfined profiles.",
-        fix="Remove the fields that the check names. If it needs them, as network and storage drivers do, exempt "
-        "it and say why.",
+        fix="Remove the fields that the check names. If the application needs them, as network and storage "
+        "drivers do, exempt it and say why.",
         check=check_host,
     ),
 )

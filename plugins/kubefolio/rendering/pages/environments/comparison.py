@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from functools import cached_property
-from itertools import groupby
+from itertools import groupby, product
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
@@ -77,9 +77,10 @@ class Comparison:
     def progress(self) -> Progress:
         """How the environments differ."""
         if self._production is not None and (in_production := self.texts[self._production]):
-            earlier = [text for text in self.texts[: self._production] if text]
-            if earlier and earlier[-1] != in_production:
-                return "ahead" if find_direction(earlier[-1], in_production) == "upgraded" else "waiting"
+            earlier = [index for index in self._deployed if index < self._production]
+            if earlier and self.texts[earlier[-1]] != in_production:
+                is_ahead = _are_older(self._versions[earlier[-1]], self._versions[self._production])
+                return "ahead" if is_ahead else "waiting"
         if len({text for text in self.texts if text}) > 1:
             return "tried"
         return "same" if all(self.texts) else "absent"
@@ -119,6 +120,12 @@ class Comparison:
 def _select_versions(application: ApplicationVersions, environments: Sequence[str]) -> list[EnvironmentVersion]:
     by_environment = {str(version.environment): version for version in application.versions}
     return [by_environment[name] for name in environments if name in by_environment]
+
+
+def _are_older(versions: Sequence[EnvironmentVersion], others: Sequence[EnvironmentVersion]) -> bool:
+    """Return whether each of the versions is older than all the others."""
+    pairs = product(map(_name_version, versions), map(_name_version, others))
+    return all(find_direction(old, new) == "upgraded" for old, new in pairs)
 
 
 def _name_versions(versions: Iterable[EnvironmentVersion]) -> str:
