@@ -101,6 +101,7 @@ def test_a_response_time_is_offered_for_the_application_of_its_page(tmp_path):
     assert "Measure it: [2.8s](result:traffic.response_time@forgejo)" in listed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "value"),
     [

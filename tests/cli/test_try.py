@@ -90,6 +90,7 @@ def on_page_markdown(markdown, config, **_):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["mkdocs", pytest.param("properdocs", marks=pytest.mark.nightly)])
 def test_the_given_port_is_held_during_the_build(folder: Path, engine: str) -> None:
     (folder / "docs").mkdir()
@@ -119,6 +120,7 @@ def test_a_port_in_use_is_refused_before_anything_is_read() -> None:
     assert "Found" not in result.stderr
 
 
+@pytest.mark.slow
 def test_an_unreadable_cluster_leaves_the_repository(folder: Path) -> None:
     source = {"repoURL": "https://git.example/infra", "path": "a"}
     spec = {"project": "default", "source": source, "destination": {"namespace": "a"}}
@@ -180,6 +182,7 @@ def test_a_damaged_dump_is_named_with_its_line(folder: Path) -> None:
     assert "dump.yaml:2: it isn't valid YAML" in result.stderr
 
 
+@pytest.mark.slow
 def test_an_old_dump_is_not_renewed_by_a_snapshot(folder: Path, capfd: pytest.CaptureFixture[str]) -> None:
     old = deployment("shop/shop")
     old["metadata"]["creationTimestamp"] = "2020-01-01T00:00:00Z"

@@ -41,6 +41,7 @@ def test_collect_keeps_private_data_from_git():
     assert "Git doesn't ignore snapshot.json" in run("collect").output
 
 
+@pytest.mark.slow
 def test_a_configuration_can_have_another_name():
     Path("mkdocs.yml").rename("other.yml")
     assert run("render", "--config", "other.yml", "--language", "es", "pages").exit_code == 0

@@ -50,6 +50,7 @@ def run(
     return subprocess.run(command, cwd=folder, env=environment | variables, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 def test_a_failed_claim_is_annotated_at_its_line(repository: Path) -> None:
     site = repository / "site"
     (site / "docs").mkdir()
@@ -138,6 +139,7 @@ spec:
     assert "0.10.0" in (repository.parent / "summary.md").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_a_stale_readme_is_annotated_at_its_marker(repository: Path) -> None:
     (repository / "README.md").write_text("# Lab\n<!-- kubefolio: hardware -->\n<!-- /kubefolio -->\n")
     (repository / "mkdocs.yml").write_text("plugins: {kubefolio: {hardware: [{name: NAS}]}}\n")

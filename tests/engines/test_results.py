@@ -65,6 +65,7 @@ def test_each_row_shows_todays_value_and_verdict_and_a_missed_one_stops_nothing(
     ]
 
 
+@pytest.mark.slow
 def test_visitors_get_the_result_and_the_owner_gets_the_diagnosis(tmp_path):
     site = write_site(tmp_path, "mkdocs", PAGE)
     (snapshot,) = tmp_path.glob("*.json")

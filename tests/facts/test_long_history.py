@@ -20,6 +20,7 @@ VALUES = st.none() | st.dictionaries(st.sampled_from(["2016-01-01", "2016-01-02"
 DAYS = st.integers(0, 3).map(lambda day: FIRST_DAY + timedelta(days=day))
 
 
+@pytest.mark.slow
 @given(st.lists(st.builds(State, DAYS, versions=VALUES, down=VALUES, traffic=VALUES), max_size=6))
 def test_skimming_keeps_the_last_state_and_all_changes(lines):
     whole = list(unfold(lines))

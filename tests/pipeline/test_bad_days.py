@@ -287,6 +287,7 @@ def explore(machine, examples, steps=12):
     run_state_machine_as_test(seed(1)(machine), settings=limits)
 
 
+@pytest.mark.slow
 def test_nothing_leaks_and_no_day_is_lost():
     explore(_BadDays, examples=5)
 

@@ -57,6 +57,7 @@ def test_each_hint_is_logged_once_and_only_where_it_applies(command, name, optio
     assert list_hints(config_file, command, caplog) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", ["build", "serve"])
 def test_a_history_that_exists_needs_no_explanation(command, tmp_path, caplog):
     config_file = write_site(tmp_path, {}, [{"kubefolio": {"sources": DUMP}}, "kubefolio/gate"])

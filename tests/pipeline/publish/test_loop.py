@@ -103,6 +103,7 @@ def test_a_failed_build_keeps_the_last_site_and_is_counted(builder: Builder) -> 
     assert builder.number() == 1
 
 
+@pytest.mark.slow
 def test_a_build_that_saw_its_own_pod_starting_is_soon_followed_by_another(builder: Builder) -> None:
     (builder.folder / "starting").touch()
     builder.start("--every=3600")
