@@ -11,7 +11,7 @@ import urllib3
 import yaml
 
 from tests.installing import ROOT, UV, run
-from tests.real.servers.ports import LOOPBACK, free_port
+from tests.real.servers.ports import LOOPBACK, reserved_port
 from tests.real.servers.process import wait_until
 
 REPOSITORY = "https://github.com/you/homelab"
@@ -68,7 +68,7 @@ def test_the_readme_leads_from_the_install_command_to_mkdocs_serve(control_plane
 
     options, commands = read_lines()
     assert re.findall(r"https://[^\"]+", options) == [REPOSITORY]
-    address = f"{LOOPBACK}:{free_port()}"
+    address = f"{LOOPBACK}:{servers.enter_context(reserved_port())}"
     site = tmp_path / "notes"
     (site / "docs").mkdir(parents=True)
     (site / "docs/index.md").write_text("# My notes\n")

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import socket
-from contextlib import ExitStack
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 
 LOOPBACK = "127.0.0.1"
 
@@ -23,3 +24,12 @@ def free_ports(count: int) -> tuple[int, ...]:
 def free_port() -> int:
     """Return a free TCP port."""
     return free_ports(1)[0]
+
+
+@contextmanager
+def reserved_port() -> Iterator[int]:
+    """Yield a port that the kernel gives to nobody else, for a server that starts late and sets SO_REUSEADDR."""
+    with socket.socket() as holder:
+        holder.bind((LOOPBACK, 0))
+        holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        yield holder.getsockname()[1]
