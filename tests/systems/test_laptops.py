@@ -67,11 +67,12 @@ def need(*folders):
 @pytest.fixture(scope="module")
 def windows(tmp_path_factory):
     """Return Wine, with kubefolio from a clone that has the settings of Git for Windows."""
-    need("wine", "python-windows", "wheels-3.15")
+    need("wine", "python-windows", "python-3.15", "wheels-3.15")
     home = tmp_path_factory.mktemp("windows")
     run("git", "clone", "--config=core.autocrlf=true", "--config=core.symlinks=false", ROOT, home / "clone")
     offline = ("--no-config", "--no-index", "--find-links", CACHE / "wheels-3.15")
-    run(*UV, "pip", "install", *offline, "--no-deps", "--target", home / "installed", home / "clone")
+    builder = ("--python", CACHE / "python-3.15/bin/python3")  # the wheels that the build needs are for this one
+    run(*UV, "pip", "install", *offline, *builder, "--no-deps", "--target", home / "installed", home / "clone")
     laptop = Laptop(home, (ROOT / "tests/systems/wine", CACHE, home), ("wine", "python"))
     (home / "prefix").mkdir()
     run("env", "--chdir", home, "sh", "-c", '"$@" wineserver --persistent >/dev/null 2>&1', "-", *laptop.shell)
