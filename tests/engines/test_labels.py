@@ -171,3 +171,15 @@ def test_a_new_application_leaves_the_feeds_earlier_entries_as_they_are(tmp_path
     assert "<title>A private application went from 1.0 to 1.1.</title>" in feed
     assert not re.search(r"application \d|name-", feed)
     assert find_aliases(site) == {}
+
+
+@pytest.mark.parametrize("tag", ["1.27-quillon", "1.27.quillon", "quillon-1.27"])
+def test_a_version_with_a_private_name_gets_one_label(tmp_path, tag):
+    """A label right after a dot would read as a host in `.private`, and the gate would stop the build."""
+    objects = [thing("v1", "Node", "/thorin"), deployment("quillon/quillon", f"nginx:{tag}")]
+    (tmp_path / "dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    site = write_site(tmp_path, sources={"kubernetes": {"dump": "dump.json"}})
+    site.write("public.yml", "audit: hide\n")
+    site.write("docs/own.md", "# Mine\n")
+    site.succeed("build", "--no-strict")
+    assert "Private application 1 (1.27)" in read_page(site, "applications")

@@ -17,6 +17,7 @@ from kubefolio.core.cache import read_cached, write_cached
 from kubefolio.core.files import cache_folder
 from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing
+from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.encode import counted, finalize, format_aged, sentence
 from kubefolio.rendering.components.icons import icon_for
 from kubefolio.rendering.template_compiler import FILE, OPTIONS, JoinedLines, identify
@@ -89,5 +90,6 @@ def environment(folder: Path) -> ImmutableSandboxedEnvironment:
     )
     sandbox.globals.update(icon_for=icon_for, _=sentence, _n=counted, say=tr_known, aged=format_aged)
     sandbox.globals["why"] = lambda missing: tr_known(missing.missing)
+    sandbox.globals["has_alias"] = ALIAS.search
     sandbox.tests["missing"] = lambda value: isinstance(value, Missing)
     return sandbox
