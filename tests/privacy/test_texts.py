@@ -18,7 +18,7 @@ from tests.scenarios.objects import found, node, workload
 
 FACTS = replace(
     namespaces("zorg", "quux7", "wob"),
-    nodes=found(*map(node, ("thorin.zorg.dev", "metal-7", "x", "wob", "loki"))),
+    nodes=found(*map(node, ("thorin.zorg.dev", "metal-7", "x", "wob", "loki", "r1.zorg.dev"))),
     deployments=found(workload("Deployment", "zorg", "zorg", "hub.zorg.dev/grafana/grafana:1")),
 )
 DIGEST = f"sha256:{'0123456789abcdef' * 4}"
@@ -39,6 +39,9 @@ DIGEST = f"sha256:{'0123456789abcdef' * 4}"
         (Mark.HOST, {"domains": Choice(("acme.dev",))}, {"": "", "*.acme.dev": "*.acme.dev", "*.b.dev": "*.?"}),
         (Mark.IMAGE, {}, {DIGEST: DIGEST, "redis:7-oddity": "redis:7-oddity"}),
         (Mark.IMAGE, {}, {"hub.zorg.dev/grafana/grafana:oddity": "?/grafana/grafana:?"}),
+        (Mark.IMAGE, {}, {"redis:7-thorin": "redis:7-?", "redis:7.Thorin": "redis:7.?", "redis:7-r1": "redis:7-r1"}),
+        (Mark.IMAGE, {"names": Choice(others="publish")}, {"hub.zorg.dev/zorg:thorin": "?/zorg:?"}),
+        (Mark.IMAGE, {"nodes": "publish"}, {"redis:7-thorin": "redis:7-thorin"}),
         (Mark.PUBLIC, {}, {"see https://ada@wibble.dev/a now": "see https://?/a now", "a.hub.zorg.dev": "?"}),
         (Mark.PUBLIC, {}, {base64.b64encode(b"the router is at 192.168.17.23").decode(): "?"}),
         (Mark.REASON, {}, {"it failed: zorg: timeout": "it failed"}),
