@@ -22,6 +22,7 @@ def build_labels(edition="public"):
         ("&quot;node-bbbbbbb&quot;", "&quot;Private node&quot;"),
         ("https://git-bbbbbbb.example/infra.git", "a private repository"),
         ("apps/name-bbbbbbb", "apps&#47;…"),
+        ("8&#46;&#42;&#45;node-ccccccc", "Worker 1 &#40;8&#46;&#42;&#41;"),
         ("hidden-bbbbbbb", "&#40;private&#41;"),
         ("<img alt='a > node-ccccccc'>", "<img alt='a > Worker 1'>"),
         (
