@@ -25,7 +25,9 @@ _ALIAS = re.compile(rf"(?:name-{_LETTERS}[{ALPHABET}]*|(?:{'|'.join(get_args(Kin
 """Unlike `ALIAS`, it leaves a pod such as `docker-registry-5d8f7c9b4-xk2lp` alone."""
 _CODE = re.compile(rf"[-;]{_LETTERS}")
 """The end of an alias, whether its hyphen is an entity or not. It's quicker to find than the whole."""
-_NAME = re.compile(r"(?:[\w*/]|&#(?:42|47|95);)(?:(?:[-.:*]|&#(?:42|45|46|58);)*(?:[\w/]|&#(?:47|95);))*|&#?\w+;")
+_SEPARATOR = r"(?:[-.:]|&#(?:45|46|58);)(?:\*|&#42;)?"
+"""With the star of a range of versions, as in `8.*-rc`."""
+_NAME = re.compile(rf"(?:[\w*/]|&#(?:42|47|95);)(?:(?:{_SEPARATOR})*(?:[\w/]|&#(?:47|95);))*|&#?\w+;")
 """A name, an image or a URL, which may have entities; or another entity."""
 _TAG = r"""<(?!script\b|style\b)/?[a-z](?:[^=>]++|=\s*+(?:"[^"]*+"|'[^']*+'|(?!["'])))*+>"""
 _UNREAD = r"<script\b.*?</script>|<style\b.*?</style>|<!--.*?-->"
