@@ -18,7 +18,7 @@ from tests.scenarios.objects import found, node, workload
 
 FACTS = replace(
     namespaces("zorg", "quux7", "wob"),
-    nodes=found(*map(node, ("thorin.zorg.dev", "metal-7", "x", "wob", "loki", "r1.zorg.dev"))),
+    nodes=found(*map(node, ("thorin.zorg.dev", "metal-7", "x", "wob", "loki", "r1.lan", "k3s1.lan"))),
     deployments=found(workload("Deployment", "zorg", "zorg", "hub.zorg.dev/grafana/grafana:1")),
 )
 DIGEST = f"sha256:{'0123456789abcdef' * 4}"
@@ -39,7 +39,8 @@ DIGEST = f"sha256:{'0123456789abcdef' * 4}"
         (Mark.HOST, {"domains": Choice(("acme.dev",))}, {"": "", "*.acme.dev": "*.acme.dev", "*.b.dev": "*.?"}),
         (Mark.IMAGE, {}, {DIGEST: DIGEST, "redis:7-oddity": "redis:7-oddity"}),
         (Mark.IMAGE, {}, {"hub.zorg.dev/grafana/grafana:oddity": "?/grafana/grafana:?"}),
-        (Mark.IMAGE, {}, {"redis:7-thorin": "redis:7-?", "redis:7.Thorin": "redis:7.?", "redis:7-r1": "redis:7-r1"}),
+        (Mark.IMAGE, {}, {"redis:7-thorin": "redis:?", "redis:7.Thorin": "redis:?"}),
+        (Mark.IMAGE, {}, {"redis:7-r1": "redis:7-r1", "rancher/k3s:v1.31.1-k3s1": "rancher/k3s:v1.31.1-k3s1"}),
         (Mark.IMAGE, {"names": Choice(others="publish")}, {"hub.zorg.dev/zorg:thorin": "?/zorg:?"}),
         (Mark.IMAGE, {"nodes": "publish"}, {"redis:7-thorin": "redis:7-thorin"}),
         (Mark.PUBLIC, {}, {"see https://ada@wibble.dev/a now": "see https://?/a now", "a.hub.zorg.dev": "?"}),
@@ -50,6 +51,11 @@ DIGEST = f"sha256:{'0123456789abcdef' * 4}"
 def test_a_text_shows_what_is_decided_and_no_more(mark, decisions, shown):
     step = redactor(FACTS, **decisions).texts.by_mark[mark]
     assert {text: blur(step(text)) for text in shown} == shown
+
+
+def test_a_tag_with_a_node_has_the_alias_that_the_history_has():
+    made = redactor(FACTS)
+    assert made.texts.image("redis:7.2-thorin") == f"redis:{made.recall('7.2-thorin')}"
 
 
 def test_a_listed_value_is_replaced_in_a_digest():

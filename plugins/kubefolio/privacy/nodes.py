@@ -30,15 +30,15 @@ class NodeWords:
                 self._nodes.setdefault(word.encode("utf-8", "surrogatepass"), node)
         self._find = build_matcher(list(self._nodes)) if self._nodes else None
 
-    def replace(self, text: str, min_length: int = 0) -> str:
-        """Return a text with the node's alias for each short name that has at least this length."""
+    def replace(self, text: str) -> str:
+        """Return a text with the node's alias for each of them."""
         if not self._find or not self._find(text.encode("utf-8", "surrogatepass").lower()):
             return text
         parts = _ALIASES.split(text)
-        parts[::2] = (self._replace_words(part, min_length) for part in parts[::2])
+        parts[::2] = map(self._replace_words, parts[::2])
         return "".join(parts)
 
-    def _replace_words(self, text: str, min_length: int) -> str:
+    def _replace_words(self, text: str) -> str:
         data = text.encode("utf-8", "surrogatepass")
         lower = data.lower()
         occurrences = self._find(lower) if self._find else []
@@ -46,7 +46,7 @@ class NodeWords:
         done = 0
         for _, start, end in sorted(occurrences, key=lambda occurrence: (occurrence[1], -occurrence[2])):
             is_in_word = lower[start - 1 : start].isalnum() or lower[end : end + 1].isalnum()
-            if start >= done and end - start >= min_length and not is_in_word:
+            if start >= done and not is_in_word:
                 shown += data[done:start] + self._show(self._nodes[lower[start:end]]).encode()
                 done = end
         return (shown + data[done:]).decode("utf-8", "surrogatepass")
