@@ -53,7 +53,7 @@ def test_a_text_shows_what_is_decided_and_no_more(mark, decisions, shown):
     assert {text: blur(step(text)) for text in shown} == shown
 
 
-def test_a_tag_with_a_node_has_the_alias_that_the_history_has():
+def test_a_lowercase_tag_with_a_node_keeps_its_alias_in_the_history():
     made = redactor(FACTS)
     assert made.texts.image("redis:7.2-thorin") == f"redis:{made.recall('7.2-thorin')}"
 
