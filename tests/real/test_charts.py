@@ -279,10 +279,10 @@ DISK = "(node_filesystem_size_bytes - node_filesystem_avail_bytes)"
 ELM = ".kf-use tr:-soup-contains(elm)"
 SHOP = '{namespace="shop"}'
 CHARTS = {
-    "cluster-cpu": ("metrics", "#cluster", 0, "sum(1 - rate(node_cpu_seconds_total[15m]))", 1),
+    "cluster-cpu": ("metrics", "#cluster", 0, "sum(1 - irate(node_cpu_seconds_total[15m]))", 1),
     "cluster-memory": ("metrics", "#cluster", 1, f"sum{MEMORY}", 2),
     "cluster-disk": ("metrics", "#cluster", 2, f"sum{DISK}", 2),
-    "node-cpu": ("metrics", ELM, 0, '1 - avg(rate(node_cpu_seconds_total{instance="elm"}[15m]))', 1),
+    "node-cpu": ("metrics", ELM, 0, '1 - avg(irate(node_cpu_seconds_total{instance="elm"}[15m]))', 1),
     "node-memory": ("metrics", ELM, 1, f'{MEMORY} / node_memory_MemTotal_bytes{{instance="elm"}}', 2),
     "node-disk": ("metrics", ELM, 2, f'{DISK} / node_filesystem_size_bytes{{instance="elm"}}', 2),
     "application-cpu": ("shop", ".kf-totals", 0, f"sum(rate(container_cpu_usage_seconds_total{SHOP}[4h]))", 1),
@@ -290,7 +290,10 @@ CHARTS = {
     "volume": ("shop", ".kf-totals", 2, f"kubelet_volume_stats_used_bytes{SHOP}", 2),
     "negative": ("metrics", "#more", 0, "grid_watts", 2),
 }
-"""A chart's page and place, PromQL for its values, and the number of parts that gaps leave of its line."""
+"""A chart's page and place, PromQL for its values, and the number of parts that gaps leave of its line.
+
+Where samples are unevenly spaced, `rate` may leave out a part of its window, and so invent a peak of the nodes' CPU.
+"""
 
 
 @pytest.mark.parametrize("name", CHARTS)
