@@ -166,7 +166,12 @@ def _list_commands(server: ApiServer, directory: Path, node_grace_s: int) -> dic
     common = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
     return {
         "kubelets": [sys.executable, "-m", "tests.real.servers.kubelets", server.url, server.ca_file],
-        "kube-scheduler": [find_program("kube-scheduler"), *common],
+        "kube-scheduler": [
+            find_program("kube-scheduler"),
+            *common,
+            # It can miss that a pod's victim is gone, and by default only tries that pod again after five minutes.
+            "--pod-max-in-unschedulable-pods-duration=10s",
+        ],
         "kube-controller-manager": [
             find_program("kube-controller-manager"),
             *common,
