@@ -170,6 +170,7 @@ def _list_commands(server: ApiServer, directory: Path, node_grace_s: int) -> dic
             find_program("kube-scheduler"),
             *common,
             # It can miss that a pod's victim is gone, and by default only tries that pod again after five minutes.
+            # It looks for such pods every 30 seconds.
             "--pod-max-in-unschedulable-pods-duration=10s",
         ],
         "kube-controller-manager": [
