@@ -12,7 +12,7 @@ from kubefolio.core.language import ENGLISH, tr, tr_known
 from kubefolio.facts.factset import FactSet, observation_times, readings
 from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.facts.gaps import list_permitted_namespaces, list_skipped
-from kubefolio.facts.merge import APPLICATION_FIELDS, seen
+from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.past.history import NO_HISTORY, History
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures import CATALOGUE, Catalogue
@@ -126,10 +126,10 @@ def build_notices(facts: FactSet, site: Site, needs: tuple[str, ...] | None = No
 def _describe_gaps(facts: FactSet, needs: tuple[str, ...] | None) -> list[Markup]:
     """Return the notices that say that a page shows a part of the cluster."""
     notices = []
-    gaps = [getattr(facts, field).gap() for field in ("nodes", "pods", "deployments", *APPLICATION_FIELDS)]
+    gaps = [getattr(facts, field).gap() for field in ("nodes", "pods", *WORKLOAD_FIELDS, *APPLICATION_FIELDS)]
     if list_permitted_namespaces(facts):
         notices.append(sentence("This is a part of the cluster: only some namespaces may be read."))
-    elif any(getattr(facts, field).is_forbidden for field in ("nodes", "pods", *APPLICATION_FIELDS)):
+    elif any(gap and gap.cause == "forbidden" for gap in gaps):
         notices.append(sentence("This is a part of the cluster: some kinds of resources may not be read."))
     elif any(gap and gap.cause == "not-dumped" for gap in gaps):
         notices.append(sentence("This is a part of the cluster: what kubectl didn't save is not known."))

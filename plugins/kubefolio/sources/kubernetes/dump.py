@@ -109,7 +109,8 @@ class _Dump:
         partial = describe_partial(listing, ())
         if namespaces:
             partial = Partial(reason, tuple(map(Untrusted, sorted(namespaces))), tuple(listing.skipped))
-        return Reading(tuple(listing.facts), msgspec.structs.replace(origin, partial=partial))
+        origin = msgspec.structs.replace(origin, partial=partial, ignored_fields=tuple(sorted(listing.ignored_fields)))
+        return Reading(tuple(listing.facts), origin)
 
     def _find_covered(self, kind: Kind, parts: Sequence[Part]) -> set[str] | None:
         """Return the namespaces in which the dump has every object of a kind; None if it has them in all."""

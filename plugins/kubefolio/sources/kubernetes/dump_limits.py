@@ -18,6 +18,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.privacy.columns import LONGEST_PRIVATE, list_columns
+from kubefolio.sources.kubernetes.objects import Mended
 
 UNREADABLE = "the output of kubectl can't be read"
 MAX_FILE_BYTES = 500_000_000
@@ -123,7 +124,8 @@ def _count_runs(text: str) -> int:
 
 
 def _build_reading(parsed: Sequence[object]) -> Reading[object]:
-    return Reading(tuple(fact for fact in parsed if not isinstance(fact, SkippedObject)), Origin("kubernetes", ""))
+    facts = (item.fact if isinstance(item, Mended) else item for item in parsed)
+    return Reading(tuple(fact for fact in facts if not isinstance(fact, SkippedObject)), Origin("kubernetes", ""))
 
 
 def _add_new(counted: set[str], texts: Sequence[str]) -> set[str]:

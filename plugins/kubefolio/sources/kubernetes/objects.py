@@ -1,9 +1,9 @@
-"""Decode the pages of a list. An object that doesn't fit its schema is skipped and named."""
+"""Decode the pages of a list. An object that doesn't fit its schema is mended, or else skipped and named."""
 
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, NamedTuple, TypeVar
 
 import msgspec
 
@@ -12,6 +12,7 @@ from kubefolio.facts.links import LINK_PREFIXES, find_links
 from kubefolio.integrations import Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details, is_own_pod
 from kubefolio.sources.http import UNREADABLE
+from kubefolio.sources.kubernetes.mending import mend
 
 T = TypeVar("T")
 
@@ -49,6 +50,13 @@ class _AnnotatedObject(msgspec.Struct):
     metadata: _Annotations = msgspec.field(default_factory=_Annotations)
 
 
+class Mended(NamedTuple):
+    """The fact of an object, and the paths of the invalid fields that it was read without."""
+
+    fact: object
+    ignored_fields: tuple[str, ...]
+
+
 def _may_have_links(kind: Kind, text: bytes) -> bool:
     return "links" in kind.fact.__struct_fields__ and any(domain in text for domain in _LINK_DOMAINS)
 
@@ -81,6 +89,7 @@ class Listing:
     kind: Kind
     facts: list[Any] = field(default_factory=list)
     skipped: list[SkippedObject] = field(default_factory=list)
+    ignored_fields: set[str] = field(default_factory=set)
 
     @property
     def count(self) -> int:
@@ -113,12 +122,15 @@ class Listing:
         """Add a result of `parse_objects`."""
         if isinstance(parsed, SkippedObject):
             self.skipped.append(parsed)
+        elif isinstance(parsed, Mended):
+            self.facts.append(parsed.fact)
+            self.ignored_fields.update(parsed.ignored_fields)
         else:
             self.facts.append(parsed)
 
 
 def parse_objects(kind: Kind, items: Sequence[bytes]) -> list[object]:
-    """Return the fact of each object, or a SkippedObject. All have a name."""
+    """Return the fact of each object, a Mended or a SkippedObject. All have a name."""
     try:
         facts = kind.shape.parse_all([msgspec.json.decode(item, type=kind.shape.wire) for item in items])
         return [_complete(kind, fact, item) for fact, item in zip(facts, items, strict=True)]
@@ -128,8 +140,10 @@ def parse_objects(kind: Kind, items: Sequence[bytes]) -> list[object]:
 
 def _parse_object(kind: Kind, item: bytes | msgspec.Raw) -> object:
     try:
-        fact = kind.shape.parse(msgspec.json.decode(item, type=kind.shape.wire))
-        return _complete(kind, fact, item)
+        text, ignored_fields = mend(item, kind.shape.wire)
+        fact = kind.shape.parse(msgspec.json.decode(text, type=kind.shape.wire))
+        fact = _complete(kind, fact, text)
+        return Mended(fact, ignored_fields) if ignored_fields else fact
     except UNREADABLE as error:
         metadata = msgspec.json.decode(item, type=_NamedObject).metadata
         place = FIELD_IN_ERROR.search(str(error))

@@ -149,6 +149,9 @@ def _describe_reading(name: str, reading: Reading[object], *, has_count: bool) -
     else:
         result = str(len(reading.value)) if has_count else tr("Checked")
         detail = ""
+    if origin.ignored_fields:
+        ignored = tr("Invalid values were ignored in {fields}.", fields=", ".join(origin.ignored_fields))
+        detail = f"{detail} {ignored}".lstrip()
     at = origin.observed_at or Missing("it wasn't read", "not-configured")
     return ReadingRow(name, result, detail, origin.locator, at)
 
@@ -159,8 +162,12 @@ def _describe_partial(partial: Partial) -> str:
     if partial.skipped:
         names = ", ".join(map(str, partial.skipped))
         sentences.append(tr("Skipped because of an invalid field: {names}.", names=names))
-    if partial.namespaces:
-        sentences.append(tr("Only permitted in {namespaces}.", namespaces=", ".join(partial.namespaces)))
+    namespaces = ", ".join(partial.namespaces)
+    if namespaces and partial.reason.cause == "forbidden":
+        sentences.append(tr("Only permitted in {namespaces}.", namespaces=namespaces))
+    elif namespaces:
+        reason = tr_known(partial.reason.missing)
+        sentences.append(tr("Only read in {namespaces}: {reason}.", namespaces=namespaces, reason=reason))
     return " ".join(sentences)
 
 
