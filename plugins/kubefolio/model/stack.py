@@ -14,6 +14,7 @@ from kubefolio.facts.software import Group, Software
 from kubefolio.model.applications import applications
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
+from kubefolio.model.version import SUITES
 
 GROUPS: Mapping[Group, str] = {
     "people": mark("What people use"),
@@ -76,7 +77,8 @@ def _from_images(facts: FactSet) -> Iterator[Recognised]:
     for workload in seen(*(getattr(facts, field) for field in WORKLOAD_FIELDS)):
         for container in workload.containers:
             if software := catalogue.of_image(container.image):
-                yield _recognise(software, parse_image(container.image).tag or workload.tracking.version)
+                tag = "" if software.id in SUITES else parse_image(container.image).tag
+                yield _recognise(software, tag or workload.tracking.version)
 
 
 def _from_applications(facts: FactSet) -> Iterator[Recognised]:

@@ -45,6 +45,8 @@ _FRONTEND = re.compile(r"\b(?:frontend|ui)$")
 _UNSET_CHART = "0.1.0"
 _UNSET_LABEL = "1.16.0"
 """The `appVersion` that `helm create` writes. Few people change it, so it says nothing about the software."""
+SUITES = frozenset({"flux"})
+"""Software whose images each have a version of their own, so that only a label tells the version of the whole."""
 NO_VERSION = NotKnown(Missing(mark("no image, label or chart names its version"), "not-reported"))
 
 
@@ -181,6 +183,8 @@ def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCat
     """
     if stated := _find_stated_image(draft):
         return parse_image(stated).tag
+    if software and software.id in SUITES and _find_main_images(draft, software, catalogue):
+        return next(filter(_is_version, _list_reported_versions(draft)), "")
     if declared := _find_sole_declaration(draft):
         tags = (declared.main_tag, _find_declared_tag(draft, software, catalogue))
         return next(filter(_is_version, tags), "")
