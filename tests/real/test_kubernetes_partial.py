@@ -117,7 +117,8 @@ def test_a_claim_about_a_partial_total_is_neither_met_nor_missed(expect, own_par
 
 def test_the_history_does_not_take_a_part_for_the_whole(own_part):
     state = take_state(own_part)
-    assert state.applications is None
+    assert list(state.applications) == [OWN]
+    assert state.gaps["deployments"] == "some"
     assert "applications.total" not in state.measures
 
 

@@ -21,17 +21,20 @@ from kubefolio.core.programs import run
 from kubefolio.core.terminal import plain
 from kubefolio.core.versions import find_direction
 from kubefolio.facts.base import Missing
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.past.hidden_versions import rename_lines
-from kubefolio.facts.past.history import History, State, find_counterpart
+from kubefolio.facts.past.history import History, State, drop_unseen, find_counterpart
 from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
+from kubefolio.integrations import KINDS
 from kubefolio.measures.base import format_value
 from kubefolio.model.access import Access, find_access, is_opened
 from kubefolio.model.applications import Application, applications, list_copies
+from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.dependencies import Dependencies, find_dependencies
-from kubefolio.model.zones import state_exposure
+from kubefolio.model.zones import has_only_git, state_exposure
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.edition import make_redactor, write_aliases
 from kubefolio.pipeline.read import choose_name_filter, collect, read_example
@@ -40,6 +43,7 @@ from kubefolio.pipeline.recording.states import take_state
 from kubefolio.pipeline.stated.stated_applications import state_applications
 from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.rendering.components.condition import describe_condition
+from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 
 HEALTH = {
@@ -104,9 +108,13 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     if not (is_for_owner or settings.decisions.audit == "publish" or settings.decisions.gaps == "publish"):
         differences = (row for row in differences if row.name != SHARES["scorecard.share"])  # it's part of the audit
     rows = sorted(differences, key=lambda row: AREAS.index(row.area))
+    notes = _describe_limits(read[0], read[1], rows)
+    common = [name for name in after.applications or () if find_counterpart(name, before)]
     nothing = f"No changes in {count(len(after.applications or ()), 'application')}."
+    if notes:
+        nothing = f"Found no difference in the {count(len(common), 'application')} that could be compared."
     if ctx.meta.get("form") == "markdown":
-        click.echo(format_markdown(rows) if rows else nothing)
+        click.echo("\n\n".join((format_markdown(rows) if rows else nothing, *map(_escape, notes))))
         return
     first = [row for row in rows if row.area not in VERBS]
     width = max((len(row.name) for row in first), default=0)
@@ -114,7 +122,8 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     names = {area: [f"{row.name} {row.after}".strip() for row in rows if row.area == area] for area in VERBS}
     told += [(shorten(some, MAX_NAMED), area) for area, some in names.items() if some]
     told += [(warning, "Check") for warning in _warn_of_removals(rows)]
-    show([Finding("change", plain(text), area) for text, area in told] or [Finding("ok", nothing)])
+    findings = [Finding("change", plain(text), area) for text, area in told] or [Finding("ok", nothing)]
+    show([*findings, *(Finding("warning", plain(note)) for note in notes)])
 
 
 # --- what is compared
@@ -126,6 +135,8 @@ class Side(NamedTuple):
     state: State
     applications: Mapping[str, Application]
     dependencies: Dependencies = Dependencies()
+    unread: tuple[str, ...] = ()
+    """A sentence for each gap."""
 
 
 def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
@@ -171,12 +182,50 @@ def _read_both(settings: Settings, *names: str | None) -> list[Side]:
 def _take_side(source: FactSet | State, *, has_day: bool) -> Side:
     """Return what's compared; beside a day of the history, no more than the history has."""
     if isinstance(source, State):
-        return Side(source, {})
+        gaps = ", ".join(source.gaps or ()).replace("_", " ")
+        return Side(drop_unseen(source), {}, unread=(f"Not read: {gaps}.",) if gaps else ())
     state = take_state(source) or State(datetime.now(UTC))
+    unread = tuple(_describe_gaps(source))
     if has_day or not state.applications:
-        return Side(state, {})
+        return Side(state, {}, unread=unread)
+    if state.gaps:  # unlike a history, facts tell exactly where each gap is
+        places = [reading.origin.partial for field, reading in readings(source) if field in state.gaps]
+        extent = repr(places or (list_unread(source), list_broken_files(source)))
+        state = msgspec.structs.replace(state, gaps=dict.fromkeys(state.gaps, extent))
     by_name = {f"{application.name}{suffix}": application for application, suffix in list_copies(applications(source))}
-    return Side(state, by_name, find_dependencies(source))
+    return Side(state, by_name, find_dependencies(source), unread)
+
+
+def _describe_gaps(facts: FactSet) -> Iterator[str]:
+    if has_only_git(facts):
+        yield from describe_unread(facts)
+        named = {place for part in list_unread(facts) for place in part.places}
+        yield from (
+            f"Not read: {file} is invalid or names a missing path."
+            for file in list_broken_files(facts)
+            if file not in named
+        )
+        return
+    for kind in KINDS:
+        if gap := find_gap(getattr(facts, kind.field), tolerate=NEWER_KINDS):
+            yield f"Not read: {gap.missing}."
+
+
+def _describe_limits(before: Side, after: Side, rows: list[Row]) -> list[str]:
+    """Return sentences about what couldn't be compared. The gaps that only one side has come first."""
+    notes = list(dict.fromkeys((*after.unread, *before.unread)))
+    notes.sort(key=lambda note: note in before.unread and note in after.unread)
+    if len(notes) > MAX_NAMED:
+        notes[MAX_NAMED:] = [f"To see {count(len(notes) - MAX_NAMED, 'more gap')}, run kubefolio doctor."]
+    told = {row.name for row in rows}
+    for word, state, other in (("before", before.state, after.state), ("after", after.state, before.state)):
+        if state.applications is None:
+            notes.append(f"The applications {word} the change aren't known.")
+        elif state.gaps or other.gaps:
+            alone = [name for name in state.applications if name not in told and not find_counterpart(name, other)]
+            if alone:
+                notes.append(f"Only seen {word} the change, so not compared: {shorten(alone, MAX_NAMED)}.")
+    return notes
 
 
 def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
@@ -239,6 +288,9 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
     new, _ = _split_state(name, after)
     if {old, new} <= HEALTH.keys() and old != new:
         area = "Worse" if [*HEALTH].index(new) > [*HEALTH].index(old) else "Better"
+        better, worse = (after, before) if area == "Better" else (before, after)
+        if (better.state.gaps or {}).items() - (worse.state.gaps or {}).items():
+            return  # the gap may hide the failure
         old_word = _word_health(old, before.applications.get(name))
         new_word = _word_health(new, after.applications.get(name))
         yield Row(area, name, old_word, new_word)
@@ -253,16 +305,29 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
         return  # it wasn't recorded
     earlier = before.applications.get(old_name)
     later = after.applications.get(name)
+    if not old_name and before.state.gaps != after.state.gaps and (later is None or later.is_local):
+        return  # the gap may have split it from another application
     old = find_access(old_zone, earlier) if old_name else None
     new = find_access(new_zone, later)
+    if old != new and (_may_hide(before, old, after, new) or _may_hide(after, new, before, old)):
+        return
     if is_opened(old, new):
         yield Row("Opened", name, _word_access(old, network), _word_access(new, network))
     elif old and old != new:
         yield Row("Reached", name, _word_access(old, network), _word_access(new, network))
     elif earlier and later and (earlier.charts, earlier.images) == (later.charts, later.images):
         was, now = (application.declared and application.declared.history for application in (earlier, later))
-        if was != now:
+        if was != now and bool(earlier.declared) == bool(later.declared):
             yield Row("Changed", name)
+
+
+def _may_hide(side: Side, access: Access | None, other: Side, other_access: Access | None) -> bool:
+    """Return whether a gap that only one side has may be why it shows less access to an application than the other."""
+    if side.state.applications is None:
+        return True
+    if other_access is None or set(side.unread) <= set(other.unread):
+        return False
+    return access is None or access.zone == "unknown" or set(access.hosts) < set(other_access.hosts)
 
 
 def _compare_shares(before: State, after: State) -> Iterator[Row]:

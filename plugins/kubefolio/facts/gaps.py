@@ -4,7 +4,7 @@
 |---|---|---|---|
 | `Reading.known`, `Reading.if_installed` | raises | is returned | after `check_complete` |
 | `Reading.if_recorded`, `merge.known` | raises, unless the snapshot is older | is returned | after `check_complete` |
-| `permitted` | raises, unless the owner leaves it out | is returned | if `find_gap` finds nothing |
+| `permitted` | is skipped, and makes the measure partial | is returned | if `find_gap` finds nothing |
 | `merge.seen` | is skipped | is returned | if `find_gap` finds nothing |
 
 A kind that isn't installed is no gap: it hides nothing.
@@ -17,6 +17,7 @@ from msgspec.structs import replace
 
 from kubefolio.facts.base import Cause, Missing, NotReadError, Partial, Reading, SkippedObject, note_origins
 from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.problems import is_failure
 
 T = TypeVar("T")
 
@@ -55,10 +56,10 @@ def check_complete(*parts: Reading[Any], namespace: str = "") -> None:
 
 
 def permitted(*parts: Reading[T]) -> tuple[T, ...]:
-    """Return the facts that may be listed. If a kind is left out, measures that use the result are partial."""
+    """Return the facts that may be listed. If a kind is unread, measures that use the result are partial."""
     facts: list[T] = []
     for part in parts:
-        if part.is_left_out and (reason := part.gap()):
+        if (part.is_left_out or is_failure(part.value)) and (reason := part.gap()):
             note_origins(replace(part.origin, partial=Partial(reason)))
         else:
             facts += part.if_recorded

@@ -144,6 +144,20 @@ def list_unread(facts: FactSet) -> tuple[Unread, ...]:
     return () if isinstance(repositories, Missing) or not repositories else repositories[0].unread
 
 
+def list_broken_files(facts: FactSet) -> tuple[str, ...]:
+    """Return the applications' files that can't be parsed, and their declarations that name a missing path."""
+    declared = seen(facts.declared_applications)
+    paths = {path for application in declared for path in application.paths}
+    declarations = {(application.file, application.line) for application in declared}
+    files = set[str]()
+    for problem in seen(facts.document_problems):
+        is_deployed = not paths.isdisjoint((problem.file, posixpath.dirname(problem.file)))
+        is_broken = problem.kind_of_problem == "broken" and is_deployed
+        if is_broken or (problem.kind_of_problem == "not-found" and (problem.file, problem.line) in declarations):
+            files.add(problem.file)
+    return tuple(sorted(files))
+
+
 def check_unread(facts: FactSet, count: int) -> None:
     """If parts of Git weren't read, flag the result being computed as partial; raise NotReadError if `count` is 0."""
     origin = facts.declared_applications.origin

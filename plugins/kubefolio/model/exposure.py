@@ -21,6 +21,7 @@ from kubefolio.model.reach.ports import NO_ADDRESS, listens_on_nodes, widest
 from kubefolio.model.reach.statements import OPTION
 from kubefolio.model.reach.suggestions import suggest_option
 from kubefolio.model.reach.tunnels import has_forwarder
+from kubefolio.model.status.partial_look import find_unread_workload
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.model.zones import has_only_git
 
@@ -96,7 +97,10 @@ def _find_blind_spot(draft: Draft, facts: FactSet, deciding: Way) -> Missing | N
     is_here = draft.gitops.is_local if draft.gitops else draft.workloads or draft.pods or draft.services
     if not is_here:
         return ELSEWHERE
-    return find_exposure_gap(facts, draft.namespace)
+    gap = find_exposure_gap(facts, draft.namespace)
+    if gap or draft.gitops or facts.pods.gap(draft.namespace):
+        return gap
+    return find_unread_workload(draft.namespace, None, facts)  # only that workload may link it to its Service
 
 
 def find_exposure_gap(facts: FactSet, namespace: str) -> Missing | None:

@@ -84,11 +84,12 @@ def test_a_year_of_history_is_under_2_mb() -> None:
     assert len(encode_lines(lines)) < 2e6
 
 
-def test_a_state_without_facts_is_empty() -> None:
+def test_a_state_has_only_what_was_read() -> None:
     assert take_state(scenario("missing")) is None
     state = take_state(scenario("forbidden"))
     assert state is not None
-    assert (state.applications, state.versions) == (None, None)
+    assert state.applications == {"db": "Degraded unknown"}
+    assert state.gaps
     assert "pods.total" not in (state.measures or {})
 
 

@@ -24,6 +24,8 @@ SCHEMA = 6
 """Version of the format, in the first line. 0.1.0 and 1.0.0 wrote no number; 4 and 5 only add to 3, and 6 adds IDs."""
 
 Values = dict[str, str | int | float | None]
+SOME = "some"
+"""The extent of a gap that may hide other applications each time, like that of a damaged file."""
 YEAR = timedelta(days=365)
 FINE = timedelta(days=14)
 """So long there's a state for each hour; of older days only the last one is kept."""
@@ -67,6 +69,8 @@ class State(msgspec.Struct, frozen=True, omit_defaults=True):
     """The platform software that Git declared on past days: see `facts.track_record`."""
     owners: Values | None = None
     """The applications that each key of `versions` is about: see `facts.past.hidden_versions`."""
+    gaps: Values | None = None
+    """The kinds and the parts of Git that weren't read and may hide applications, each with its extent."""
 
 
 GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))
@@ -262,7 +266,8 @@ class History(tuple[State, ...]):  # noqa: SLOT001  # it keeps something
     def changes(self) -> tuple[Change, ...]:
         """Return what changed from each state to the next, newest first; what couldn't be read didn't change."""
         down = (self[-1].down if self else None) or {}  # the last one knows of all days
-        changes = [change for before, after in pairwise(self) for change in _compare(before, after, down)]
+        changes = [change for before, after in pairwise(self) for change in _compare_versions(before, after, down)]
+        changes += _list_added_and_removed(self)
         return tuple(sorted(changes, key=lambda event: (-event.at.timestamp(), event.kind, event.name)))
 
     @cached_property
@@ -316,15 +321,57 @@ def _list_lacking(applications: Values, other: State, regrouped: set[str]) -> It
             yield name
 
 
-def _compare(before: State, after: State, down: Values) -> Iterator[Change]:
-    old = before.applications
-    new = after.applications
+def drop_unseen(state: State) -> State:
+    """Return a state without the applications that it only keeps because a gap may hide them."""
+    if not (state.gaps and state.applications):
+        return state
+    seen: Values = {name: health for name, health in state.applications.items() if health}
+    return msgspec.structs.replace(state, applications=seen)
+
+
+def _list_added_and_removed(states: Iterable[State]) -> Iterator[Change]:
+    """Compare each state with the last one that had the same gaps: a gap hides applications, and regroups others."""
+    by_gaps: dict[frozenset[object], State] = {}
+    told: dict[tuple[str, str], datetime] = {}
+    for after in map(drop_unseen, states):
+        gaps = after.gaps or {}
+        if after.applications is None or SOME in gaps.values():
+            continue
+        key = frozenset(gaps.items())
+        before = by_gaps.get(key, after)
+        by_gaps[key] = after
+        if before.applications is after.applications:
+            continue
+        regrouped = _list_regrouped(before, after)
+        added = _list_lacking(after.applications, before, regrouped)
+        removed = _list_lacking(before.applications or {}, after, regrouped)
+        changes = [Change(after.at, "added", name) for name in added]
+        changes += [Change(after.at, "removed", name) for name in removed]
+        for change in changes:
+            if told.get((change.kind, change.name), before.at) <= before.at:
+                told[change.kind, change.name] = after.at
+                yield change
+
+
+def align_versions(before: State, after: State) -> Values:
+    """Return the earlier versions under the later keys: the software's name for its only user, else each user's."""
+    versions = dict(_flatten(before.versions))
+    old_owners = before.owners or {}
+    new_owners = after.owners or {}
+    for software in old_owners | new_owners:
+        old = str(old_owners.get(software, software))
+        new = str(new_owners.get(software, software))
+        if old != new and new in old.split(",") and new in versions:
+            versions[software] = versions.pop(new)
+        elif old != new and old in new.split(",") and software in versions:
+            versions[old] = versions.pop(software)
+    return versions
+
+
+def _compare_versions(before: State, after: State, down: Values) -> Iterator[Change]:
     regrouped = _list_regrouped(before, after)
-    if old is not new and old is not None and new is not None:
-        yield from (Change(after.at, "added", name) for name in _list_lacking(new, before, regrouped))
-        yield from (Change(after.at, "removed", name) for name in _list_lacking(old, after, regrouped))
-    copies = [name for name in new or () if _without_environment(name) in regrouped] if regrouped else []
-    old = _flatten(before.versions)
+    copies = [name for name in after.applications or () if _without_environment(name) in regrouped] if regrouped else []
+    old = _flatten(before.versions) if before.owners is after.owners else align_versions(before, after)
     new = _flatten(after.versions)
     for name in () if old is new else [name for name, value in new.items() if old.get(name, value) != value]:
         if plain(name) in map(plain, (*regrouped, *copies)):  # the version is that of another image

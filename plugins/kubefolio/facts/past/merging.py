@@ -108,6 +108,8 @@ def _add_earlier(state: State, earlier: State) -> State:
     groups = {}
     for group in GROUPS:
         values = getattr(state, group)
+        if group == "gaps" and state.applications is not None:
+            values = values or {}
         if values is None and group not in GROWING_GROUPS:
             values = {} if group in ("measures", "ranges", "checks") else getattr(earlier, group)
         if state.at == earlier.at and values is not None:

@@ -11,12 +11,14 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import Message, current_language
 from kubefolio.facts.base import UNREAD, Missing, NotReadError, Origins, collect_origins, note_origins
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.merge import known_workloads
+from kubefolio.facts.gaps import pick
+from kubefolio.facts.merge import WORKLOAD_FIELDS, known_workloads, seen
 from kubefolio.measures.base import Measure, Value, share
 from kubefolio.measures.standard.rules import RULES, Context, Finding, Outcome, Rule, Subject
 from kubefolio.measures.standard.settings import Standard, Thresholds
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.security.workload_security import Protection
+from kubefolio.model.status.partial_look import find_unread_workload
 
 COUNTED: tuple[Outcome, ...] = ("pass", "fail")
 """Only these count for a share."""
@@ -72,7 +74,8 @@ def _explain(rule: Rule, thresholds: Thresholds) -> Rule:
 
 
 def score_all(facts: FactSet, standard: Standard) -> Scorecard:
-    known_workloads(facts)
+    if not seen(*pick(facts, WORKLOAD_FIELDS)):
+        known_workloads(facts)  # raises with the reason
     scored = [candidate for candidate in applications(facts) if candidate.is_local]
     tenants: dict[str, set[str]] = defaultdict(set)
     for application in scored:
@@ -93,12 +96,17 @@ def _check(
     findings = {}
     usual = Subject(application, context, Thresholds())  # shared, since it finds the workloads once
     changed = dict(standard.thresholds)
+    gitops = application.gitops if application.workloads else None  # it doesn't list what operators create
+    gap = find_unread_workload(application.namespace, gitops, context.facts)
     for rule in rules:
         subject = replace(usual, thresholds=changed[rule.id]) if rule.id in changed else usual
         try:
             finding = rule.check(subject)
         except NotReadError as error:
             finding = Finding("unknown", error.missing.missing, error.missing.cause)
+        settled = "pass" if rule.id == "metrics" else "fail"  # the outcome for which one workload is enough
+        if gap and finding.outcome != settled:
+            finding = Finding("unknown", gap.missing, gap.cause)
         exemptions = (standard.exemption(name, rule.id) for name in (application.name, *application.former_names))
         exempt = next(filter(None, exemptions), None) if finding.outcome == "fail" else None
         findings[rule.id] = Finding("exempt", exempt.reason) if exempt else finding
@@ -138,7 +146,9 @@ def build_measures(scorer: Scorer) -> tuple[Measure, ...]:
             "scorecard.share",
             "Checks passed",
             Message("Share of all checks that applications pass. {how}", how=WHAT_COUNTS),
-            lambda facts: _share(finding for score in scorer(facts).scores for finding in score.findings.values()),
+            lambda facts: _share(
+                finding for score in _list_all_scores(scorer, facts) for finding in score.findings.values()
+            ),
             "ratio",
         ),
         Measure(
@@ -146,7 +156,7 @@ def build_measures(scorer: Scorer) -> tuple[Measure, ...]:
             "Applications passing all checks",
             "Applications that pass at least one check, and have none that fails or is undecided. An exemption isn't "
             "a failure.",
-            lambda facts: sum(map(_passes, scorer(facts).scores)),
+            lambda facts: sum(map(_passes, _list_all_scores(scorer, facts))),
         ),
         *(_measure_rule(scorer, rule) for rule in list_rules(scorer.standard)),
     )
@@ -159,9 +169,15 @@ def _measure_rule(scorer: Scorer, rule: Rule) -> Measure:
         Message(
             "Share of the checked applications that pass, without exempt ones. {checked}", checked=Message(rule.checked)
         ),
-        lambda facts: _share(score.findings[rule.id] for score in scorer(facts).scores),
+        lambda facts: _share(score.findings[rule.id] for score in _list_all_scores(scorer, facts)),
         "ratio",
     )
+
+
+def _list_all_scores(scorer: Scorer, facts: FactSet) -> tuple[Score, ...]:
+    """Return the scores for a total, or raise NotReadError: an unread kind may hide the applications that fail."""
+    known_workloads(facts)
+    return scorer(facts).scores
 
 
 def _check_known(findings: Iterable[Finding]) -> None:

@@ -4,23 +4,29 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from msgspec.structs import replace
+
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.measure_name import parse_measure_name
-from kubefolio.facts.merge import known_gitops_applications, seen
+from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, known_gitops_applications, seen
 from kubefolio.facts.past.delivery_history import record_deployments
-from kubefolio.facts.past.history import History, State, Values
+from kubefolio.facts.past.history import SOME, History, State, Values, align_versions
 from kubefolio.facts.past.traffic_history import record_traffic
 from kubefolio.facts.past.uptime_history import record_all_uptime
 from kubefolio.facts.track_record import record_samples
+from kubefolio.integrations import INTEGRATIONS
 from kubefolio.measures import CATALOGUE, Catalogue, Measurement, measure_all
 from kubefolio.measures.days import record_ranges, round_down
 from kubefolio.measures.recovery import record_recovery
 from kubefolio.model.applications import Application, list_copies
+from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.track_record import find_track_record
 from kubefolio.model.verdict import Shown
+from kubefolio.model.zones import has_only_git
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import Proof, try_statements
@@ -35,20 +41,18 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
         return None
     past = History((last,) if last else ())
     world = World(facts, Site(catalogue=catalogue, past=past), taken=measure_all(facts, catalogue, past))
-    # What an incomplete look lacks isn't gone.
-    is_partial = world.measured["applications.total"].gap is not None
     measured = _list_measurements(world)
     rounded = {name: _round(measurement) for name, measurement in measured.items()}
     measures: Values = {name: value for name, value in rounded.items() if value is not None}
     record = find_track_record(facts)
-    versions, owners = (None, None) if is_partial else _list_versions(world, last)
-    return State(
+    versions, owners = _list_versions(world, last)
+    state = State(
         facts.observed_at.replace(microsecond=0),
         cluster_of(facts),
-        applications=None if is_partial else _list_applications(world),
+        applications=_list_applications(world),
         versions=versions,
         owners=owners,
-        regrouped=None if is_partial else _list_regrouped(world),
+        regrouped=_list_regrouped(world),
         measures=measures,
         ranges=record_ranges(measured, measures, facts.observed_at, last),
         checks=_list_checks(world),
@@ -58,6 +62,36 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
         deployments=_list_deployments(facts, last),
         traffic=record_traffic(facts.queries, last),
         track_record=record_samples(record.past) if record and record.past else None,
+        gaps=None if versions is None else _list_gaps(facts),
+    )
+    return _keep_unseen(state, last) if state.gaps and last else state
+
+
+def _list_gaps(facts: FactSet) -> Values:
+    """Return the extent of each gap that may hide applications or their failures. It contains no names."""
+    gaps: Values = {}
+    if has_only_git(facts):
+        for part in list_unread(facts):
+            gaps[f"{part.kind} {part.tool}".strip()] = SOME if part.kind == "unrendered" else len(part.places)
+        if files := list_broken_files(facts):
+            gaps["files"] = len(files)
+        return gaps
+    of_operators = (field for integration in INTEGRATIONS for field in integration.pod_owner_fields)
+    for field in (*APPLICATION_FIELDS, *WORKLOAD_FIELDS, *of_operators, "pods", "nodes", "services", "volume_claims"):
+        reading = getattr(facts, field)
+        if find_gap(reading, tolerate=NEWER_KINDS):
+            gaps[field] = SOME if reading.origin.partial else "all"
+    return gaps
+
+
+def _keep_unseen(state: State, last: State) -> State:
+    """Return a state with the names and last versions of the applications that its gaps may hide."""
+    unseen: Values = dict.fromkeys(last.applications or (), "")
+    return replace(
+        state,
+        applications=unseen | (state.applications or {}),
+        versions=align_versions(last, state) | (state.versions or {}),
+        owners=(last.owners or {}) | (state.owners or {}),
     )
 
 

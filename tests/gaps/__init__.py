@@ -1,0 +1,1 @@
+"""Take away one thing at a time."""

@@ -1,0 +1,200 @@
+"""A gap takes away only what it hides. It's named, never reads as a removal, and never improves a result."""
+
+import json
+import re
+from datetime import UTC, datetime, timedelta
+from functools import reduce
+from operator import getitem
+
+import pytest
+import yaml
+from click.testing import CliRunner
+
+from benchmarks.facts import CORE
+from kubefolio.cli import main
+from kubefolio.config.settings import Settings, SourcesSettings
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.integrations import KINDS
+from kubefolio.measures import measure_all
+from kubefolio.measures.standard.score import SCORER
+from kubefolio.pipeline.read import collect
+from kubefolio.pipeline.recording.history import read_history, write_history
+from kubefolio.rendering.components.notice import Site
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.kubernetes.dump import read_dump
+from tests.gaps.lab import NEW, OLD, URL, argo_application, draw_cluster, draw_repository
+from tests.rendering.single_cluster import render
+from tests.scenarios import without
+from tests.sources.gitops.conftest import GitFolder
+
+pytestmark = pytest.mark.slow
+
+START = datetime(2025, 3, 1, tzinfo=UTC)
+SEEDS = [1, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in (2, 3, 4))]
+FIELDS = ["deployments", "stateful_sets", "daemon_sets", "cron_jobs", "jobs", "rollouts", "pods", "nodes"]
+FIELDS += ["argocd_applications", "services", "ingresses", "network_policies"]
+WAYS = ["not-dumped", "forbidden", "damaged", "failed"]
+FALSE_NEWS = re.compile(r"Removed|Added|Downgraded|\*\*Check|No changes")
+
+
+def read_cluster(folder, objects, day, field="", way=""):
+    """Return the facts of a dump with a file for each kind, of which one is taken away."""
+    folder = folder / f"dump-{day}"
+    folder.mkdir()
+    for kind in KINDS:
+        items = [item for item in objects if item["kind"] == kind.name]
+        text = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+        is_served = not {*CORE, "argoproj.io"}.isdisjoint(kind.groups) or kind.field == "custom_resource_definitions"
+        if is_served and (kind.field, way) != (field, "not-dumped"):
+            is_damaged = (kind.field, way) == (field, "damaged")
+            (folder / f"{kind.resource}.json").write_text(text[:-9] if is_damaged else text)
+    facts = FactSet(**read_dump(folder, KINDS, START + timedelta(days=day)))
+    return without(facts, field, cause=way) if way in ("forbidden", "failed") else facts
+
+
+def diff(folder, *sides):
+    arguments = ["diff", "-C", str(folder), "-o", "markdown", *sides]
+    return CliRunner().invoke(main, arguments, catch_exceptions=False).output
+
+
+def diff_facts(folder, before, after):
+    write_snapshot(before, folder / "a.json")
+    write_snapshot(after, folder / "b.json")
+    return diff(folder, str(folder / "a.json"), str(folder / "b.json"))
+
+
+def record(folder, *days):
+    """Return the day, kind, name and new version of each change in the history of these facts."""
+    for facts in days:
+        write_history(folder / "history.jsonl", facts)
+    changes = read_history(folder / "history.jsonl").changes
+    return sorted(((change.at - START).days, change.kind, change.name.lower(), change.after) for change in changes)
+
+
+def list_outcomes(facts):
+    scores = SCORER(facts).scores
+    return {(score.application.name, rule): each.outcome for score in scores for rule, each in score.findings.items()}
+
+
+def read_pages(facts):
+    return "\n".join(map(str, render(facts, Site())))
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("field", FIELDS)
+def test_without_one_kind(seed, field, tmp_path):
+    way = WAYS[(seed + FIELDS.index(field)) % len(WAYS)]
+    kind = "StatefulSet" if field == "deployments" else "Deployment"
+    before = read_cluster(tmp_path, draw_cluster(seed, OLD, kind), 0)
+    partial = read_cluster(tmp_path, draw_cluster(seed, NEW, kind), 1, field, way)
+    whole = read_cluster(tmp_path, draw_cluster(seed, NEW, kind), 2)
+    cause = str(getattr(partial, field).gap().missing)
+
+    assert record(tmp_path, before, partial, whole) == [(1, "upgraded", "jellyfin", NEW)]
+
+    opening = diff_facts(tmp_path, before, partial)
+    assert f"| {OLD} | {NEW} |" in opening
+    assert not FALSE_NEWS.search(opening)
+    assert cause in opening
+    assert "|" not in diff_facts(tmp_path, partial, whole)
+
+    outcomes = list_outcomes(partial)
+    assert outcomes["jellyfin", "non-root"] == "pass"
+    truth = list_outcomes(whole)
+    assert [key for key in truth if outcomes.get(key, "unknown") not in ("unknown", truth[key])] == []
+
+    measured = measure_all(partial)
+    for name, complete in measure_all(whole).items():
+        taken = measured[name]
+        if isinstance(taken.value, int | float) and not (taken.gap or taken.bounds):
+            assert taken.value == complete.value, name
+
+    pages = read_pages(partial)
+    assert NEW in pages
+    assert cause in pages
+
+
+@pytest.mark.parametrize(
+    ("kind", "path", "value", "is_lost"),
+    [
+        ("Pod", "spec.priority", 2e9, False),
+        ("Pod", "spec.priority", "high", True),
+        ("Pod", "status.containerStatuses.0.restartCount", "0", False),
+        ("Pod", "metadata.creationTimestamp", "yesterday", True),
+        ("Deployment", "spec.replicas", 1.0, False),
+        ("Deployment", "spec.template.metadata.labels.shard", 7, False),
+        ("Pod", "spec.tolerations", [None], False),
+        ("Pod", "spec.tolerations", "all", True),
+        ("Deployment", "spec.template.spec.containers.0.env", [{"name": "DEBUG", "value": True}], False),
+        ("Service", "spec.ports.0.port", 80.0, False),
+    ],
+)
+def test_with_one_spoiled_field(kind, path, value, is_lost, tmp_path):
+    before = read_cluster(tmp_path, draw_cluster(2, OLD, "Deployment"), 0)
+    objects = draw_cluster(2, NEW, "Deployment")
+    *parents, key = (int(step) if step.isdigit() else step for step in path.split("."))
+    (item,) = (item for item in objects if (item["kind"], item["metadata"].get("namespace")) == (kind, "jellyfin"))
+    reduce(getitem, parents, item)[key] = value
+    spoiled = read_cluster(tmp_path, objects, 1)
+
+    assert record(tmp_path, before, spoiled) == [(1, "upgraded", "jellyfin", NEW)]
+    assert len(spoiled.pods.known) == len(before.pods.known)
+    assert list_outcomes(spoiled) == list_outcomes(before)
+    assert not FALSE_NEWS.search(diff_facts(tmp_path, before, spoiled))
+    if is_lost:
+        assert path in read_pages(spoiled)
+
+
+def commit_days(folder, *days):
+    """Commit each day's files, and return the facts of each commit."""
+    repository = GitFolder(folder)
+    repository.git("remote", "add", "origin", URL)
+    settings = Settings(sources=SourcesSettings(gitops=GitopsSettings(url=str(folder))))
+    facts = []
+    for day, files in enumerate(days):
+        for file in folder.rglob("*.yaml"):
+            file.unlink()
+        texts = {name: body if isinstance(body, str) else yaml.safe_dump(body) for name, body in files.items() if body}
+        repository.commit(texts, f"Day {day}")
+        facts.append(collect(settings, START + timedelta(days=day)))
+    return facts
+
+
+GAPS_IN_GIT = {
+    "repository": ("argo/more.yaml", argo_application("more", "apps", URL.replace("infra", "more")), "another repo"),
+    "folder": ("argo/more.yaml", argo_application("more", "lost"), "argo/more.yaml"),
+    "application": ("more/{}.yaml", "apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: [", "more/{}.yaml"),
+    "workload": ("apps/{}/workload.yaml", "apiVersion: apps/v1\nkind: Deployment\nspec: [", "apps/{}/workload.yaml"),
+    "tool": ("helmfile.yaml", "releases:\n- name: wiki\n  chart: acme/wiki\n", "helmfile"),
+}
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("gap", GAPS_IN_GIT)
+def test_without_one_part_of_a_repository(seed, gap, tmp_path):
+    old, name = draw_repository(seed, OLD)
+    new, _ = draw_repository(seed, NEW)
+    file, content, cause = GAPS_IN_GIT[gap]
+    days = commit_days(tmp_path, old, new | {file.format(name): content}, new)
+
+    opening = diff(tmp_path, "HEAD~2", "HEAD~1")
+    assert f"ellyfin | {OLD} | {NEW} |" in opening
+    assert not FALSE_NEWS.search(opening)
+    assert cause.format(name) in opening
+    assert not FALSE_NEWS.search(diff(tmp_path, "HEAD~1", "HEAD"))
+
+    changes = record(tmp_path, *days)
+    assert (1, "upgraded", "jellyfin", NEW) in changes
+    assert [kind for _, kind, *_ in changes] == ["upgraded"] * (3 if seed % 2 else 4)
+    assert NEW in read_pages(days[1])
+
+
+@pytest.mark.parametrize("gap", ["repository", "tool"])
+def test_a_removal_beside_a_lasting_gap_is_told_once(gap, tmp_path):
+    files, _ = draw_repository(2, OLD)
+    file, content, _ = GAPS_IN_GIT[gap]
+    fewer = files | {"argo/jellyfin.yaml": None}
+    days = commit_days(tmp_path, files, files | {file: content}, fewer | {file: content}, fewer)
+    assert "| Removed | jellyfin |" in diff(tmp_path, "HEAD~2", "HEAD~1")
+    assert record(tmp_path, *days) == [(2, "removed", "jellyfin", "")]
