@@ -8,8 +8,8 @@
   queries: [cluster.cpu, cluster.memory, cluster.disk, cluster.disk_size, cluster.uptime, node.*]
   advice: ""
   needs:
-    node_cpu_seconds_total: [cluster.cpu, node.cpu]
-    node_memory_MemAvailable_bytes: [cluster.memory, node.memory]
+    node_cpu_seconds_total: [cluster.cpu, node.cpu, node.cpu_peak]
+    node_memory_MemAvailable_bytes: [cluster.memory, node.memory*]
     node_filesystem_avail_bytes: [cluster.disk*, node.disk*, node.fullest_disk]
     node_boot_time_seconds: [cluster.uptime]
   if_unmatched: If it has that series, add a node label with the name of each exporter's node
@@ -20,10 +20,10 @@
   problem: doesn't scrape kube-state-metrics
   series: kube_pod_container_status_restarts_total
   gives: restarts and the charts of applications
-  queries: [cluster.restarts, cluster.removed_nodes, workload.restarts]
+  queries: [cluster.restarts, container.restarts, cluster.removed_nodes, workload.restarts]
   advice: ""
   needs:
-    kube_pod_container_status_restarts_total: [cluster.restarts]
+    kube_pod_container_status_restarts_total: [cluster.restarts, container.restarts]
     kube_node_info: [cluster.removed_nodes]
     kube_pod_owner: [workload.restarts]
 
@@ -32,12 +32,12 @@
   problem: doesn't scrape the kubelets
   series: kubelet_running_pods or container_memory_working_set_bytes or kubelet_volume_stats_used_bytes
   gives: the usage of applications and volumes, and the time to start a pod
-  queries: [pod.*, container.peaks, workload.cpu, workload.memory, workload.measured_pods, volume.*, pods.startup_time]
+  queries: [pod.*, container.peaks, workload.c*, workload.m*, volume.*, pods.startup_time]
   advice: ""
   needs:
     container_cpu_usage_seconds_total: [pod.cpu]
     container_memory_working_set_bytes: [pod.memory]
-    kubelet_volume_stats_used_bytes: [volume.used, volume.size, volume.week]
+    kubelet_volume_stats_used_bytes: [volume.used, volume.size, volume.week, volume.peak]
     kubelet_volume_stats_capacity_bytes: [volume.resized]
     kubelet_pod_start_total_duration_seconds_sum and _count: [pods.startup_time]
   if_unmatched: If it has that series, its namespace, pod and container labels must be those of the measured container

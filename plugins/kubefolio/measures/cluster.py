@@ -296,7 +296,7 @@ WORKLOADS = (
     Measure(
         "pods.restarts",
         "Container restarts",
-        "Sum of restartCount over all containers of the pods that exist now; deleted pods don't count.",
+        "Restarts of the pods that exist now, as kubectl counts them; deleted pods don't count.",
         lambda facts: sum(pod.restarts for pod in facts.pods.known),
         adds_up=True,
         per_application=lambda facts, application: sum(pod.restarts for pod in _list_pods(facts, application)),

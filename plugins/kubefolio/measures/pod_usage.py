@@ -1,17 +1,21 @@
-"""Which answers of Prometheus say what pods and applications use now."""
+"""Which answers of Prometheus say what pods and applications use now, and how often they restarted."""
 
 from collections.abc import Collection, Mapping
+from datetime import datetime, timedelta
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.catalogue import Catalogue
+from kubefolio.measures.peaks import answer_beside
 from kubefolio.measures.promql import answer
 from kubefolio.model.applications import Application
 from kubefolio.model.ownership import Key
 from kubefolio.model.usage.pods import CurrentUsage, PodMeter, prefer_complete
-from kubefolio.model.usage.workloads import WorkloadMeter
+from kubefolio.model.usage.restarts import Restarts, count_week
+from kubefolio.model.usage.workloads import WorkloadMeter, group_series, index_owners, sum_workloads
 
 
 def build_pod_meter(facts: FactSet, catalogue: Catalogue) -> PodMeter | None:
@@ -44,3 +48,37 @@ def index_current_usage(
             for application in applications
         }
     return {application: current for application, current in usage.items() if current}
+
+
+def index_restarts(
+    facts: FactSet, catalogue: Catalogue, applications: Collection[Application]
+) -> Mapping[Application, Restarts]:
+    """Return the restarts in the last week of each application that has pods or series."""
+    now = facts.pods.origin.observed_at or facts.queries.origin.observed_at
+    owners = index_owners(applications)
+    steps = answer_beside(facts, catalogue, "workload.restarts")
+    counters = answer_beside(facts, catalogue, "container.restarts", "workload.restarts")
+    charted = sum_workloads(steps, owners)
+    counted = group_series(counters, owners)
+    watched_since = _find_start_of_steps(steps) if counters.series else None
+    restarts = {}
+    for application in applications:
+        points = charted.get(application, ())
+        if not now or not (application.pods or points):
+            continue
+        week = count_week(application.pods, counted.get(application, ()), watched_since if points else None, now)
+        if not counters.series:  # an older snapshot, or an owner's query
+            estimate = round(sum(point.value for point in points))
+            week = Restarts(estimate, None, is_partial=True) if estimate > week.number else week
+        if application.pods or not week.is_of_current_pods:
+            restarts[application] = week
+    return restarts
+
+
+def _find_start_of_steps(result: QueryResult) -> datetime | None:
+    """Return the first time of a range query's answer; None if it only has one, or a later step has no data."""
+    times = {point.at for series in result.known for point in series.points}
+    if len(times) <= 1 or (max(times) - min(times)).total_seconds() >= len(times) * result.step_s:
+        return None
+    is_whole = len(times) * result.step_s > result.window_s
+    return min(times) - timedelta(seconds=result.step_s if is_whole else 0)

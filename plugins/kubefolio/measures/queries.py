@@ -4,13 +4,15 @@ A target may be scraped twice: by two jobs, or by two replicas of Prometheus. So
 thing before it adds or joins.
 """
 
+from typing import Literal
+
 from msgspec.structs import replace
 
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.migrations.queries import EARLIER_DIGESTS
 from kubefolio.facts.series import BOOT_TIMES, by_node
 from kubefolio.measures import usage_promql as usage
-from kubefolio.measures.usage_promql import CONTAINER, REPLICA
+from kubefolio.measures.usage_promql import CONTAINER, REPLICA, RESTARTS
 
 HOUR_S = 3600
 _DAY_S = 24 * HOUR_S
@@ -31,7 +33,6 @@ _VOLUME_SIZE = f"{_VOLUME_USED} + kubelet_volume_stats_available_bytes or kubele
 _CAPACITY = "kubelet_volume_stats_capacity_bytes[7d]"
 _RESIZED = " / ".join(f"{end} by ({', '.join(CLAIM)}) ({end}_over_time({_CAPACITY}))" for end in ("max", "min"))
 _NODES_OF_WEEK = "group by (node) (last_over_time(kube_node_info[7d]))"
-_RESTARTS = "kube_pod_container_status_restarts_total"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
 _DENIED = 'cilium_drop_count_total{reason=~"Policy denied|Policy denied by denylist"}'
 _DENIED_IN_HUBBLE = 'hubble_drop_total{reason=~"POLICY_DENIED|POLICY_DENY"}'
@@ -65,6 +66,14 @@ def _chart(name: str, promql: str, labels: tuple[str, ...] = (), step_s: int = H
     return replace(_query(name, promql, labels, step_s), present=present or promql)
 
 
+def _peak(name: str, promql: str, labels: tuple[str, ...]) -> Query:
+    return replace(_query(name, promql, labels), peaks_by="day")
+
+
+def _peak_of_nodes(name: str, promql: str, capacity_field: Literal["cpu_cores", "memory_bytes"]) -> Query:
+    return replace(_query(name, promql, _EXPORTER, step_s=300), peaks_by=capacity_field)
+
+
 def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = ()) -> Query:
     """Return the blocks in the 24 hours before each hour of a week.
 
@@ -80,6 +89,11 @@ INSTANT = (
     _query("volume.size", usage.select_newest(_VOLUME_SIZE, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
     _query("volume.resized", _RESIZED, CLAIM),
     _query("container.peaks", usage.CONTAINER_PEAKS, (*WORKLOAD, "container", "reason")),
+    _query("container.restarts", usage.CONTAINER_RESTARTS, (*WORKLOAD, "pod", "container", "type", "reason")),
+    _query("workload.containers", usage.CONTAINERS_OF_WEEK, WORKLOAD),
+    _peak("workload.cpu_peak", usage.CPU_PEAK, WORKLOAD),
+    _peak("workload.memory_peak", usage.MEMORY_PEAK, WORKLOAD),
+    _peak("volume.peak", f"max by ({', '.join(CLAIM)}) (max_over_time({_VOLUME_USED}[1d]))", CLAIM),
     _query("node.fullest_disk", usage.NODE_FULLEST_DISK, _EXPORTER),
     _query("pod.cpu", usage.CONTAINER_CPU, _CONTAINER),
     _query("pod.memory", usage.CONTAINER_MEMORY, _CONTAINER),
@@ -95,7 +109,7 @@ INSTANT = (
         )
     ),
     # The subquery joins the series from before and after kube-state-metrics moved.
-    _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({CONTAINER}) ({_RESTARTS}))[24h:5m]))")),
+    _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({CONTAINER}) ({RESTARTS}))[24h:5m]))")),
     _query("cluster.uptime", f"(time() - min{BOOT_TIMES}) / 86400"),
     _query("cluster.removed_nodes", f"count({_NODES_OF_WEEK}) - count(group by (node) (kube_node_info))"),
     _query("cluster.disk_size", usage.CLUSTER_DISK_SIZE),
@@ -113,6 +127,9 @@ RANGE = (
     _chart("node.disk_size", usage.NODE_DISK_SIZE, _EXPORTER),
     _chart("node.cpu", usage.NODE_CPU, _EXPORTER, present=usage.NODE_CPU_NOW),
     _chart("node.memory", usage.NODE_MEMORY, _EXPORTER),
+    _peak_of_nodes("node.cpu_peak", usage.NODE_CPU_PEAK, "cpu_cores"),
+    _peak_of_nodes("node.memory_peak", usage.NODE_MEMORY_PEAK, "memory_bytes"),
+    _peak_of_nodes("node.memory_average", usage.NODE_MEMORY_AVERAGE, "memory_bytes"),
     _chart("volume.week", f"max by ({', '.join(CLAIM)}) ({_VOLUME_USED})", CLAIM, STEP_OF_USE_S, _VOLUME_USED_NOW),
 )
 
@@ -127,7 +144,7 @@ BLOCKS = (
     _count_blocks("crowdsec.matches", ("cs_lapi_decisions_ok_total",), ("cs_lapi_decisions_ko_total",)),
 )
 
-_RESTARTS_IN_4_HOURS = usage.by_workload(f"increase({_RESTARTS}[4h])", f"{CONTAINER}, uid", "4h")
+_RESTARTS_IN_4_HOURS = usage.by_workload(f"increase({RESTARTS}[4h])", f"{CONTAINER}, uid", "4h")
 
 USE = (
     _chart("workload.cpu", usage.by_workload(usage.CPU_IN_4_HOURS, window="4h"), WORKLOAD, STEP_OF_USE_S),

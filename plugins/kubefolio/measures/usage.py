@@ -10,7 +10,7 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.metrics import Query
+from kubefolio.facts.metrics import Point, Query, QueryResult
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.measures.promql import BY_ID, answer, known_answer, latest
 from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, add_up_weeks, index_by_node, is_current, read_present
@@ -40,6 +40,13 @@ def add_up_week(facts: FactSet, resource: str) -> dict[datetime, NodeTotal]:
     by_node = index_by_node(facts, answer(facts, BY_ID["node.disk_size"]))
     sizes = {(name, point.at): point.value for name, points in by_node.items() for point in points}
     return add_up_weeks(weeks, lambda name, at: sizes.get((name, at)))
+
+
+def add_up_peaks(facts: FactSet, resource: str, peaks: QueryResult) -> list[Point]:
+    """Return the cores or bytes that the nodes used together, at the times in an answer about their peaks."""
+    capacities = _read_sizes(facts, resource)
+    totals = add_up_weeks(index_by_node(facts, peaks), lambda name, _: capacities.get(name))
+    return [Point(at, total.share * total.size) for at, total in totals.items()]
 
 
 def _read_sizes(facts: FactSet, resource: str) -> dict[str, float]:

@@ -65,11 +65,23 @@ CLUSTER_CPU = f"1 - avg{of_nodes(_CPU_AT_REST, 'cpu', metric=_FIRST_CPU)}"
 NODE_CPU = _share_of_work(_CPU_AT_REST)
 _RATES_NOW = _average_rate(_NO_WORK, f"{_EXPORTER}, cpu, mode")
 NODE_CPU_NOW = _share_of_work(_add_modes(f"{_RATES_NOW} unless on ({_EXPORTER}) ({_JUST_BOOTED})"))
+_AVERAGE_AT_REST = f"sum by ({_EXPORTER}) (avg by ({_EXPORTER}, mode) (deriv({_NO_WORK}[15m])))"
+NODE_CPU_PEAK = _name_exporters(f"1 - {_AVERAGE_AT_REST} unless on ({_EXPORTER}) ({_INTERRUPTED})", _FIRST_CPU)
+"""Like `NODE_CPU`, in a form that's cheap enough for every five minutes of a week."""
 
 _MEMORY_AVAILABLE = "node_memory_MemAvailable_bytes"
 _MEMORY_SIZE = "node_memory_MemTotal_bytes"
 CLUSTER_MEMORY = f"1 - sum{of_nodes(_MEMORY_AVAILABLE)} / sum{of_nodes(_MEMORY_SIZE)}"
-NODE_MEMORY = _name_exporters(f"1 - max by ({_EXPORTER}) ({_MEMORY_AVAILABLE} / {_MEMORY_SIZE})", _MEMORY_SIZE)
+
+
+def _share_of_memory(available: str) -> str:
+    return _name_exporters(f"1 - max by ({_EXPORTER}) ({available} / {_MEMORY_SIZE})", _MEMORY_SIZE)
+
+
+NODE_MEMORY = _share_of_memory(_MEMORY_AVAILABLE)
+NODE_MEMORY_PEAK = _share_of_memory(f"min_over_time({_MEMORY_AVAILABLE}[5m])")
+NODE_MEMORY_AVERAGE = _share_of_memory(f"avg_over_time({_MEMORY_AVAILABLE}[5m])")
+"""For the cluster's peak. In a sum of the nodes' peaks, a pod that moves would count twice."""
 
 
 # --- file systems
@@ -139,14 +151,14 @@ def by_workload(promql: str, identity: str = CONTAINER, window: str = "") -> str
 
     kube-prometheus-stack has a rule that names a pod's workload. Elsewhere, the pod's owner tells.
     """
-    return _join_workloads("sum", f"sum by ({_POD}) (max by ({identity}) ({promql}))", window)
+    return _join_workloads("sum", f"max by ({identity}) ({promql})", window)
 
 
 def _join_workloads(aggregate: str, by_pod: str, window: str, labels: str = "") -> str:
     """Return an aggregate over the pods of each workload. `labels` are kept too, and begin with a comma."""
     sources = ("namespace_workload_pod:kube_pod_owner:relabel", "kube_pod_owner")
     rule, owner = (f"last_over_time({source}[{window}])" if window else source for source in sources)
-    owners = f"topk by ({_POD}) (1, max by ({_POD}, {_OWNER}) ({rule} or on ({_POD}) {owner}))"
+    owners = f"topk by ({_POD}) (1, {rule} or on ({_POD}) {owner})"
     joined = f"{by_pod} * on ({_POD}) group_left ({_OWNER}) {owners}"
     by_owner = f"{aggregate} by (namespace, {_OWNER}{labels}) ({joined})"
     return f"{aggregate} by (namespace, workload, workload_type{labels}) ({_name_workloads(by_owner)})"
@@ -179,3 +191,36 @@ CONTAINER_PEAKS = _join_workloads("max", f"({_PEAKS})", "7d", ", container, reas
 
 With the `reason` "earlier", it's that of the four days before. With "OOMKilled", it's the time of its last kill.
 """
+MEMORY_PEAK = _join_workloads("max", f"max by ({_POD}) (max_over_time({WORKING_SET}[1d]))", "1d")
+CPU_PEAK = _join_workloads("max", f"max by ({_POD}) (max_over_time(rate({_CPU_TIME}[15m])[1d:5m]))", "1d")
+"""The highest values of any container of each workload."""
+CONTAINERS_OF_WEEK = by_workload(f"last_over_time({WORKING_SET}[7d]) >= bool 0", window="7d")
+
+RESTARTS = "kube_pod_container_status_restarts_total"
+
+
+def _read_restarts(counter: str) -> str:
+    """Return a restart counter's `latest` value, its `highest` in a week, and its `earlier` one; none that is 0.
+
+    Unlike `increase()`, this has the restarts before a pod's first scrape, and while kube-state-metrics moved.
+    The earlier value is that of a week ago, or the first one if Prometheus has no data of that time.
+    """
+    identity = f"{CONTAINER}, uid"
+    highest = f"max by ({identity}) (max_over_time({counter}[7d]) > 0)"
+    lowest = f"min by ({identity}) (min_over_time({counter}[7d])) > 0"
+    young_pods = "last_over_time(kube_pod_start_time[7d]) > time() - 7 * 86400"
+    week_ago = f"max by ({identity}) (last_over_time({counter}[1h] offset 7d))"
+    earlier = f"({week_ago} > 0 or {lowest} unless on () {week_ago}) unless on ({_POD}, uid) ({young_pods})"
+    values = {
+        "latest": select_newest(f"{counter} > 0", CONTAINER, counter),
+        "highest": highest,
+        "earlier": earlier,
+    }
+    return " or ".join(f'label_replace({promql}, "reason", "{name}", "reason", "")' for name, promql in values.items())
+
+
+_INIT_RESTARTS = _read_restarts("kube_pod_init_container_status_restarts_total")
+_ALL_RESTARTS = f'({_read_restarts(RESTARTS)} or label_replace({_INIT_RESTARTS}, "type", "init", "type", ""))'
+_RESTARTS_BY_WORKLOAD = _join_workloads("sum", _ALL_RESTARTS, "7d", ", pod, container, type, reason")
+CONTAINER_RESTARTS = f"{_RESTARTS_BY_WORKLOAD} or 0 * count({RESTARTS})"
+"""The series without labels tells a week without restarts from one without kube-state-metrics."""

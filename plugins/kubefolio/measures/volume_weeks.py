@@ -6,6 +6,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.catalogue import Catalogue
+from kubefolio.measures.peaks import Peaks, answer_beside
 from kubefolio.measures.promql import answer, read_volume_usage
 from kubefolio.model.usage.nodes import is_current
 
@@ -19,6 +20,7 @@ class VolumeWeek(NamedTuple):
     points: tuple[Point, ...]
     is_resized: bool | None
     """None if that isn't known."""
+    peaks: Peaks | None = None
 
 
 def read_volume_weeks(facts: FactSet, catalogue: Catalogue) -> dict[tuple[str, ...], VolumeWeek]:
@@ -27,9 +29,12 @@ def read_volume_weeks(facts: FactSet, catalogue: Catalogue) -> dict[tuple[str, .
     if isinstance(result, Missing):
         return {}
     resizes = read_volume_usage(facts, catalogue.by_id["volume.resized"])
+    highest = answer_beside(facts, catalogue, "volume.peak", "volume.week")
+    peaks = {series.labels: Peaks(series.points) for series in highest.known}
     weeks = {}
     for series in result.known:
         claim: tuple[str, ...] = tuple(value for _, value in series.labels)
         if is_current(facts, series.points, result.step_s):
-            weeks[claim] = VolumeWeek(series.points, resizes[claim] > _RESIZED if claim in resizes else None)
+            is_resized = resizes[claim] > _RESIZED if claim in resizes else None
+            weeks[claim] = VolumeWeek(series.points, is_resized, peaks.get(series.labels))
     return weeks

@@ -127,8 +127,17 @@ def _list_container_runs(
     return tuple(runs)
 
 
-def _count_restarts(statuses: Statuses | None, init_statuses: Statuses | None) -> int:
-    return sum(status.restart_count for status in (*(statuses or ()), *(init_statuses or ())))
+def _count_restarts(
+    statuses: Statuses | None, init_statuses: Statuses | None, init_containers: list[InitContainerWire] | None
+) -> int:
+    """Return a pod's restarts. As in kubectl, init containers other than sidecars count until all have succeeded."""
+    counted = list(init_statuses or ())
+    if counted:
+        sidecars = {container.name for container in init_containers or () if container.restart_policy == "Always"}
+        ends = [status.state and status.state.terminated for status in counted if status.name not in sidecars]
+        if all(end and not end.exit_code for end in ends):
+            counted = [status for status in counted if status.name in sidecars]
+    return sum(status.restart_count for status in (*(statuses or ()), *counted))
 
 
 def _is_of_workload(owners: list[OwnerReference] | None) -> bool:
@@ -446,7 +455,7 @@ KINDS = (
         ),
         sizes=convert(list_sizes, "spec.containers", "spec.initContainers"),
         container_runs=convert(_list_container_runs, _STATUSES, _INIT_STATUSES),
-        restarts=convert(_count_restarts, _STATUSES, _INIT_STATUSES),
+        restarts=convert(_count_restarts, _STATUSES, _INIT_STATUSES, "spec.initContainers"),
         reason=convert(reason, _STATUSES, "status.reason", _INIT_STATUSES, "status.conditions"),
         scheduler_message=convert(_read_scheduler_message, "status.phase", "spec.nodeName", "status.conditions"),
         failing_container=convert(_name_failing_container, _STATUSES, _INIT_STATUSES),

@@ -17,9 +17,11 @@ _CLOSE = 0.9
 _OVER = 1.02
 """A container at its limit can be measured a few pages above it."""
 _FAR_MORE = 3
-_LEAST_UNUSED_BYTES = 128 * 2**20
+_FAR_LESS = 2
+_LEAST_DIFFERENCE_BYTES = 128 * 2**20
+_LEAST_AT_STAKE_BYTES = 50 * 2**20
 
-Problem = Literal["killed", "over", "close", "no-request", "unused"]
+Problem = Literal["killed", "over", "close", "no-request", "low-request", "unused"]
 
 
 class Misfit(NamedTuple):
@@ -32,10 +34,13 @@ class Misfit(NamedTuple):
     highest_bytes: float
     """0 if it was killed before any sample."""
     killed_at: datetime | None = None
+    pods: int = 1
 
     @property
     def bytes_at_stake(self) -> float:
-        return self.container.memory_request - self.highest_bytes if self.problem == "unused" else self.highest_bytes
+        if self.problem in ("unused", "low-request"):
+            return abs(self.container.memory_request - self.highest_bytes)
+        return self.highest_bytes
 
 
 class FitJudge:
@@ -66,16 +71,20 @@ class FitJudge:
     def judge(self, application: Application, pods: Mapping[Key, Collection[Pod]]) -> Iterator[Misfit]:
         """Yield the containers of an application that don't fit, as its newest pods have them."""
         for key, running in group_pods(application, pods).items():
-            if not running or self._observed[key] < _LEAST_OBSERVED:
+            is_scheduled = key[0] == "CronJob"  # it mostly runs between two builds, and between two points
+            judged = pods.get(key, ()) if is_scheduled else running
+            if not judged or (self._observed[key] < _LEAST_OBSERVED and not is_scheduled):
                 continue
-            newest = max(running, key=lambda pod: pod.started_at or self._now)
+            newest = max(judged, key=lambda pod: pod.started_at or self._now)
             for container in newest.sizes:
                 highest = self._highest.get((key, container.name), 0)
                 is_long_watched = (key, container.name) in self._long_watched
-                if killed_at := self._find_kill(key, container, running):
+                if killed_at := self._find_kill(key, container, judged):
                     yield Misfit(application, key[2], container, "killed", highest, killed_at)
                 elif highest and is_long_watched and (problem := _find_problem(container, highest, newest)):
-                    yield Misfit(application, key[2], container, problem, highest)
+                    misfit = Misfit(application, key[2], container, problem, highest, pods=max(1, len(running)))
+                    if misfit.bytes_at_stake >= _LEAST_AT_STAKE_BYTES:
+                        yield misfit
 
     def _find_kill(self, key: Key, container: ContainerSize, pods: Collection[Pod]) -> datetime | None:
         """Return when a container last ran out of memory in the week. Prometheus also knows of pods that are gone."""
@@ -87,9 +96,12 @@ class FitJudge:
 def _find_problem(container: ContainerSize, highest: float, pod: Pod) -> Problem | None:
     if container.memory_limit and highest >= _CLOSE * container.memory_limit:
         return "over" if highest > _OVER * container.memory_limit else "close"
-    if not container.memory_request:
-        has_pods_request = pod.memory_request_bytes > sum(size.memory_request for size in pod.sizes)
-        return None if has_pods_request else "no-request"
-    is_far_more = container.memory_request >= max(_FAR_MORE * highest, highest + _LEAST_UNUSED_BYTES)
+    spare = max(0, pod.memory_request_bytes - sum(size.memory_request for size in pod.sizes))
+    reserved = container.memory_request + spare  # the pod or an init container may request more
+    if not reserved:
+        return "no-request"
+    if highest >= max(_FAR_LESS * reserved, reserved + _LEAST_DIFFERENCE_BYTES):
+        return "low-request"
+    is_far_more = container.memory_request >= max(_FAR_MORE * highest, highest + _LEAST_DIFFERENCE_BYTES)
     is_job = pod.owner is not None and pod.owner.kind == "Job"  # a short run has too few samples
     return "unused" if is_far_more and not is_job else None

@@ -113,12 +113,18 @@ def index_owners(applications: Collection[Application]) -> Mapping[Key, Applicat
 
 def sum_workloads(result: QueryResult, owners: Mapping[Key, Application]) -> Mapping[Application, tuple[Point, ...]]:
     """Return the usage of every application: the sum over its workloads, in order of time."""
-    parts = defaultdict[Application, list[tuple[Point, ...]]](list)
+    grouped = group_series(result, owners).items()
+    return {application: _add_up([series.points for series in own]) for application, own in grouped}
+
+
+def group_series(result: QueryResult, owners: Mapping[Key, Application]) -> Mapping[Application, list[Series]]:
+    """Return the series about each application's workloads, except those without points."""
+    grouped = defaultdict[Application, list[Series]](list)
     for series in result.known:
         for key in list_workload_keys(series):
-            if owner := owners.get(key):
-                parts[owner].append(series.points)
-    return {application: _add_up(of_workloads) for application, of_workloads in parts.items()}
+            if series.points and (owner := owners.get(key)):
+                grouped[owner].append(series)
+    return grouped
 
 
 def list_workload_keys(series: Series) -> list[Key]:

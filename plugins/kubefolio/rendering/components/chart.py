@@ -21,7 +21,9 @@ from markupsafe import Markup
 from kubefolio.core.language import current_language, localise, tr
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
+from kubefolio.measures.peaks import Peaks
 from kubefolio.rendering.components.encode import encode, fill, format_day
+from kubefolio.rendering.components.usage import qualify
 
 WEEK = timedelta(days=7)
 _DAY_S = 86400
@@ -91,9 +93,19 @@ class _Frame(dict[datetime, tuple[float, str]]):
 
 
 def draw_chart(
-    title: str, points: Sequence[Point], unit: Unit, window: Window, *, top: float = 0, marks: Sequence[Mark] = ()
+    title: str,
+    points: Sequence[Point],
+    unit: Unit,
+    window: Window,
+    *,
+    top: float = 0,
+    marks: Sequence[Mark] = (),
+    peaks: Peaks | None = None,
 ) -> Markup:
-    """Return a chart of points in order of time; nothing if none is in the window. `top` is the capacity, if any."""
+    """Return a chart of points in order of time; nothing if none is in the window. `top` is the capacity, if any.
+
+    Without `peaks`, nothing is known about the time between two points, and the words only describe the points.
+    """
     shown = points[bisect_left(points, window.start, key=_TIME) :]
     if not shown:
         return Markup()
@@ -128,7 +140,7 @@ def draw_chart(
         Markup().join(lines),
         line,
         frame.dates,
-        _describe_peak(peak, lowest if len(shown) > 1 else None, unit, window),
+        _describe_peak(peak, lowest if len(shown) > 1 else None, unit, window, peaks),
         Markup().join(legend),
     )
 
@@ -175,12 +187,24 @@ def _trace(points: Sequence[Point], frame: _Frame, divisor: float) -> str:
     return "".join(commands)
 
 
-def _describe_peak(peak: Point, lowest: float | None, unit: Unit, window: Window) -> str:
+def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window, peaks: Peaks | None) -> str:
     """Return the words below a chart. A single point has no lowest value."""
+    peak = max((*peaks.points, top), key=lambda point: (point.value, window.end - point.at)) if peaks else top
     amount = format_amount(peak.value, unit)
-    if lowest is not None and isclose(peak.value, lowest, rel_tol=_STEADY) and format_amount(lowest, unit) == amount:
+    is_flat = (
+        lowest is not None and isclose(peak.value, lowest, rel_tol=_STEADY) and format_amount(lowest, unit) == amount
+    )
+    if is_flat and peaks and not peaks.is_partial:
         return tr("Steady at {amount}", amount=amount)
-    return tr("Highest {amount}, on {day}", amount=amount, day=format_day(peak.at, window.end))
+    if is_flat:
+        return tr("All points at {amount}", amount=amount)
+    day = format_day(peak.at, window.end)
+    if not peaks:
+        return tr("Highest point {amount}, on {day}", amount=amount, day=day)
+    words = tr("Highest {amount}, on {day}", amount=qualify(amount, is_partial=peaks.is_partial), day=day)
+    if peaks.average_minutes:
+        return tr("{peak} ({minutes}-minute average)", peak=words, minutes=peaks.average_minutes)
+    return words
 
 
 def _write_label(value: float) -> str:

@@ -23,7 +23,8 @@ from kubefolio.measures import Measurement, measure_all
 from kubefolio.measures.applications import Measurements
 from kubefolio.measures.audit import PublicMeasurements
 from kubefolio.measures.availability import Day, Objective, Outage, list_days, list_outages
-from kubefolio.measures.pod_usage import build_pod_meter, index_current_usage
+from kubefolio.measures.peaks import Peaks, index_peaks
+from kubefolio.measures.pod_usage import build_pod_meter, index_current_usage, index_restarts
 from kubefolio.measures.promql import answer, read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
 from kubefolio.measures.volume_weeks import VolumeWeek, read_volume_weeks
@@ -36,6 +37,7 @@ from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods_with_runs
 from kubefolio.model.stack import Recognised, recognise_stack
 from kubefolio.model.usage.pods import CurrentUsage, PodMeter
+from kubefolio.model.usage.restarts import Restarts
 from kubefolio.model.usage.workloads import list_partly_watched
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.privacy.audit import withhold_audit
@@ -247,6 +249,16 @@ class World:
     def usage(self) -> Mapping[Application, tuple[Use, ...]]:
         """CPU, memory and restarts of each application, in that order."""
         return index_usage(self.facts, self.site.catalogue, tuple(self.application_pages))
+
+    @cached_property
+    def peaks(self) -> Mapping[tuple[Application, str], Peaks]:
+        """The highest `cpu` and `memory` of each application in the last week."""
+        return index_peaks(self.facts, self.site.catalogue, self.application_pages)
+
+    @cached_property
+    def restarts(self) -> Mapping[Application, Restarts]:
+        """The restarts in the last week of each application whose pods or series tell."""
+        return index_restarts(self.facts, self.site.catalogue, self.application_pages)
 
     @cached_property
     def current_usage(self) -> Mapping[Application, CurrentUsage]:

@@ -18,6 +18,7 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.traffic import WINDOW_DAYS, Tally
 from kubefolio.measures.base import Measure, Measurement, format_value, take
+from kubefolio.measures.peaks import Peaks
 from kubefolio.measures.traffic import MEASURES, count_traffic
 from kubefolio.model.applications import Application
 from kubefolio.rendering.components.chart import Window, draw_chart
@@ -100,7 +101,7 @@ def _draw_days(tallies: tuple[Tally, ...], last_day: date) -> Markup:
     end = datetime.combine(last_day, time(), UTC)
     points = [Point(datetime.combine(tally.day, time(), UTC), round(tally.requests)) for tally in tallies]
     window = Window(end - (WINDOW_DAYS - 1) * day, end, int(day.total_seconds()))
-    return draw_chart(tr("Requests on each day"), points, "count", window)
+    return draw_chart(tr("Requests on each day"), points, "count", window, peaks=Peaks())
 
 
 def _list_bars(tallies: tuple[Tally, ...], last_day: date) -> tuple[tuple[int, int], ...]:

@@ -12,11 +12,13 @@ from kubefolio.core.terminal import format_command
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod, Stop, Workload
-from kubefolio.measures.promql import BY_ID, answer
+from kubefolio.measures.peaks import answer_beside
 from kubefolio.model.applications import Application
 from kubefolio.model.failure.losses import forecast_failures, judge_fate
 from kubefolio.model.ownership import key_of
 from kubefolio.model.status.workload_health import POD_FAILURES, list_nodes_down
+from kubefolio.model.usage.restarts import Restarts
+from kubefolio.model.usage.workloads import list_workload_keys
 from kubefolio.model.verdict import NotKnown
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.condition import Condition, list_lacking
@@ -115,7 +117,7 @@ def _list_pod_clues(world: World, application: Application, pod: Pod) -> Iterato
         yield Clue(tr("Last stop"), _describe_stop(pod.last_stop, world.observed_at))
     if pod.started_at and application.gitops and application.gitops.deployed_at:
         yield Clue(tr("Deployed"), _relate_deployment(application.gitops.deployed_at, pod.started_at))
-    if workload and world.site.shows_gaps and (memory := _describe_memory(world, workload)):
+    if workload and world.site.shows_gaps and (memory := _describe_memory(world, workload, pod)):
         yield Clue(tr("Memory"), memory)
     if pod.node:
         yield Clue(tr("Node"), _describe_node(world, pod.node))
@@ -151,19 +153,17 @@ def _relate_commit(committed_at: datetime, started_at: datetime) -> str:
     return tr("Last commit came {time} before the pod started", time=span)
 
 
-def _describe_memory(world: World, workload: Workload) -> str:
-    """Return the peak memory of the last week beside the limit; empty unless both are known."""
-    result = answer(world.facts, BY_ID["workload.memory"])
-    if isinstance(result, Missing):
+def _describe_memory(world: World, workload: Workload, pod: Pod) -> str:
+    """Return the failing container's peak memory of the last week beside its limit; empty unless both are known."""
+    name = pod.failing_container or (pod.last_stop.container if pod.last_stop else "")
+    if pod.last_stop and pod.last_stop.reason == "OOMKilled":  # no scrape may have seen its peak
         return ""
-    labels = {("namespace", workload.namespace), ("workload", workload.name)}
-    values: list[float] = []
-    for series in result.known:
-        if labels.issubset(series.labels):
-            values.extend(point.value for point in series.points)
-    peak = max(values, default=0)
-    limits = [container.limits.memory_bytes for container in workload.containers]
-    limit = sum(size for size in limits if not isinstance(size, Missing))
+    peak = 0.0
+    for series in answer_beside(world.facts, world.site.catalogue, "container.peaks").known:
+        is_its_memory = ("container", name) in series.labels and ("reason", "OOMKilled") not in series.labels
+        if is_its_memory and series.points and key_of(workload) in list_workload_keys(series):
+            peak = max(peak, series.points[-1].value)
+    limit = sum(size.memory_limit for size in pod.sizes if size.name == name)
     if not peak or not limit:
         return ""
     return tr("{size} of {limit} at most", size=format_size(peak), limit=format_size(limit))
@@ -211,19 +211,26 @@ def list_running_facts(world: World, application: Application) -> Iterator[Detai
             elif usage.source == "Prometheus":
                 cpu = tr("{cpu} (4-hour average)", cpu=cpu)
             yield Detail(tr("CPU and memory"), f"{cpu}, {memory}")
-    _cpu, _memory, restarts = world.usage[application]
-    if not world.conditions[application].pod and not isinstance(restarts.points, Missing):
-        if count := round(sum(point.value for point in restarts.points)):
-            yield Detail(tr("Restarts, last 7 days"), str(count))
-        elif not _has_restarted(application, since=restarts.points[0].at):  # Prometheus may not watch every pod
-            yield Detail(tr("Restarts, last 7 days"), tr("None"))
+    if not world.conditions[application].pod and application in world.restarts:
+        yield _describe_restarts(world, application)
     if created := [workload.created_at for workload in application.workloads if workload.created_at]:
         yield Detail(tr("In this cluster since"), format_day(min(created), world.observed_at))
 
 
-def _has_restarted(application: Application, since: datetime) -> bool:
-    stops = [pod.last_stop for pod in application.pods if pod.restarts and pod.last_stop]
-    return any(stop.at and stop.at >= since for stop in stops)
+def _describe_restarts(world: World, application: Application) -> Detail:
+    """Return the restarts of the last week; if nothing dates those of the current pods, all since they started."""
+    restarts = world.restarts[application]
+    started_at = min((pod.started_at for pod in application.pods if pod.started_at), default=None)
+    if restarts.is_partial and (restarts.is_of_current_pods or not restarts.number) and started_at:
+        restarts = Restarts(sum(pod.restarts for pod in application.pods), started_at, is_of_current_pods=True)
+    text = tr("None")
+    if restarts.number or restarts.is_partial:
+        text = qualify(str(restarts.number), is_partial=restarts.is_partial)
+    if restarts.is_of_current_pods:
+        text = tr("{restarts} in its current pods", restarts=text)
+    if restarts.since:
+        return Detail(tr("Restarts since {day}", day=format_day(restarts.since, world.observed_at)), text)
+    return Detail(tr("Restarts, last 7 days"), text)
 
 
 def warn_of_failed_jobs(application: Application) -> Iterator[Note]:
@@ -244,9 +251,8 @@ def warn_of_memory(world: World, application: Application) -> Iterator[Note]:
     if not worst or not worst.restarts or not worst.last_stop:
         return
     stop = worst.last_stop
-    text = trn(
-        "{name} was restarted {count} time.", "{name} was restarted {count} times.", worst.restarts, name=stop.container
-    )
+    count = stop.restarts if isinstance(stop.restarts, int) and stop.restarts else worst.restarts
+    text = trn("{name} was restarted {count} time.", "{name} was restarted {count} times.", count, name=stop.container)
     stops = [pod.last_stop for pod in killed if pod.last_stop and pod.last_stop.container == stop.container]
     if times := [other.at for other in stops if other.at]:
         text += " " + tr("The last time was on {day}.", day=format_day(max(times), world.observed_at))

@@ -6,10 +6,12 @@ from collections.abc import Iterator
 
 from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.facts.base import Missing
+from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.facts.workloads import Stop
 from kubefolio.model.applications import Application
 from kubefolio.model.reach.ports import NO_ADDRESS
 from kubefolio.model.status.gateways import list_dead_proxies, list_gateways
+from kubefolio.model.usage.restarts import Restarts
 from kubefolio.rendering.components.chart import WEEK
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.application.delivery import warn_of_sync
@@ -67,14 +69,26 @@ def _warn_of_restarts(world: World, application: Application) -> Iterator[Note]:
         return
     stops = list_recent_stops(world, application)
     times = [stop.at for stop in stops if stop.at and stop.reason != _NODE_RESTARTED]
-    count = count_restarts(world, application)
+    restarts = world.restarts.get(application)
     sentences = []
-    if isinstance(count, int) and count and (times or not stops):
-        sentences.append(trn("{count} restart in the last 7 days.", "{count} restarts in the last 7 days.", count))
+    if restarts and restarts.number and (times or not stops):
+        sentences.append(_word_restarts(world, restarts))
     if times:
         sentences.append(tr("The last time was on {day}.", day=format_day(max(times), world.observed_at)))
     if sentences:
         yield Note(tr("It restarted this week"), " ".join(sentences))
+
+
+def _word_restarts(world: World, restarts: Restarts) -> str:
+    count = restarts.number
+    if restarts.is_partial:
+        return trn(
+            "At least {count} restart in the last 7 days.", "At least {count} restarts in the last 7 days.", count
+        )
+    if restarts.since:
+        day = format_day(restarts.since, world.observed_at)
+        return trn("{count} restart since {day}", "{count} restarts since {day}", count, day=day) + "."
+    return trn("{count} restart in the last 7 days.", "{count} restarts in the last 7 days.", count)
 
 
 def has_run_out_of_memory(world: World, application: Application) -> bool:
@@ -90,8 +104,6 @@ def list_recent_stops(world: World, application: Application) -> list[Stop]:
 
 
 def count_restarts(world: World, application: Application) -> int | Missing:
-    """Return the restarts that Prometheus has seen in the last 7 days, also those of pods that are gone."""
-    _cpu, _memory, restarts = world.usage[application]
-    if isinstance(restarts.points, Missing):
-        return restarts.points
-    return round(sum(point.value for point in restarts.points))
+    """Return the restarts that are known to be in the last 7 days, also those of pods that are gone."""
+    restarts = world.restarts.get(application)
+    return restarts.number if restarts else NO_SERIES

@@ -9,7 +9,9 @@ from markupsafe import Markup
 
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
+from kubefolio.facts.metrics import Point
 from kubefolio.facts.workloads import Pod
+from kubefolio.measures.peaks import Peaks
 from kubefolio.measures.queries import STEP_OF_USE_S
 from kubefolio.model.applications import Application
 from kubefolio.model.usage.pods import list_running
@@ -43,7 +45,13 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
             points = use.points
             if resource is CPU and world.partly_watched:
                 points = tuple(point for point in points if point.at not in world.partly_watched)
-            if drawing := draw_chart(title, points, use.unit, window, marks=list(_list_marks(resource, running))):
+            peaks = world.peaks.get((application, resource.name))
+            if peaks and now:
+                peaks = peaks._replace(points=[*peaks.points, Point(window.end, now.value)])
+            elif now and all(now.value > point.value for point in points):
+                peaks = Peaks([Point(window.end, now.value)], is_partial=True)
+            marks = list(_list_marks(resource, running))
+            if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks):
                 yield UsageChart(title, amount, "", drawing)
     if not (world.volume_weeks and application.claims):
         return
@@ -52,7 +60,7 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
         detail = tr("of {size}", size=format_size(volume.measured_size))
         if volume.own_bytes is None:
             detail = f"{detail}, {tr('whole file system')}"
-        drawing = draw_chart(tr("In use"), week.points, "bytes", window, top=volume.measured_size)
+        drawing = draw_chart(tr("In use"), week.points, "bytes", window, top=volume.measured_size, peaks=week.peaks)
         yield UsageChart(volume.claim.name, format_size(volume.used or 0), detail, drawing)
 
 

@@ -31,7 +31,7 @@ class FitRow(NamedTuple):
 
 
 def list_misfits(world: World) -> tuple[list[FitRow], int]:
-    """Return the rows with the most at stake, the largest container first, and how many more there are."""
+    """Return the containers that were killed, then those with the most memory at stake, and how many more there are."""
     queries = world.site.catalogue.by_id
     peaks = answer(world.facts, queries["container.peaks"])
     memory = answer(world.facts, queries["workload.memory"])
@@ -43,8 +43,8 @@ def list_misfits(world: World) -> tuple[list[FitRow], int]:
     judge = FitJudge(peaks, memory, now)
     found = [misfit for application in world.application_pages for misfit in judge.judge(application, world.pods)]
     misfits = [misfit for misfit in found if not is_hidden(misfit.workload, misfit.container.name)]
-    misfits.sort(key=lambda misfit: (misfit.problem != "killed", misfit.problem not in _URGENT, -misfit.bytes_at_stake))
-    chosen = sorted(misfits[:_MOST], key=lambda misfit: -misfit.highest_bytes)
+    misfits.sort(key=lambda misfit: (misfit.problem != "killed", -misfit.bytes_at_stake * misfit.pods))
+    chosen = misfits[:_MOST]
     return [_describe(world, misfit) for misfit in chosen], len(misfits) - len(chosen)
 
 
@@ -83,4 +83,6 @@ def _word(world: World, misfit: Misfit) -> str:
         return tr("Came close to its limit")
     if misfit.problem == "no-request":
         return tr("The scheduler doesn't count this memory")
+    if misfit.problem == "low-request":
+        return tr("Used {size} more than it requests", size=format_size(misfit.bytes_at_stake))
     return tr("Reserves {size} more in each pod", size=format_size(misfit.bytes_at_stake))

@@ -10,9 +10,10 @@ from markupsafe import Markup
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import NO_SERIES, Point
+from kubefolio.measures.peaks import Peaks, answer_beside
 from kubefolio.measures.promql import answer, latest
 from kubefolio.measures.queries import HOUR_S
-from kubefolio.measures.usage import add_up_week, find_node_total
+from kubefolio.measures.usage import add_up_peaks, add_up_week, find_node_total
 from kubefolio.model.usage.nodes import NodeTotal, is_current
 from kubefolio.rendering.components.chart import Mark, draw_chart
 from kubefolio.rendering.pages.base import World
@@ -74,9 +75,20 @@ def _draw_week(world: World, resource: Resource, total: Total, week: Sequence[Po
     if now and by_time and not (week and _has_removed_nodes(world)):
         amounts = [Point(at, then.share * then.size) for at, then in by_time.items() if not then.left_out]
         if len(amounts) >= _MOSTLY * len(by_time):
-            return draw_chart(title, amounts, resource.unit, window, top=now.size, marks=_list_marks(total, now.size))
+            marks = _list_marks(total, now.size)
+            peaks = _read_peaks(world, resource)
+            return draw_chart(title, amounts, resource.unit, window, top=now.size, marks=marks, peaks=peaks)
         week = [Point(at, then.share) for at, then in by_time.items()]
     return draw_chart(title, week, "ratio", window, top=1, marks=_list_marks(total, 1))
+
+
+def _read_peaks(world: World, resource: Resource) -> Peaks | None:
+    if resource is DISK:
+        return None
+    query, minutes = ("node.cpu_peak", 15) if resource is CPU else ("node.memory_average", 5)
+    result = answer_beside(world.facts, world.site.catalogue, query, f"node.{resource.name}")
+    points = add_up_peaks(world.facts, resource.name, result)
+    return Peaks(points, average_minutes=minutes) if points else None
 
 
 def _list_marks(total: Total, whole: float) -> list[Mark]:

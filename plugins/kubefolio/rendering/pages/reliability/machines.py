@@ -15,6 +15,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
+from kubefolio.measures.peaks import Peaks, answer_beside
 from kubefolio.measures.promql import answer
 from kubefolio.measures.queries import HOUR_S
 from kubefolio.model.usage.nodes import index_by_node
@@ -63,8 +64,9 @@ class MachineTable:
 def build_machine_table(world: World) -> MachineTable:
     """Return the usage of all nodes, or of the fullest in a large cluster."""
     columns = [read_node_usage(world, resource.query) for resource in USES]
+    between = [_read_peaks(world, resource.query) for resource in USES]
     peaks: dict[str, float] = defaultdict(float)
-    for column in columns:
+    for column in (*columns, *between):
         for name, points in column.items():
             peaks[name] = max(peaks[name], *(point.value for point in points))
     names = sorted(peaks)
@@ -77,7 +79,10 @@ def build_machine_table(world: World) -> MachineTable:
         )
     rows = {}
     for name in names:
-        rows[name] = [_draw_usage(world, use, column.get(name, ())) for use, column in zip(USES, columns, strict=True)]
+        rows[name] = [
+            _draw_usage(world, use, column.get(name, ()), highest.get(name, ()))
+            for use, column, highest in zip(USES, columns, between, strict=True)
+        ]
     return MachineTable([_title(world, resource) for resource in USES], rows, note)
 
 
@@ -86,12 +91,20 @@ def read_node_usage(world: World, query: str) -> dict[str, tuple[Point, ...]]:
     return index_by_node(world.facts, answer(world.facts, world.site.catalogue.by_id[query]))
 
 
-def _draw_usage(world: World, resource: Resource, points: Sequence[Point]) -> UsageCell:
+def _read_peaks(world: World, query: str) -> dict[str, tuple[Point, ...]]:
+    if query == "node.disk":
+        return {}
+    return index_by_node(world.facts, answer_beside(world.facts, world.site.catalogue, f"{query}_peak", query))
+
+
+def _draw_usage(world: World, resource: Resource, points: Sequence[Point], highest: Sequence[Point]) -> UsageCell:
     """Return a chart of the week, and the peak."""
     if not points:
         return UsageCell(Markup(), tr("not measured"))
-    peak = max(point.value for point in points)
-    drawing = draw_chart(tr(resource.title), points, "ratio", world.find_week(HOUR_S), top=1)
+    peak = max(point.value for point in (*points, *highest))
+    minutes = 15 if resource.query == "node.cpu" else 0
+    peaks = Peaks(highest, average_minutes=minutes) if highest else None
+    drawing = draw_chart(tr(resource.title), points, "ratio", world.find_week(HOUR_S), top=1, peaks=peaks)
     return UsageCell(drawing, format_percent(peak, 0))
 
 
