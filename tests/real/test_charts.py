@@ -147,6 +147,12 @@ FITS = {
         [use("generous", spike(100, 1024))],
         ["1 GiB", "request 4 GiB", "Reserves 3 GiB more in each pod"],
     ),
+    "modest": (
+        [container(request=128)],
+        [use("modest", spike(100, 1152))],
+        ["1.1 GiB", "request 128 MiB", "Used 1 GiB more than it requests"],
+    ),
+    "tiny-without-request": ([container()], [use("tiny-without-request", {4 * DAY: 3})], None),
     "tiny": ([container(request=32)], [use("tiny", {ALWAYS: 3})], None),
     "young": ([container(request=4096)], [use("young", {3 * DAY - HOUR: 100})], None),
     "rarely-seen": ([container(request=4096)], [use("rarely-seen", {6 * DAY: 100, 5 * DAY: None, DAY: 100})], None),
@@ -314,7 +320,7 @@ def test_a_reader_finds_the_stores_values_and_dates_in_a_chart(store, name):
     assert all(min(abs(minute - other) for other in drawn) < 4 * HOUR for minute in truth)
 
     highest = max(truth, key=truth.get)
-    amount, day = re.fullmatch("Highest (.+), on (.+)", chart.words).groups()
+    amount, day = re.fullmatch(r"Highest (?:point |≥ )?(.+), on (\d+ \w+).*", chart.words).groups()
     assert (read_amount(amount), day) == (pytest.approx(truth[highest], rel=0.01), name_day(highest))
 
 
@@ -343,13 +349,17 @@ def test_a_container_is_listed_if_a_weeks_samples_show_that_it_does_not_fit(stor
     assert read_rows(store.show(name), FIT, "Highest", "Set to", "Finding").get(name) == FITS[name][2]
 
 
+def test_an_unused_request_ranks_by_its_size_and_not_by_the_usage(store):
+    assert list(read_rows(store.show("modest", "generous", "no-request"), FIT)) == ["generous", "modest", "no-request"]
+
+
 def test_a_row_names_the_sidecar(store):
     assert read_texts(store.show("sidecar"), "#fit tbody th") == ["sidecar proxy"]
 
 
-def test_ten_rows_have_the_largest_first_and_keep_a_small_container_that_was_killed(store):
+def test_ten_rows_have_a_killed_container_first_and_then_the_most_at_stake(store):
     page = store.show(*CROWD, "replaced")
-    assert list(read_rows(page, FIT)) == [*(f"crowd-{number}" for number in range(11, 2, -1)), "replaced"]
+    assert list(read_rows(page, FIT)) == ["replaced", *(f"crowd-{number}" for number in range(11, 2, -1))]
     assert "2 more containers are not listed" in page
 
 

@@ -183,7 +183,7 @@ _KILLED_AT = (
 _HIGHEST = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[3d]))"
 _HIGHEST_BEFORE = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[4d] offset 3d))"
 _PEAKS = (
-    f'{_HIGHEST} or label_replace({_HIGHEST_BEFORE}, "reason", "earlier", "reason", "")'
+    f'{_HIGHEST} or label_replace({_HIGHEST_BEFORE}, "reason", "earlier", "", "")'
     f" or max_over_time(({_KILLED_AT})[7d:10m])"
 )
 CONTAINER_PEAKS = _join_workloads("max", f"({_PEAKS})", "7d", ", container, reason")
@@ -216,11 +216,11 @@ def _read_restarts(counter: str) -> str:
         "highest": highest,
         "earlier": earlier,
     }
-    return " or ".join(f'label_replace({promql}, "reason", "{name}", "reason", "")' for name, promql in values.items())
+    return " or ".join(f'label_replace({promql}, "reason", "{name}", "", "")' for name, promql in values.items())
 
 
 _INIT_RESTARTS = _read_restarts("kube_pod_init_container_status_restarts_total")
-_ALL_RESTARTS = f'({_read_restarts(RESTARTS)} or label_replace({_INIT_RESTARTS}, "type", "init", "type", ""))'
+_ALL_RESTARTS = f'({_read_restarts(RESTARTS)} or label_replace({_INIT_RESTARTS}, "type", "init", "", ""))'
 _RESTARTS_BY_WORKLOAD = _join_workloads("sum", _ALL_RESTARTS, "7d", ", pod, container, type, reason")
 CONTAINER_RESTARTS = f"{_RESTARTS_BY_WORKLOAD} or 0 * count({RESTARTS})"
 """The series without labels tells a week without restarts from one without kube-state-metrics."""

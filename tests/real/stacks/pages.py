@@ -35,6 +35,7 @@ _COLUMNS = {
     "Pods": "pods",
 }
 _AMOUNT = re.compile(r"(?P<bound>≥ |< |under )?(?P<number>-?\d[\d,]*(\.\d+)?) ?(?P<unit>%|CPU|[KMGTP]?i?B)?")
+_PEAK = r"(?:Highest(?: point)?|Steady at|All points at) (.+)"
 _BYTES = {unit: 1024**power for power, unit in enumerate(("B", "KiB", "MiB", "GiB", "TiB", "PiB"))}
 
 
@@ -180,7 +181,7 @@ def _read_nodes(metrics: Tag, names: dict[str, str]) -> _Numbers:
     for heading, cells in _list_rows(metrics, "#nodes .kf-use"):
         strangers += heading not in names
         for resource, text in zip(("cpu", "memory", "disk"), cells.values(), strict=True):
-            yield f"peak/{names.get(heading)}/{resource}", _find_amount(r"(?:Highest|Steady at) (.+)", text)
+            yield f"peak/{names.get(heading)}/{resource}", _find_amount(_PEAK, text)
     yield "node/rows-of-no-node", _read_amount(str(strangers))
 
 
@@ -208,7 +209,10 @@ def _read_inventory(application: str, row: dict[str, str]) -> _Numbers:
 def _read_application(application: str, page: Tag) -> _Numbers:
     details = {_read_text(detail, "dt"): _read_text(detail, "dd") for detail in page.select(".kf-short > div")}
     usage = details.get("CPU and memory") or details.get("Memory", "")
-    restarts = details.get("Restarts, last 7 days", "")
+    restarts = next((text for label, text in details.items() if label.startswith("Restarts")), "")
+    for chart in page.select(".kf-totals > div"):
+        if resource := _COLUMNS.get(_read_text(chart, "dt")):
+            yield f"page/{application}/peak/{resource}", _find_amount(_PEAK, _read_text(chart))
     yield f"page/{application}/cpu", _find_amount(r"^((≥ |< )?[\d.]+ CPU)", usage)
     yield f"page/{application}/memory", _find_amount(r"((≥ )?[\d.]+ [KMGT]?i?B)", usage)
     yield f"page/{application}/restarts", _read_amount(restarts.replace("None", "0"))

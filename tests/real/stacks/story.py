@@ -111,6 +111,18 @@ def _schedule_renovate() -> Workload:
     return Workload("renovate", "CronJob", "renovate", (replace(finished, succeeded_at=earlier.end), running))
 
 
+def _work_at_night() -> tuple[Workload, ...]:
+    """Return a container that's busy for 35 minutes, and a CronJob whose pod is gone. No point of a chart has them."""
+    indexing = Burst(Span(-172 * MINUTE, -137 * MINUTE), 1.2, 4 * GIB)
+    night = Span(-112 * MINUTE, -80 * MINUTE)
+    backup = Pod("kopia-29969955-b7d2x", BIRCH, (_run(0.6, 5, night),), "kopia-29969955", night.end, night.end)
+    return (
+        _deploy("photoprism", CEDAR, replace(_run(0.02, 0.15), bursts=(indexing,))),
+        Workload("kopia", "Deployment", "kopia-server", (_replica("kopia-server", BIRCH, _run(0.01, 0.05)),)),
+        Workload("kopia", "CronJob", "kopia", (backup,)),
+    )
+
+
 def _migrate_wiki() -> tuple[Workload, ...]:
     """Return a Deployment that was rolled out hours ago, with one volume on two nodes, and a Job that just ended."""
     roll_out = -2 * HOUR
@@ -151,6 +163,7 @@ def _make_cluster(cached_gib: float) -> Cluster:
         _restart_paperless(),
         _restart_mealie(),
         _schedule_renovate(),
+        *_work_at_night(),
         *_migrate_wiki(),
         _spread_log_agent(),
         _list_static_pods(),

@@ -10,7 +10,6 @@ from tests.real.stacks.objects import REQUESTED_BYTES, REQUESTED_CORES
 from tests.real.stacks.pages import CLUSTER_ROW, OTHER_APPLICATIONS, OUTSIDE_PODS, OWN_PODS
 from tests.real.stacks.parts import (
     DAY,
-    HOUR,
     MINUTE,
     POD_START_S,
     Cluster,
@@ -23,6 +22,8 @@ from tests.real.stacks.parts import (
 from tests.real.stacks.samples import HISTORY
 
 _WINDOW_S = 15 * MINUTE
+_MINUTES = range(int(HISTORY.start) + _WINDOW_S, 0, MINUTE)
+_BUSY_AT_NIGHT = ("photoprism", "kopia")
 _RANKED = {"memory": 8, "cpu": 3}
 """The ranking has so many of the largest users of each resource."""
 _RANKED_VOLUMES = 5
@@ -135,13 +136,16 @@ def _list_nodes(cluster: Cluster, now: float) -> _Truths:
 
 
 def _find_peak(cluster: Cluster, node: Machine, resource: str) -> Truth:
-    """Return the highest share in a node's chart, which has one point for each hour, at any of its minutes."""
-    first = int(HISTORY.start) + _WINDOW_S
-    uses = [_use_of_node(cluster, node, resource, time) for time in range(first, 0, MINUTE)]
-    size = _size_of_node(node, resource)
-    least = min(uses[: HOUR // MINUTE]) / size
-    most = max(uses) / size
-    return Truth((least + most) / 2, (most - least) / 2, _OF_HOSTS, is_optional=not node.is_up)
+    """Return the highest share of a node, at any minute."""
+    most = max(_use_of_node(cluster, node, resource, time) for time in _MINUTES)
+    return Truth(most / _size_of_node(node, resource), needs=_OF_HOSTS, is_optional=not node.is_up)
+
+
+def _find_peak_of_pods(pods: list[Pod], resource: str) -> Truth:
+    """Return the most that pods used together. Of several containers, a minimum that covers the largest will do."""
+    total = max(_use_of_pods(pods, resource, time + 1) for time in _MINUTES)
+    largest = max(_use_of_pods([pod], resource, time + 1) for pod in pods for time in _MINUTES)
+    return Truth(total, total - largest, may_be_lower_bound=len(pods) > 1)
 
 
 def _use_of_applications(cluster: Cluster, applications: Iterable[str], resource: str, now: float) -> Truth:
@@ -169,9 +173,9 @@ def _list_application(cluster: Cluster, application: str, now: float) -> _Truths
     pods = _list_pods(cluster, application)
     restarts = [run.span.start for pod in pods for runs in pod.group_runs().values() for run in runs[1:]]
     is_failing = any(not pod.node.is_up for pod in pods)  # its page has the failure instead
-    last_event = max(min(pod.span.start for pod in pods), *restarts, -DAY)
-    is_recent = last_event > -4 * HOUR  # restarts are from a range query, whose end may be moved back so far
-    yield f"page/{application}/restarts", Truth(len(restarts), is_optional=is_failing or is_recent)
+    yield f"page/{application}/restarts", Truth(len(restarts), is_optional=is_failing)
+    for resource in _RESOURCES if application in _BUSY_AT_NIGHT else ():
+        yield f"page/{application}/peak/{resource}", _find_peak_of_pods(pods, resource)
 
 
 def rank_applications(cluster: Cluster, now: float) -> list[str]:

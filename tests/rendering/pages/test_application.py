@@ -36,7 +36,7 @@ def test_crash_shows_exit_code_and_next_command() -> None:
     assert (page.condition.says, page.crash.restarts, page.crash.every) == ("is crashing", 214, "5 minutes")
     clues = {clue.label: clue.text for clue in page.clues}
     assert clues["Last stop"] == "Error, exit code 1, 22 Nov, 11:57"
-    assert clues["Memory"] == "409.7\N{NO-BREAK SPACE}MiB of 1\N{NO-BREAK SPACE}GiB at most"
+    assert clues["Memory"] == "411.3\N{NO-BREAK SPACE}MiB of 1\N{NO-BREAK SPACE}GiB at most"
     assert clues["Git"] == "Last commit came 3 hours after the pod started"
     assert clues["What to check next"] == "kubectl logs -n paperless-ngx deployment/paperless-ngx -c paperless-ngx -p"
     assert not views()["immich"].clues
@@ -138,10 +138,11 @@ def test_unread_resources_are_never_shown_as_none() -> None:
 
 
 def test_restarts_missing_in_prometheus_are_not_zero() -> None:
-    assert dict(views()["immich"].short)["Restarts, last 7 days"] == "None"
+    assert "None in its current pods" in dict(views(lacking="queries")["immich"].short).values()
     longhorn = views()["longhorn"]
     assert "20 Nov" in dict(longhorn.notes)["It ran out of memory"]
-    assert "Restarts, last 7 days" not in dict(longhorn.short)
+    (restarts,) = (value for label, value in longhorn.short if label.startswith("Restarts"))
+    assert "None" not in restarts
 
 
 def test_public_page_hides_missing_protections_by_default() -> None:

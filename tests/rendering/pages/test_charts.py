@@ -61,18 +61,18 @@ def test_the_axis_has_three_different_labels_and_room_for_any_values(values, uni
 
 
 def test_only_an_idle_application_has_a_highest_value_of_0_cpu():
-    assert draw([0, 0], "cores").words == "Steady at 0 CPU"
-    assert not draw([0.001, 0.003], "cores").words.startswith("Highest 0 CPU")
+    assert draw([0, 0], "cores").words == "All points at 0 CPU"
+    assert not draw([0.001, 0.003], "cores").words.startswith("Highest point 0 CPU")
 
 
 @pytest.mark.parametrize(
     ("values", "unit", "words"),
     [
-        ([0.99, 0.996], "ratio", "Highest 99.60%"),
-        ([0.25, 0.5], "count", "Highest 0.5,"),
-        ([10.4, 12.6], "count", "Highest 12.6,"),
-        ([1_000_000, 1_000_005], "count", "Highest 1,000,005,"),
-        ([-0.0, 0], "count", "Steady at 0"),
+        ([0.99, 0.996], "ratio", "Highest point 99.60%"),
+        ([0.25, 0.5], "count", "Highest point 0.5,"),
+        ([10.4, 12.6], "count", "Highest point 12.6,"),
+        ([1_000_000, 1_000_005], "count", "Highest point 1,000,005,"),
+        ([-0.0, 0], "count", "All points at 0"),
     ],
 )
 def test_the_highest_value_keeps_the_decimals_that_matter(values, unit, words):
@@ -105,7 +105,7 @@ def test_the_clusters_chart_is_in_percent_after_a_node_was_removed(removed, is_i
     count = BY_ID["cluster.removed_nodes"].answered((Series((), (Point(NOW, removed),)),))
     facts = replace_fact(facts, queries=replace_fact(facts.queries, value=(*facts.queries.known, week, count)))
     _cpu, memory, *_ = read_charts(show(facts), ".kf-totals")
-    assert (memory.words == "Steady at 40%") == is_in_percent
+    assert (memory.words == "All points at 40%") == is_in_percent
 
 
 def test_the_longer_view_has_a_gap_where_a_day_has_no_record():
@@ -118,7 +118,7 @@ def test_the_longer_view_has_a_gap_where_a_day_has_no_record():
         drawn = [[(round(60 - 60 * place), round(share, 3)) for place, share in run] for run in chart.runs]
         assert drawn == [[(age, round(0.9 - age / 1000, 3)) for age in run] for run in runs]
         assert chart.dates == ["21 Sep", "11 Oct", "31 Oct", "20 Nov"]
-        assert chart.words == "Highest 90%, on 20 Nov"
+        assert chart.words == "Highest point 90%, on 20 Nov"
 
 
 @pytest.mark.parametrize(("days_ago", "is_offered"), [((), False), (range(8), False), (range(9), True), ([400], False)])
@@ -201,7 +201,7 @@ def test_the_owners_chart_has_no_line_of_a_hidden_application(tmp_path):
     facts = replace_fact(facts, queries=replace_fact(facts.queries, value=(*facts.queries.known, result)))
     facts = public(facts, names=Choice(publish=("shop",), hide=("diary",)))
     (drawn,) = read_charts(show(facts, Site(catalogue=catalogue)), ".kf-own")
-    assert drawn.words == "Steady at 1"
+    assert drawn.words == "All points at 1"
 
 
 def test_a_container_with_a_private_name_is_listed_by_its_alias():

@@ -146,7 +146,7 @@ def test_the_totals_have_charts_although_only_the_nodes_have_series():
     results = tuple(result for result in facts.queries.known if not result.id.startswith("cluster."))
     page = show(replace(facts, queries=replace(facts.queries, value=results)))
     charts = read_charts(page, ".kf-totals")
-    assert [chart.words for chart in charts] == ["Steady at 4 CPU", "Steady at 8 GiB"]
+    assert [chart.words for chart in charts] == ["All points at 4 CPU", "All points at 8 GiB"]
     assert charts == read_charts(show(facts), ".kf-totals")[:2]
 
 

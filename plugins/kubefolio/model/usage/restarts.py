@@ -9,6 +9,7 @@ from kubefolio.facts.metrics import Series
 from kubefolio.facts.workloads import Pod
 
 _WEEK = timedelta(days=7)
+_STEP = timedelta(hours=4)
 
 
 class Restarts(NamedTuple):
@@ -37,7 +38,7 @@ def count_week(
     is_partial = False
     for pod in pods:
         counter = by_pod[pod.namespace, pod.name]
-        if pod.started_at and pod.started_at < start:
+        if not pod.started_at or pod.started_at < start:
             number, is_exact = _count_in_old_pod(pod, counter, start, has_whole_week=has_whole_week)
             of_current += number
             is_partial |= not is_exact
@@ -53,6 +54,8 @@ def count_week(
     is_unwatched = not has_whole_week and since != watched_since
     if of_gone and is_unwatched:
         return Restarts(of_current + of_gone, None, is_partial=True)
+    if of_gone and since - _STEP > start:  # they may be from the step before the first point
+        since -= _STEP
     return Restarts(of_current + of_gone, since if since > start else None, is_partial, is_unwatched)
 
 

@@ -218,10 +218,11 @@ def list_running_facts(world: World, application: Application) -> Iterator[Detai
 
 
 def _describe_restarts(world: World, application: Application) -> Detail:
-    """Return the restarts of the last week; if nothing dates those of the current pods, all since they started."""
+    """Return the restarts of the last week; if Prometheus doesn't know it, all that the current pods count."""
     restarts = world.restarts[application]
     started_at = min((pod.started_at for pod in application.pods if pod.started_at), default=None)
-    if restarts.is_partial and (restarts.is_of_current_pods or not restarts.number) and started_at:
+    is_undated = restarts.is_partial and not restarts.number
+    if started_at and (restarts.is_of_current_pods or is_undated):
         restarts = Restarts(sum(pod.restarts for pod in application.pods), started_at, is_of_current_pods=True)
     text = tr("None")
     if restarts.number or restarts.is_partial:

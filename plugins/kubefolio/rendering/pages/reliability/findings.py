@@ -10,6 +10,8 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
 from kubefolio.measures.base import format_value
+from kubefolio.measures.peaks import answer_beside
+from kubefolio.model.usage.nodes import index_by_node
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import RELIABILITY, relative
 from kubefolio.rendering.pages.base import World
@@ -32,6 +34,8 @@ def list_findings(world: World) -> tuple[Note, ...]:
 def _find_full_nodes(world: World) -> Iterator[Note]:
     """Yield a warning if the workers' peak memory wouldn't fit without the largest worker."""
     usage = read_node_usage(world, "node.memory")
+    averages = answer_beside(world.facts, world.site.catalogue, "node.memory_average", "node.memory")
+    busiest = index_by_node(world.facts, averages)
     sizes = []
     used_bytes = defaultdict(list)
     for node in filter(_takes_pods, seen(world.facts.nodes)):
@@ -39,8 +43,9 @@ def _find_full_nodes(world: World) -> Iterator[Note]:
         if isinstance(size, Missing) or node.name not in usage:
             return
         sizes.append(size)
-        for point in usage[node.name]:
-            used_bytes[point.at].append(point.value * size)
+        shares = {point.at: point.value for point in (*busiest.get(node.name, ()), *usage[node.name])}
+        for at, share_then in shares.items():
+            used_bytes[at].append(share_then * size)
     if len(sizes) <= 1:
         return
     totals = [sum(by_worker) for by_worker in used_bytes.values() if len(by_worker) == len(sizes)]
