@@ -46,7 +46,7 @@ def count_week(
         else:
             of_current += pod.restarts
             if counter["latest"] <= pod.restarts:  # what remains is of earlier pods with its name
-                counter.subtract(highest=counter["latest"])
+                counter["highest"] -= counter["latest"]
     gone = [counter for counter in by_pod.values() if counter["highest"] > 0]
     of_gone = sum(max(0, counter["highest"] - counter["earlier"]) for counter in gone)
     is_partial |= not has_whole_week and any(counter["earlier"] for counter in gone)
