@@ -1,4 +1,4 @@
-"""Which answers of Prometheus say what pods and applications use now, and how often they restarted."""
+"""Which answers of Prometheus say what pods and applications use now, their peaks, and how often they restarted."""
 
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
@@ -9,10 +9,10 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.catalogue import Catalogue
-from kubefolio.measures.peaks import answer_beside
 from kubefolio.measures.promql import answer
 from kubefolio.model.applications import Application
 from kubefolio.model.ownership import Key
+from kubefolio.model.usage.peaks import Peaks
 from kubefolio.model.usage.pods import CurrentUsage, PodMeter, prefer_complete
 from kubefolio.model.usage.restarts import Restarts, count_week
 from kubefolio.model.usage.workloads import WorkloadMeter, group_series, index_owners, sum_workloads
@@ -48,6 +48,36 @@ def index_current_usage(
             for application in applications
         }
     return {application: current for application, current in usage.items() if current}
+
+
+def answer_beside(facts: FactSet, catalogue: Catalogue, name: str, chart: str = "") -> QueryResult:
+    """Return the answer to a query that adds to a chart's; without series unless it's whole, and fits that chart."""
+    query = catalogue.by_id[name]
+    result = answer(facts, query)
+    replaced = {own.id for own in catalogue.own_queries}
+    is_about_other_series = chart in replaced and name not in replaced
+    if isinstance(result, Missing) or result.warnings or result.from_snapshot or is_about_other_series:
+        return query.answered(())
+    return result
+
+
+def index_peaks(
+    facts: FactSet, catalogue: Catalogue, applications: Collection[Application]
+) -> dict[tuple[Application, str], Peaks]:
+    """Return the peaks of each application's `cpu` and `memory`, which are those of single containers.
+
+    Adding up all containers for every minute of a week would cost Prometheus many times as much as all other queries.
+    """
+    owners = index_owners(applications)
+    counted = group_series(answer_beside(facts, catalogue, "workload.containers"), owners)
+    peaks = {}
+    for resource, minutes in (("cpu", 15), ("memory", 0)):
+        result = answer_beside(facts, catalogue, f"workload.{resource}_peak", f"workload.{resource}")
+        for application, of_workloads in group_series(result, owners).items():
+            points = [series.points[-1] for series in of_workloads]
+            containers = sum(series.points[-1].value for series in counted.get(application, ()))
+            peaks[application, resource] = Peaks(points, containers != 1, minutes)
+    return peaks
 
 
 def index_restarts(

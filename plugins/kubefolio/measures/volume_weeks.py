@@ -6,9 +6,10 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.catalogue import Catalogue
-from kubefolio.measures.peaks import Peaks, answer_beside
+from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.measures.promql import answer, read_volume_usage
 from kubefolio.model.usage.nodes import is_current
+from kubefolio.model.usage.peaks import Peaks
 
 _RESIZED = 1.02
 """A volume was resized if its size changed by more than this factor. That of a ZFS dataset varies slightly."""

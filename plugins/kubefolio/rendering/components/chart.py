@@ -21,7 +21,7 @@ from markupsafe import Markup
 from kubefolio.core.language import current_language, localise, tr
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
-from kubefolio.measures.peaks import Peaks
+from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.encode import encode, fill, format_day
 from kubefolio.rendering.components.usage import qualify
 

@@ -23,8 +23,7 @@ from kubefolio.measures import Measurement, measure_all
 from kubefolio.measures.applications import Measurements
 from kubefolio.measures.audit import PublicMeasurements
 from kubefolio.measures.availability import Day, Objective, Outage, list_days, list_outages
-from kubefolio.measures.peaks import Peaks, index_peaks
-from kubefolio.measures.pod_usage import build_pod_meter, index_current_usage, index_restarts
+from kubefolio.measures.pod_usage import build_pod_meter, index_current_usage, index_peaks, index_restarts
 from kubefolio.measures.promql import answer, read_volume_usage
 from kubefolio.measures.standard.score import Score, Scorecard
 from kubefolio.measures.volume_weeks import VolumeWeek, read_volume_weeks
@@ -36,6 +35,7 @@ from kubefolio.model.ownership import Key
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods_with_runs
 from kubefolio.model.stack import Recognised, recognise_stack
+from kubefolio.model.usage.peaks import Peaks
 from kubefolio.model.usage.pods import CurrentUsage, PodMeter
 from kubefolio.model.usage.restarts import Restarts
 from kubefolio.model.usage.workloads import list_partly_watched

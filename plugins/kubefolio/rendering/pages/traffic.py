@@ -18,9 +18,9 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.traffic import WINDOW_DAYS, Tally
 from kubefolio.measures.base import Measure, Measurement, format_value, take
-from kubefolio.measures.peaks import Peaks
 from kubefolio.measures.traffic import MEASURES, count_traffic
 from kubefolio.model.applications import Application
+from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.chart import Window, draw_chart
 from kubefolio.rendering.pages.base import World
 

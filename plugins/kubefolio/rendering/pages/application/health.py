@@ -12,7 +12,7 @@ from kubefolio.core.terminal import format_command
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod, Stop, Workload
-from kubefolio.measures.peaks import answer_beside
+from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.model.applications import Application
 from kubefolio.model.failure.losses import forecast_failures, judge_fate
 from kubefolio.model.ownership import key_of

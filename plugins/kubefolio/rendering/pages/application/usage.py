@@ -11,9 +11,9 @@ from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.workloads import Pod
-from kubefolio.measures.peaks import Peaks
 from kubefolio.measures.queries import STEP_OF_USE_S
 from kubefolio.model.applications import Application
+from kubefolio.model.usage.peaks import Peaks
 from kubefolio.model.usage.pods import list_running
 from kubefolio.rendering.components.chart import Mark, draw_chart
 from kubefolio.rendering.pages.base import World

@@ -10,11 +10,12 @@ from markupsafe import Markup
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import NO_SERIES, Point
-from kubefolio.measures.peaks import Peaks, answer_beside
+from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.measures.promql import answer, latest
 from kubefolio.measures.queries import HOUR_S
 from kubefolio.measures.usage import add_up_peaks, add_up_week, find_node_total
 from kubefolio.model.usage.nodes import NodeTotal, is_current
+from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.chart import Mark, draw_chart
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share

@@ -10,7 +10,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
 from kubefolio.measures.base import format_value
-from kubefolio.measures.peaks import answer_beside
+from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.model.usage.nodes import index_by_node
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import RELIABILITY, relative

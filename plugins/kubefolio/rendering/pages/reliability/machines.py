@@ -15,10 +15,11 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value
-from kubefolio.measures.peaks import Peaks, answer_beside
+from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.measures.promql import answer
 from kubefolio.measures.queries import HOUR_S
 from kubefolio.model.usage.nodes import index_by_node
+from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.chart import draw_chart
 from kubefolio.rendering.pages.base import World
 
