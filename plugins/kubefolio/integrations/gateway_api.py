@@ -177,7 +177,7 @@ def _read_rules(
     for key, references in joined.items():
         matched, middlewares = key
         own = tuple(backend for backend in backends(namespace, [*references]) if backend in permitted)
-        targets = read_targets(namespace, references)
+        targets = read_targets(namespace, (reference for reference in references if reference.weight != 0))
         read.append(
             RouteRule(
                 matched, own, middlewares, targets=targets, branches=tuple(branches[key]), paths=tuple(paths[key])
@@ -193,7 +193,7 @@ def _read_paths(namespace: str | None, rule: _HttpRuleWire) -> Iterator[RoutePat
         yield RoutePath(Text(path.value or ""), PATH_MATCHES.get(path.type, "prefix"), targets)
 
 
-def _read_tls_targets(namespace: str | None, rules: list[_RuleWire] | None) -> tuple[RoutePath, ...]:
+def _read_port_targets(namespace: str | None, rules: list[_RuleWire] | None) -> tuple[RoutePath, ...]:
     return tuple(RoutePath(targets=read_targets(namespace, rule.backend_refs or ())) for rule in rules or ())
 
 
@@ -259,7 +259,7 @@ GATEWAY_ROUTE: dict[str, str | Conversion] = ROUTE | {
     "labels": LABELS,
     "tls": constant(value=False),
 }
-_PORT_ROUTE = GATEWAY_ROUTE | {"hosts": constant(())}
+_PORT_ROUTE = GATEWAY_ROUTE | {"hosts": constant(()), "paths": convert(_read_port_targets, NAMESPACE, "spec.rules")}
 _LISTENER_SET = {
     "gateway": convert(_name_parent, NAMESPACE, "spec.parentRef"),
     "listeners": convert(_read_listeners, "spec.listeners"),
@@ -310,7 +310,7 @@ INTEGRATION = Integration(
             "tls_routes",
             f"{GATEWAY}/v1 {GATEWAY}/v1alpha3 {GATEWAY}/v1alpha2 TLSRoute",
             **GATEWAY_ROUTE
-            | {"tls": constant(value=True), "paths": convert(_read_tls_targets, NAMESPACE, "spec.rules")},
+            | {"tls": constant(value=True), "paths": convert(_read_port_targets, NAMESPACE, "spec.rules")},
         ),
         Kind("tcp_routes", f"{GATEWAY}/v1 {GATEWAY}/v1alpha2 TCPRoute", **_PORT_ROUTE),
         Kind("udp_routes", f"{GATEWAY}/v1 {GATEWAY}/v1alpha2 UDPRoute", **_PORT_ROUTE),

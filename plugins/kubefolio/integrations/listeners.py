@@ -14,7 +14,6 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, GatewayListener, ListenerSet, Route, Service
 from kubefolio.facts.routing import ParentRef, RouteRule
 from kubefolio.integrations.shared.addresses import covers
-from kubefolio.integrations.shared.backends import drop_wrong_ports
 from kubefolio.integrations.shared.decode import Text
 from kubefolio.integrations.shared.entrances import (
     WEB_PORTS,
@@ -127,12 +126,7 @@ def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
             yield Detachment(route, Missing("the route names no gateway", "absent"))
         for parent in parents:
             for outcome in _attach(facts, route, parent):
-                yield from _serve(facts, outcome) if isinstance(outcome, Attachment) else [outcome]
-
-
-def _serve(facts: FactSet, attachment: Attachment) -> Iterator[Attachment | Detachment]:
-    for outcome in drop_wrong_ports(facts, attachment):
-        yield from serve_at_gateway(facts, outcome) if isinstance(outcome, Attachment) else [outcome]
+                yield from serve_at_gateway(facts, outcome) if isinstance(outcome, Attachment) else [outcome]
 
 
 def _parse_parent(gateway: str) -> ParentRef:

@@ -16,6 +16,7 @@ from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.recogniser import Recogniser
 from kubefolio.model.draft import Draft
 from kubefolio.model.ownership import Key, key_of
+from kubefolio.model.reach.dead_ends import DEAD_ENDS
 from kubefolio.model.reach.declared import CHARTS_ADD_MORE
 from kubefolio.model.reach.ports import NO_ADDRESS, listens_on_nodes, widest
 from kubefolio.model.reach.statements import OPTION
@@ -43,13 +44,13 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
     own = {Backend(service.namespace, service.name) for service in draft.services}
     for route in draft.routes:
         names_own_service = not own.isdisjoint(route.backends)
-        for way in route.ways:
+        for way in _drop_dead_ends(route.ways, own):
             leads_somewhere = way.through or way.backends
             is_for_another = names_own_service and leads_somewhere and own.isdisjoint(way.backends)
             if not is_for_another:
                 ways.append(way)
     for service in draft.services:
-        ways += service.ways
+        ways += [way for way in service.ways if way.is_rejected] or service.ways
     hops = tuple(hop(workload.kind, workload) for workload in draft.workloads if listens_on_nodes(workload))
     if hops and (to_nodes := _find_way_to_nodes(facts)):
         ways.append(replace(to_nodes, hops=hops))
@@ -57,6 +58,15 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
     if not ways and any(tunnels):  # it needs no Service to reach its own pod
         ways += _list_unseen_ways(facts)
     return tuple(dict.fromkeys(ways))
+
+
+def _drop_dead_ends(ways: Sequence[Way], own: set[Backend]) -> Iterator[Way]:
+    """Yield the paths of a route, without the open ones that end before an application's pods."""
+    closed = {(way.hosts, *way.backends) for way in ways if way.is_rejected and way.reason in DEAD_ENDS}
+    for way in ways:
+        ends = {(way.hosts, backend) for backend in own.intersection(way.backends) or way.backends}
+        if not (way.through and ends and ends <= closed):
+            yield way
 
 
 def _list_unseen_ways(facts: FactSet) -> Iterator[Way]:

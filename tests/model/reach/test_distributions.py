@@ -38,7 +38,10 @@ def at_host(name):
 
 def alb(class_name="alb", place="shop/shop", to="shop", **values):
     annotations = annotate("alb.ingress.kubernetes.io/", values)
-    return ingress(class_name, "", annotations, place, {HOST: to}) | at_host("k8s-a-1.eu-west-1.elb.amazonaws.com")
+    manifest = ingress(class_name, "", annotations, place, {HOST: to})
+    if to != "shop":
+        manifest["spec"]["rules"][0]["http"]["paths"][0]["backend"]["service"]["port"] = {"name": "use-annotation"}
+    return manifest | at_host("k8s-a-1.eu-west-1.elb.amazonaws.com")
 
 
 def nlb(**values):
@@ -81,7 +84,7 @@ PATHS = {
     "ALB": ("internet", AWS_CONTROLLER, alb()),
     "ALB for private ranges": ("network", alb(inbound_cidrs=LAN)),
     "ALB with security groups": ("unknown", alb(inbound_cidrs=LAN, security_groups="sg-1")),
-    "ALB whose group has ranges": ("unknown", alb(), alb(place="blog/blog", inbound_cidrs=LAN)),
+    "ALB whose group has ranges": ("unknown", alb(), alb(place="blog/blog", to="ssl-redirect", inbound_cidrs=LAN)),
     "ALB with nginx's ranges": ("internet", nginx("aws-alb", whitelist_source_range=LAN)),
     "nginx with an ALB's ranges": ("internet", alb("nginx", inbound_cidrs=LAN)),
     "ALB action": ("unknown", alb(to="weighted")),

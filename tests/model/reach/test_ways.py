@@ -122,7 +122,7 @@ def located_service(facts, name):
 @pytest.mark.parametrize("name", SERVICES)
 def test_a_service_has_each_way_that_needs_no_route(name):
     expected, manifest, options = SERVICES[name]
-    ways = located_service(cluster(manifest, **options), "open").ways
+    ways = located_service(cluster(manifest, deployment("shop/open"), **options), "open").ways
     assert [(way.zone, way.through) for way in ways] == expected
     assert not any(way.is_entrance for way in ways)
 

@@ -10,7 +10,6 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service
 from kubefolio.integrations import cloudflare_tunnel, ingress_nginx, tailscale
 from kubefolio.integrations.shared.addresses import find_service
-from kubefolio.integrations.shared.backends import drop_wrong_ports
 from kubefolio.integrations.shared.entrances import (
     Attachment,
     Detachment,
@@ -56,8 +55,7 @@ def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
         if ingress.redirects and entrance.product == "nginx":
             yield Detachment(ingress, _ONLY_REDIRECTS, is_mistake=False)
             continue
-        for attachment in _attach(facts, ingress, entrance):
-            yield from drop_wrong_ports(facts, attachment)
+        yield from _attach(facts, ingress, entrance)
 
 
 def _has_second_controller(facts: FactSet, ingress: Route) -> bool:

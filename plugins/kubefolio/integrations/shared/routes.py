@@ -54,6 +54,7 @@ class TargetWire(NamedWire):
 
     kind: str = "Service"
     port: int | str | None = None
+    weight: int | str | None = None
 
 
 def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tuple[Target, ...]:

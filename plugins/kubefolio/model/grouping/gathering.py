@@ -371,7 +371,13 @@ class _Grouping:
         selected = [self._find(key) for key in self._selected[service.namespace, service.name]]
         if marked and marked in selected:
             return marked
-        return next(filter(None, selected), marked)
+        namesake = self._find_namesake(service) if service.selector else None
+        return next(filter(None, selected), marked or namesake)
+
+    def _find_namesake(self, item: Tracked) -> Draft | None:
+        """Return the application with a workload of the same name, for a Service or a route that leads nowhere."""
+        drafts = (self._find((kind, item.namespace, item.name)) for kind in ("Deployment", "StatefulSet", "DaemonSet"))
+        return next(filter(None, drafts), None)
 
     def _add_routes(self, by_service: Mapping[tuple[str, str], Draft]) -> None:
         """Add each route to the applications behind its backends, else to the application that deploys the route."""
@@ -386,5 +392,7 @@ class _Grouping:
                     reached |= traefiks
             if not reached and (owner := self._find_by_marks(route.kind, route)):
                 reached.add(owner)
+            if not reached and any(way.is_rejected for way in route.ways) and (namesake := self._find_namesake(route)):
+                reached.add(namesake)
             for draft in reached:
                 draft.routes.append(route)

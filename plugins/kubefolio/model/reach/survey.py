@@ -14,7 +14,8 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, Route, Service
 from kubefolio.facts.routing import ServedRule
 from kubefolio.integrations import KINDS, aws_load_balancer
-from kubefolio.integrations.shared.entrances import Attachment, Entrance, hop
+from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance, hop
+from kubefolio.model.reach.dead_ends import NO_POD, find_dead_ends, find_empty_services
 from kubefolio.model.reach.ports import (
     CLOSED,
     Ports,
@@ -72,10 +73,16 @@ class Survey:
                 self.statements.find((), host)
         for attachment in self._wiring.attachments:
             ports = _list_ports(attachment)
+            dead_ends = find_dead_ends(self._facts, attachment, self._wiring.relays)
+            for backend, reason in dead_ends.items():
+                self.rejections.append(Detachment(attachment.route, reason, (backend,), backend.service))
+            working = tuple(backend for backend in attachment.rule.backends if backend not in dead_ends)
+            rule = replace(attachment.rule, backends=working)
             for judged in self._judge.list_ways(attachment):
                 way = replace(judged, unlinked_hosts=judged.hosts) if find_port(judged, ports) else judged
                 self._route_ways[attachment.route].append(way)
-                self._served_rules[attachment.route].append(ServedRule(attachment.rule, way, ports))
+                self._route_ways[attachment.route] += (_close(way, *dead_end) for dead_end in dead_ends.items())
+                self._served_rules[attachment.route].append(ServedRule(rule, way, ports))
                 for step in way.hops if way.zone == "internet" else ():
                     self._passing_through[step].append(way)
         for route in _list_unfollowed_routes(self._facts):
@@ -107,7 +114,10 @@ class Survey:
             is_settled = self.statements.settles_tunnels
             by_action = Way("unknown", backends=(place_of(service),), reason=UNREAD_ACTION)
             ways = [*ways, replace(CLOSED, is_stated=True) if is_settled else by_action]
-        return replace(service, zone=zone, ways=tuple(map(self._settle, ways)))
+        ways = list(map(self._settle, ways))
+        if place_of(service) in find_empty_services(self._facts):
+            ways += [_close(way, place_of(service), NO_POD) for way in ways if way.through and not way.is_entrance]
+        return replace(service, zone=zone, ways=tuple(ways))
 
     def locate_gateway(self, gateway: Gateway) -> Gateway:
         """Return a Gateway with its zone set: who can reach it."""
@@ -185,6 +195,11 @@ class Survey:
             names.append("nodes")
         stated = self.statements.apply(direct, names)
         return Way("internet") if self._wiring.has_tunnel(entrance) else stated
+
+
+def _close(way: Way, backend: Backend, reason: Missing) -> Way:
+    """Return the end of a way that reaches no pod. Its hosts stay exposed, so their failures still count as outages."""
+    return Way("inside", hosts=way.hosts, backends=(backend,), hops=way.hops[-1:], reason=reason, is_rejected=True)
 
 
 def _list_ports(attachment: Attachment) -> tuple[int, ...]:

@@ -53,10 +53,10 @@ def list_steps(
 
 def _explain_inside(members: Iterable[Application]) -> str:
     for member in members:
-        if any(service.type in ("LoadBalancer", "NodePort") for service in member.services):
-            return tr("a gateway for other applications")
         if any(way.is_rejected for way in member.ways):
             return tr("no working route")
+        if any(service.type in ("LoadBalancer", "NodePort") for service in member.services):
+            return tr("a gateway for other applications")
     return tr("no route from outside")
 
 

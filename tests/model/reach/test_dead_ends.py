@@ -1,0 +1,107 @@
+"""A route only reaches an application if its Service is there and selects pods, whichever controller serves it."""
+
+import pytest
+from msgspec.structs import replace
+
+from benchmarks.facts import read_objects
+from kubefolio.facts.base import Missing
+from kubefolio.model.applications import applications
+from kubefolio.model.zones import locate
+from kubefolio.sources.prometheus.probes import PublicServices
+from tests.model.manifests import deployment, service, thing
+from tests.model.reach import (
+    HOST,
+    NODE,
+    PUBLIC,
+    PUBLIC_TRAEFIK,
+    balancer,
+    gateway,
+    ingress,
+    ingress_route,
+    listener,
+    route,
+    traefik,
+)
+from tests.privacy import public
+from tests.rendering.pages.test_troubles import pod, record_of
+
+ISTIO = "networking.istio.io/v1"
+SHOP = (NODE, deployment("shop/shop"))
+TYPO = service("shop/shop", "shop-v1")
+WARNING = ("A route isn't served",)
+_SERVER = {"hosts": ["*"], "port": {"name": "http", "number": 80, "protocol": "HTTP"}}
+_VIRTUAL = {"hosts": [HOST], "gateways": ["edge/main"], "http": [{"route": [{"destination": {"host": "shop"}}]}]}
+_SPREAD = ingress_route()
+_SPREAD["spec"]["routes"][0]["services"] = [{"name": "spread", "kind": "TraefikService"}]
+WAYS_IN = {
+    "nginx": [ingress()],
+    "Cilium": [ingress("cilium")],
+    "HTTPRoute": [gateway(), route()],
+    "TCPRoute": [gateway(listener("tcp", 22)), route("TCPRoute")],
+    "Traefik": [PUBLIC_TRAEFIK, ingress_route()],
+    "TraefikService": [
+        PUBLIC_TRAEFIK,
+        _SPREAD,
+        traefik("TraefikService", "spread", {"weighted": {"services": [{"name": "shop"}]}}),
+    ],
+    "Istio": [
+        thing(ISTIO, "Gateway", "edge/main", {"servers": [_SERVER]}),
+        thing(ISTIO, "VirtualService", "shop/shop", _VIRTUAL),
+    ],
+    "OpenShift": [thing("route.openshift.io/v1", "Route", "shop/shop", {"host": HOST, "to": {"name": "shop"}})],
+}
+
+
+@pytest.mark.parametrize("controller", WAYS_IN)
+@pytest.mark.parametrize("services", [[], [TYPO]], ids=["no Service", "no pod"])
+def test_a_route_to_nothing_is_a_warning_and_no_way_in(controller, services):
+    working = record_of([*SHOP, *WAYS_IN[controller], service("shop/shop")])
+    assert working.exposure != "inside"
+    assert not working.remarks
+    broken = record_of([*SHOP, *WAYS_IN[controller], *services])
+    assert (broken.exposure, broken.remarks, broken.needs_attention) == ("inside", WARNING, True)
+
+
+def test_a_load_balancer_without_pods_is_no_way_in():
+    record = record_of([*SHOP, balancer("shop/shop", PUBLIC, to="shop-v1")])
+    assert (record.exposure, record.remarks) == ("inside", WARNING)
+
+
+def test_the_public_edition_agrees_and_the_host_still_counts_for_the_uptime():
+    facts = read_objects([*SHOP, ingress(), TYPO])
+    assert [application.zone for application in applications(public(facts))] == ["inside"]
+    assert PublicServices(locate(facts)).public_hosts == {HOST}
+
+
+@pytest.mark.parametrize(("phase", "zone"), [("Running", "internet"), ("Failed", "inside")])
+def test_a_label_that_a_pod_gets_later_counts_until_the_pod_ends(phase, zone):
+    leader = pod("shop/shop", phase=phase)
+    leader["metadata"]["labels"] = {"role": "leader"}
+    assert record_of([*SHOP, ingress(), leader, service("shop/shop", selector={"role": "leader"})]).exposure == zone
+
+
+@pytest.mark.parametrize("spec", [{"selector": {}}, {"type": "ExternalName", "externalName": "nas.example.org"}])
+def test_a_service_with_endpoints_elsewhere_needs_no_pod(spec):
+    (located,) = locate(read_objects([*SHOP, ingress(), service("shop/shop", "other", **spec)])).ingresses.known
+    assert [way.zone for way in located.ways] == ["internet"]
+
+
+@pytest.mark.parametrize("field", ["pods", "services", "stateful_sets"])
+def test_an_unread_kind_closes_no_route(field):
+    facts = read_objects([*SHOP, ingress(), TYPO])
+    unread = replace(getattr(facts, field), value=Missing("forbidden", "forbidden"))
+    (located,) = locate(replace(facts, **{field: unread})).ingresses.known
+    assert not any(way.is_rejected for way in located.ways)
+
+
+@pytest.mark.parametrize(("more", "remarks"), [({}, WARNING), ({"weight": 0}, ()), ({"kind": "Backend"}, ())])
+def test_a_second_backend_that_is_missing_leaves_the_way_open(more, remarks):
+    split = route()
+    split["spec"]["rules"][0]["backendRefs"].append({"name": "canary", **more})
+    record = record_of([*SHOP, service("shop/shop"), gateway(), split])
+    assert (record.exposure, record.remarks) == ("internet", remarks)
+
+
+def test_another_host_of_a_shared_ingress_is_no_trouble():
+    shared = ingress(hosts={HOST: "shop", "old.example.com": "gone"})
+    assert not record_of([*SHOP, service("shop/shop"), shared]).remarks
