@@ -1,6 +1,7 @@
 """Bad news never improves a result about traffic. Each case is a cluster of its own in one real Prometheus."""
 
 from datetime import timedelta
+from itertools import accumulate
 from math import inf
 
 import pytest
@@ -31,6 +32,8 @@ PUBLIC = "blog.example.com"
 BAD = range(MIDNIGHT - 10 * DAY, MIDNIGHT - 7 * DAY)
 """Three bad days."""
 GAP = range(MIDNIGHT - 5 * DAY - 3 * HOUR, MIDNIGHT - 5 * DAY + 2 * HOUR)
+EVENING = range(BAD.start + 18 * HOUR, BAD.start + 18 * HOUR + 150)
+LOST = {"evening": EVENING, "dark": EVENING, "night": range(BAD.start + HOUR, BAD.start + 6 * HOUR)}
 
 
 def ingress_route(name="blog", host=PUBLIC, service="blog"):
@@ -166,6 +169,22 @@ def write_short_outage():
     yield samples("kube_endpoint_address", lambda _: 1, labels | {"ready": "true", "endpoint": "other"})
 
 
+def wanted(at):
+    """Return the requests of a minute: the evening has twice the day's average."""
+    return 40 if at % DAY >= 16 * HOUR else 10
+
+
+def write_lost_connections():
+    """Yield outages that no gateway sees, at different times of day."""
+    for case, down in LOST.items():
+        served = list(accumulate(0 if at in down else wanted(at) for at in range(START, END)))
+        skip = down if case == "dark" else ()
+        yield samples("traefik_config_reloads_total", always, {"cluster": case, "instance": "traefik"}, skip)
+        yield from router(case, lambda at, served=served: served[at - START], skip=skip)
+        labels = {"cluster": case, "instance": PUBLIC}
+        yield samples("probe_success", lambda at, down=down: int(at not in down), labels, skip)
+
+
 def write_envoys():
     labels = {"cluster": "envoy", "instance": "envoy", "envoy_cluster_name": "httproute/blog/outer/rule/0"}
     yield samples("envoy_cluster_upstream_rq_total", always, labels)
@@ -185,6 +204,7 @@ def write_envoys():
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
     written = [*write_traefik(), *write_unready_services(), *write_short_outage(), *write_envoys()]
+    written += write_lost_connections()
     text = "".join(sorted(written, key=lambda series: series.partition("{")[0]))
     with running_prometheus(tmp_path_factory.mktemp("prometheus"), f"{text}# EOF\n") as running:
         yield running
@@ -359,3 +379,22 @@ def test_istio_counts_only_the_public_gateway_with_its_grpc_errors_and_hangs(pub
     facts = publish("istio", ISTIO)
     assert measure(facts, "requests").value == 10 * MONTH
     assert measure(facts, "success_rate").bounds == pytest.approx((0.8, 0.9))
+
+
+@pytest.mark.parametrize(("case", "is_met"), [("evening", False), ("dark", None), ("night", True)])
+def test_an_outage_loses_the_usual_requests_of_its_hours(publish, case, is_met):
+    truth = 1 - sum(map(wanted, LOST[case])) / sum(map(wanted, range(MONTH)))
+    for hours in (0, 1):  # the second time from the history
+        facts = publish(case, now=NOW + timedelta(hours=hours))
+        low, high = measure(facts, "success_rate").bounds
+        assert low - 0.0001 <= truth <= high + 0.0001
+        assert reaches(facts, "success_rate", 0.995) is is_met
+
+
+def test_an_outage_that_an_older_release_recorded_may_have_been_at_a_busy_time(publish):
+    facts = publish("evening")
+    *others, result = facts.queries.known
+    (served,) = result.traffic.served
+    older = replace(served, tallies=tuple(replace(tally, outage_rates=None) for tally in served.tallies))
+    results = (*others, replace(result, traffic=replace(result.traffic, served=(older,))))
+    assert reaches(replace(facts, queries=replace(facts.queries, value=results)), "success_rate", 0.995) is None

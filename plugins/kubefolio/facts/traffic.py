@@ -46,6 +46,8 @@ class Tally(msgspec.Struct, frozen=True, array_like=True):
     """The sum of their response times."""
     caveats: Public[Caveats | None] = None
     """None if they weren't recorded."""
+    outage_rates: Public[tuple[float, float] | None] = None
+    """Requests per minute at the times of the day's outages, on a quiet and a busy other day; None if not known."""
 
     @property
     def known_caveats(self) -> Caveats:

@@ -7,7 +7,7 @@
 
 A day begins with the minutes whose requests it has. Then come, for each fingerprint of Services: requests, server
 errors or `-`, requests without a response time, and the seconds that the others took. The audience and the fields of
-`Caveats` follow, unless an older release recorded the day.
+`Caveats` follow, unless an older release recorded the day. A day with an outage can end with `Tally.outage_rates`.
 """
 
 import re
@@ -28,6 +28,7 @@ _NUMBER = r"([0-9]+(?:\.[0-9]+)?(?:e[+-][0-9]{2})?)"
 _TALLY = re.compile(
     rf"([0-9a-f]+) {_COUNT} ([0-9]{{1,15}}|-) (-?[0-9]{{1,15}}) {_NUMBER}"
     rf"(?: ({'|'.join(get_args(Audience))}) {_COUNT} {_NUMBER} {_COUNT} {_COUNT} {_NUMBER})?"
+    rf"(?: {_NUMBER} {_NUMBER})?"
 )
 
 _Key = tuple[str, Audience]
@@ -94,7 +95,8 @@ def _format_day(minutes: int, tallies: Mapping[_Key, Tally]) -> str:
         part = f"{fingerprint} {tally.requests} {errors} {tally.requests - tally.timed} {seconds}"
         caveats = tally.known_caveats
         failed = f"{caveats.failed} {caveats.failed_seconds:.5g}"
-        parts.append(f"{part} {audience} {failed} {caveats.unanswered} {caveats.probes} {caveats.blind:.4g}")
+        rates = "".join(f" {rate}" for rate in tally.outage_rates or ())
+        parts.append(f"{part} {audience} {failed} {caveats.unanswered} {caveats.probes} {caveats.blind:.4g}{rates}")
     return "; ".join(parts)
 
 
@@ -107,9 +109,11 @@ def _parse_day(values: Values, day: date) -> tuple[int, dict[_Key, Tally]]:
         if not match:
             return 0, {}
         fingerprint, requests, errors, untimed, seconds, _, *more = match.groups("0")
-        failed, failed_seconds, unanswered, probes, blind = more
+        failed, failed_seconds, unanswered, probes, blind, quiet, busy = more
         caveats = Caveats(int(failed), float(failed_seconds), int(unanswered), int(probes), float(blind))
         key = (fingerprint, cast("Audience", match[6] or "unknown"))
         known_errors = None if errors == "-" else int(errors)
-        tallies[key] = Tally(day, int(requests), known_errors, int(requests) - int(untimed), float(seconds), caveats)
+        timed = int(requests) - int(untimed)
+        rates = (float(quiet), float(busy)) if match[12] else None
+        tallies[key] = Tally(day, int(requests), known_errors, timed, float(seconds), caveats, rates)
     return (int(minutes), tallies) if _MINUTES.fullmatch(minutes) else (0, {})

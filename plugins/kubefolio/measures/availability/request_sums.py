@@ -1,10 +1,11 @@
 """What became of each day's requests. Those that never arrived are estimated from the outages in the uptime."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date, timedelta
 from functools import cached_property
 from math import inf
+from statistics import median_low
 from typing import NamedTuple
 
 from kubefolio.facts.base import collect_origins
@@ -12,7 +13,19 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.traffic import Served, Tally, Traffic
-from kubefolio.facts.uptime import DAY_MIN, HostUptime, Span, Timeline, Uptime, combine, split, subtract, time_of
+from kubefolio.facts.uptime import (
+    DAY_MIN,
+    HOUR_MIN,
+    HostUptime,
+    Span,
+    Timeline,
+    Uptime,
+    combine,
+    list_gaps,
+    split,
+    subtract,
+    time_of,
+)
 
 
 class Sums(NamedTuple):
@@ -31,6 +44,8 @@ class Sums(NamedTuple):
     least_lost: float = 0
     most_lost: float = 0
     """Both are of the requests that failed before a counter."""
+    more_lost: float = 0
+    """What may have been lost beyond `most_lost` and beyond a gap's share of the time, at a busy time of day."""
 
 
 def add_up(parts: Iterable[Sums]) -> Sums:
@@ -51,6 +66,9 @@ class Outages:
         spans = self.probes.spans if self.probes else ()
         self.general = self._count(span for span in spans if span.share == 0 and span.coverage == 1)
         """All probes failed."""
+        gaps = list_gaps(spans, spans[0].start, spans[-1].end) if spans else ()
+        self.unwatched = count_down(tuple(Span(gap.start, gap.stop, 0) for gap in gaps))
+        """Nothing is known of any host."""
 
     def _count(self, spans: Iterable[Span]) -> Counter[date]:
         return count_down(subtract(tuple(span for span in spans if span.share < 1), self._off))
@@ -92,7 +110,7 @@ def find_outages(facts: FactSet) -> Outages:
 
 
 class Account:
-    """The requests for some Services. An outage loses as many of them as their other days have."""
+    """The requests for some Services. An outage loses as many of them as its hours have on other days."""
 
     def __init__(self, served: Served, traffic: Traffic, outages: Outages, today: date) -> None:
         self._served = served
@@ -118,7 +136,7 @@ class Account:
             errors = tally.errors or 0
             good = max(0, tally.requests - _count_failed(tally))
             failed_probes = min(errors + caveats.unanswered, caveats.probes * self._down[day] / DAY_MIN)
-            least_min, most_min = self._find_lost_minutes(day)
+            least_lost, most_lost, more_lost = self._estimate_lost(day)
             sums = Sums(
                 requests=tally.requests,
                 good=good,
@@ -128,15 +146,34 @@ class Account:
                 seconds=tally.seconds + max(0, caveats.failed * self._usual_s - caveats.failed_seconds),
                 probes=min(good, caveats.probes - failed_probes),
                 failed_probes=failed_probes,
-                least_lost=min(least_min * self._quiet_rate, self._count_lacking(day)) if least_min else 0,
-                most_lost=most_min * max(self._busy_rate, self._rates.get(day, 0)),
+                least_lost=least_lost,
+                most_lost=most_lost,
+                more_lost=more_lost,
             )
             yield day, sums
 
-    def _count_lacking(self, day: date) -> float:
-        """Return the requests that a day lacks beside the busiest one. A probe can fail while visitors get in."""
-        others = (rate for other, rate in self._rates.items() if other != day)
-        return max(0, max(others, default=inf) * DAY_MIN - self._find_tally(day).requests)
+    def _estimate_lost(self, day: date) -> tuple[float, float, float]:
+        """Return a day's `least_lost`, `most_lost` and `more_lost`. A probe can fail while visitors get in."""
+        least_min, most_min = self._find_lost_minutes(day)
+        unwatched_min = self._outages.unwatched[day]
+        if not (most_min or unwatched_min):
+            return 0, 0, 0
+        day_rate = max(self._busy_rate, self._rates.get(day, 0))
+        lacking = self._count_lacking(day, max)
+        if rates := self._find_tally(day).outage_rates:
+            quiet, busy = rates
+            busy *= day_rate / self._busy_rate if self._busy_rate else 1
+            return min(least_min * quiet, lacking), most_min * busy, unwatched_min * max(0, busy - self._quiet_rate)
+        # The traffic of those hours isn't known: they may have had none, or all of a day's requests within one hour.
+        minutes = most_min + unwatched_min
+        worst = min(lacking, day_rate * DAY_MIN * min(1, minutes / HOUR_MIN))
+        least = min(least_min * self._quiet_rate, self._count_lacking(day, median_low))
+        return least, most_min * day_rate, max(0, worst - minutes * day_rate)
+
+    def _count_lacking(self, day: date, choose: Callable[[list[float]], float]) -> float:
+        """Return the requests that a day lacks beside the other day whose rate is chosen."""
+        others = [rate for other, rate in self._rates.items() if other != day]
+        return max(0, choose(others or [inf]) * DAY_MIN - self._find_tally(day).requests)
 
     def _find_tally(self, day: date) -> Tally:
         return self._tallies.get(day) or Tally(day, 0, 0, 0, 0)
@@ -164,9 +201,10 @@ class Account:
         return self._convert_failures(day) + min(gap_min, self._convert_failures(later))
 
     def _convert_failures(self, day: date) -> float:
-        """Return the minutes that a day's failures stand for. As many as the probes had are enough."""
+        """Return the minutes that a day's failures stand for. Without the usual traffic, the probes' is enough."""
         tally = self._find_tally(day)
-        rate = tally.known_caveats.probes / DAY_MIN or self._busy_rate
+        quiet, _busy = tally.outage_rates or (0, 0)
+        rate = max(quiet, tally.known_caveats.probes / DAY_MIN) or self._busy_rate
         return _count_failed(tally) / rate if rate else 0
 
 

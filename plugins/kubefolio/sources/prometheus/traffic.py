@@ -21,6 +21,7 @@ from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
 from kubefolio.sources.prometheus.requests import Backends, Gateway, ask_whole, list_gateways
 from kubefolio.sources.prometheus.store import QueryError, Store
 from kubefolio.sources.prometheus.streams import Stream
+from kubefolio.sources.prometheus.usual_hours import UsualHours
 
 _QUERY = Query(TRAFFIC, "")
 _ROUTE_FIELDS = ("ingresses", "ingress_routes", "traefik_services", "http_routes", "grpc_routes")
@@ -38,8 +39,13 @@ _Owner = Backends | str
 _Account = tuple[_Owner, Audience]
 
 
-def read_traffic(store: Store, cluster: FactSet, memory: Memory) -> list[QueryResult]:
-    """Return the result that has the traffic, if there's any. If a query fails, it has the days known by then."""
+def read_traffic(
+    store: Store, cluster: FactSet, memory: Memory, watched: Iterable[QueryResult] = ()
+) -> list[QueryResult]:
+    """Return the result that has the traffic, if there's any. If a query fails, it has the days known by then.
+
+    The uptimes among the `watched` results say when there were outages.
+    """
     if lacks_routes(cluster):
         return []
     gateways = list_gateways(store, cluster)
@@ -47,7 +53,9 @@ def read_traffic(store: Store, cluster: FactSet, memory: Memory) -> list[QueryRe
     ledger = _Ledger(memory, streams, cluster, store.now.date())
     method = memory.fingerprint(f"{TRAFFIC} by audience {store.cluster} {memory.traffic_options}")
     try:
-        _read_days(store, gateways, PublicServices(cluster), ledger, is_changed=method != memory.traffic.method)
+        _read_days(
+            store, gateways, PublicServices(cluster), ledger, watched, is_changed=method != memory.traffic.method
+        )
     except QueryError as error:
         traffic = ledger.finish(memory.traffic.method or method)
         return [replace(error.as_result(_QUERY), traffic=traffic)]
@@ -82,7 +90,7 @@ class _Ledger:
             self._tallies[owner, audience] = {tally.day: tally for tally in tallies if tally.day >= start}
             self._marks[owner, audience].update(served.known_marks)
         self._marked = {mark: account for account, marks in self._marks.items() for mark in marks}
-        self._accounts = {stream: self._assign(stream) for stream in streams}
+        self._accounts = {stream: self.assign(stream) for stream in streams}
         labels = set(self._mark(name for stream in streams for name in stream.names))
         for marks in self._marks.values():  # a label belongs to its latest account
             marks.difference_update(labels)
@@ -110,7 +118,7 @@ class _Ledger:
             owner = existing.get(served.fingerprint or served.backends) or heir or served.backends
             yield served, owner or served.fingerprint
 
-    def _assign(self, stream: Stream) -> _Account:
+    def assign(self, stream: Stream) -> _Account:
         """Return a stream's account. Only the recorded days show who reached a route that's rejected or gone."""
         if stream.audience:
             return stream.backends, stream.audience
@@ -121,7 +129,7 @@ class _Ledger:
         """Add what all gateways counted. Services that had requests on an earlier day and no counter now had none."""
         parts = defaultdict[_Account, list[Tally]](list)
         for stream, tally in counted:
-            owner, audience = self._assign(stream)
+            owner, audience = self.assign(stream)
             if owner:
                 parts[owner, audience].append(tally)
         owners = {owner for owner, _ in parts}
@@ -167,6 +175,15 @@ class _Ledger:
                 sent = min(tally.requests, round(checks[account]))
                 self._tallies[account][day] = replace(tally, caveats=replace(caveats, probes=sent, blind=blind))
 
+    def add_outage_rates(self, day: date, usual: UsualHours) -> None:
+        """Add the usual traffic at the times of a day's outages, or raise QueryError."""
+        hosts = defaultdict[_Account, set[str]](set)
+        for stream, account in self._accounts.items():
+            hosts[account] |= stream.hosts
+        for account, tallies in self._tallies.items():
+            if day in tallies and (rates := usual.find_rates(account, hosts[account], day)):
+                tallies[day] = replace(tallies[day], outage_rates=rates)
+
     def _find_accounts(self, streams: Iterable[Stream]) -> set[_Account]:
         """Return the accounts of some streams, and the public ones that they had before a tunnel went down."""
         accounts = {self._accounts[stream] for stream in streams}
@@ -189,7 +206,13 @@ def _spell(backends: Backends) -> str:
 
 
 def _read_days(
-    store: Store, gateways: Mapping[Gateway, str], services: PublicServices, ledger: _Ledger, *, is_changed: bool
+    store: Store,
+    gateways: Mapping[Gateway, str],
+    services: PublicServices,
+    ledger: _Ledger,
+    watched: Iterable[QueryResult],
+    *,
+    is_changed: bool,
 ) -> None:
     """Add the days of which the server has more than the ledger; with other options, also those with as much."""
     scraped = defaultdict[date, dict[Gateway, int]](dict)
@@ -201,6 +224,7 @@ def _read_days(
         for day, minutes in GatewayMinutes(gateway).read_caught_up() if has_gaps else ():
             if day in by_day:
                 scraped[day][gateway] += minutes
+    new_days = []
     for day, by_gateway in sorted(scraped.items()):
         minutes = min(by_gateway.values())
         known_minutes = ledger.observed.get(day, 0)
@@ -215,6 +239,10 @@ def _read_days(
             )
             ledger.add_day(day, minutes, [tally for tallies in counted.values() for tally in tallies])
             ledger.add_caveats(day, probes, unready)
+            new_days.append(day)
+    usual = UsualHours(scraped, {result.id: result.uptime for result in watched if result.uptime}, ledger.assign)
+    for day in new_days:
+        ledger.add_outage_rates(day, usual)
 
 
 def _read_probes(store: Store, services: PublicServices, day: date) -> Iterator[tuple[set[str], float]]:
