@@ -124,7 +124,7 @@ def judge(facts):
     """Return the availability of 30 days, its verdict, and the heading of the Reliability page."""
     taken = take(PROBES.measures[0], facts)
     heading = summarise_budgets({PROBES: read_window(facts, PROBES, 30)}, {PROBES: taken})
-    return taken.text, PROBES.is_met(taken), heading
+    return taken.text, PROBES.is_met(taken), heading.removeprefix("Public services: ")
 
 
 def test_a_young_site_is_met_so_far():
@@ -203,7 +203,7 @@ def test_a_new_application_does_not_shed_the_outages_of_a_host_that_it_may_have_
 def test_no_heading_denies_a_short_outage_of_one_host_among_many():
     facts = observed((40 * DAY, 100, 1), (100, 99, 0.99), (99, 0, 1))
     days = list_days(facts, PROBES)
-    assert (judge(facts)[2], summarise_days(days)) == ("1 minute down, 43 allowed", "41 days: 1 bad")
+    assert (judge(facts)[2], summarise_days(days)) == ("1 minute down, 43 allowed", "41 calendar days: 1 bad")
     assert describe_day(days[-1]).endswith("some down for 1\u00a0min")
 
 

@@ -51,8 +51,12 @@ def describe_gap(minutes: float) -> str:
 
 def describe_age(age: timedelta) -> str:
     """Return words like `in the first 15 days on record`. The source may be older than its records."""
-    days = (age + timedelta(hours=1)).days  # a server's first sample comes a little after its start
-    return trn("in the first day on record", "in the first {count} days on record", days)
+    return trn("in the first day on record", "in the first {count} days on record", count_days(age))
+
+
+def count_days(age: timedelta) -> int:
+    """Return the whole days of a record. A server's first sample comes a little after its start."""
+    return (age + timedelta(hours=1)).days
 
 
 def qualify_value(value: float, covered: timedelta, window: timedelta, age: timedelta | None = None) -> Windowed:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 import msgspec
+import pytest
 
 from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
@@ -16,6 +17,7 @@ from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.reliability.view import build_pages
+from tests.measures.test_timeline import API, DAY, observed
 from tests.rendering.pages.drawn import read_charts
 from tests.scenarios import SITE
 from tests.scenarios.objects import U
@@ -38,7 +40,7 @@ def with_series(change: Callable[[QueryResult], tuple[Series, ...]]) -> FactSet:
 
 def test_missed_target_is_the_heading() -> None:
     shown = view()
-    assert shown.title == "85 minutes down, 43 allowed"
+    assert shown.title == "Public services: 85 minutes down, 43 allowed"
     assert [(one.title, one.verdict, one.left) for one in shown.budgets] == [
         ("Public services", "bad", "42\u00a0min"),
         ("Kubernetes API", "good", "13\u00a0min"),
@@ -47,7 +49,8 @@ def test_missed_target_is_the_heading() -> None:
 
 def test_unmeasured_objectives_are_left_out() -> None:
     shown = view(with_series(lambda one: () if one.id.startswith("probes.") else one.known))
-    assert shown.title == "30 minutes down, 43 allowed"
+    assert shown.title == "Kubernetes API: 30 minutes down, 43 allowed"
+    assert shown.days_title.startswith("Kubernetes API: ")
     assert [one.title for one in shown.budgets] == [one.title for one in shown.months] == ["Kubernetes API"]
 
 
@@ -81,3 +84,41 @@ def test_a_nodes_chart_is_empty_where_it_has_no_data() -> None:
     hours = [[(round(168 * place), round(share, 2)) for place, share in run] for run in chart.runs]
     assert hours == [[(0, 0.9), (1, 0.5), (2, 0.1)], [(100, 0.3)]]
     assert peak == "90%"
+
+
+@pytest.mark.parametrize("hours", [0, 11, 13, 22])
+def test_both_headings_count_the_same_days(hours) -> None:
+    shown = view(observed((16 * DAY + 60 * hours, 0, 1)))
+    assert shown.title == "Public services: 100% in the first 16 days on record, met so far"
+    assert shown.days_title == "Public services: 16 days without an outage"
+
+
+def test_half_an_hour_is_not_a_day_without_an_outage() -> None:
+    assert view(observed((30, 0, 1))).days_title == "Public services: 30\u00a0min without an outage"
+
+
+@pytest.mark.parametrize(
+    ("rows", "effect"),
+    [
+        ([(50, 48, 0), (48, 44, 1), (44, 41, 0), (41, 0, 1)], "down for 5\u00a0min"),
+        ([(50, 0, 0)], "down for 50\u00a0min or more"),
+        ([(50, 10, 0.5), (10, 0, 1)], "some down for 40\u00a0min"),
+    ],
+    ids=["flapping", "still down", "partial"],
+)
+def test_an_incident_lasts_as_long_as_was_measured(rows, effect) -> None:
+    (incident,) = view(observed((DAY, 50, 1), *rows)).incidents
+    assert incident.what == f"Public services: {effect}"
+
+
+def test_each_objective_of_an_incident_has_its_own_duration() -> None:
+    facts = observed((DAY, 50, 1), (50, 10, 0), (10, 0, 1))
+    (short,) = observed((DAY, 40, 1), (40, 35, 0), (35, 0, 1)).queries.known
+    results = (*facts.queries.known, msgspec.structs.replace(short, id=API.uptime.id, promql=API.promql))
+    (incident,) = view(msgspec.structs.replace(facts, queries=Reading(results, facts.queries.origin))).incidents
+    assert incident.what == "Public services: down for 40\u00a0min; Kubernetes API: down for 5\u00a0min"
+
+
+def test_the_bar_has_only_the_part_of_an_outage_that_is_in_the_window() -> None:
+    shown = view(observed((31 * DAY, 30 * DAY - 20, 0), (30 * DAY - 20, 0, 1)))
+    assert "20\u00a0min</title>" in shown.budgets[0].bar

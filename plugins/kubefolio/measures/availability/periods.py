@@ -162,6 +162,10 @@ class Outage:
     """Addresses that were down, if known."""
     is_off: bool = False
     """Whether boot times show that the nodes were off."""
+    pause_min: float = 0
+    """The minutes between its parts, if several outages were merged."""
+    may_be_longer: bool = False
+    """Whether the minute before or after it is unobserved, as when it hasn't ended."""
 
     @property
     def is_measured(self) -> bool:
@@ -176,7 +180,9 @@ def merge_outages(outages: Iterable[Outage]) -> list[Outage]:
         last = merged[-1] if merged else None
         if last and last.is_measured == outage.is_measured and outage.start - last.end <= timedelta(minutes=SLACK_MIN):
             is_off = last.is_off or outage.is_off
-            merged[-1] = Outage(last.start, outage.end, last.down_min + outage.down_min, is_off=is_off)
+            down_min = last.down_min + outage.down_min
+            pause_min = last.pause_min + max(0, (outage.start - last.end) / timedelta(minutes=1))
+            merged[-1] = Outage(last.start, outage.end, down_min, is_off=is_off, pause_min=pause_min)
         else:
             merged.append(outage)
     return merged

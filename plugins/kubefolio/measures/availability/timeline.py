@@ -141,10 +141,10 @@ def list_outages(facts: FactSet, objective: Watched) -> tuple[Outage, ...]:
     ]
     gaps = list_gaps(uptime.spans, uptime.spans[0].start, now)
     outages += [Outage(time_of(gap.start), time_of(gap.stop), 0) for gap in gaps if len(gap) > SLACK_MIN]
-    return tuple(replace(outage, places=_list_places(uptime, outage)) for outage in merge_outages(outages))
+    return tuple(_add_details(uptime, outage) for outage in merge_outages(outages))
 
 
-def _list_places(uptime: Uptime, outage: Outage) -> tuple[str, ...]:
+def _add_details(uptime: Uptime, outage: Outage) -> Outage:
     start = minute_of(outage.start)
     end = minute_of(outage.end)
     places = []
@@ -152,4 +152,4 @@ def _list_places(uptime: Uptime, outage: Outage) -> tuple[str, ...]:
         spans = clip(probed.spans, start, end)
         if probed.host and any(span.share < 1 for span in spans):
             places.append(probed.host)
-    return tuple(places)
+    return replace(outage, places=tuple(places), may_be_longer=any(list_gaps(uptime.spans, start - 1, end + 1)))

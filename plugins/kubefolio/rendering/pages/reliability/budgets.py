@@ -11,6 +11,7 @@ from markupsafe import Markup
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import day_and_month, format_percent, tr, tr_known, trn
 from kubefolio.facts.base import Missing
+from kubefolio.facts.uptime import clip, minute_of
 from kubefolio.measures.availability import Objective, Outage, Window
 from kubefolio.measures.availability.wording import describe_observed
 from kubefolio.measures.base import DAY_MIN, Measurement, describe_minutes, format_bounds, format_value
@@ -62,37 +63,37 @@ class _Span(NamedTuple):
 
 def summarise_budgets(windows: Windows, availabilities: Availabilities) -> str:
     """Return the page's heading: a missed target, else one that's in doubt, else the most used error budget."""
-    measured = [window for window in windows.values() if isinstance(window, Window)]
-    measured.sort(key=lambda window: window.down_min / (window.budget_min or 1), reverse=True)
-    verdicts = {windows[objective]: objective.is_met(taken) for objective, taken in availabilities.items()}
+    measured = {objective: window for objective, window in windows.items() if isinstance(window, Window)}
     if not measured or any(availability.is_incomplete for availability in availabilities.values()):
         return tr("Reliability")
-    worst = min(measured, key=lambda window: (False, None, True).index(verdicts[window]))
-    young = min((taken for taken in availabilities.values() if taken.age), key=_least_share, default=None)
-    has_downtime = any(window.down_min for window in measured)
-    if verdicts[worst] and young and not (has_downtime and young.value == 1):
-        return tr("{value}, met so far", value=young.text)
-    if verdicts[worst] is None and worst.held_min < DAY_MIN and not has_downtime:
-        return f"{format_value(worst.share, 'ratio')} {describe_observed(worst)}"
-    if verdicts[worst] is None and worst.unobserved_min and worst.held_min >= DAY_MIN:
-        low, high = format_bounds(worst.bounds, "ratio")
+
+    def rank(objective: Objective) -> tuple[int, float]:
+        window = measured[objective]
+        verdict = objective.is_met(availabilities[objective])
+        return (False, None, True).index(verdict), -window.down_min / (window.budget_min or 1)
+
+    telling = [objective for objective, window in measured.items() if window.down_min or window.held_min >= DAY_MIN]
+    has_downtime = any(window.down_min for window in measured.values())
+    worst = min(telling if has_downtime else measured, key=rank)
+    return f"{tr_known(worst.title)}: {_summarise_window(worst, measured[worst], availabilities[worst])}"
+
+
+def _summarise_window(objective: Objective, window: Window, availability: Measurement) -> str:
+    is_met = objective.is_met(availability)
+    if is_met and availability.age:
+        return tr("{value}, met so far", value=availability.text)
+    if is_met is None and window.held_min < DAY_MIN and not window.down_min:
+        return f"{format_value(window.share, 'ratio')} {describe_observed(window)}"
+    if is_met is None and window.unobserved_min and window.held_min >= DAY_MIN:
+        low, high = format_bounds(window.bounds, "ratio")
         return tr("Between {low} and {high} up", low=low, high=high)
-    if has_downtime:
-        worst = worst if worst.down_min else next(window for window in measured if window.down_min)
-        down = worst.shown_down_min
-        allowed = worst.shown_budget_min
-        heading = trn(
+    if down := window.shown_down_min:
+        allowed = window.shown_budget_min
+        return trn(
             "{count} minute down, {allowed} allowed", "{count} minutes down, {allowed} allowed", down, allowed=allowed
         )
-        _first, *others = (objective for objective, window in windows.items() if isinstance(window, Window))
-        named = next((other for other in others if windows[other] is worst), None)
-        return f"{tr_known(named.title)}: {heading}" if named else heading
-    is_all_observed = len(measured) == len(windows) and all(window.unobserved_min < 1 for window in measured)
+    is_all_observed = window.unobserved_min < 1 and not window.left_out
     return tr("No downtime in 30 days") if is_all_observed else tr("No downtime observed in 30 days")
-
-
-def _least_share(availability: Measurement) -> float:
-    return availability.bounds.low if availability.bounds else 0
 
 
 def list_budgets(
@@ -136,8 +137,9 @@ def _list_spans(window: Window, outages: Sequence[Outage]) -> list[_Span]:
     spans = []
     for outage in outages:
         if outage.is_measured and outage.end > start:
-            label = f"{day_and_month(outage.start)}: {describe_minutes(outage.down_min)}"
-            spans.append(_Span(outage.down_min, label))
+            inside = clip(window.timeline, minute_of(outage.start), minute_of(outage.end))
+            down_min = sum(span.down_min for span in inside) if inside else outage.down_min
+            spans.append(_Span(down_min, f"{day_and_month(max(start, outage.start))}: {describe_minutes(down_min)}"))
     unexplained = window.down_min - sum(span.minutes for span in spans)
     if unexplained >= 1:
         spans.append(_Span(unexplained, describe_minutes(unexplained)))

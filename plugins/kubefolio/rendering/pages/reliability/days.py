@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import day_and_month, tr, tr_known, trn
 from kubefolio.measures.availability import Day, Objective, Outage
-from kubefolio.measures.base import describe_minutes
+from kubefolio.measures.base import DAY_MIN, describe_minutes
+from kubefolio.measures.coverage import count_days
 from kubefolio.rendering.components.encode import encode, fill
 
 _DAYS_IN_CHART = 30
@@ -48,9 +49,13 @@ def summarise_days(days: Sequence[Day]) -> str:
         phrases.append(trn("{count} bad", "{count} bad", len(bad)))
     if unknown:
         phrases.append(trn("{count} partly unknown", "{count} partly unknown", len(unknown)))
-    if not phrases:
-        return trn("{count} day without an outage", "{count} days without an outage", count)
-    return trn("{count} day: {days}", "{count} days: {days}", count, days=", ".join(phrases))
+    if phrases:
+        return trn("{count} calendar day: {days}", "{count} calendar days: {days}", count, days=", ".join(phrases))
+    minutes = min((day.measured_min for day in days if day.date == first_measured), default=0)
+    minutes += sum({day.date: day.minutes for day in days if day.date > first_measured}.values())
+    if whole_days := count_days(timedelta(minutes=minutes)):
+        return trn("{count} day without an outage", "{count} days without an outage", whole_days)
+    return tr("{time} without an outage", time=describe_minutes(minutes))
 
 
 def draw_months(objective: Objective, days: Sequence[Day], outages: Sequence[Outage]) -> Months:
@@ -119,5 +124,5 @@ def describe_day(day: Day) -> str:
         phrases.append(tr("down for {time}", time=describe_minutes(day.down_min)))
     if day.is_gappy:
         phrases.append(tr("no data for {time}", time=describe_minutes(day.gap_min)))
-    summary = ", ".join(phrases) or tr("up all day")
+    summary = ", ".join(phrases) or (tr("up all day") if day.minutes == DAY_MIN else tr("up so far"))
     return f"{name}: {summary}"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -87,21 +88,28 @@ def _describe_times(incident: _Incident) -> str:
 
 
 def _describe_effect(incident: _Incident) -> str:
-    length = describe_minutes(_count_minutes(incident))
-    if not incident.is_measured:
-        return tr("No data for {time}, counted neither as up nor as down", time=length)
-    names = ", ".join(tr_known(objective.title) for objective in dict.fromkeys(incident.objectives))
-    if any(outage.is_off for outage in incident.outages):
-        return tr("{names}: down for {time}, until the first node booted", names=names, time=length)
-    is_total = all(round(outage.down_min) >= round(_count_minutes(outage)) for outage in incident.outages)
-    places: set[str] = set()
-    for outage in incident.outages:
-        places.update(place.partition("://")[2] or place for place in outage.places)
-    if is_total or not places:
-        return tr("{names}: down for {time}", names=names, time=length)
-    shown = ", ".join(sorted(places)[:_MAX_PLACES])
-    return tr("{names}: some down for {time} ({places})", names=names, time=length, places=shown)
+    """Return how long each objective was down. Those with the same duration share a phrase."""
+    by_objective = defaultdict[Objective, list[Outage]](list)
+    for objective, outage in zip(incident.objectives, incident.outages, strict=True):
+        by_objective[objective].append(outage)
+    names = defaultdict[str, list[str]](list)
+    for objective, outages in by_objective.items():
+        names[_describe_outages(outages)].append(tr_known(objective.title))
+    return "; ".join(f"{', '.join(titles)}: {effect}" for effect, titles in names.items())
 
 
-def _count_minutes(span: _Incident | Outage) -> float:
-    return (span.end - span.start).total_seconds() / 60
+def _describe_outages(outages: Sequence[Outage]) -> str:
+    minutes = sum((outage.end - outage.start).total_seconds() / 60 - outage.pause_min for outage in outages)
+    length = describe_minutes(minutes)
+    if not outages[0].is_measured:
+        return tr("no data for {time}, counted neither as up nor as down", time=length)
+    is_total = round(sum(outage.down_min for outage in outages)) >= round(minutes)
+    if is_total and any(outage.is_off for outage in outages):
+        return tr("down for {time}, until the first node booted", time=length)
+    if any(outage.may_be_longer for outage in outages):
+        length = tr("{amount} or more", amount=length)
+    if is_total:
+        return tr("down for {time}", time=length)
+    places = {place.partition("://")[2] or place for outage in outages for place in outage.places}
+    effect = tr("some down for {time}", time=length)
+    return f"{effect} ({', '.join(sorted(places)[:_MAX_PLACES])})" if places else effect
