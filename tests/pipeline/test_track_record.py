@@ -147,9 +147,9 @@ def test_a_bar_begins_and_ends_at_samples_that_have_the_component():
     assert list(words())[1:3] == ["Cilium", "MetalLB"], "current tools come first"
     assert words() == {
         "": "Seven months in Git",
-        "Argo CD": "Since Feb 2026",
-        "MetalLB": "Feb 2026 to Apr 2026",
-        "Cilium": "Since Apr 2026, chart 1.14 to 1.20",
+        "Argo CD": "Since Jan 2026",
+        "MetalLB": "Jan 2026 to Apr 2026",
+        "Cilium": "Since Mar 2026, chart 1.14 to 1.20",
     }
     record = find_track_record(read()[0])
     assert next(bar.upgrades for bar in list_bars(record) if bar.software == "cilium") == (date(2026, 8, 1),)
@@ -172,9 +172,9 @@ def test_an_older_repository_has_fewer_samples_in_a_year(first, step):
 @pytest.mark.parametrize(
     ("removed", "back", "expected"),
     [
-        (None, "2026-04-15", "Since May 2026 (first in Feb 2026)"),
-        ("{broken", "2026-04-15", "Since Feb 2026, with gaps"),
-        ("{broken", "2026-06-15", "Since Jul 2026 (first in Feb 2026)"),
+        (None, "2026-04-15", "Since Apr 2026 (first in Jan 2026)"),
+        ("{broken", "2026-04-15", "Since Jan 2026, with gaps"),
+        ("{broken", "2026-06-15", "Since Jun 2026 (first in Jan 2026)"),
     ],
 )
 def test_a_break_is_never_counted(removed, back, expected):
@@ -200,9 +200,9 @@ def test_tools_of_one_sample_share_a_line_unless_they_are_current():
     commit("2026-05-10")
     assert words() == {
         "": "Three months in Git",
-        "Argo CD": "Since Feb 2026",
-        "Cilium": "Since May 2026, chart 1.14",
-        "Velero": "Seen in Apr 2026 (first in Feb 2026)",
+        "Argo CD": "Since Jan 2026",
+        "Cilium": "Since Apr 2026, chart 1.14",
+        "Velero": "Seen in Apr 2026 (first in Jan 2026)",
     }
     text = build_text()
     assert "Seen in one sample: MetalLB (Feb 2026), Longhorn (Mar 2026)." in text
@@ -255,14 +255,14 @@ def test_the_heading_counts_every_month(first, length):
 def test_two_zeros_are_no_version(first, last, expected):
     commit("2026-01-10", traefik=first)
     commit("2026-03-15", traefik=last)
-    assert words()["Traefik"] == f"Since Feb 2026{expected}"
+    assert words()["Traefik"] == f"Since Jan 2026{expected}"
 
 
 def test_a_namesake_gets_no_bar_and_an_operators_chart_no_version():
     files = {"vault/app.yaml": deployment("vault", "ghcr.io/robin/photos:7.7.0")}
     commit("2026-01-10", vault=folder("vault"), flux=chart("flux-instance", "0.58.0"), files=files)
     commit("2026-09-20")
-    assert words() == {"": "Seven months in Git", "Argo CD": "Since Feb 2026", "Flux": "Since Feb 2026"}
+    assert words() == {"": "Seven months in Git", "Argo CD": "Since Jan 2026", "Flux": "Since Jan 2026"}
 
 
 def test_an_empty_block_says_why():
@@ -279,7 +279,7 @@ def test_an_empty_block_says_why():
 def test_a_commit_that_wasnt_read_fully_proves_no_removal():
     commit("2026-01-10", cilium="1.14.0", longhorn="1.6.0")
     commit("2026-05-15", cilium="{broken")
-    assert words()["Cilium"] == "Seen Feb 2026 to May 2026"
+    assert words()["Cilium"] == "Seen Jan 2026 to May 2026"
     assert "until at least May" in describe_dates(World(read()[0], Site()))["cilium"]
 
 
@@ -298,7 +298,7 @@ def test_a_commit_that_wasnt_read_fully_proves_no_removal():
 def test_only_versions_of_one_kind_are_compared(later, expected, upgrades):
     commit("2026-01-10", traefik="20.8.0")
     commit("2026-03-15", traefik=later, files={"traefik/app.yaml": deployment("traefik", "traefik:v30.1.2")})
-    assert words()["Traefik"] == f"Since Feb 2026, {expected}".strip(", ")
+    assert words()["Traefik"] == f"Since Jan 2026, {expected}".strip(", ")
     assert [len(bar.upgrades) for bar in list_bars(find_track_record(read()[0]))] == [0, upgrades]
 
 
@@ -309,7 +309,7 @@ def test_a_branch_counts_from_its_merge():
     git("switch", "--quiet", "main")
     git("merge", "--quiet", "--no-ff", "--message=Merge", "try", day="2026-06-10")
     commit("2026-09-20")
-    assert words()["Cilium"].startswith("Since Jul 2026")
+    assert words()["Cilium"].startswith("Since Jun 2026")
 
 
 def test_a_pinned_branch_doesnt_date_its_later_commits_back():
@@ -319,7 +319,7 @@ def test_a_pinned_branch_doesnt_date_its_later_commits_back():
     git("switch", "--quiet", "main")
     commit("2026-08-20")
     commit("2026-09-20")
-    assert words()["Traefik"] == "Since Sep 2026, chart 31.0"
+    assert words()["Traefik"] == "Since Aug 2026, chart 31.0"
 
 
 @pytest.mark.parametrize("wrong", ["1971-01-01", "2019-01-01", "2040-01-01"])
@@ -329,7 +329,7 @@ def test_a_wrong_clock_adds_no_time(wrong):
     commit(wrong, cilium="1.14.0")
     commit("2026-05-20")
     commit("2026-09-20")
-    assert words()["Cilium"].startswith("Since Jun 2026")
+    assert words()["Cilium"].startswith("Since May 2026")
 
 
 def test_uncommitted_files_dont_count_and_stay_as_they_are(monkeypatch, tmp_path):
@@ -350,7 +350,7 @@ def test_a_fork_starts_with_its_owner_until_they_say_otherwise(name):
     commit("2026-04-15")
     commit("2026-09-20", "renovate[bot]")
     configure(portfolio={"name": name})
-    assert words()["Cilium"].startswith("Since Apr 2026")
+    assert words()["Cilium"].startswith("Since Mar 2026")
     assert "track_record: {since: 2026-03-15}" in read()[1][0]
     configure(track_record={"since": "2025-06-01"})
     assert words()["Cilium"].startswith("Since Jun 2025")
@@ -363,7 +363,7 @@ def test_a_new_name_a_bot_and_a_guest_make_no_fork():
     for day in ("2026-01-10", "2026-02-10"):
         commit(day)
     commit("2026-09-20", "Guest")
-    assert words()["Cilium"].startswith("Since Feb 2025")
+    assert words()["Cilium"].startswith("Since Jan 2025")
     assert not read()[1]
 
 
@@ -373,8 +373,8 @@ def test_a_shallow_clone_says_at_least():
     configure("../shallow")
     assert words() == {
         "": "At least one month in Git",
-        "Argo CD": "Since at least Aug 2026",
-        "Cilium": "Since at least Aug 2026, chart 1.20",
+        "Argo CD": "Since at least Jul 2026",
+        "Cilium": "Since at least Jul 2026, chart 1.20",
     }
 
 
@@ -397,7 +397,7 @@ def test_a_shallow_clone_doesnt_bridge_the_months_that_its_history_lacks():
     commit("2026-11-20", cilium="1.21.0")
     clone_last_commit()
     configure("../shallow")
-    assert words()["Cilium"] == "Since Nov 2026 (first in Apr 2026)"
+    assert words()["Cilium"] == "Since Oct 2026 (first in Mar 2026)"
     assert "fetch-depth: 0" in read()[1][-1]
 
 
@@ -446,9 +446,9 @@ def test_the_next_run_continues_after_the_time_limit():
     make_past()
     configure(track_record={"timeout_s": 1e-9})
     assert "6 of 8 samples aren't read yet" in read()[1][-1]
-    assert words()["Cilium"].startswith("Since at least May 2026")
+    assert words()["Cilium"].startswith("Since at least Apr 2026")
     read()
-    assert words()["Cilium"].startswith("Since Apr 2026")
+    assert words()["Cilium"].startswith("Since Mar 2026")
 
 
 def test_a_url_is_read_like_its_folder():
@@ -510,7 +510,7 @@ def test_the_block_and_the_skills_are_built_from_a_snapshot_without_git():
     run("build", "--from", "snapshot.json")
     text = read_text("site/index.html")
     assert "Seven months in Git. What the cluster's repository declared, in samples from Feb 2026 to Sep 2026" in text
-    assert re.search(r"Cilium \(eBPF\) In Git since Apr 2026 ?MetalLB In Git until Apr 2026 ?Python", text)
+    assert re.search(r"Cilium \(eBPF\) In Git since Mar 2026 ?MetalLB In Git until Apr 2026 ?Python", text)
 
 
 def test_a_site_without_the_block_reads_no_past_and_a_later_block_says_what_to_do():
@@ -563,10 +563,10 @@ def test_init_says_why_it_leaves_the_block_out_and_how_to_get_it(first, author, 
 @pytest.mark.parametrize(
     ("address", "start"),
     [
-        ("1042+samd@users.noreply.github.com", "Feb 2025"),
-        ("SamD@users.noreply.github.com", "Feb 2025"),
-        ("1042-samd@users.noreply.gitlab.com", "Feb 2025"),
-        ("1042+other@users.noreply.github.com", "Jul 2026"),
+        ("1042+samd@users.noreply.github.com", "Jan 2025"),
+        ("SamD@users.noreply.github.com", "Jan 2025"),
+        ("1042-samd@users.noreply.gitlab.com", "Jan 2025"),
+        ("1042+other@users.noreply.github.com", "Jun 2026"),
     ],
 )
 def test_an_edit_in_the_browser_links_the_owners_name_to_their_login(address, start):

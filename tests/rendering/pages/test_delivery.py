@@ -94,7 +94,7 @@ def test_cluster_without_argo_cd_and_flux_says_how_its_applications_were_install
     text = show(without(EXAMPLE, *kinds, cause="absent"))
     assert "Nothing here is deployed from Git" in text
     assert "Not managed by Git" not in text
-    assert "What should start first" not in text
+    assert "Declared sync order" not in text
     assert "If everything is down" not in show(without(EXAMPLE, *kinds, cause="absent"), Site("private"))
 
 

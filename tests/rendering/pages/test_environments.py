@@ -76,15 +76,19 @@ def test_production_is_not_behind_an_older_version(versions) -> None:
     assert [cell.text for cell in group.rows[0].cells if cell.tone == "new"] == [versions[-1]]
 
 
+def test_production_is_only_newer_if_every_version_before_it_is_older() -> None:
+    names = ("dev-a", "dev-b", "dev-c", "staging-a", "staging-b", "prod")
+    assert "is behind in 1 of 1" in page({"router": ("", "", "", "1.3.0", "1.5.0", "1.4.0")}, names).heading
+
+
 @pytest.mark.parametrize(
-    ("names", "versions"),
-    [
-        (STAGES, ("", "name-3dk2m9q", "name-7xw4b2c")),
-        (("dev-a", "dev-b", "dev-c", "staging-a", "staging-b", "prod"), ("", "", "", "1.3.0", "1.5.0", "1.4.0")),
-    ],
+    "versions", [("name-3dk2m9q", "name-7xw4b2c"), ("latest", "1.2"), ("16.4", "16"), ("9182736", "1827364")]
 )
-def test_production_is_only_newer_if_every_version_before_it_is_older(names, versions) -> None:
-    assert "is behind in 1 of 1" in page({"router": versions}, names).heading
+def test_versions_without_an_order_only_differ(versions) -> None:
+    view = page({"router": ("", *versions)})
+    (group,) = view.groups
+    assert (view.heading, group.title) == ("1 of 1 applications differ", "Different versions")
+    assert group.rows[0].why == "Different since 6 May"
 
 
 def test_applications_without_a_version_are_not_called_equal() -> None:

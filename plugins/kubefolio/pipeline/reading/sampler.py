@@ -77,7 +77,7 @@ class Sampler:
         if self._timeline.is_shallow:
             first = min((first, *self._recorded))
         if self._track.since:
-            return max(first, self._track.since)
+            return max(first, self._track.since + _DAY)
         if taken_over := self._timeline.taken_over:
             self._warn(
                 f"track record: others made the commits before {taken_over}, so it starts there. Say when the "

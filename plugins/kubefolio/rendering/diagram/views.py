@@ -17,6 +17,7 @@ from kubefolio.facts.merge import WORKLOAD_FIELDS, missing_routes
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency, Target
 from kubefolio.model.dependencies.edges import is_telemetry
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.platform import platform
 from kubefolio.model.stack import KUBERNETES
 from kubefolio.privacy.aliases import if_public
@@ -107,8 +108,8 @@ def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
     paths = group_by_path(need(world.all_applications))  # hidden ones count, as on the map
     main = {path: reached for path, reached in paths.items() if path.zone == "internet" or not path.is_port}
     for way_in, reached in draw_paths(world, running, main or paths, _MAX_WAYS_OF_STACK):
-        count = _describe_count(world, len(set(reached)))
-        diagram.add(*way_in, Box((count,), way_in[0].style, identity=tuple(way_in)))
+        zone = way_in[0].style
+        diagram.add(*way_in, Box(tuple(_describe_reached(world, set(reached), zone)), zone, identity=tuple(way_in)))
     if world.has_cluster and missing_routes(world.facts):
         diagram.add(Box((tr("Not known: routes were not read"),), "unknown", "outside"))
     for box in list_platform(running, diagram.boxes):
@@ -118,6 +119,17 @@ def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
     if world.has_cluster:
         add_base(diagram, world)
     return diagram
+
+
+def _describe_reached(world: World, reached: set[Application], zone: str) -> Iterator[str]:
+    """Yield the number of applications behind a way in, and why the map has another number for its zone."""
+    yield _describe_count(world, len(reached))
+    in_zone = (application for application in need(world.all_applications) if application.zone == zone)
+    public = sum(application.zone == "internet" for application in reached)
+    if public and zone != "internet":
+        yield tr("{count} also on the internet", count=public)
+    elif reached != {member for member in in_zone if zone != "internet" or not is_only_entrance(member.ways)}:
+        yield tr("through this entrance")
 
 
 def add_base(diagram: Diagram, world: World) -> None:

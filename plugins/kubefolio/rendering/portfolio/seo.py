@@ -17,6 +17,7 @@ from kubefolio.core.cache import keep_results
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.past.history import Change, History, describe
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.labels import Labels
@@ -36,13 +37,14 @@ def draw_cards(portfolio: Portfolio) -> Iterator[tuple[str, bytes]]:
 
     foot = (portfolio.site_url or portfolio.site_name).split("://")[-1].rstrip("/")
     profile = portfolio.profile
-    applications = portfolio.world.all_applications
+    applications = portfolio.world.all_applications if isinstance(portfolio.world.all_applications, tuple) else ()
     site = portfolio.world.site
-    counts = Counter(application.zone for application in applications) if isinstance(applications, tuple) else {}
+    counts = Counter(application.zone for application in applications)
+    counts["internet"] -= sum(is_only_entrance(member.ways) for member in applications if member.zone == "internet")
     zones: Zones = tuple((zone, counts[zone], name_zone(site, zone)) for zone in NAMES if counts.get(zone))
-    runs = trn("{count} application.", "{count} applications.", sum(counts.values())) if zones else ""
+    runs = trn("{count} application.", "{count} applications.", len(applications)) if zones else ""
     if zones and portfolio.world.unread_notice:
-        runs = trn("At least {count} application.", "At least {count} applications.", sum(counts.values()))
+        runs = trn("At least {count} application.", "At least {count} applications.", len(applications))
     text = f"{profile.says or profile.lead} {runs}"
     with keep_results("cards", portfolio.site_name, site.language) as results:
         yield f"{CARDS}home.png", results.recall(draw_card, profile.role, portfolio.name, text, foot, zones)

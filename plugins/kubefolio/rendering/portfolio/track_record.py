@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import NamedTuple
 
 from kubefolio.core.frozen import frozen
@@ -145,7 +145,7 @@ def _describe_bar(bar: Bar, record: TrackRecord) -> str:
     if bar.since < bar.runs[-1][0]:
         return _mention_gaps(period, bar)
     if earliest < bar.since:
-        return tr("{dates} (first in {month})", dates=period, month=_say_month(earliest))
+        return tr("{dates} (first in {month})", dates=period, month=_say_month(_find_last_day(earliest, record)))
     return f"{period}, {_describe_versions(bar.versions)}" if bar.is_current and bar.versions else period
 
 
@@ -155,9 +155,10 @@ def _describe_period(bar: Bar, record: TrackRecord) -> str:
         return tr("Since {month}", month=_say_start(bar, record))
     if bar.since == bar.until:
         return tr("Seen in {month}", month=_say_month(bar.since))
+    start = _say_month(_find_last_day(bar.since, record))
     if bar.is_removed and not _may_be_older(bar.since, record):
-        return capitalise(tr("{start} to {end}", start=_say_month(bar.since), end=_say_month(bar.until)))
-    return tr("Seen {start} to {end}", start=_say_month(bar.since), end=_say_month(bar.until))
+        return capitalise(tr("{start} to {end}", start=start, end=_say_month(bar.until)))
+    return tr("Seen {start} to {end}", start=start, end=_say_month(bar.until))
 
 
 def _mention_gaps(dates: str, bar: Bar) -> str:
@@ -165,7 +166,16 @@ def _mention_gaps(dates: str, bar: Bar) -> str:
 
 
 def _say_start(bar: Bar, record: TrackRecord) -> str:
-    return _say_month(bar.since, is_bound=_may_be_older(bar.since, record))
+    """Return the month in which a component was added; "at least" if the sample before leaves several open."""
+    added = _find_last_day(bar.since, record)
+    before = [sample for sample in record.past if sample.day < bar.since]
+    is_vague = bool(before) and _count_months(before[-1].day) < _count_months(added)
+    return _say_month(added, is_bound=is_vague or _may_be_older(bar.since, record))
+
+
+def _find_last_day(day: date, record: TrackRecord) -> date:
+    """Return the last day whose commits a sample has. A past one is taken at the start of its day."""
+    return day - timedelta(days=1) if day <= record.past[-1].day else day
 
 
 def _may_be_older(day: date, record: TrackRecord) -> bool:

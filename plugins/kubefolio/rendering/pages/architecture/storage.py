@@ -175,8 +175,12 @@ def _list_unprotected(world: World, claims: Sequence[VolumeClaim]) -> Iterator[U
         for claim in application.claims:
             owners[claim.namespace, claim.name] = application.name
     hidden = {claim for application in world.hidden for claim in application.claims}
-    for claim in sorted(claims, key=_largest_first):
-        if claim not in hidden and world.storage.of(claim).stays_in_cluster:
+    unprotected = [claim for claim in claims if claim.holds_own_data and world.storage.of(claim).stays_in_cluster]
+    if unnamed := hidden.intersection(unprotected):
+        count = trn("{count} volume", "{count} volumes", len(unnamed))
+        yield UnprotectedVolume(tr("Other volumes"), _format_total(unnamed), count)
+    for claim in sorted(unprotected, key=_largest_first):
+        if claim not in hidden:
             owner = owners.get((claim.namespace, claim.name), claim.namespace)
             yield UnprotectedVolume(claim.name, format_value(claim.requested_bytes, "bytes"), owner)
 

@@ -17,7 +17,7 @@ from kubefolio.facts.repository import Repository
 from kubefolio.measures import Measurement
 from kubefolio.model.platform import platform
 from kubefolio.rendering.components.encode import counted, fill, sentence
-from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, relative
+from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, DEPENDENCIES, relative
 from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.delivery.changes import Latest, Upgrades, describe_latest, draw_upgrades
@@ -54,6 +54,8 @@ class DeliveryView:
     recovery: tuple[Detail, ...]
     """Nodes with their addresses."""
     faults: tuple[NameList, ...] = ()
+    rebuild: str = ""
+    """Link to the Dependencies page; empty if the site has none."""
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -88,6 +90,7 @@ def _build_view(world: World) -> DeliveryView:
         others=tuple(list_other_differences(world.facts, has_git=has_git)) if world.site.shows_audit else (),
         faults=tuple(list_faults(world.facts)),
         recovery=tuple(_list_node_addresses(world)),
+        rebuild=relative(DELIVERY, DEPENDENCIES) if world.site.places.has(DEPENDENCIES) else "",
     )
 
 

@@ -1,4 +1,4 @@
-"""What should start first: Argo CD's sync waves, or the dependencies of Flux."""
+"""The declared sync order: Argo CD's sync waves, or the dependencies of Flux."""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ from typing import Literal
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
-from kubefolio.core.versions import find_direction
+from kubefolio.core.versions import Direction, find_direction
 from kubefolio.facts.repository import ApplicationVersions, EnvironmentVersion
 from kubefolio.facts.stages import production, promotion
 from kubefolio.model.version import COMMIT
@@ -22,8 +22,8 @@ MAX_COLUMNS = 5
 _MAX_NAMES_IN_TITLE = 2
 _RELEASE = re.compile(r"v?(\d+)")
 """Version numbers that can be counted."""
-Progress = Literal["waiting", "ahead", "tried", "absent", "same"]
-"""Another version just before production; an older one there; other differences; missing somewhere; no difference."""
+Progress = Literal["waiting", "ahead", "unordered", "tried", "absent", "same"]
+"""Just before production: a newer version, an older one, or neither. Other differences; missing somewhere; none."""
 
 
 @frozen
@@ -79,8 +79,10 @@ class Comparison:
         if self._production is not None and (in_production := self.texts[self._production]):
             earlier = [index for index in self._deployed if index < self._production]
             if earlier and self.texts[earlier[-1]] != in_production:
-                is_ahead = _are_older(self._versions[earlier[-1]], self._versions[self._production])
-                return "ahead" if is_ahead else "waiting"
+                directions = _find_directions(self._versions[self._production], self._versions[earlier[-1]])
+                if "upgraded" in directions:
+                    return "waiting"
+                return "ahead" if directions == {"downgraded"} else "unordered"
         if len({text for text in self.texts if text}) > 1:
             return "tried"
         return "same" if all(self.texts) else "absent"
@@ -105,7 +107,7 @@ class Comparison:
 
     def explain(self, now: datetime | None) -> str:
         """Return how many versions production is behind, or an earlier environment ahead, and since when."""
-        if self.progress not in ("waiting", "tried"):
+        if self.progress not in ("waiting", "unordered", "tried"):
             return ""
         last = self._deployed[-1]
         old = self.texts[last]
@@ -114,7 +116,11 @@ class Comparison:
             return tr("A commit, not a release")
         times = [version.superseded_at for version in self._versions[last] if version.superseded_at]
         day = format_day(min(times), now) if times else ""
-        return _describe_distance(_count_releases(old, new), day, is_late=self.progress == "waiting")
+        directions = _find_directions(self._versions[last], self._versions[self.texts.index(new)])
+        releases = 0 if directions == {"changed"} else _count_releases(old, new)
+        if not releases and "upgraded" not in directions:
+            return tr("Different since {day}", day=day) if day else ""
+        return _describe_distance(releases, day, is_late=self.progress == "waiting")
 
 
 def _select_versions(application: ApplicationVersions, environments: Sequence[str]) -> list[EnvironmentVersion]:
@@ -122,10 +128,10 @@ def _select_versions(application: ApplicationVersions, environments: Sequence[st
     return [by_environment[name] for name in environments if name in by_environment]
 
 
-def _are_older(versions: Sequence[EnvironmentVersion], others: Sequence[EnvironmentVersion]) -> bool:
-    """Return whether each of the versions is older than all the others."""
+def _find_directions(versions: Sequence[EnvironmentVersion], others: Sequence[EnvironmentVersion]) -> set[Direction]:
+    """Return the directions from each of the versions to each different one among the others."""
     pairs = product(map(_name_version, versions), map(_name_version, others))
-    return all(find_direction(old, new) == "upgraded" for old, new in pairs)
+    return {find_direction(old, new) for old, new in pairs if old != new}
 
 
 def _name_versions(versions: Iterable[EnvironmentVersion]) -> str:

@@ -85,7 +85,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
 
 def _build_view(world: World, applications: Sequence[ApplicationVersions], columns: Columns) -> EnvironmentsView:
     links = {name: relative(ENVIRONMENTS, world.application_pages[named[-1]]) for name, named in world.by_name.items()}
-    differing: dict[Progress, list[Row]] = {"waiting": [], "ahead": [], "tried": [], "absent": []}
+    differing: dict[Progress, list[Row]] = {"waiting": [], "ahead": [], "unordered": [], "tried": [], "absent": []}
     same = []
     unnamed = []
     withheld = {name for hidden in world.hidden for name in (hidden.name, *hidden.former_names)}.difference(links)
@@ -123,7 +123,7 @@ def _summarise(
     if not any(map(_has_version, applications)):
         return tr("Git names no versions to compare")
     whole = format_number(len(applications))
-    if columns.production is None:
+    if columns.production is None or (differing["unordered"] and not differing["waiting"]):
         count = format_number(sum(map(len, differing.values())))
         return tr("{count} of {whole} applications differ", count=count, whole=whole)
     final = columns.titles[columns.production]
@@ -145,7 +145,7 @@ def _list_groups(differing: Mapping[Progress, list[Row]], columns: Columns) -> I
 def _name_group(progress: Progress, columns: Columns) -> Note:
     if progress == "absent":
         return Note(tr("Not everywhere"), tr("on purpose, or forgotten?"))
-    if columns.production is None:
+    if columns.production is None or progress == "unordered":
         return Note(tr("Different versions"), "")
     if progress == "tried":
         return Note(tr("Being tried"), tr("not everywhere yet"))

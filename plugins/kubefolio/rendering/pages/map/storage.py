@@ -11,7 +11,10 @@ from math import log
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
+from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
+from kubefolio.facts.merge import seen
+from kubefolio.facts.storage import VolumeClaim
 from kubefolio.model.data.storage import Stored
 from kubefolio.model.verdict import Stated
 from kubefolio.rendering.pages.base import World
@@ -33,7 +36,7 @@ class Block:
     """The volumes of an entry."""
 
     entry: Entry | None
-    """None for the block that combines the smallest ones."""
+    """None for the volumes of no application, and for the block that combines the smallest ones."""
     name: str
     size: float
     share: int = 0
@@ -88,9 +91,9 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
     blocks: dict[Coverage, list[Block]] = defaultdict(list)
     backup_times: dict[Coverage, list[datetime | None]] = defaultdict(list)
     counted = set()
-    for entry in entries:
+    for entry, claims in _list_claims(world, entries):
         sizes: dict[Coverage, float] = defaultdict(float)
-        for claim in chain.from_iterable(member.claims for member in entry.members):
+        for claim in claims:
             if claim in counted:  # several may mount it
                 continue
             counted.add(claim)
@@ -102,7 +105,7 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
             if not isinstance(claim.requested_bytes, Missing) and claim.requested_bytes:
                 sizes[coverage] += claim.requested_bytes
         for coverage, size in sizes.items():
-            blocks[coverage].append(Block(entry, entry.name, size))
+            blocks[coverage].append(Block(entry, entry.name if entry else tr("Other volumes"), size))
 
     whole = sum(map(_add_sizes, blocks.values()))
     for coverage in _ORDER:
@@ -114,6 +117,14 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
                 last_backup=_find_common_backup(backup_times[coverage]),
                 strips=tuple(_arrange(blocks[coverage], DATA_WIDTH * size / whole)),
             )
+
+
+def _list_claims(world: World, entries: Sequence[Entry]) -> Iterator[tuple[Entry | None, Iterable[VolumeClaim]]]:
+    """Yield the claims of each entry, then those of the whole cluster. Working copies need no backup."""
+    for entry in entries:
+        yield entry, chain.from_iterable(member.claims for member in entry.members)
+    claims = (claim for claim in seen(world.facts.volume_claims) if claim.has_volume)
+    yield None, (claim for claim in claims if claim.holds_own_data or not world.site.shows_gaps)
 
 
 def _find_common_backup(times: Sequence[datetime | None]) -> datetime | None:
