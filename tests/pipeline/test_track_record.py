@@ -397,7 +397,7 @@ def test_a_shallow_clone_doesnt_bridge_the_months_that_its_history_lacks():
     commit("2026-11-20", cilium="1.21.0")
     clone_last_commit()
     configure("../shallow")
-    assert words()["Cilium"] == "Since Oct 2026 (first in Mar 2026)"
+    assert words()["Cilium"] == "Since Nov 2026 (first in Mar 2026)"
     assert "fetch-depth: 0" in read()[1][-1]
 
 

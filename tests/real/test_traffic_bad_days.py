@@ -386,7 +386,8 @@ def test_an_outage_loses_the_usual_requests_of_its_hours(publish, case, is_met):
     truth = 1 - sum(map(wanted, LOST[case])) / sum(map(wanted, range(MONTH)))
     for hours in (0, 1):  # the second time from the history
         facts = publish(case, now=NOW + timedelta(hours=hours))
-        low, high = measure(facts, "success_rate").bounds
+        taken = measure(facts, "success_rate")
+        low, high = taken.bounds or (taken.value, taken.value)
         assert low - 0.0001 <= truth <= high + 0.0001
         assert reaches(facts, "success_rate", 0.995) is is_met
 
