@@ -586,12 +586,12 @@ def flux(group, kind, name, **spec):
 @pytest.mark.parametrize(
     ("url", "start"),
     [
-        ("oci://ghcr.io/fluxcd/flux-manifests", "Feb"),
-        ("oci://mirror.example.org/ghcr/fluxcd/flux-manifests", "Feb"),
-        ("oci://ghcr.io/controlplaneio-fluxcd/flux-operator-manifests", "Feb"),
-        ("https://github.com/fluxcd/flux2.git", "Feb"),
-        ("https://github.com/fluxcd/flux2-kustomize-helm-example", "Seen Feb"),
-        ("oci://ghcr.io/robin/flux-manifests", "Seen Feb"),
+        ("oci://ghcr.io/fluxcd/flux-manifests", "Jan"),
+        ("oci://mirror.example.org/ghcr/fluxcd/flux-manifests", "Jan"),
+        ("oci://ghcr.io/controlplaneio-fluxcd/flux-operator-manifests", "Jan"),
+        ("https://github.com/fluxcd/flux2.git", "Jan"),
+        ("https://github.com/fluxcd/flux2-kustomize-helm-example", "Seen Jan"),
+        ("oci://ghcr.io/robin/flux-manifests", "Seen Jan"),
     ],
 )
 def test_only_fluxs_own_manifests_cant_have_taken_over_a_component(url, start):
@@ -604,7 +604,7 @@ def test_only_fluxs_own_manifests_cant_have_taken_over_a_component(url, start):
     assert list_unread(read()[0]), "the list of applications still lacks Flux"
 
 
-@pytest.mark.parametrize(("more", "start"), [([], "Feb"), (["github.com/robin/platform//all"], "Seen Feb")])
+@pytest.mark.parametrize(("more", "start"), [([], "Jan"), (["github.com/robin/platform//all"], "Seen Jan")])
 def test_flux_as_a_remote_base_excuses_no_other_base(more, start):
     source = flux("source", "GitRepository", "lab", url="https://git.example.org/lab")
     unit = flux("kustomize", "Kustomization", "all", path="./apps", sourceRef={"kind": "GitRepository", "name": "lab"})

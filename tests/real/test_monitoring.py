@@ -124,7 +124,12 @@ def list_verdicts(facts):
     world = World(facts, Site(badges=("api.availability.30d",)), parse_ledger(CLAIM, "claims.yml"))
     page = build_pages(world)[0].view
     badge = json.loads(build_files(world)[0].content)
-    return page.title.removeprefix("Kubernetes API: "), page.budgets[-1].verdict, badge["color"], world.verdicts[0].outcome
+    return (
+        page.title.removeprefix("Kubernetes API: "),
+        page.budgets[-1].verdict,
+        badge["color"],
+        world.verdicts[0].outcome,
+    )
 
 
 MET = ("good", "brightgreen", "holds")
