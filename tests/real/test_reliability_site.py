@@ -132,8 +132,10 @@ def test_outages_have_their_minutes_and_time_without_data_is_not_downtime(built:
     for row in (
         "8 November 03:10 to 03:40 UTC Public services, Kubernetes API: down for 30\u00a0min",
         "31 October 19:20 to 20:15 UTC Public services: down for 55\u00a0min",
-        "14 September 06:06 to 08:25 UTC Public services, Kubernetes API: "
-        "no data for 2\u00a0h 19\u00a0min, counted neither as up nor as down",
+        (
+            "14 September 06:06 to 08:25 UTC Public services, Kubernetes API: "
+            "no data for 2\u00a0h 19\u00a0min, counted neither as up nor as down"
+        ),
     ):
         assert row in page
 
