@@ -30,11 +30,13 @@ def judge_blocked(measured: MeasuredSite, policy: Policy, site: Path, generated:
         blocked.pop(("style-src", INLINE), None)
     if not blocked:
         return
+    lines = []
     for (directive, source), files in blocked.items():
         more = f" and {len(files) - _NAMED_FILES} more" if len(files) > _NAMED_FILES else ""
         place = ", ".join(files[:_NAMED_FILES]) + more
         what = _KEYWORDS.get((directive, source), source)
-        yield Problem(Severity.ADVICE, f"{place}: the Content-Security-Policy of `kubefolio build` blocks {what}")
+        lines.append(f"{place}: the Content-Security-Policy of `kubefolio build` blocks {what}")
+    yield from (Problem(Severity.ADVICE, line) for line in dict.fromkeys(lines))
     config = locate_config(measured.config_file)
     separator = " = " if config.suffix == ".toml" else ": "
     setting = json.dumps(add_sources(allowed, blocked), separators=(", ", separator))

@@ -50,6 +50,7 @@ _MAY_LOAD = re.compile(
 _CSS_COMMENT = re.compile(r"/\*.*?\*/", re.DOTALL)
 _CSS_URL = re.compile(r"""(@import\s*(?:url\()?|url\()\s*["']?((?:https?://|//|data:)[^"')\s]+)""")
 _FONT_FACE = re.compile(r"(@font-face[^}]*)")
+_MATHS = re.compile(r"katex|mathjax", re.IGNORECASE)
 _TAG_MANAGER = "https://www.googletagmanager.com"
 _FOLLOWED_BY: Mapping[str, list[_Load]] = {
     "https://fonts.googleapis.com": [("font-src", "https://fonts.gstatic.com")],
@@ -102,15 +103,30 @@ def trace_blocked(site: Path, host: str, allowed: Sources, generated: Collection
     for file in list_files(site):
         for directive, url in _list_loads(site, file, is_generated=file in generated):
             source = _name_source(url, host)
-            for load in ((directive, source), *_FOLLOWED_BY.get(source, ())):
+            for load in ((directive, source), *_list_following(directive, url, source, allowed)):
                 needed[load].add(file)
-            if directive == "object-src":  # Chromium shows a PDF or a page in a frame
-                needed["frame-src", source].add(file)
     return {
         (directive, source): sorted(files)
         for (directive, source), files in sorted(needed.items())
-        if not any(_allows(rule, source) for rule in (*DIRECTIVES[directive].split(), *allowed.get(directive, ())))
+        if _is_blocked(directive, source, allowed)
     }
+
+
+def _is_blocked(directive: str, source: str, allowed: Sources) -> bool:
+    return not any(_allows(rule, source) for rule in (*DIRECTIVES[directive].split(), *allowed.get(directive, ())))
+
+
+def _list_following(directive: str, url: str, source: str, allowed: Sources) -> list[_Load]:
+    """Return what a browser may go on to load after a URL."""
+    if directive == "object-src":  # Chromium shows a PDF or a page in a frame
+        return [("frame-src", source)]
+    if source in _FOLLOWED_BY or "//" not in source:
+        return _FOLLOWED_BY.get(source, [])
+    if directive == "script-src" and _MATHS.search(url):
+        return [("font-src", source), ("style-src", INLINE)]
+    # We can't read that stylesheet. Once it's allowed, the owner has decided about its fonts.
+    may_have_fonts = directive == "style-src" and _is_blocked(directive, source, allowed)
+    return [("font-src", source)] if may_have_fonts else []
 
 
 def _name_source(url: str, host: str) -> str:

@@ -58,7 +58,7 @@ def read_assets(*, look: bool) -> Iterator[tuple[str, str]]:
         yield STYLESHEET, _join("css", "tokens", "fonts", "elements", "frame", "prose", "authoring") + pages
         yield SCRIPT, _join("js", "site", "scroll")
         yield "assets/diagrams.js", _join("js", "diagrams")
-        yield _SCHEME, _join("js", "scheme")
+        yield _SCHEME, _join("js", "scheme", "document")
         yield from ((f"assets/{name}.js", _join("js", name)) for name in PAGE_SCRIPTS)
     else:
         yield STYLESHEET, _scope_to_generated(_join("css", "tokens"), _join("css", "elements"), pages)

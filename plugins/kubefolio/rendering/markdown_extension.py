@@ -221,11 +221,12 @@ class _Links(Postprocessor):
         if "excerpt" in self.md.treeprocessors:  # the blog's list of posts has no room for evidence
             return self._prose.spell_out(text)
         page, path, meta = find_page(self.md)
-        if "generated" in meta:
+        if "generated" in meta or _is_fragment(self.md):
             return text
         self._spell_out_contents(contents)
         self._label_titles()
-        html = self._prose.render(text, page, path, in_parts=meta.get("prose") is False, is_note="is_note" in meta)
+        is_note = "is_note" in meta or not path  # what a plugin converts without a page needs no notices either
+        html = self._prose.render(text, page, path, in_parts=meta.get("prose") is False, is_note=is_note)
         self._prose.advice += find_published_todos(f"{html}\n{meta.get('description', '')}")
         for told in (self._prose.errors, self._prose.warnings, self._prose.advice):
             told[:] = (message if message.startswith("docs/") else f"docs/{path}: {message}" for message in told)
@@ -255,6 +256,12 @@ class _Links(Postprocessor):
             if html != heading["html"]:
                 heading.update(html=html, name=strip_tags(html))
             self._spell_out_contents(heading["children"])
+
+
+def _is_fragment(md: Markdown) -> bool:
+    """Return whether a plugin converts a part of a page, such as a docstring. We get it again with the whole page."""
+    steps = md.treeprocessors
+    return "mkdocstrings_ids" in steps or ("relpath" in steps and "mkdocs_extract_title" not in steps)
 
 
 def find_page(md: Markdown) -> tuple[str, str, Mapping[str, object]]:

@@ -95,7 +95,7 @@ FEATURES = {
     "document$": Feature(
         [(_RACK, "script[src*=own]")],
         {"extra_javascript": ["own.js"]},
-        {"docs/own.js": "document$.subscribe(({ body }) => body.classList.add('subscribed'))\n"},
+        {"docs/own.js": "const { body } = document\ndocument$.subscribe(() => body.classList.add('subscribed'))\n"},
     ),
     "include-markdown": Feature(
         [("safety/index.html", _text("strong", "Unplug it"))],
@@ -152,7 +152,7 @@ FEATURES = {
     "mkdocstrings": Feature(
         [("api/index.html", _text(".doc-function:not(:has([class^=kf-]))", "Turns per minute"))],
         {"plugins": [{"mkdocstrings": {"handlers": {"python": {"paths": ["src"]}}}}]},
-        {"docs/api.md": "# API\n\nFor [3](measure:nodes.total) nodes.\n\n::: fans\n", "src/fans.py": _MODULE},
+        {"docs/api.md": "# API\n\nFor {{ facts.nodes | length }} nodes.\n\n::: fans\n", "src/fans.py": _MODULE},
     ),
     "gen-files": Feature(
         [("parts/index.html", _text("h1", "Parts"))],
@@ -212,6 +212,11 @@ FEATURES = {
             for style in ("Regular", "Bold")
         },
     ),
+    "offline": Feature(
+        [("index.html", "a[href$='applications/index.html']")],
+        {"plugins": ["offline"], "extra": {"polyfills": ["iframe-worker.js"]}},
+        {"docs/iframe-worker.js": "// Without a file of this name, pages load one from a CDN.\n"},
+    ),
     "i18n": Feature(
         [
             (f"es/{_RACK}", _text("h1", "Armario")),
@@ -229,7 +234,7 @@ SITES = {
     ),
     "reference": (
         *("search", "autorefs", "mkdocstrings", "gen-files", "literate-nav", "section-index"),
-        *("mike", "mermaid2", "print-site"),
+        *("macros", "mike", "mermaid2", "print-site"),
     ),
     "journal": ("search", "blog", "tags", "social", "rss", "monorepo"),
     "bilingual": ("search", "i18n"),

@@ -65,8 +65,11 @@
       themeVariables,
     });
     const { svg } = await mermaid.render(`kf-diagram-${drawn++}`, diagram.source);
-    const figure = document.createElement("figure");
-    figure.className = "kf-diagram";
+    // Plugins, as for zooming, look for Material's `div.mermaid`, and keep it. Another Mermaid skips what's processed.
+    const figure = diagram.element.matches(".kf-diagram") ? diagram.element : document.createElement("div");
+    figure.className = "kf-diagram mermaid";
+    figure.role = "figure";
+    figure.dataset.processed = true;
     figure.tabIndex = 0;
     figure.innerHTML = svg;
     const picture = figure.querySelector("svg");

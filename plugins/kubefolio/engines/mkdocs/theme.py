@@ -45,7 +45,8 @@ def add_templates(config: MkDocsConfig) -> str:
         theme["favicon"] = "assets/images/favicon.svg"
     icons = theme.get("icon") or {}
     theme["icon"] = {"logo": "kubefolio/mark", **icons}
-    return name_unused(theme, config.extra, own)
+    scripts = [Path(config.docs_dir, str(script)) for script in config.extra_javascript]
+    return name_unused(theme, config.extra, own, scripts)
 
 
 def language_of(config: MkDocsConfig) -> str:

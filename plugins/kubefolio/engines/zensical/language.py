@@ -50,7 +50,8 @@ class Language:
         self.content.check_data()
         extra = self.config.get("extra") or {}
         custom_dir = self.theme.get("custom_dir")
-        unused = name_unused(self.theme, extra, self.folder / custom_dir if custom_dir else None)
+        scripts = [self.docs / path for path in self.config.get("extra_javascript") or () if isinstance(path, str)]
+        unused = name_unused(self.theme, extra, self.folder / custom_dir if custom_dir else None, scripts)
         if unused and self.content.site.look:
             self.content.report([Problem(Severity.ADVICE, f"{unused}: {UNUSED}")])
         nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved, has_metrics=self.content.has_metrics)
