@@ -21,7 +21,6 @@ from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
 from benchmarks.earlier import SIZES, export_commit, find_last_release, measure_against, resolve_commit
 from benchmarks.history import measure_history
-from benchmarks.pod import measure_pod
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
@@ -94,7 +93,6 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "building": _measure_sites,
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
-    "pod": lambda report, folder, plan: measure_pod(report, folder, plan.rounds.short),
     "track-record": lambda report, folder, plan: measure_track_record(report, folder, plan.rounds.short),
     "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.short),
     "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),

@@ -12,8 +12,6 @@ from benchmarks.costs import choose_core, measure, share_core, take_turns
 from benchmarks.earlier import find_last_release, resolve_commit
 from benchmarks.figures import Figure
 from benchmarks.metrics import list_series
-from benchmarks.own_site import BIN, create_site
-from benchmarks.pod import measure_round, running_pod
 from benchmarks.read_usage import list_faults, read_usage
 from benchmarks.remote_write import serving_series
 from benchmarks.table import BEGIN, END, Comparison, Line, Report
@@ -83,16 +81,6 @@ def test_commands_that_share_a_core_run_at_the_same_time(tmp_path):
     costs = share_core([partial(measure, [sys.executable, "-c", meet, name], tmp_path) for name in "ab"], rounds=1)
     assert [len(cost.cpu_s.values) for cost in costs] == [1, 1]
     assert os.sched_getaffinity(0) == cores
-
-
-@pytest.mark.slow
-def test_a_later_round_in_the_pod_changes_the_pages_and_counts_the_cpu_of_its_fork(tmp_path):
-    page = tmp_path / "www/current/site/applications/index.html"
-    with running_pod(BIN, create_site(3, tmp_path)) as pod:
-        first = page.read_bytes()
-        (cpu_s,) = measure_round([pod])
-    assert page.read_bytes() != first
-    assert cpu_s > 0.1
 
 
 def test_users_get_costs_with_spreads_and_contributors_get_the_targets(tmp_path):

@@ -116,6 +116,14 @@ def test_bytecode_is_not_there_when_the_site_becomes_a_repository(tmp_path, watc
     assert not re.search(r"\.pyc|\.kubefolio", git(site.folder, "ls-files"))
 
 
+def test_a_module_outside_the_site_gets_its_bytecode(tmp_path, watch):
+    site = write_own_site(tmp_path / "site")
+    (tmp_path / "in_development.py").touch()
+    site.write("hooks/own.py", "import in_development")
+    watch(site.folder, "kubefolio build -d ../built", PYTHONPATH=str(tmp_path))
+    assert [file.name.split(".")[0] for file in tmp_path.rglob("*.pyc")] == ["in_development"]
+
+
 def test_a_built_site_that_the_owner_commits_stays_visible(tmp_path, watch):
     site = write_own_site(tmp_path / "site")
     site.write("site/index.html", "")

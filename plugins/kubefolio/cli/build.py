@@ -38,18 +38,6 @@ from kubefolio.privacy.scripts import add_policies
 from kubefolio.rendering.look import has_our_look
 from kubefolio.rendering.pages.layout import write_tree
 
-_PRELOADED = (
-    __name__,
-    "kubefolio.pipeline.publish.files",
-    "kubefolio.pipeline.recording.states",
-    "kubefolio.rendering.portfolio.picture",
-    "kubefolio.sources.gitops.reader",
-    "kubernetes.client",
-    "kubernetes.config",
-    "markdown.extensions.codehilite",
-)
-"""What each build of `--every` would import. Nothing here may import MkDocs, which ProperDocs can replace."""
-
 
 def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None) -> timedelta | None:
     try:
@@ -112,7 +100,7 @@ def build_command(
         if accept_loss:
             command.append("--accept-loss")
         folder = Path(ctx.meta.get("folder") or Path.cwd())
-        build_again(command, folder, into, every.total_seconds(), metrics_port, preloaded=_PRELOADED)
+        build_again(command, folder, into, every.total_seconds(), metrics_port)
     if markdown:
         show([_write_pages(markdown, accepts_loss=accept_loss)])
     else:

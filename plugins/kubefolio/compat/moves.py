@@ -204,6 +204,7 @@ MOVED_MODULES = {
     "portfolio.states": "pipeline.recording.states",
     "portfolio.written": "rendering.portfolio.written",
     "problems": "facts.problems",
+    "pipeline.publish.forks": "compat.forks",
     "publish": "pipeline.publish",
     "publish.files": "pipeline.publish.files",
     "publish.folders": "pipeline.publish.folders",

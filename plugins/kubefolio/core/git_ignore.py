@@ -1,8 +1,8 @@
 """Tell Git what nobody should commit, and how to merge the history, without editing a file of the site."""
 
 import re
-import sys
 from contextlib import suppress
+from functools import partialmethod
 from importlib.machinery import SourceFileLoader
 from pathlib import Path
 
@@ -61,16 +61,16 @@ def ignore_leftovers(site: Path, private_history: Path) -> None:
                 ignore_folder(folder)
 
 
-def compile_only_installed_code() -> None:
-    """Keep Python from saving bytecode beside the owner's hooks and macros: it has their absolute paths.
+def compile_only_installed_code(site: Path = Path()) -> None:
+    """Keep Python from saving bytecode in a site's folder: that of hooks and macros has their absolute paths.
 
     `sys.dont_write_bytecode` would slow down every command where the installer compiled nothing, as uv does.
     """
-    SourceFileLoader.set_data = _write_if_installed  # type: ignore[assignment]
+    SourceFileLoader.set_data = partialmethod(_write_unless_in_site, site.resolve())  # type: ignore[assignment]
 
 
-def _write_if_installed(loader: SourceFileLoader, path: str, data: bytes, **options: int) -> None:
-    file = Path(path)
-    is_package = not {"site-packages", "dist-packages"}.isdisjoint(file.parts)
-    if is_package or file.is_relative_to(package_path()) or file.is_relative_to(Path(sys.base_prefix, "lib")):
+def _write_unless_in_site(loader: SourceFileLoader, site: Path, path: str, data: bytes, **options: int) -> None:
+    file = Path(path).resolve()
+    is_installed = "site-packages" in file.parts or file.is_relative_to(package_path())  # as in the site's .venv
+    if is_installed or not file.is_relative_to(site):
         _write_bytecode(loader, path, data, **options)

@@ -53,15 +53,8 @@ def wait(ready: Callable[[], bool], timeout_s: float = 30) -> None:
 
 
 def find_child(pid: int) -> int:
-    """Return the only child of a process: the loop's is the fork server, and that one's is the build."""
+    """Return the only child of a process."""
     return int(Path(f"/proc/{pid}/task/{pid}/children").read_text())
-
-
-def has_ended(pid: int) -> bool:
-    try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].startswith("Z")
-    except OSError:
-        return True
 
 
 @pytest.fixture
@@ -152,43 +145,15 @@ def test_sigkill_during_a_build_keeps_the_old_site(builder: Builder) -> None:
 def test_a_build_that_is_killed_is_logged(builder: Builder) -> None:
     loop = builder.start("--every=3600", "--slow=60")
     wait(builder.counter.exists)
-    os.kill(find_child(find_child(loop.pid)), signal.SIGKILL)
+    os.kill(find_child(loop.pid), signal.SIGKILL)
     wait(lambda: "killed by signal 9" in builder.log.read_text())
     assert loop.poll() is None
 
 
-@pytest.mark.slow
-def test_a_fork_server_that_is_killed_takes_its_build_along_and_is_replaced(builder: Builder) -> None:
-    loop = builder.start("--every=0.1", "--slow=60")
-    wait(builder.counter.exists)
-    server = find_child(loop.pid)
-    build = find_child(server)
-    os.kill(server, signal.SIGKILL)
-    wait(lambda: builder.counter.read_text() == "2")
-    assert has_ended(build)
-    server = find_child(loop.pid)
-    build = find_child(server)
-    loop.terminate()
-    wait(lambda: has_ended(server) and has_ended(build))
-    assert "Traceback" not in builder.log.read_text()
+def test_the_released_fork_server_starts_a_process(tmp_path):
+    from kubefolio.pipeline.publish.forks import ForkServer  # noqa: PLC0415
 
-
-@pytest.mark.slow
-def test_a_builder_that_is_stopped_while_its_fork_server_starts_leaves_no_build(builder: Builder) -> None:
-    loop = builder.start("--every=3600")
-    wait(Path(f"/proc/{loop.pid}/task/{loop.pid}/children").read_text)
-    server = find_child(loop.pid)
-    loop.terminate()
-    wait(lambda: has_ended(server))
-    time.sleep(0.5)
-    assert (builder.counter.exists(), builder.log.read_text()) == (False, "")
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("preloaded", ["", "a_module_that_is_missing"])
-def test_without_a_fork_server_each_build_is_a_new_process(builder: Builder, preloaded: str) -> None:
-    builder.start("--every=0.1", f"--preloaded={preloaded}")
-    wait(lambda: builder.number() >= 2)
+    assert ForkServer(["json"]).start([sys.executable, "-c", "raise SystemExit(3)"], tmp_path, os.environ).wait() == 3
 
 
 def test_a_build_is_ended_before_the_memory_limit_and_cached_files_dont_count(builder: Builder) -> None:
@@ -212,7 +177,7 @@ def test_only_a_builder_that_was_killed_in_a_build_waits_before_the_next(builder
     assert builder.start().wait() == 0
     loop = builder.start("--every=3600", "--slow=60")
     wait(lambda: builder.counter.read_text() == "2")
-    build = find_child(find_child(loop.pid))
+    build = find_child(loop.pid)
     loop.send_signal(ending)
     loop.wait()
     if waits:

@@ -36,13 +36,11 @@ def main() -> None:
     parser.add_argument("--every", type=float)
     parser.add_argument("--port", type=int)
     parser.add_argument("--folder", type=Path, default=Path.cwd())
-    parser.add_argument("--preloaded", default="kubefolio.pipeline.publish.loop")
     given = parser.parse_args()
     if given.every is not None:
         command = [sys.executable, "-m", __spec__.name, str(given.into), str(given.counter), f"--slow={given.slow}"]
         cgroup = given.counter.with_name("cgroup")
-        preloaded = given.preloaded.split()
-        build_again(command, given.folder, given.into, given.every, given.port, cgroup=cgroup, preloaded=preloaded)
+        build_again(command, given.folder, given.into, given.every, given.port, cgroup=cgroup)
     if given.counter.with_name("broken").exists():
         sys.exit("broken")
     number = int(given.counter.read_text()) + 1 if given.counter.exists() else 1

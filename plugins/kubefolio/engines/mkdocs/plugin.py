@@ -89,7 +89,6 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     """Reads the sources once per build, and in `mkdocs serve` again after the `refresh` time."""
 
     def __init__(self) -> None:
-        compile_only_installed_code()  # MkDocs loads the hooks next, before any event
         self.content: Content = Content()
         """The settings, the facts and the site of this build. Hooks read them here."""
         self.is_serving = False
@@ -107,6 +106,13 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self._optional = OptionalFiles()
         self._masked: list[tuple[Page, str | None]] = []
         self.other_plugins: dict[str, dict[str, Any]] = {}  # options of plugins in other languages, by language code
+
+    def load_config(
+        self, options: dict[str, Any], config_file_path: str | None = None
+    ) -> tuple[ConfigErrors, ConfigWarnings]:
+        """Take the options. MkDocs loads the hooks next, before any event."""
+        compile_only_installed_code(Path(config_file_path or "mkdocs.yml").parent)
+        return super().load_config(options, config_file_path)
 
     def on_startup(self, *, command: Literal["build", "gh-deploy", "serve"], dirty: bool) -> None:
         """Store whether the site is served. MkDocs keeps plugins with this event, and so the facts, for rebuilds."""

@@ -127,7 +127,7 @@ def _refuse_replacing(project: Project) -> None:
 
 
 def _load_hooks(project: Project) -> list[Hook]:
-    compile_only_installed_code()
+    compile_only_installed_code(project.folder)
     modules = [runpy.run_path(str(project.folder / name)) for name in project.config.get("hooks") or ()]
     return [module["on_page_markdown"] for module in modules if "on_page_markdown" in module]
 

@@ -17,7 +17,6 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, start_http_serv
 from kubefolio.config.overrides import export_overrides
 from kubefolio.core.processes import kill_tree
 from kubefolio.pipeline.publish.folders import LONGEST_BUILD_S
-from kubefolio.pipeline.publish.forks import ForkServer
 from kubefolio.pipeline.publish.kept_site import keep_site, restore_site, withdraw_restored_site
 from kubefolio.pipeline.publish.memory import OWN_CGROUP, wait_within_limit
 from kubefolio.pipeline.publish.record import read_record
@@ -89,12 +88,9 @@ def build_again(
     *,
     address: str = _ALL_ADDRESSES,
     cgroup: Path = OWN_CGROUP,
-    preloaded: Sequence[str] = (),
+    preloaded: Sequence[str] = (),  # noqa: ARG001  # released in 1.5.0
 ) -> NoReturn:
-    """Build `folder` now, at each interval, and when `folder` is a link that changes, as git-sync does for a commit.
-
-    If the command is `python -m …`, the `preloaded` modules are imported once for all builds.
-    """
+    """Build `folder` now, at each interval, and when it's a link that changes, as git-sync's does for a commit."""
     signal.signal(signal.SIGTERM, lambda _number, _frame: sys.exit(0))
     metrics = Metrics()
     if port is not None:
@@ -110,7 +106,6 @@ def build_again(
         source = os.path.realpath(folder)
         _wait(0 if folder.is_dir() else _START_S, folder, source)
         restore_site(volume, folder, into)
-    server = ForkServer(preloaded)
     source_retry_s = _RETRY_S
     start_retry_s = _START_S
     while True:
@@ -118,7 +113,7 @@ def build_again(
         withdraw_restored_site(Path(source), into)
         began_s = time.monotonic()
         with _noting_build(into):
-            good = _run(server, command, folder, cgroup)
+            good = _run(command, folder, cgroup)
             if good and volume:
                 keep_site(volume, Path(source), into)
         metrics.record(into / "current/site", time.monotonic() - began_s, good=good)
@@ -156,12 +151,12 @@ def _noting_build(into: Path) -> Iterator[None]:
             (into / _BUILDING).unlink()
 
 
-def _run(server: ForkServer, command: Sequence[str], folder: Path, cgroup: Path) -> bool:
+def _run(command: Sequence[str], folder: Path, cgroup: Path) -> bool:
     """Return whether a command succeeded; kill it with its children if it takes too much time or memory."""
     if not folder.is_dir():
         sys.stderr.write(f"There's no folder {folder} yet.\n")
         return False
-    child = server.start(command, folder, export_overrides())
+    child = subprocess.Popen(command, cwd=folder, env=export_overrides(), start_new_session=True)  # noqa: S603  # ours
     try:
         code = wait_within_limit(child, LONGEST_BUILD_S, cgroup)
     except MemoryError as limit:
