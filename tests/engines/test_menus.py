@@ -64,3 +64,37 @@ def test_in_the_owners_theme_every_page_has_its_tab_and_side_menu(tmp_path, engi
         assert list_texts(site, path, ".md-tabs__item--active") == ["Cluster"]
         assert list_texts(site, path, ".md-nav--primary .md-nav a") == ["Architecture", "Applications"]
     assert list_texts(site, "index.html", ".md-tabs__item--active") == ["Home"]
+
+
+def build_guest(folder, engine, **config):
+    site = SmallSite(folder, engine)
+    site.configure_small(look=False, prefix="cluster/", only=["architecture", "applications"])
+    site.write("docs/rack.md", "# Rack\n")
+    theme = {"name": "material", "font": False, "features": ["navigation.tabs", "navigation.indexes"]}
+    site.write("mkdocs.yml", yaml.safe_dump(yaml.safe_load(site.read("mkdocs.yml")) | config | {"theme": theme}))
+    site.succeed("build")
+    return site
+
+
+@BOTH
+def test_a_nav_without_our_pages_gets_a_section_for_them(tmp_path, engine):
+    site = build_guest(tmp_path, engine, nav=["index.md", {"Cluster": "rack.md"}])
+    page = "cluster/applications/immich/index.html"
+    assert list_texts(site, "index.html", ".md-tabs__item") == ["Home", "Cluster", "Live cluster"]
+    assert list_texts(site, page, ".md-tabs__item--active") == ["Live cluster"]
+    assert list_texts(site, page, ".md-nav--primary .md-nav a") == ["Architecture", "Applications"]
+
+
+@pytest.mark.slow
+@BOTH
+@pytest.mark.parametrize(
+    "config",
+    [
+        {"nav": ["index.md", {"Mine": "rack.md"}], "not_in_nav": "/cluster/"},
+        {"nav": ["index.md", {"Mine": "cluster/applications/index.md"}]},
+        {"nav": ["index.md", {"Mine": "/cluster/applications/"}]},
+    ],
+    ids=["kept out", "one page", "a link"],
+)
+def test_the_owners_choice_of_pages_stays(tmp_path, engine, config):
+    assert list_texts(build_guest(tmp_path, engine, **config), "index.html", ".md-tabs__item") == ["Home", "Mine"]

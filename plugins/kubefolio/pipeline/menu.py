@@ -4,7 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from pathspec import GitIgnoreSpec
+
+from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.language import tr, use_language
+from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.pages import MENU
 from kubefolio.rendering.pages.base import Document, File
@@ -23,3 +28,28 @@ def list_menu_pages(generated: Iterable[File], prefix: str) -> list[str]:
     shown = {page.path for page in pages if "menu" not in str(page.meta.get("hide"))}
     paths = [f"{prefix}{address}index.md" for address in (CLUSTERS, *MENU)]
     return [path for path in paths if path in shown]
+
+
+def list_pages_to_add(content: Content, targets: Iterable[str]) -> list[str]:
+    """Return the pages of a new section, for a menu with these paths and links, and log where those pages are.
+
+    There are none if the menu has a generated page already. MkDocs' `not_in_nav` keeps pages out.
+    """
+    prefix = content.places.folder
+    generated = {file.path for file in content.made if isinstance(file, Document)}
+    generated -= content.links.notes.by_page.keys()  # the menu has those for the owner's notes
+    named = {target if target.endswith(".md") else f"{target.strip('/')}/index.md" for target in targets}
+    pages = list_menu_pages(content.made, prefix)
+    if generated & named or not pages:
+        return []
+    patterns = str(read_config(content.config_file).get("not_in_nav") or "")
+    unwanted = GitIgnoreSpec.from_lines(patterns.splitlines())
+    wanted = [path for path in pages if not unwanted.match_file(path)]
+    if wanted:
+        step = f"add 'not_in_nav: /{prefix}' to your configuration" if prefix else "list them in 'not_in_nav'"
+        place = f"are at the end of the menu. To keep them out of it, {step}"
+    else:
+        place = "'not_in_nav' keeps them out of the menu"
+    address = (wanted or pages)[0].removesuffix("index.md")
+    content.report([Problem(Severity.NOTE, f"the cluster's pages begin at {address}, and {place}")])
+    return wanted

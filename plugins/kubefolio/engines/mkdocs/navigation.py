@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable, Iterator
 from pathlib import PurePosixPath
 
 from mkdocs.structure import StructureItem
 from mkdocs.structure.files import File, Files
-from mkdocs.structure.nav import Navigation, Section
+from mkdocs.structure.nav import Link, Navigation, Section
 from mkdocs.structure.pages import Page
 from mkdocs.utils import dirname_to_title
 
 from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.engines.mkdocs.internals import link_pages, place_below
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.menu import list_menu_pages, name_section
+from kubefolio.pipeline.menu import list_menu_pages, list_pages_to_add, name_section
 from kubefolio.rendering.components.links import APPLICATIONS, ENVIRONMENTS, is_listed_elsewhere
 
 
@@ -48,6 +48,28 @@ def arrange(nav: Navigation, files: Files, content: Content, empty: Collection[s
         for file in files.documentation_pages():
             if isinstance(file.page, GeneratedPage) and not file.page.parent and file.page not in nav.pages:
                 file.page.parent = applications.parent
+
+
+def add_section(nav: Navigation, files: Files, content: Content) -> None:
+    """End a menu that has no generated page with a section for them, whether `nav` or a plugin has made it."""
+    section = Section(name_section(content.site.language, (item.title or "" for item in nav.items)), [])
+    for file in map(files.get_file_from_path, list_pages_to_add(content, _list_targets(nav.items))):
+        if file and file.page and file.inclusion.is_included():
+            file.page.parent = section
+            section.children.append(file.page)
+    if section.children:
+        nav.items.append(section)
+        link_pages(nav)
+
+
+def _list_targets(items: Iterable[StructureItem]) -> Iterator[str]:
+    """Yield the path of each page in a menu, and the URL of each link."""
+    for item in items:
+        if isinstance(item, Page):
+            yield item.file.src_uri
+        elif isinstance(item, Link):
+            yield item.url
+        yield from _list_targets(getattr(item, "children", None) or ())
 
 
 def tidy_section(nav: Navigation, content: Content) -> None:

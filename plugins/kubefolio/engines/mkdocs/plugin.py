@@ -34,7 +34,7 @@ from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, find_ids
 from kubefolio.engines.mkdocs.hints import list_hints
 from kubefolio.engines.mkdocs.log import open_log
-from kubefolio.engines.mkdocs.navigation import arrange, find_listing, tidy_section
+from kubefolio.engines.mkdocs.navigation import add_section, arrange, find_listing, tidy_section
 from kubefolio.engines.mkdocs.optional_files import OptionalFiles
 from kubefolio.engines.mkdocs.problems import log_problem, stop_on_error
 from kubefolio.engines.mkdocs.shared_blocks import share_blocks
@@ -263,10 +263,11 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
                 file.inclusion = InclusionLevel.NOT_IN_NAV
 
     def on_nav(self, nav: Navigation, *, config: MkDocsConfig, files: Files) -> Navigation:  # noqa: ARG002
-        """Store the navigation, and make pages that another page lists children of that page."""
+        """Store the navigation, and give the generated pages their place in it."""
         self._nav = nav
         if self.content.places.folder and not self._has_written_menu:
             tidy_section(nav, self.content)
+        add_section(nav, files, self.content)
         arrange(nav, files, self.content, self._empty)
         return nav
 

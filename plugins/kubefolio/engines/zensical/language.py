@@ -9,6 +9,7 @@ from kubefolio.compat.addresses import upgrade_nav
 from kubefolio.config.mkdocs_yml import GATE_PLUGIN, LANGUAGES_PLUGIN, read_config, read_options
 from kubefolio.engines.unused_options import UNUSED, name_unused
 from kubefolio.engines.zensical.configuration import write_configuration
+from kubefolio.engines.zensical.menu import add_section
 from kubefolio.engines.zensical.notes import keep_pages_of_notes
 from kubefolio.engines.zensical.pages import write_docs
 from kubefolio.engines.zensical.source import Source, find_address, read_pages
@@ -72,6 +73,7 @@ class Language:
         self.notes = {page: self.written[path] for page, path in notes.by_page.items()}
         self.written = {path: page for path, page in self.written.items() if path not in notes.paths}
         self.nav = prune_nav(notes.replace_in_nav(self.nav), self.empty | notes.paths)
+        self.nav = add_section(self.nav, self.content)
 
     def find_file(self, path: str) -> Source | None:
         """Return the generated or the owner's file at a path below docs/."""

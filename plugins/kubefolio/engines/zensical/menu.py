@@ -1,4 +1,4 @@
-"""The cluster's section in a site without `nav`. Zensical's awesome-nav lets one folder have a menu of its own."""
+"""The cluster's section in the menu. Without `nav`, Zensical's awesome-nav lets one folder have a menu of its own."""
 
 from __future__ import annotations
 
@@ -6,12 +6,22 @@ from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
-from kubefolio.pipeline.menu import list_menu_pages, name_section
+from kubefolio.pipeline.content import Content, walk_nav
+from kubefolio.pipeline.menu import list_menu_pages, list_pages_to_add, name_section
 
 _PLUGIN = "awesome-nav"
 _OTHER_PLUGINS = {"literate-nav", "mkdocs-nav-weight"}
 _OUR_FILE = ".kubefolio-nav.yml"
 _USUAL_ORDER = {"sort": {"type": "alphabetical", "by": "filename", "sections": "last"}}
+
+
+def add_section(nav: object, content: Content) -> object:
+    """Return the owner's `nav`, with a section for the generated pages if it has none of them."""
+    if not (nav and isinstance(nav, list)):
+        return nav
+    pages = list_pages_to_add(content, (path for _, _, path in walk_nav(nav)))
+    taken = (str(section or title) for section, title, _ in walk_nav(nav))
+    return [*nav, {name_section(content.site.language, taken): pages}] if pages else nav
 
 
 def list_menu_plugins(project: Project) -> list[dict[str, dict[str, str]]]:
