@@ -18,6 +18,8 @@ from tests.real.servers.ports import free_port
 
 TIMEOUT_S = 180
 POLL_S = 0.1
+_SAVE_POLL_S = 0.005
+"""A save shows within a tenth of a second, so it needs finer steps."""
 MKDOCS = ("mkdocs", "serve")
 _REBUILT = "Reloading browsers"
 """MkDocs logs this at the end of a rebuild."""
@@ -56,7 +58,7 @@ def measure_edits(folder: Path, env: Mapping[str, str], times: int, command: Seq
                 text = f"An edit at {time.time_ns()}."
                 before_s = _read_cpu_s(served.pid)
                 save_page(folder, text)
-                wall_s = wait_for(url, text)
+                wall_s = wait_for(url, text, _SAVE_POLL_S)
                 cpu_s = _read_cpu_s(served.pid) - before_s
                 if program == "mkdocs":
                     _wait_for_rebuilds(Path(log.name), earlier + 1)
@@ -82,14 +84,14 @@ def _read_cpu_s(pid: int) -> float:
     return time.clock_gettime(clock.value) + workers_s
 
 
-def wait_for(url: str, text: str) -> float:
+def wait_for(url: str, text: str, poll_s: float = POLL_S) -> float:
     """Return the seconds until a page has arrived with a text. The server may hold a request back while it builds."""
     began = time.monotonic()
     while time.monotonic() - began < TIMEOUT_S:
         with contextlib.suppress(OSError), urllib.request.urlopen(url, timeout=TIMEOUT_S) as answer:
             if text in answer.read().decode():
                 return time.monotonic() - began
-        time.sleep(POLL_S)
+        time.sleep(poll_s)
     raise SystemExit(f"{url} did not show {text!r} in {TIMEOUT_S} s")
 
 

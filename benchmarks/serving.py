@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import shutil
+import subprocess
 from functools import partial
 from math import ceil
 from pathlib import Path
 from typing import NamedTuple
 
 import yaml
+from mkdocs.utils.meta import get_data
 
 from benchmarks.building import Built
 from benchmarks.costs import measure, take_turns
@@ -23,7 +25,9 @@ EDITS = 3
 PAGES = 15
 APPLICATIONS = 35
 _AIM = 25
-"""Target for the CPU until a saved page is served, as a percentage of that of plain MkDocs."""
+"""Target for the CPU of a save, and for its time with other plugins, as a percentage of that of plain MkDocs."""
+_ZENSICAL_AIMS = {APPLICATIONS: 100, 1000: 50}
+"""A number of applications → the target for the time, as a percentage of Zensical's."""
 _PLAIN = "plain MkDocs"
 _PREVIEWS = {_PLAIN: MKDOCS, "MkDocs with `--dirty`": (*MKDOCS, "--dirty"), "Zensical": ("zensical", "serve")}
 _SECTIONS = 6
@@ -76,6 +80,25 @@ def measure_writing(report: Report, folder: Path, rounds: int) -> None:
     init = [BIN / "kubefolio", "init", "--from", folder / "private.json", "--deploy", "none", "--yes"]
     measure(init, after, environment_of(folder))
     _compare_saves(report, APPLICATIONS, after, before, folder, rounds)
+    servers = [partial(measure_edits, _add_plugins(site), environment_of(folder), EDITS) for site in (after, before)]
+    ours, plain = (_gather(turns).wall_s * 1000 for turns in take_turns(servers, ceil(rounds / EDITS)))
+    what = f"Save a page, {APPLICATIONS} applications, with tags, revision dates and own macros: time"
+    report.compare(Comparison(what, _PLAIN, _AIM, ours, plain, "ms"))
+
+
+def _add_plugins(site: Path) -> Path:
+    """Give each page of a site a tag, a macro of the owner's, and a commit for its revision date."""
+    config = yaml.safe_load((site / "mkdocs.yml").read_text())
+    others = [plugin for plugin in config["plugins"] if "macros" not in plugin]
+    config["plugins"] = ["tags", "git-revision-date-localized", "macros", *others]
+    (site / "mkdocs.yml").write_text(yaml.safe_dump(config))
+    (site / "main.py").write_text("def define_env(env):\n    env.macro(str.upper, 'shout')\n")
+    for page in site.glob("docs/*.md"):
+        text, _ = get_data(page.read_text())
+        page.write_text("---\ntags: [runbook]\n---\n" + text + "\n{{ shout('done') }}\n")
+    for command in ("init", "add --all", "-c user.name=Ann -c user.email=ann@example.net commit --message=Pages"):
+        subprocess.run(["git", *command.split()], cwd=site, check=True, capture_output=True)
+    return site
 
 
 def _compare_saves(report: Report, applications: int, site: Path, plain: Path, folder: Path, rounds: int) -> None:
@@ -90,7 +113,8 @@ def _compare_saves(report: Report, applications: int, site: Path, plain: Path, f
         aim = _AIM if name == _PLAIN else None
         report.compare(Comparison(f"{what}: CPU", name, aim, ours.cpu_s * 1000, saves.cpu_s * 1000, "ms"))
     for name, saves in theirs.items():
-        report.compare(Comparison(f"{what}: time", name, None, ours.wall_s, saves.wall_s))
+        aim = _ZENSICAL_AIMS.get(applications) if name == "Zensical" else None
+        report.compare(Comparison(f"{what}: time", name, aim, ours.wall_s * 1000, saves.wall_s * 1000, "ms"))
     whole = f"{what}: CPU with the build that follows"
     report.compare(Comparison(whole, _PLAIN, None, ours.whole_cpu_s, theirs[_PLAIN].whole_cpu_s))
 

@@ -83,7 +83,7 @@ def wait_until_held(preview):
 
 
 def count_rebuilds(preview):
-    return len(re.findall("Reloading browsers|An error happened during the rebuild|Updated", preview.log.read_text()))
+    return len(re.findall("Reloading browsers|Updated", preview.log.read_text()))
 
 
 def is_idle(preview):
@@ -122,6 +122,7 @@ def split_reloader(html):
         ("shelf.es.md", "es/shelf/", False),
         ("draft.md", "draft/", False),
         ("results.md", "results/", False),
+        ("apps/immich.md", "applications/immich/", False),
         ("blog/posts/first.md", "blog/2026/01/02/first-post/", True),  # the list of posts shows its text
     ],
 )
@@ -156,11 +157,10 @@ def test_a_swap_file_reloads_nothing_and_holds_nothing_back(served):
         ("shelf.md", PAGES["shelf.md"].replace("Shelf", "Cupboard"), "rack/", "Cupboard"),
         ("shelf.md", f"---\ndescription: Of oak\n---\n{PAGES['shelf.md']}", "shelf/", "Of oak"),
         ("results.md", RESULTS.replace("> 1", "> 77"), "results/", "77"),
-        ("apps/immich.md", "Restart it twice.\n", "applications/immich/", "twice"),
         ("blog/index.md", "# Blog\n\nAll my posts.\n", "blog/", "All my posts."),
         ("attic.md", "# Attic\n", "attic/", "Attic"),
     ],
-    ids=["title", "front matter", "target", "note", "list of posts", "new page"],
+    ids=["title", "front matter", "target", "list of posts", "new page"],
 )
 def test_a_change_that_needs_other_pages_waits_for_the_build(served, path, text, address, shown):
     with holding_builds(served):
@@ -175,6 +175,9 @@ def test_a_page_with_private_data_is_not_served_before_the_warning(served):
         assert is_held_back(served, "rack/")
     assert LEAK in served.read("rack/")
     assert re.search(r"WARNING.*docs/rack\.md:5.*private-address", served.log.read_text())
+    with holding_builds(served):
+        save(served, "rack.md", f"{PAGES['rack.md']}\n{LEAK}\n\nThe warning is known.\n")
+        served.wait_for("The warning is known.", "rack/")
     with holding_builds(served):
         save(served, "rack.md", PAGES["rack.md"])
 
@@ -231,24 +234,50 @@ def test_a_save_during_the_background_build_is_shown_and_never_followed_by_older
     assert versions == sorted(versions)
 
 
-@pytest.mark.parametrize(
-    ("files", "hooks", "options"),
-    [
-        ({"own.py": "def on_post_page(output, **_): return output"}, ["own.py"], []),
-        ({"main.py": "def define_env(env): pass"}, [], []),
-        ({}, [], ["--dirty"]),
-    ],
-    ids=["hook", "macros", "dirty"],
-)
-def test_with_the_owners_code_or_a_dirty_build_a_saved_page_waits_for_the_build(tmp_path, files, hooks, options):
-    write_owners_site(tmp_path, *hooks)
-    for name, code in files.items():
-        (tmp_path / name).write_text(code)
-    with serve(tmp_path, "mkdocs", "serve", *options) as preview:
+COUNTING_MACRO = "import itertools\ndef define_env(env): env.macro(itertools.count(1).__next__, 'figure')"
+ONE_PASS_HOOK = """
+def on_pre_build(**_): global pages; pages = []
+def on_post_page(output, **_): pages.append(output)
+def on_post_build(**_): global pages; pages = None
+"""
+
+
+def write_small_site(folder, text, plugins=(), hooks=()):
+    ours = {"kubefolio": {**SMALL, "only": ["data"]}}
+    write_site(folder, {"index.md": text}, [ours, *plugins], hooks=["hold.py", *hooks])
+    (folder / "hold.py").write_text(HOOK)
+
+
+def test_the_owners_macros_and_other_plugins_get_the_quick_save_and_the_build_corrects_it(tmp_path):
+    text = "---\ntags: [metalwork]\n---\n# Home\n\nFigure {{ figure() }}.\n"
+    write_small_site(tmp_path, text, ["macros", "tags"], ["own.py"])
+    (tmp_path / "main.py").write_text(COUNTING_MACRO)
+    (tmp_path / "own.py").write_text("on_post_page = lambda output, **_: output.replace('Saved.', 'Signed.')")
+    with serve(tmp_path, "mkdocs", "serve") as preview:
         with holding_builds(preview):
-            save(preview, "rack.md", f"{PAGES['rack.md']}\nSaved.\n")
-            assert is_held_back(preview)
-        assert "Saved." in preview.read("rack/")
+            save(preview, "index.md", f"{text}\nSaved.\n")
+            preview.wait_for("Signed.")
+        assert "Figure 1." in preview.read("")
+
+
+@pytest.mark.parametrize(
+    ("hook", "command", "reason"),
+    [
+        ("own.py", "kubefolio serve", "own.py failed to render the page alone"),
+        ("encrypt.py", "kubefolio serve", "may not encrypt a single page"),
+        ("own.py", "mkdocs serve --dirty", "--dirty keeps no pages"),
+    ],
+)
+def test_where_the_quick_save_fails_or_is_unsafe_the_log_says_why_once(tmp_path, hook, command, reason):
+    write_small_site(tmp_path, "# Home\n\nText.\n", hooks=[hook])
+    (tmp_path / hook).write_text(ONE_PASS_HOOK)
+    with serve(tmp_path, *command.split()) as preview:
+        for text in ("Saved once.", "Saved twice."):
+            with holding_builds(preview):
+                save(preview, "index.md", f"# Home\n\n{text}\n")
+                assert is_held_back(preview)
+            assert text in preview.read("")
+        assert " ".join(preview.log.read_text().split()).count(reason) == 1
 
 
 def test_a_hidden_name_that_is_also_one_of_our_words_is_not_served_before_the_warning(tmp_path):

@@ -258,8 +258,12 @@ class Content:
 
     def _has_facts_for(self, inputs: object) -> bool:
         """Return whether the facts were read with these inputs and today's alias key, within the `refresh` time."""
-        is_recent = self._read_at and datetime.now(UTC) < self._read_at + read_duration(self.settings.refresh)
-        return bool(is_recent) and self._read_from == (inputs, stamp(key_path(self.settings.aliases)))
+        return self.has_recent_facts and self._read_from == (inputs, stamp(key_path(self.settings.aliases)))
+
+    @property
+    def has_recent_facts(self) -> bool:
+        """Return whether the facts were read within the `refresh` time."""
+        return bool(self._read_at and datetime.now(UTC) < self._read_at + read_duration(self.settings.refresh))
 
     def expire(self) -> None:
         """Let the next build of a preview read the sources again."""

@@ -19,7 +19,8 @@ from kubefolio.privacy.coincidences import find_in_inputs, list_coincidences
 from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decoding import list_files
 from kubefolio.privacy.findings import Finding, Leak
-from kubefolio.privacy.gate import OWN, Exempt, Report, is_generated, search_site
+from kubefolio.privacy.gate import OWN, Exempt, Report, Search, is_generated, search_site
+from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import ORDER
 from kubefolio.privacy.tracing import is_accepted, report_leaks, trace
 from kubefolio.privacy.unapproved import drop_our_words
@@ -58,6 +59,13 @@ def find_leaks(
         mentions = find_mentions(measured.config_file, set(private_names) - in_data, edition.names)
         leaks = list(split_by_mention(leaks, mentions))
     return report, leaks
+
+
+def adds_private_text(edition: Edition, before: bytes, after: bytes) -> bool:
+    """Return whether a page has something that may be private more often than it had. This reads no other file."""
+    search = Search(edition.known_values, Publisher(edition.decisions))
+    found = Counter(private.identity for private in search.find(after))
+    return bool(found and found - Counter(private.identity for private in search.find(before)))
 
 
 def _read_public_data(edition: Edition) -> Iterator[bytes]:

@@ -127,6 +127,13 @@ class ListedPage(GeneratedPage):
     """A generated page that another one lists, and the owner's navigation doesn't. There may be thousands."""
 
 
+def find_source(page: Page | None) -> File | None:
+    """Return the owner's file that a page shows: for a generated page, that's its note."""
+    if isinstance(page, GeneratedPage):
+        return page.note
+    return page.file if page else None
+
+
 def find_ids(text: str) -> set[str]:
     """Return the anchors in the HTML of our own templates."""
     return set(_ID.findall(text))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import sys
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
@@ -12,7 +13,7 @@ from jinja2 import Environment
 from markupsafe import Markup
 from mkdocs.config.base import Config, ConfigErrors, ConfigWarnings
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.exceptions import Abort, ConfigurationError, PluginError
+from mkdocs.exceptions import PluginError
 from mkdocs.plugins import BasePlugin, event_priority
 from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
@@ -34,8 +35,10 @@ from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, find_ids
 from kubefolio.engines.mkdocs.hints import list_hints
 from kubefolio.engines.mkdocs.log import open_log
+from kubefolio.engines.mkdocs.mistakes import keep_building_after_mistakes
 from kubefolio.engines.mkdocs.navigation import add_section, arrange, find_listing, tidy_section
 from kubefolio.engines.mkdocs.optional_files import OptionalFiles
+from kubefolio.engines.mkdocs.preview_log import PreviewLog
 from kubefolio.engines.mkdocs.problems import log_problem, stop_on_error
 from kubefolio.engines.mkdocs.shared_blocks import share_blocks
 from kubefolio.engines.mkdocs.theme import (
@@ -103,6 +106,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self._hints: set[str] = set()
         self._key = EnterKey()
         self._kept = KeptPages()
+        self._log = PreviewLog()
         self._optional = OptionalFiles()
         self._masked: list[tuple[Page, str | None]] = []
         self.other_plugins: dict[str, dict[str, Any]] = {}  # options of plugins in other languages, by language code
@@ -119,12 +123,16 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self.is_serving = command == "serve"
         self._is_dirty = dirty
         self._publishes = command == "gh-deploy"
+        if self.is_serving and not self.content.given:
+            self._log.install()
 
     @event_priority(-50)  # after mkdocs-macros: what's registered before it leaks into the next build
     def on_config(self, config: MkDocsConfig) -> MkDocsConfig:
         """Read the facts, and tell Markdown and mkdocs-macros what pages can refer to."""
         self.built = None
         self._site_dir = Path(config.site_dir)
+        if self.is_serving:
+            keep_building_after_mistakes(config)
         with stop_on_error():
             self._begin(config)
             config.site_url = config.site_url and choose_address(self.content, config.site_url)
@@ -291,13 +299,10 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         )
 
     def on_page_content(self, html: str, *, page: Page, config: MkDocsConfig, files: Files) -> str:  # noqa: ARG002
-        """Stop at invalid references, and lay out the page if it has no text yet: Markdown skips an empty one."""
+        """Report invalid references, and lay out the page if it has no text yet: Markdown skips an empty one."""
         if not html and self.content.portfolio.is_laid_out(page.file.src_uri):
             html = self.content.prose.render("", folder_of(page.file.url), page.file.src_uri, in_parts=True)
-        if self.content.prose.errors:
-            lines = dict.fromkeys((*self.content.prose.errors, *self.content.prose.warnings))
-            mistakes = PublishError("\n".join(map(plain, lines)))
-            raise PluginError(str(mistakes)) from mistakes
+        self._report_invalid_references()
         if isinstance(page.title, str) and unmask_title(page.title) != page.title:
             page.title = unmask_title(page.title)
         if not isinstance(page, GeneratedPage):
@@ -306,6 +311,17 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if drawing and page.present_anchor_ids is not None:  # MkDocs didn't see them
             page.present_anchor_ids |= find_ids(drawing)
         return html
+
+    def _report_invalid_references(self) -> None:
+        """Stop a build at the invalid references of a page. A preview logs them, and shows them on that page."""
+        prose = self.content.prose
+        if self.is_serving:
+            for line in dict.fromkeys(prose.errors):
+                log.error(line)
+            prose.errors.clear()
+        elif prose.errors:
+            mistakes = PublishError("\n".join(map(plain, dict.fromkeys((*prose.errors, *prose.warnings)))))
+            raise PluginError(str(mistakes)) from mistakes
 
     def _unmask(self, page: Page) -> None:
         """Unmask what other plugins take from a page. A feed makes its abstract from the Markdown."""
@@ -379,21 +395,18 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
                 files.append(generate_file(config, path, text))
         if self.is_serving:
             self._kept.reuse(env, config, self._nav, files, self.content.list_data())
-            if not (self._is_dirty or self._has_own_macros(config)):
+            if not self._is_dirty:
                 self.built = internals.Built(config, files, self._nav, env)
-        elif not (self.content.site.is_private or self.content.is_guest):
+        if self._publishes_markdown:
             add_markdown(files, config)
         if not (self.is_serving or "i18n" in config.plugins):  # the next page, or language, may use others
             self._optional.hold_back(files, with_languages=SEARCH in config.plugins and not self.content.is_guest)
         return env
 
-    def _has_own_macros(self, config: MkDocsConfig) -> bool:
-        """Return whether the owner's code runs in pages: it may count them, or read others."""
-        macros = config.plugins.get("macros")
-        if not macros:
-            return False
-        module = self.content.config_file.parent / macros.config["module_name"]
-        return bool(macros.config["modules"]) or module.is_dir() or Path(f"{module}.py").is_file()
+    @property
+    def _publishes_markdown(self) -> bool:
+        """Whether each page gets a copy in Markdown, for AI assistants."""
+        return not (self.is_serving or self.content.site.is_private or self.content.is_guest)
 
     def _list_built(self) -> list[internals.Built]:
         """Return the last build of each language; none if one of them can't be used again."""
@@ -423,6 +436,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
 
         for path in config.watch:  # MkDocs adds them after this event
             server.watch(path)
+        with suppress(KeyError):  # the server forgets a file that's missing while an editor saves it
+            server.unwatch(config.config_file_path)
+        self.content.watched.watch(self.content.config_file)
         self._key.read(server)
         internals.rebuild_when(server, self.content.watched.have_changed)
 
@@ -430,11 +446,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             for module in list(sys.modules):  # mkdocs-macros reads a single file again, but not a package
                 if module.partition(".")[0] == self._macros_package:
                     del sys.modules[module]
-            try:
-                builder()
-            except (ConfigurationError, FileNotFoundError, SyntaxError) as error:  # MkDocs would print a traceback
-                log.error(plain(str(error)))  # noqa: TRY400
-                raise Abort("") from None
+            builder()
 
-        internals.replace_builder(server, PreviewBuilder(server, build, self.content, self._list_built))
+        internals.replace_builder(server, PreviewBuilder(server, build, self.content, self._list_built, self._log))
         return server

@@ -5,18 +5,27 @@ from __future__ import annotations
 import logging
 import shutil
 import tempfile
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+import time
+import traceback
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from mkdocs.exceptions import Abort, ConfigurationError
+from mkdocs.utils import clean_directory
+
 from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN
 from kubefolio.engines.mkdocs import internals
+from kubefolio.engines.mkdocs.file_events import poll_at_file_events
 from kubefolio.engines.mkdocs.internals import Built
 from kubefolio.engines.mkdocs.log import open_log
-from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, read_inputs, render_saved
+from kubefolio.engines.mkdocs.mistakes import MistakeBoxes, list_messages, sort_by_page
+from kubefolio.engines.mkdocs.preview_log import PreviewLog
+from kubefolio.engines.mkdocs.problems import warn_and_go_on
+from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, is_complete, read_inputs, replace_saved
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.inputs import read_if_there
+from kubefolio.pipeline.scan import adds_private_text
 from kubefolio.privacy.decoding import list_files
 
 if TYPE_CHECKING:
@@ -26,8 +35,19 @@ log = open_log(__name__)
 
 _PAUSE_S = 1.0
 """The whole site is built when nothing was saved for this long."""
+_SETTLE_S = 0.2
+"""For how long a file may be missing or empty while an editor saves it."""
+_UNSAFE = {
+    "mkdocs_static_i18n": "only knows the language that it built last",
+    "encrypt": "may not encrypt a single page",
+}
+"""A part of a plugin's module name → why a page can't be rendered alone with it."""
 _SEARCH_INDEX = "search_index.json"
 """It changes with every saved text, which isn't worth a second reload."""
+
+
+class _UnsafeError(Exception):
+    """No page of this site can be rendered alone."""
 
 
 class PreviewBuilder:
@@ -39,71 +59,153 @@ class PreviewBuilder:
         build: Callable[[], None],
         content: Content,
         list_built: Callable[[], Sequence[Built]],
+        preview_log: PreviewLog | None = None,
     ) -> None:
         """Take a server after its first build; `list_built` returns the last build of each language, main one first."""
         self._server = server
         self._build = build
         self._content = content
         self._list_built = list_built
+        self._log = preview_log or PreviewLog()
         self._site = Path(server.root)
         self._spare = tempfile.TemporaryDirectory(prefix="kubefolio-", ignore_cleanup_errors=True)
+        self._last_good = Path(self._spare.name, "site")
         self._shown = self._read_inputs()
-        """What the served site was made from; empty after a failed build."""
+        """What the served site was made from."""
+        self._told_reasons: set[str] = set()
+        self._boxes = MistakeBoxes(server)
+        self._boxes.by_page = sort_by_page(self._log.list_records(), list_built())
+        poll_at_file_events(server)
 
     def __call__(self) -> None:
         """Bring the served site up to date."""
-        before = self._shown
-        self._shown = {}
         inputs = self._read_inputs()  # first, so that a save from now on counts as another change
-        try:
-            with _without_log():
-                pages = self._render_saved(before, inputs)
-        except (Exception, SystemExit) as reason:  # noqa: BLE001  # the build reports a mistake
-            log.debug("building the whole site first: %s", reason)
-            pages = None
-        if pages is None:  # not in the handler: its exception would be in each traceback, and keep the last build alive
-            self._build()
+        if not is_complete(self._shown, inputs):
+            inputs = self._wait_for_editor(inputs)
+        pages = self._try_saved(inputs)
+        self._shown = inputs
+        if pages is None:
+            self._copy_site()
+            self._build_all()
         else:
             internals.let_requests_in(self._server, reloads=bool(pages))
             if not internals.wait_for_change(self._server, _PAUSE_S):
                 self._build_in_background()
-        self._shown = inputs
 
     def _read_inputs(self) -> Inputs:
         return read_inputs({*internals.list_watched(self._server), *self._content.watched.list_paths()})
 
-    def _render_saved(self, before: Inputs, inputs: Inputs) -> list[Path]:
+    def _wait_for_editor(self, inputs: Inputs) -> Inputs:
+        """Return the files once a save in several steps is complete, or once they stop changing."""
+        while True:
+            time.sleep(_SETTLE_S)
+            later = self._read_inputs()
+            if later.keys() == inputs.keys() or is_complete(self._shown, later):
+                return later
+            inputs = later
+
+    def _try_saved(self, inputs: Inputs) -> list[Path] | None:
+        """Return the files of the saved pages; None if they need the whole build, whose reason is logged once."""
+        tell: Callable[[str], None] = warn_and_go_on
+        try:
+            with self._log.silenced():
+                return self._render_saved(inputs)
+        except NeedsBuildError as error:
+            reason = str(error)
+            tell = log.info
+        except _UnsafeError as error:
+            reason = str(error)
+        except (Exception, SystemExit) as error:  # noqa: BLE001  # if it's a mistake, the build reports it
+            culprit = internals.find_failed_plugin(error) or "MkDocs"
+            reason = f"{culprit} failed to render the page alone ({type(error).__name__})"
+        if reason not in self._told_reasons:
+            self._told_reasons.add(reason)
+            tell(f"the preview builds the whole site first, because {reason}")
+        return None
+
+    def _render_saved(self, inputs: Inputs) -> list[Path]:
         """Write the saved pages into the site, and return their files if they may be served."""
         languages = self._list_built()
-        if not (before and languages):
-            raise NeedsBuildError("the last build can't be used")
-        pages = render_saved(before, inputs, languages)
+        if self._boxes.failure:
+            raise NeedsBuildError("the last build stopped")
+        if not languages:
+            raise NeedsBuildError("--dirty keeps no pages between builds")
         config = languages[0].config
+        _refuse_unsafe(languages[0])
+        replaced = replace_saved(self._shown, inputs, languages)
+        pages = list(replaced)
         if translator := config.plugins.get(LANGUAGES_PLUGIN):
             translator.link_pages(config, pages)
-        if not self._content.may_serve(self._site, [page.relative_to(self._site).as_posix() for page in pages]):
-            raise NeedsBuildError("the scan may have something to report")
+        self._scan(replaced)
+        for page in pages:
+            self._boxes.by_page.pop(str(page), None)
+        self._boxes.by_page |= sort_by_page(self._log.list_records(), languages)
         return pages
+
+    def _scan(self, replaced: dict[Path, bytes]) -> None:
+        """Raise NeedsBuildError if a save may have added private data to the pages of a public preview."""
+        content = self._content
+        if content.site.is_private:
+            return
+        if not content.has_recent_facts:  # newer facts may have other private values
+            raise NeedsBuildError("the data is due to be read again")
+        for page, html in replaced.items():
+            path = page.relative_to(self._site).as_posix()
+            if adds_private_text(content.edition, html, page.read_bytes()) and not content.may_serve(
+                self._site, [path]
+            ):
+                raise NeedsBuildError("the saved page may have private data")
+
+    def _copy_site(self) -> None:
+        shutil.rmtree(self._last_good, ignore_errors=True)  # not earlier: a request may have been reading it
+        shutil.copytree(self._site, self._last_good, symlinks=True, dirs_exist_ok=True)
+
+    def _build_all(self) -> None:
+        """Build the whole site. If that stops, put the last good one back, and have its pages say why."""
+        try:
+            with self._log.rebuilding():
+                self._build_despite_warnings()
+        except (Exception, SystemExit) as error:  # noqa: BLE001  # MkDocs would hold back all requests from now on
+            _log_failure(error)
+            self._boxes.failure = list_messages(self._log.list_records(), logging.ERROR) or [str(error)]
+            clean_directory(str(self._site))
+            shutil.copytree(self._last_good, self._site, symlinks=True, dirs_exist_ok=True)
+        else:
+            self._boxes.failure = []
+            self._boxes.by_page = sort_by_page(self._log.list_records(), self._list_built())
+
+    def _build_despite_warnings(self) -> None:
+        try:
+            self._build()
+        except Abort as error:
+            if not str(error).endswith(" in strict mode!"):  # MkDocs raises this one when the site is complete
+                raise
 
     def _build_in_background(self) -> None:
         """Serve a copy of the site while it's built, and reload the browser if the result differs."""
-        copy = Path(self._spare.name, "site")
-        shutil.rmtree(copy, ignore_errors=True)  # not earlier: a request may have been reading it
-        shutil.copytree(self._site, copy, symlinks=True, dirs_exist_ok=True)
+        copy = self._last_good
+        mistakes = self._boxes.by_page
+        self._copy_site()
         with internals.serve_from(self._server, copy):
-            self._build()
+            self._build_all()
         files = {*list_files(copy), *list_files(self._site)}
         visible = (file for file in files if not file.endswith(_SEARCH_INDEX))
         differs = any(read_if_there(copy / file) != read_if_there(self._site / file) for file in visible)
-        internals.let_requests_in(self._server, reloads=differs)
+        has_other_mistakes = bool(self._boxes.failure) or self._boxes.by_page != mistakes
+        internals.let_requests_in(self._server, reloads=differs or has_other_mistakes)
 
 
-@contextmanager
-def _without_log() -> Iterator[None]:
-    """Log nothing: the build that follows says it all, and once."""
-    level = logging.root.manager.disable
-    logging.disable(logging.CRITICAL)
-    try:
-        yield
-    finally:
-        logging.disable(level)
+def _refuse_unsafe(built: Built) -> None:
+    for module in internals.list_page_listeners(built.config):
+        for part, reason in _UNSAFE.items():
+            if part in module:
+                raise _UnsafeError(f"{module.partition('.')[0]} {reason}")
+
+
+def _log_failure(error: BaseException) -> None:
+    """Log why a build stopped, unless MkDocs has. Only an unexpected exception gets its traceback."""
+    if isinstance(error, ConfigurationError | FileNotFoundError | SyntaxError):
+        log.error(str(error))
+    elif not isinstance(error, Abort):
+        traceback.print_exception(error)
+        log.error("%s: %s", type(error).__name__, error)

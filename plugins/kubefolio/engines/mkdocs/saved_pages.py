@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
-from material.plugins.blog.structure import Post  # type: ignore[import-untyped]
+from material.plugins.blog.structure import Post, View  # type: ignore[import-untyped]
 from mkdocs.structure.pages import Page
 from mkdocs.utils.meta import get_data
 
@@ -14,7 +14,7 @@ from kubefolio.core.front_matter import FRONT_MATTER
 from kubefolio.core.mermaid import may_have_diagram
 from kubefolio.core.page_text import blank_todos
 from kubefolio.engines.mkdocs import internals
-from kubefolio.engines.mkdocs.generated import GeneratedPage
+from kubefolio.engines.mkdocs.generated import find_source
 from kubefolio.engines.mkdocs.internals import Built
 from kubefolio.pipeline.inputs import read_if_there, stamp
 from kubefolio.pipeline.own_pages.page_macros import list_shown_applications, may_print_facts
@@ -23,17 +23,6 @@ from kubefolio.rendering.portfolio.written import is_blank
 
 Inputs = Mapping[Path, tuple[object, bytes | None]]
 """The stamp of each file, with its content if it's a page."""
-
-_REPEATABLE = (
-    "kubefolio.",
-    "material.plugins.blog.",
-    "material.plugins.meta.",
-    "material.plugins.search.",
-    "mkdocs.contrib.search",
-    "mkdocs_macros.",
-    "mkdocs_minify_plugin.",
-)
-"""The modules of the plugins that are known to give a page the same HTML when it's rendered again, alone."""
 
 
 class NeedsBuildError(Exception):
@@ -46,32 +35,42 @@ def read_inputs(paths: Iterable[Path]) -> Inputs:
     for path in paths:
         stamps = stamp(path)
         for file, stamped in stamps.items() if isinstance(stamps, dict) else [(path, stamps)]:
-            is_editors = file != path and (file.name.startswith(".") or file.name.endswith("~"))
+            is_editors = file != path and (file.name.startswith(".") or file.name.endswith(("~", "#")))
             if not (is_editors or file.is_dir()):
                 inputs[file] = (stamped, read_if_there(file) if file.suffix in PAGE_SUFFIXES else None)
     return inputs
 
 
+def is_complete(before: Inputs, now: Inputs) -> bool:
+    """Return whether only pages have changed, and none is new, gone or empty, as between the steps of a save."""
+    changed = (file for file in now if now[file] != before.get(file))
+    return before.keys() == now.keys() and all(now[file][1] for file in changed)
+
+
 def render_saved(before: Inputs, now: Inputs, languages: Iterable[Built]) -> list[Path]:
     """Write the pages whose text has changed into the built site, and return their files; or raise NeedsBuildError."""
+    return list(replace_saved(before, now, languages))
+
+
+def replace_saved(before: Inputs, now: Inputs, languages: Iterable[Built]) -> dict[Path, bytes]:
+    """Do the same as `render_saved`, and return the HTML that each file had before."""
     saved = dict(_list_saved(before, now))
     unused = set(saved)
-    written = []
+    replaced = {}
     for built in languages:
-        if not all(module.startswith(_REPEATABLE) for module in internals.list_page_listeners(built.config)):
-            raise NeedsBuildError("a plugin or hook may need all pages")
         for file in built.files:
-            if not file.page or isinstance(file.page, GeneratedPage):  # asking for its path would write it to disk
+            source = find_source(file.page)
+            if not (file.page and source and source.abs_src_path in saved):
                 continue
-            source = file.abs_src_path or ""
-            if source in saved and Path(file.abs_dest_path).is_file():  # a translation has no drafts
-                _reset(file.page, saved[source])
+            target = Path(file.abs_dest_path)
+            if html := read_if_there(target):  # a translation has no drafts
+                _reset(file.page, saved[source.abs_src_path])
                 internals.render_page(file.page, built)
-                unused.discard(source)
-                written.append(Path(file.abs_dest_path))
+                unused.discard(source.abs_src_path)
+                replaced[target] = html
     if unused:
-        raise NeedsBuildError("a note or a snippet is shown on other pages")
-    return written
+        raise NeedsBuildError("the saved file has no page of its own")
+    return replaced
 
 
 def _list_saved(before: Inputs, now: Inputs) -> Iterator[tuple[str, str]]:
@@ -82,10 +81,10 @@ def _list_saved(before: Inputs, now: Inputs) -> Iterator[tuple[str, str]]:
         _, old = before.get(file, (None, None))
         _, new = now.get(file, (None, None))
         if old is None or new is None:
-            raise NeedsBuildError(f"{file} is new, gone, or not a page")
+            raise NeedsBuildError("a file is new, gone, or not a page")
         text = _decode(new)
         if _outline(_decode(old), file.name) != _outline(text, file.name):
-            raise NeedsBuildError(f"more than the text of {file} has changed")
+            raise NeedsBuildError("a page's title, front matter, results or blocks have changed")
         yield str(file), text
 
 
@@ -107,5 +106,5 @@ def _reset(page: Page, text: str) -> None:
         page.markdown, _ = get_data(text)
         page.authors.clear()
         page.config.readtime = page.meta.get("readtime")
-    elif type(page) is not Page:
-        raise NeedsBuildError(f"a plugin makes {page.url} from other pages")
+    elif isinstance(page, View):
+        raise NeedsBuildError("the saved page lists the posts of the blog")

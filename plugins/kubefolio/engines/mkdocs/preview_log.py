@@ -1,0 +1,67 @@
+"""The log of a preview: a rebuild prints only what's new, and its warnings are kept for the browser."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from mkdocs.utils import CountHandler
+
+_ENGINE = CountHandler.__module__.partition(".")[0]
+"""The parent of its loggers: `mkdocs`, or `properdocs`."""
+_END_OF_BUILD = "Documentation built"
+
+
+class PreviewLog(logging.Filter):
+    """A filter for all that's printed."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._records: dict[str, logging.LogRecord] = {}
+        """Those of the last build, by their text."""
+        self._printed: set[str] = set()
+        self._is_rebuilding = False
+        self._is_silent = False
+
+    def install(self) -> None:
+        """Begin to filter. Some plugins write to the root logger, and our advice has a logger of its own."""
+        for filtered in (*logging.getLogger(_ENGINE).handlers, logging.getLogger("kubefolio"), logging.root):
+            filtered.addFilter(self)
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        """Keep a record, and return whether to print it."""
+        if record.levelno < logging.INFO or record.name.endswith(".livereload"):
+            return True
+        text = record.getMessage()
+        self._records[text] = record
+        is_repeated = self._is_rebuilding and text in self._printed and not text.startswith(_END_OF_BUILD)
+        return not (self._is_silent or is_repeated)
+
+    def list_records(self) -> list[logging.LogRecord]:
+        """Return what the last build has logged."""
+        return list(self._records.values())
+
+    @contextmanager
+    def rebuilding(self) -> Iterator[None]:
+        """Print only what the last build didn't log. A build that stops forgets nothing, as it didn't see all pages."""
+        self._printed.update(self._records)
+        self._records = {}
+        self._is_rebuilding = True
+        try:
+            yield
+            self._printed.clear()
+        finally:
+            self._is_rebuilding = False
+
+    @contextmanager
+    def silenced(self) -> Iterator[None]:
+        """Print nothing, and forget these records afterwards: the build that follows logs them again."""
+        of_last_build = self._records
+        self._records = {}
+        self._is_silent = True
+        try:
+            yield
+        finally:
+            self._is_silent = False
+            self._records = of_last_build
