@@ -29,7 +29,7 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.core.progress import report_progress
 from kubefolio.core.terminal import plain
 from kubefolio.engines.enter_key import EnterKey
-from kubefolio.engines.mkdocs import home_map, internals
+from kubefolio.engines.mkdocs import home_map, internals, other_plugins
 from kubefolio.engines.mkdocs.assistants import add_markdown
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, find_ids
@@ -53,7 +53,7 @@ from kubefolio.engines.mkdocs.theme import (
     translate_templates,
 )
 from kubefolio.engines.mkdocs.unpublished import exclude_unpublished
-from kubefolio.engines.unused_options import UNUSED
+from kubefolio.engines.unused_options import UNUSED, name_unstyled
 from kubefolio.pipeline.address import choose_address
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages, prune_nav
@@ -76,9 +76,6 @@ if TYPE_CHECKING:
     from mkdocs.livereload import LiveReloadServer
 
 log = open_log(__name__)
-
-_NEED_A_FILE = ("git-", "rss")
-"""How the names of plugins begin that look up each page in Git. They fail at a page without a file."""
 
 
 class RawConfig(Config):
@@ -149,10 +146,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         self._add_look(config)
         if "i18n" not in config.plugins:  # it copies the theme for each language
             internals.skip_listing_icons(config)
-        if "section-index" in config.plugins and not config.nav:  # it would turn our folders into pages first
-            internals.run_last(config, "nav", [config.plugins["section-index"]])
-        readers = [plugin for name, plugin in config.plugins.items() if name.startswith(_NEED_A_FILE)]
-        internals.hide_pages(config, readers, GeneratedPage)
+        other_plugins.arrange_events(config)
         if macros := config.plugins.get("macros"):
             internals.hide_pages(config, [macros], ListedPage)  # it would compile each title
             internals.allow_percent_in_macro_errors()
@@ -214,8 +208,12 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             config.extra_javascript.append(f"{self.content.places.folder}{SCRIPT}")
             if not self.content.is_guest:
                 config.extra.setdefault("scope", "/")  # else an inline script of Material differs on every page
-        elif ignored := add_templates(config):
-            self.content.report([Problem(Severity.ADVICE, f"{ignored}: {UNUSED}")])
+        else:
+            self._report_unused(add_templates(config))
+
+    def _report_unused(self, names: str) -> None:
+        if names:
+            self.content.report([Problem(Severity.ADVICE, f"{names}: {UNUSED}")])
 
     def on_files(self, files: Files, *, config: MkDocsConfig) -> Files:
         """Check the claims, read the projects, and add the generated pages."""
@@ -228,6 +226,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         with use_language(self.content.site.language):
             self._add_pages(files, config)
             self._leave_out_empty(written, files, config)
+            other_plugins.link_languages(files, config)
             if not (self.is_serving or self.content.is_guest):
                 for path, card in draw_cards(self.content.portfolio):
                     files.append(generate_file(config, path, card))
@@ -349,10 +348,12 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             page.meta["search"] = {"exclude": True}
         return context
 
-    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:  # noqa: ARG002
+    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Mark a page of the private edition with a banner and `noindex`."""
         if not isinstance(page, GeneratedPage):  # a macro may have put facts into the front matter
             output = unmask_html(output)
+        if self.content.site.look:
+            output = other_plugins.prefer_social_cards(output, config)
         return self.content.mark(output)
 
     def on_post_template(self, output: str, /, *, template_name: str, config: MkDocsConfig) -> str:  # noqa: ARG002
@@ -381,6 +382,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             keep_compiled(env)
         if self.content.site.look:
             share_blocks(env, config, self._nav, files)
+            other_plugins.share_look(env, config)
+            own_pages = [file.page for file in files if file.page and not file.generated_by]
+            self._report_unused(name_unstyled({page.file.src_uri: page.content or "" for page in own_pages}))
         else:
             add_versions(config, list_versions(self.content.made))
         env.globals["kubefolio"] = {
@@ -418,6 +422,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     def on_post_build(self, *, config: MkDocsConfig) -> None:
         """Add the icons and search languages that the site uses, and log the hints that are new."""
         self._optional.write_used(config)
+        other_plugins.embed_icons(Path(config.site_dir, self.content.places.folder, STYLESHEET), config)
         for hint in list_hints(self.content):
             if hint not in self._hints and not self.content.given:
                 self._hints.add(hint)
