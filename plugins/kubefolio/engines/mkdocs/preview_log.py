@@ -34,8 +34,9 @@ class PreviewLog(logging.Filter):
         if record.levelno < logging.INFO or record.name.endswith(".livereload"):
             return True
         text = record.getMessage()
-        self._records[text] = record
-        is_repeated = self._is_rebuilding and text in self._printed and not text.startswith(_END_OF_BUILD)
+        first = self._records.setdefault(text, record)  # each language logs a page's mistakes
+        is_known = text in self._printed or first is not record
+        is_repeated = self._is_rebuilding and is_known and not text.startswith(_END_OF_BUILD)
         return not (self._is_silent or is_repeated)
 
     def list_records(self) -> list[logging.LogRecord]:
