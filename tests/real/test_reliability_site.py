@@ -161,7 +161,20 @@ LABELLED = [one for one in CATALOGUE.queries if one.labels and not one.watches a
 """Nothing is asked about pods without a cluster."""
 
 
-@pytest.mark.parametrize("query", LABELLED, ids=lambda query: query.id)
+@pytest.mark.parametrize("query", [query for query in LABELLED if query.peaks_by], ids=lambda query: query.id)
+def test_every_peak_is_the_highest_value_of_the_week_in_promtool(query: Query, built: Built) -> None:
+    result = next(result for result in built.facts.queries.known if result.id == query.id)
+    ours = sorted(max(point.value for point in series.points) for series in result.known)
+    if query.peaks_by == "day":
+        theirs = [float(line["value"][1]) for line in promtool(built, query.promql.replace("[1d", "[7d"))]
+    else:
+        lines = promtool(built, query.promql, *span(query))
+        theirs = [max(float(value) for _, value in line["values"]) for line in lines]
+    assert ours
+    assert ours == pytest.approx(sorted(theirs))
+
+
+@pytest.mark.parametrize("query", [query for query in LABELLED if not query.peaks_by], ids=lambda query: query.id)
 def test_every_data_point_matches_promtool(query: Query, built: Built) -> None:
     found = next(result for result in built.facts.queries.known if result.id == query.id)
     known = {one.labels: {p.at.timestamp(): p.value for p in one.points} for one in found.known}
