@@ -32,10 +32,10 @@ def refuse(plugin):
 @pytest.mark.parametrize(
     ("environment", "mark", "start", "end"),
     [
-        ("tools/kubefolio", "uv-receipt.toml", ["uv", "tool", "install", CLONE], ["--with", "mkdocs-glightbox"]),
-        ("venvs/kubefolio", "pipx_metadata.json", ["pipx", "inject", "kubefolio"], ["mkdocs-glightbox"]),
-        ("archive-v0/x7Rk", "pyvenv.cfg", ["uvx", "--from", CLONE], ["mkdocs-glightbox", "kubefolio", "build"]),
-        (".venv", "pyvenv.cfg", [sys.executable, "-m"], ["mkdocs-glightbox"]),
+        ("tools/kubefolio", "uv-receipt.toml", ["uv", "tool", "install", CLONE], ["--with", "mkdocs-awesome-nav"]),
+        ("venvs/kubefolio", "pipx_metadata.json", ["pipx", "inject", "kubefolio"], ["mkdocs-awesome-nav"]),
+        ("archive-v0/x7Rk", "pyvenv.cfg", ["uvx", "--from", CLONE], ["mkdocs-awesome-nav", "kubefolio", "build"]),
+        (".venv", "pyvenv.cfg", [sys.executable, "-m"], ["mkdocs-awesome-nav"]),
     ],
 )
 def test_the_command_fits_the_installation(environment, mark, start, end, tmp_path, monkeypatch):
@@ -43,7 +43,7 @@ def test_the_command_fits_the_installation(environment, mark, start, end, tmp_pa
     (tmp_path / environment / mark).touch()
     monkeypatch.setattr(sys, "prefix", str(tmp_path / environment))
     monkeypatch.setenv("UV", "/usr/bin/uv")
-    words = shlex.split(refuse("glightbox").removeprefix("Type: "))
+    words = shlex.split(refuse("awesome-nav").removeprefix("Type: "))
     assert (words[: len(start)], words[-len(end) :]) == (start, end)
     if "--with" in words:  # uv would remove what was added earlier
         assert "zensical" in words
