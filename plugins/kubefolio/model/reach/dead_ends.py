@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
-from kubefolio.facts.exposure import Backend
+from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import find_gap, pick
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
@@ -84,3 +84,8 @@ def _list_without_workload(facts: FactSet) -> Iterator[Service]:
 def _may_select(service: Service, pod: Pod) -> bool:
     """Return whether a Service selects a pod, or the pod's labels weren't recorded."""
     return not pod.is_finished and (pod.rules is None or set(service.selector) <= set(pod.rules.labels))
+
+
+def lacks_service(way: Way) -> bool:
+    """Return whether a way in leads to a Service that doesn't exist."""
+    return way.reason == NO_SERVICE

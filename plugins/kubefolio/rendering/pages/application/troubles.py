@@ -8,8 +8,8 @@ from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.facts.workloads import Stop
-from kubefolio.integrations.shared.backends import NO_SERVICE
 from kubefolio.model.applications import Application
+from kubefolio.model.reach.dead_ends import lacks_service
 from kubefolio.model.reach.ports import NO_ADDRESS
 from kubefolio.model.status.gateways import list_dead_proxies, list_gateways
 from kubefolio.model.usage.restarts import Restarts
@@ -34,7 +34,7 @@ def warn_of_outages(world: World, application: Application) -> Iterator[Note]:
         title = tr("Its gateway is down") if all(dead) else tr("One of its ways in is down")
         yield Note(title, tr("No pod of {names} is ready.", names=", ".join(names)))
     hosts = {host for way in application.ways for host in way.hosts}
-    without_service = (way for route in application.routes for way in route.ways if way.reason == NO_SERVICE)
+    without_service = (way for route in application.routes for way in route.ways if lacks_service(way))
     for way in (*application.ways, *(way for way in without_service if hosts.intersection(way.hosts))):
         if way.is_rejected and way.reason:
             yield Note(tr("A route isn't served"), tr("Reason: {reason}.", reason=tr_known(way.reason.missing)))
