@@ -1,5 +1,6 @@
 """Numbers at the edges: of a format, of a window, and of the hour after a deployment."""
 
+import dataclasses
 from datetime import date, datetime, timedelta
 
 import pytest
@@ -106,7 +107,8 @@ def outage(start, end, down, *, is_off=False):
 
 def test_outages_of_one_kind_are_one_within_five_minutes():
     outages = [outage(7, 9, 0.5), outage(0, 2, 2, is_off=True), outage(15, 16, 1), outage(16, 30, 0)]
-    assert merge_outages(outages) == [outage(0, 9, 2.5, is_off=True), *outages[2:]]
+    merged = dataclasses.replace(outage(0, 9, 2.5, is_off=True), pause_min=5)
+    assert merge_outages(outages) == [merged, *outages[2:]]
 
 
 def measure(name, *times):
