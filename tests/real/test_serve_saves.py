@@ -11,8 +11,10 @@ from pathlib import Path
 from urllib.parse import quote, urlsplit
 
 import pytest
+import yaml
 from playwright.sync_api import expect
 
+from tests.engines.mkdocs import combined_sites
 from tests.engines.mkdocs.test_plugins import write_site
 from tests.real.servers.preview import serve
 from tests.scenarios.named_deployment import write_deployment
@@ -22,6 +24,7 @@ ROOT = Path(__file__).parents[2]
 HOOK = '''
 import time
 from pathlib import Path
+from mkdocs.exceptions import PluginError
 
 def on_files(files, config):
     """Wait, with an empty site, while a test says so."""
@@ -29,6 +32,8 @@ def on_files(files, config):
     while Path("hold").exists():
         Path("held").touch()
         time.sleep(0.02)
+    if Path("fail").exists():
+        raise PluginError("The hook was told to fail")
 '''
 POST = "---\ndate: 2026-01-02\nauthors: [ann]\n---\n\n# First post\n\nIt began.\n"
 RESULTS = "# Results\n\n| What | Value | Target |\n|---|---|---|\n| Nodes | [3](result:nodes.total) | > 1 |\n"
@@ -350,10 +355,33 @@ def change_at_random(preview, chance, step):
         save(preview, path, text)
 
 
-@pytest.mark.parametrize("seed", [1, 2])
-def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, seed):
+def write_edited_site(folder, name, *, look):
+    if name == "owner":
+        return write_owners_site(folder)
+    combined_sites.write_site(folder, combined_sites.SITES[name], look=look)
+    config = yaml.safe_load((folder / "mkdocs.yml").read_text())
+    (folder / "mkdocs.yml").write_text(yaml.safe_dump(config | {"hooks": ["hold.py"]}))
+    (folder / "hold.py").write_text(HOOK)
+    (folder / "docs/blog").mkdir(exist_ok=True)
+    (folder / "docs/blog/.authors.yml").write_text(PAGES["blog/.authors.yml"])
+    return folder
+
+
+@pytest.mark.parametrize(
+    ("name", "look", "seed"),
+    [
+        ("owner", True, 1),
+        ("owner", True, 2),
+        ("handbook", False, 3),
+        pytest.param("handbook", True, 4, marks=pytest.mark.nightly),
+        pytest.param("reference", False, 5, marks=pytest.mark.nightly),
+        pytest.param("journal", True, 6, marks=pytest.mark.nightly),
+        pytest.param("bilingual", False, 7, marks=pytest.mark.nightly),
+    ],
+)
+def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, name, look, seed):
     chance = random.Random(seed)  # noqa: S311
-    with serve(write_owners_site(tmp_path / "edited"), "mkdocs", "serve") as preview:
+    with serve(write_edited_site(tmp_path / "edited", name, look=look), "mkdocs", "serve") as preview:
         for step in range(20):
             change_at_random(preview, chance, step)
             time.sleep(chance.choice([0, 0.7, 2]))  # to meet each phase of a rebuild; no outcome depends on it
@@ -365,7 +393,8 @@ def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, seed):
     with serve(preview.folder, "mkdocs", "serve") as again:
         fresh = download(again)
     assert edited.keys() == fresh.keys()
-    assert [path for path in fresh if edited[path] != fresh[path]] == []
+    for path in fresh:
+        assert edited[path].splitlines() == fresh[path].splitlines(), path
 
 
 @pytest.mark.parametrize("command", ["mkdocs serve", "kubefolio serve", "kubefolio serve --engine=properdocs"])

@@ -72,12 +72,16 @@ def serve(when_built: Callable[[str], None] = show_address, listener: socket.soc
     `listener` holds the port; without it, the first free one is taken.
     """
     context = click.get_current_context()
+    last_level = logging.INFO
 
     def on_log(level: int, text: str) -> None:
+        nonlocal last_level
+        has_stopped = last_level >= logging.ERROR
+        last_level = level
         if match := re.fullmatch(r"Serving on (\S+?)/?", text):
             spinner.close()
             when_built(match[1])
-        elif text == "Reloading browsers":
+        elif text == "Reloading browsers" and not has_stopped:
             show([Finding("ok", "Updated")])
         elif level >= logging.WARNING:
             with context.scope(cleanup=False):  # a request for a missing page is logged in its own thread

@@ -1,6 +1,7 @@
 """Tell Git what nobody should commit, and how to merge the history, without editing a file of the site."""
 
 import re
+import sys
 from contextlib import suppress
 from functools import partialmethod
 from importlib.machinery import SourceFileLoader
@@ -71,6 +72,7 @@ def compile_only_installed_code(site: Path = Path()) -> None:
 
 def _write_unless_in_site(loader: SourceFileLoader, site: Path, path: str, data: bytes, **options: int) -> None:
     file = Path(path).resolve()
-    is_installed = "site-packages" in file.parts or file.is_relative_to(package_path())  # as in the site's .venv
+    is_package = "site-packages" in file.parts or file.is_relative_to(package_path())  # as in the site's .venv
+    is_installed = is_package or file.is_relative_to(Path(sys.base_prefix, "lib"))
     if is_installed or not file.is_relative_to(site):
         _write_bytecode(loader, path, data, **options)

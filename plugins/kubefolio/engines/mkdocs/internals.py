@@ -90,15 +90,11 @@ def let_requests_in(server: LiveReloadServer, *, reloads: bool) -> None:
 
 @contextmanager
 def serve_from(server: LiveReloadServer, folder: Path) -> Iterator[None]:
-    """Serve another folder for a while. After an exception, requests wait for the next rebuild, as they always do."""
+    """Serve another folder for a while."""
     root = server.root
     server.root = str(folder)
     try:
         yield
-    except BaseException:
-        with server._epoch_cond:  # noqa: SLF001
-            server._wanted_epoch += 1  # noqa: SLF001
-        raise
     finally:
         server.root = root
 
@@ -115,9 +111,16 @@ class Built(NamedTuple):
 def render_page(page: Page, built: Built) -> None:
     """Read one page of a served site again, and write it, with all of its events."""
     config, files, nav, env = built
+    if search := config.plugins.get("material/search"):  # only a whole build writes its index
+        hide_pages(config, [search], Page)
     _populate_page(page, config, files)
     pages = files.documentation_pages(inclusion=InclusionLevel.is_in_serve)
     _build_page(page, config, pages, nav, env, excluded=page.file.inclusion.is_excluded())
+
+
+def find_current_page(config: MkDocsConfig) -> Page | None:
+    """Return the page that MkDocs is reading or writing."""
+    return config._current_page  # noqa: SLF001
 
 
 def list_page_listeners(config: MkDocsConfig) -> Iterator[str]:

@@ -5,18 +5,20 @@ from __future__ import annotations
 import logging
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from functools import partial
 from ipaddress import ip_address
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from markupsafe import Markup
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.structure.files import Files
+from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from kubefolio.engines.mkdocs import internals
-from kubefolio.engines.mkdocs.generated import find_source
+from kubefolio.engines.mkdocs.generated import GeneratedPage, find_source
 from kubefolio.engines.mkdocs.log import open_log
+from kubefolio.engines.mkdocs.preview_log import Logged, follow_build
 
 if TYPE_CHECKING:
     from wsgiref.types import StartResponse, WSGIEnvironment
@@ -26,10 +28,11 @@ if TYPE_CHECKING:
 log = open_log(__name__)
 
 _BOX = Markup('<details class="kf-mistakes" lang="en" open><summary>{}</summary>{}</details>')
+_DETAILS = "The terminal of the preview has the details."
 _BOX_PLACE = re.compile(rb"</main>|</body>|\Z")
 """Material's instant navigation replaces `main`, but keeps `body`."""
 _PREFIX = re.compile(r"^(?:WARNING -  )?kubefolio: |^Error \w+ page '.*':$")
-_PAGE = re.compile(r"(?:^|['])([^':\n]+\.(?:md|markdown))[':]")
+_PAGE = re.compile(r"(?:^|\B')((?:[^':\n]|\b'\b)+\.(?:md|markdown))[':]")
 """How we and MkDocs name a page. The first one in a message has the mistake."""
 _OTHER_PLUGIN = re.compile(r"\.plugins\.(?!kubefolio)|^root$|^kubefolio$")
 """The loggers whose warnings stay in the terminal: those of other plugins, and that of our advice."""
@@ -37,56 +40,84 @@ _OTHER_PLUGIN = re.compile(r"\.plugins\.(?!kubefolio)|^root$|^kubefolio$")
 
 def keep_building_after_mistakes(config: MkDocsConfig) -> None:
     """Let a preview's build go on after a warning, a mistake in a macro, or a page that can't be rendered."""
-    config.strict = False
+    follow_build(config)
     if macros := config.plugins.get("macros"):
         macros.config["on_error_fail"] = False  # it would end the server
     internals.run_first(config, "pre_page", _guard_rendering)
+    vars(config.plugins)["on_page_markdown"] = _run_markdown_plugins
+
+
+def _run_markdown_plugins(markdown: str, *, page: Page, config: MkDocsConfig, files: Files) -> str:
+    plugins = config.plugins
+    try:
+        return type(plugins).on_page_markdown(plugins, markdown, page=page, config=config, files=files)
+    except Exception as error:  # of any plugin
+        if isinstance(page, GeneratedPage):
+            raise
+        log.error("docs/%s: %s", page.file.src_uri, error)  # noqa: TRY400
+        return ""
 
 
 def _guard_rendering(page: Page, **_: object) -> None:
-    def render(config: MkDocsConfig, files: Files) -> None:
+    def render(source: File, config: MkDocsConfig, files: Files) -> None:
         try:
             type(page).render(page, config, files)
         except Exception as error:  # noqa: BLE001  # of any Markdown extension
-            log.error("docs/%s: %s", (find_source(page) or page.file).src_uri, error)  # noqa: TRY400
+            log.error("docs/%s: %s", source.src_uri, error)  # noqa: TRY400
+            page.markdown = ""  # the blog would render it again for an excerpt
             page.content = ""
+            if isinstance(page, GeneratedPage):
+                page.note = None
+                GeneratedPage.render(page, config, files)
+                page.note = source
 
-    if find_source(page):
-        vars(page)["render"] = render
-
-
-def sort_by_page(records: Iterable[logging.LogRecord], languages: Sequence[internals.Built]) -> dict[str, list[str]]:
-    """Return the warnings and errors that name one of the owner's pages, by the absolute path of its HTML."""
-    mistakes: dict[str, list[str]] = {}
-    for text in list_messages(records, logging.WARNING):
-        if named := _PAGE.search(text):
-            for path in _find_built_pages(named[1], languages):
-                mistakes.setdefault(path, []).append(text)
-    return mistakes
+    if source := find_source(page):
+        vars(page)["render"] = partial(render, source)
 
 
-def list_messages(records: Iterable[logging.LogRecord], level: int) -> list[str]:
+def find_failure(records: Iterable[Logged]) -> str:
+    """Return why a page was left empty, if one was."""
+    return next((_PREFIX.sub("", record.text) for record in records if record.logger.endswith(__name__)), "")
+
+
+def list_messages(records: Iterable[Logged], level: int) -> list[str]:
     """Return the texts for the browser of the records with at least this level."""
-    serious = (record for record in records if record.levelno >= level)
-    shown = (record for record in serious if record.levelno >= logging.ERROR or not _OTHER_PLUGIN.search(record.name))
-    return list(filter(None, (_PREFIX.sub("", record.getMessage()) for record in shown)))
+    texts = (_PREFIX.sub("", record.text) for record in records if _is_shown(record, level))
+    return list(filter(None, dict.fromkeys(texts)))
 
 
-def _find_built_pages(name: str, languages: Sequence[internals.Built]) -> Iterator[str]:
-    """Yield the HTML files that show a page. Its name may begin with the folder of all pages."""
+def _is_shown(record: Logged, level: int = logging.WARNING) -> bool:
+    return record.level >= (logging.ERROR if _OTHER_PLUGIN.search(record.logger) else level)
+
+
+def _find_built_pages(text: str, languages: Sequence[internals.Built]) -> Iterator[str]:
+    """Yield the HTML files that show the page that a message names, maybe with the folder of all pages."""
+    named = _PAGE.search(_PREFIX.sub("", text))
+    if not named:
+        return
     for built in languages:
-        path = name.removeprefix(f"{Path(built.config.docs_dir).name}/").removeprefix("docs/")
+        docs = Path(built.config.docs_dir)
+        inside = named[1].removeprefix(f"{docs.name}/").removeprefix("docs/")
+        paths = (str(docs / named[1]), str(docs / inside))
         for file in built.files:
             source = find_source(file.page)
-            if source and source.src_uri in (name, path):
+            if source and source.abs_src_path in paths:
                 yield file.abs_dest_path
+
+
+def _is_from_this_computer(request: WSGIEnvironment) -> bool:
+    """Return whether the owner asks. A tunnel or a proxy connects from loopback too, but says for whom."""
+    is_passed_on = any("FORWARDED" in name for name in request if name.startswith("HTTP_"))
+    return ip_address(request["REMOTE_ADDR"]).is_loopback and not is_passed_on
 
 
 class MistakeBoxes:
     """The server's WSGI application, with a box on each page that has mistakes."""
 
     def __init__(self, server: LiveReloadServer) -> None:
-        self.by_page: dict[str, list[str]] = {}
+        self._of_rendering: list[Logged] = []
+        self._of_whole_site: list[Logged] = []
+        """The mistakes that only a build finds, such as a missing anchor. A saved page keeps them until then."""
         self.failure: list[str] = []
         """Why the last build stopped. Every page says so, since it may be out of date."""
         self._site = Path(server.root)
@@ -94,10 +125,32 @@ class MistakeBoxes:
         self._serve = server.get_app() or server.serve_request
         server.set_app(self._answer)
 
+    def take_build(self, records: Iterable[Logged], languages: Sequence[internals.Built]) -> None:
+        """Replace all mistakes by those of a complete build."""
+        shown = list(filter(_is_shown, records))
+        self.failure = []
+        self._of_rendering = [record for record in shown if record.page]
+        between_pages = (record for record in shown if not record.page)
+        self._of_whole_site = [
+            record._replace(page=page) for record in between_pages for page in _find_built_pages(record.text, languages)
+        ]
+
+    def take_saved(self, records: Iterable[Logged], pages: Sequence[Path]) -> None:
+        """Replace the mistakes of some pages that were rendered again."""
+        of_others = (record for record in self._of_rendering if Path(record.page) not in pages)
+        self._of_rendering = [*of_others, *filter(_is_shown, records)]
+
+    def list_all(self) -> list[Logged]:
+        """Return the mistakes of all pages."""
+        return sorted({*self._of_rendering, *self._of_whole_site})
+
     def _answer(self, request: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
         started: list[Any] = []
         note_start: Any = lambda *arguments: started.extend(arguments)  # noqa: E731
         body = self._serve(request, note_start)  # it waits for a running build
+        if self.failure and not _is_from_this_computer(request):  # the failed change may have hidden something
+            start_response("503 Service Unavailable", [("Content-Type", "text/plain"), ("Refresh", "3")])
+            return [f"The build stopped. {_DETAILS}".encode()]
         status, headers = started[-2:]
         box = self._render_box(request) if ("Content-Type", "text/html") in headers else b""
         if box:
@@ -109,11 +162,12 @@ class MistakeBoxes:
     def _render_box(self, request: WSGIEnvironment) -> bytes:
         address = request["PATH_INFO"].encode("latin-1").decode("utf-8", "ignore")
         file = self._site / re.sub("/$", "/index.html", address).removeprefix(self._mount_path)
-        texts = self.failure or self.by_page.get(str(file))
+        of_page = (record for record in self.list_all() if record.page == str(file))
+        texts = self.failure or list_messages(of_page, logging.WARNING)
         if not texts:
             return b""
-        if not ip_address(request["REMOTE_ADDR"]).is_loopback:  # a message can have a private name
-            texts = ["The terminal of the preview has the details."]
+        if not _is_from_this_computer(request):  # a message can have a private name
+            texts = [_DETAILS]
         title = "The build stopped, so this is the last good version" if self.failure else "This page has a mistake"
         paragraphs = Markup().join(Markup("<p>{}</p>").format(text) for text in texts)
         return _BOX.format(title, paragraphs).encode(errors="replace")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 import shutil
 import tempfile
 import time
@@ -15,14 +16,15 @@ from mkdocs.exceptions import Abort, ConfigurationError
 from mkdocs.utils import clean_directory
 
 from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN
+from kubefolio.core.garbage import making_lasting_objects
 from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.file_events import poll_at_file_events
 from kubefolio.engines.mkdocs.internals import Built
 from kubefolio.engines.mkdocs.log import open_log
-from kubefolio.engines.mkdocs.mistakes import MistakeBoxes, list_messages, sort_by_page
+from kubefolio.engines.mkdocs.mistakes import MistakeBoxes, find_failure, list_messages
 from kubefolio.engines.mkdocs.preview_log import PreviewLog
 from kubefolio.engines.mkdocs.problems import warn_and_go_on
-from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, is_complete, read_inputs, replace_saved
+from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, is_complete, read_inputs, render_saved
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.inputs import read_if_there
 from kubefolio.pipeline.scan import adds_private_text
@@ -37,11 +39,12 @@ _PAUSE_S = 1.0
 """The whole site is built when nothing was saved for this long."""
 _SETTLE_S = 0.2
 """For how long a file may be missing or empty while an editor saves it."""
+_STEP_S = 0.01
 _UNSAFE = {
     "mkdocs_static_i18n": "only knows the language that it built last",
-    "encrypt": "may not encrypt a single page",
+    r"(?<![a-z])encrypt": "may not encrypt a single page",
 }
-"""A part of a plugin's module name → why a page can't be rendered alone with it."""
+"""A pattern in a plugin's module name → why a page can't be rendered alone with it."""
 _SEARCH_INDEX = "search_index.json"
 """It changes with every saved text, which isn't worth a second reload."""
 
@@ -74,14 +77,13 @@ class PreviewBuilder:
         """What the served site was made from."""
         self._told_reasons: set[str] = set()
         self._boxes = MistakeBoxes(server)
-        self._boxes.by_page = sort_by_page(self._log.list_records(), list_built())
+        self._boxes.take_build(self._log.list_records(), list_built())
         poll_at_file_events(server)
 
     def __call__(self) -> None:
         """Bring the served site up to date."""
         inputs = self._read_inputs()  # first, so that a save from now on counts as another change
-        if not is_complete(self._shown, inputs):
-            inputs = self._wait_for_editor(inputs)
+        inputs = self._wait_for_editor(inputs)
         pages = self._try_saved(inputs)
         self._shown = inputs
         if pages is None:
@@ -97,18 +99,20 @@ class PreviewBuilder:
 
     def _wait_for_editor(self, inputs: Inputs) -> Inputs:
         """Return the files once a save in several steps is complete, or once they stop changing."""
-        while True:
-            time.sleep(_SETTLE_S)
-            later = self._read_inputs()
-            if later.keys() == inputs.keys() or is_complete(self._shown, later):
-                return later
-            inputs = later
+        deadline = time.monotonic() + _SETTLE_S
+        while not is_complete(self._shown, inputs) and time.monotonic() < deadline:
+            time.sleep(_STEP_S)
+            earlier = inputs
+            inputs = self._read_inputs()
+            if inputs.keys() != earlier.keys():
+                deadline = time.monotonic() + _SETTLE_S
+        return inputs
 
     def _try_saved(self, inputs: Inputs) -> list[Path] | None:
         """Return the files of the saved pages; None if they need the whole build, whose reason is logged once."""
         tell: Callable[[str], None] = warn_and_go_on
         try:
-            with self._log.silenced():
+            with self._log.silenced(), making_lasting_objects():
                 return self._render_saved(inputs)
         except NeedsBuildError as error:
             reason = str(error)
@@ -129,18 +133,19 @@ class PreviewBuilder:
         if self._boxes.failure:
             raise NeedsBuildError("the last build stopped")
         if not languages:
-            raise NeedsBuildError("--dirty keeps no pages between builds")
-        config = languages[0].config
+            raise NeedsBuildError("--clean or --dirty keeps no pages between builds")
         _refuse_unsafe(languages[0])
-        replaced = replace_saved(self._shown, inputs, languages)
-        pages = list(replaced)
-        if translator := config.plugins.get(LANGUAGES_PLUGIN):
-            translator.link_pages(config, pages)
-        self._scan(replaced)
-        for page in pages:
-            self._boxes.by_page.pop(str(page), None)
-        self._boxes.by_page |= sort_by_page(self._log.list_records(), languages)
+        pages = render_saved(self._shown, inputs, languages, self._finish_saved)
+        self._boxes.take_saved(self._log.list_records(), pages)
         return pages
+
+    def _finish_saved(self, replaced: dict[Path, bytes]) -> None:
+        if failure := find_failure(self._log.list_records()):  # only a build tells whether the owner caused it
+            raise NeedsBuildError(f"the page couldn't be rendered alone ({failure})")
+        config = self._list_built()[0].config
+        if translator := config.plugins.get(LANGUAGES_PLUGIN):
+            translator.link_pages(config, list(replaced))
+        self._scan(replaced)
 
     def _scan(self, replaced: dict[Path, bytes]) -> None:
         """Raise NeedsBuildError if a save may have added private data to the pages of a public preview."""
@@ -151,9 +156,8 @@ class PreviewBuilder:
             raise NeedsBuildError("the data is due to be read again")
         for page, html in replaced.items():
             path = page.relative_to(self._site).as_posix()
-            if adds_private_text(content.edition, html, page.read_bytes()) and not content.may_serve(
-                self._site, [path]
-            ):
+            is_suspect = adds_private_text(content.edition, html, page.read_bytes())
+            if is_suspect and not content.may_serve(self._site, [path]):
                 raise NeedsBuildError("the saved page may have private data")
 
     def _copy_site(self) -> None:
@@ -164,41 +168,34 @@ class PreviewBuilder:
         """Build the whole site. If that stops, put the last good one back, and have its pages say why."""
         try:
             with self._log.rebuilding():
-                self._build_despite_warnings()
+                self._build()
         except (Exception, SystemExit) as error:  # noqa: BLE001  # MkDocs would hold back all requests from now on
             _log_failure(error)
             self._boxes.failure = list_messages(self._log.list_records(), logging.ERROR) or [str(error)]
+            log.error("the build stopped, so the preview shows the last good version")  # noqa: TRY400
             clean_directory(str(self._site))
             shutil.copytree(self._last_good, self._site, symlinks=True, dirs_exist_ok=True)
         else:
-            self._boxes.failure = []
-            self._boxes.by_page = sort_by_page(self._log.list_records(), self._list_built())
-
-    def _build_despite_warnings(self) -> None:
-        try:
-            self._build()
-        except Abort as error:
-            if not str(error).endswith(" in strict mode!"):  # MkDocs raises this one when the site is complete
-                raise
+            self._boxes.take_build(self._log.list_records(), self._list_built())
 
     def _build_in_background(self) -> None:
         """Serve a copy of the site while it's built, and reload the browser if the result differs."""
         copy = self._last_good
-        mistakes = self._boxes.by_page
+        mistakes = self._boxes.list_all()
         self._copy_site()
         with internals.serve_from(self._server, copy):
             self._build_all()
         files = {*list_files(copy), *list_files(self._site)}
         visible = (file for file in files if not file.endswith(_SEARCH_INDEX))
         differs = any(read_if_there(copy / file) != read_if_there(self._site / file) for file in visible)
-        has_other_mistakes = bool(self._boxes.failure) or self._boxes.by_page != mistakes
+        has_other_mistakes = bool(self._boxes.failure) or self._boxes.list_all() != mistakes
         internals.let_requests_in(self._server, reloads=differs or has_other_mistakes)
 
 
 def _refuse_unsafe(built: Built) -> None:
     for module in internals.list_page_listeners(built.config):
-        for part, reason in _UNSAFE.items():
-            if part in module:
+        for pattern, reason in _UNSAFE.items():
+            if re.search(pattern, module):
                 raise _UnsafeError(f"{module.partition('.')[0]} {reason}")
 
 

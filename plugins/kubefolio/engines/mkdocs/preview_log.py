@@ -5,12 +5,41 @@ from __future__ import annotations
 import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import NamedTuple
 
+from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.utils import CountHandler
+
+from kubefolio.engines.mkdocs import internals
 
 _ENGINE = CountHandler.__module__.partition(".")[0]
 """The parent of its loggers: `mkdocs`, or `properdocs`."""
 _END_OF_BUILD = "Documentation built"
+_config = ContextVar[MkDocsConfig | None]("config", default=None)
+"""That of the language whose pages are being rendered."""
+
+
+class Logged(NamedTuple):
+    """A message of a build."""
+
+    text: str
+    level: int
+    logger: str
+    page: str
+    """The absolute path of the HTML file that was being rendered; empty between pages."""
+
+
+def follow_build(config: MkDocsConfig) -> None:
+    """Keep track of the page that a preview's build renders, and let no warning stop that build."""
+
+    def note_language(_page: object, **_: object) -> None:
+        _config.set(config)
+
+    internals.run_first(config, "pre_page", note_language)
+    config.strict = False
+    engine = logging.getLogger(_ENGINE)
+    engine.handlers = [handler for handler in engine.handlers if not isinstance(handler, CountHandler)]
 
 
 class PreviewLog(logging.Filter):
@@ -20,6 +49,7 @@ class PreviewLog(logging.Filter):
         super().__init__()
         self._records: dict[str, logging.LogRecord] = {}
         """Those of the last build, by their text."""
+        self._logged: list[Logged] = []
         self._printed: set[str] = set()
         self._is_rebuilding = False
         self._is_silent = False
@@ -34,20 +64,24 @@ class PreviewLog(logging.Filter):
         if record.levelno < logging.INFO or record.name.endswith(".livereload"):
             return True
         text = record.getMessage()
+        config = _config.get()
+        page = internals.find_current_page(config) if config else None
+        self._logged.append(Logged(text, record.levelno, record.name, page.file.abs_dest_path if page else ""))
         first = self._records.setdefault(text, record)  # each language logs a page's mistakes
         is_known = text in self._printed or first is not record
         is_repeated = self._is_rebuilding and is_known and not text.startswith(_END_OF_BUILD)
         return not (self._is_silent or is_repeated)
 
-    def list_records(self) -> list[logging.LogRecord]:
+    def list_records(self) -> list[Logged]:
         """Return what the last build has logged."""
-        return list(self._records.values())
+        return list(self._logged)
 
     @contextmanager
     def rebuilding(self) -> Iterator[None]:
         """Print only what the last build didn't log. A build that stops forgets nothing, as it didn't see all pages."""
         self._printed.update(self._records)
         self._records = {}
+        self._logged = []
         self._is_rebuilding = True
         try:
             yield
@@ -60,6 +94,7 @@ class PreviewLog(logging.Filter):
         """Print nothing, and forget these records afterwards: the build that follows logs them again."""
         of_last_build = self._records
         self._records = {}
+        self._logged = []
         self._is_silent = True
         try:
             yield

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import ExitStack
 from pathlib import Path
 
 from material.plugins.blog.structure import Post, View  # type: ignore[import-untyped]
@@ -47,30 +48,35 @@ def is_complete(before: Inputs, now: Inputs) -> bool:
     return before.keys() == now.keys() and all(now[file][1] for file in changed)
 
 
-def render_saved(before: Inputs, now: Inputs, languages: Iterable[Built]) -> list[Path]:
-    """Write the pages whose text has changed into the built site, and return their files; or raise NeedsBuildError."""
-    return list(replace_saved(before, now, languages))
+def render_saved(
+    before: Inputs, now: Inputs, languages: Iterable[Built], finish: Callable[[dict[Path, bytes]], None] | None = None
+) -> list[Path]:
+    """Write the pages whose text has changed into the built site, and return their files; or raise NeedsBuildError.
 
-
-def replace_saved(before: Inputs, now: Inputs, languages: Iterable[Built]) -> dict[Path, bytes]:
-    """Do the same as `render_saved`, and return the HTML that each file had before."""
+    `finish` gets each file with the HTML that it had before. After any exception, the files have that HTML again.
+    """
     saved = dict(_list_saved(before, now))
     unused = set(saved)
     replaced = {}
-    for built in languages:
-        for file in built.files:
-            source = find_source(file.page)
-            if not (file.page and source and source.abs_src_path in saved):
-                continue
-            target = Path(file.abs_dest_path)
-            if html := read_if_there(target):  # a translation has no drafts
-                _reset(file.page, saved[source.abs_src_path])
-                internals.render_page(file.page, built)
-                unused.discard(source.abs_src_path)
-                replaced[target] = html
-    if unused:
-        raise NeedsBuildError("the saved file has no page of its own")
-    return replaced
+    with ExitStack() as undoing:
+        for built in languages:
+            for file in built.files:
+                source = find_source(file.page)
+                if not (file.page and source and source.abs_src_path in saved):
+                    continue
+                target = Path(file.abs_dest_path)
+                if html := read_if_there(target):  # a translation has no drafts
+                    undoing.callback(target.write_bytes, html)
+                    _reset(file.page, saved[source.abs_src_path])
+                    internals.render_page(file.page, built)
+                    unused.discard(source.abs_src_path)
+                    replaced[target] = html
+        if unused:
+            raise NeedsBuildError("the saved file has no page of its own")
+        if finish:
+            finish(replaced)
+        undoing.pop_all()
+    return list(replaced)
 
 
 def _list_saved(before: Inputs, now: Inputs) -> Iterator[tuple[str, str]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from fnmatch import fnmatchcase
 from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import list_plugins
@@ -19,7 +20,10 @@ def add_section(nav: object, content: Content) -> object:
     """Return the owner's `nav`, with a section for the generated pages if it has none of them."""
     if not (nav and isinstance(nav, list)):
         return nav
-    pages = list_pages_to_add(content, (path for _, _, path in walk_nav(nav)))
+    targets = [path for _, _, path in walk_nav(nav)]
+    if any(fnmatchcase(content.places.folder, target) for target in targets):  # literate-nav expands it later
+        return nav
+    pages = list_pages_to_add(content, targets)
     taken = (str(section or title) for section, title, _ in walk_nav(nav))
     return [*nav, {name_section(content.site.language, taken): pages}] if pages else nav
 
