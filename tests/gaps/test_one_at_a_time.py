@@ -9,21 +9,26 @@ from operator import getitem
 import pytest
 import yaml
 from click.testing import CliRunner
+from msgspec.structs import replace
 
 from benchmarks.facts import CORE
 from kubefolio.cli import main
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.past.history import History, State
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import measure_all
 from kubefolio.measures.standard.score import SCORER
 from kubefolio.pipeline.read import collect
 from kubefolio.pipeline.recording.history import read_history, write_history
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.rendering.components.notice import Site
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.dump import read_dump
 from tests.gaps.lab import NEW, OLD, URL, argo_application, draw_cluster, draw_repository
+from tests.model.manifests import deployment, labels, service
+from tests.model.reach import HOST, ingress
 from tests.rendering.single_cluster import render
 from tests.scenarios import without
 from tests.sources.gitops.conftest import GitFolder
@@ -198,3 +203,55 @@ def test_a_removal_beside_a_lasting_gap_is_told_once(gap, tmp_path):
     days = commit_days(tmp_path, files, files | {file: content}, fewer | {file: content}, fewer)
     assert "| Removed | jellyfin |" in diff(tmp_path, "HEAD~2", "HEAD~1")
     assert record(tmp_path, *days) == [(2, "removed", "jellyfin", "")]
+
+
+def test_an_application_that_moves_into_a_helmfile_is_not_removed(tmp_path):
+    files, _ = draw_repository(2, OLD)
+    file, content, _ = GAPS_IN_GIT["tool"]
+    moved = {"argo/jellyfin.yaml": None, file: f"{content}- name: jellyfin\n  chart: acme/jellyfin\n"}
+    days = commit_days(tmp_path, files | {file: content}, files | moved)
+    assert not FALSE_NEWS.search(diff(tmp_path, "HEAD~1", "HEAD"))
+    assert record(tmp_path, *days) == []
+
+
+def test_two_broken_files_are_not_the_same_gap(tmp_path):
+    files = {"argo/all.yaml": argo_application("all", "apps")}
+    files |= {f"apps/{name}.yaml": deployment(f"{name}/{name}") for name in ("ledger", "orchard", "pantry", "quill")}
+    _, broken, _ = GAPS_IN_GIT["workload"]
+    days = commit_days(tmp_path, files | {"apps/ledger.yaml": broken}, files | {"apps/quill.yaml": broken})
+    assert record(tmp_path, *days) == []
+
+
+def test_the_version_of_another_application_is_no_upgrade():
+    before = State(START, versions={"Redis": "6.0"}, owners={"Redis": "ledger"})
+    after = State(START, versions={"Redis": "7.0"}, owners={"Redis": "quill"}, gaps={"stateful_sets": "all"})
+    assert History((before, after)).changes == ()
+
+
+def test_a_gap_that_comes_back_replays_no_change():
+    whole = State(START, applications={"ledger": "Healthy", "quill": "Healthy"})
+    january = replace(whole, gaps={"stateful_sets": "all"})
+    june = replace(january, applications={"ledger": "Healthy"})
+    assert History((january, whole, june)).changes == ()
+
+
+def test_a_new_public_host_is_told_beside_a_new_gap(tmp_path):
+    objects = draw_cluster(2, OLD, "Deployment")
+    more = [*objects, deployment("shop/shop"), service("shop/shop"), ingress()]
+    text = diff_facts(tmp_path, read_cluster(tmp_path, objects, 0), read_cluster(tmp_path, more, 1, "jobs", "failed"))
+    assert HOST in text
+
+
+@pytest.mark.parametrize("field", ["ingresses", "services", "pods"])
+def test_a_gap_does_not_mend_a_broken_service(field, tmp_path):
+    facts = read_cluster(tmp_path, [deployment("shop/shop"), service("shop/shop", "typo"), ingress()], 0)
+    assert "Better" not in diff_facts(tmp_path, facts, without(facts, field, cause="forbidden"))
+
+
+def test_the_corrected_version_of_flux_is_no_upgrade(tmp_path):
+    marks = labels(instance="flux-system", part_of="flux", version="v2.5.1")
+    flux = deployment("flux-system/kustomize-controller", "ghcr.io/fluxcd/kustomize-controller:v1.5.1", labels=marks)
+    corrected = take_state(read_cluster(tmp_path, [flux], 0))
+    released = replace(corrected, versions={"Flux": "v1.5.1"}, regrouped={})
+    upgraded = replace(corrected, versions={"Flux": "v2.6.0"})
+    assert [change.after for change in History((released, corrected, upgraded)).changes] == ["v2.6.0"]

@@ -7,10 +7,14 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
 from kubefolio.measures import QUERIES
+from kubefolio.measures.promql import BY_ID
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.pages.applications.record import find_record
+from kubefolio.rendering.pages.base import World
 from kubefolio.sources import prometheus
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, HOUR, NOW, series
@@ -105,6 +109,8 @@ def list_series():
     for name, (_objects, samples, _expected) in RESTARTS.items():
         yield own(name, "0", {ALWAYS: 1})
         yield from samples
+    sidecar = {"namespace": "sidecar", "pod": "sidecar-5d9c7b8f6-0", "container": "vpn"}
+    yield series("kube_pod_init_container_info", {ALWAYS: 1}, restart_policy="Always", **sidecar)
     yield use("busy", {ALWAYS: 100})
     labels = {"namespace": "busy", "pod": "busy-5d9c7b8f6-0", "container": "app"}
     yield series("container_cpu_usage_seconds_total", count({DAY: 0.05, 20: 2}), **labels)
@@ -171,3 +177,23 @@ def test_without_prometheus_restarts_are_those_of_kubectl():
     facts = read("", RESTARTS["sidecar"][0])
     assert read_restarts(facts, "sidecar") == [f"Restarts since {day_of(OLD)}", "15 in its current pods"]
     assert "At least 1 restart in the last 7 days" in show_application(facts, "sidecar", SITE)
+
+
+def test_an_owners_page_gets_no_lower_count_without_prometheus(url):
+    worlds = [World(read(source, RESTARTS["sidecar"][0]), SITE) for source in (url, "")]
+    measured, unmeasured = (find_record(world, *world.by_name["sidecar"]).restarts for world in worlds)
+    assert measured == 13
+    assert isinstance(unmeasured, Missing)
+
+
+def test_without_pods_an_init_container_may_be_a_sidecar(url):
+    workload, _pod = RESTARTS["sidecar"][0]
+    assert read_restarts(read(url, [workload]), "sidecar") == ["Restarts, last 7 days", "≥ 1"]
+
+
+def test_the_restarts_of_a_day_include_sidecars_and_no_other_init_containers(url):
+    query = BY_ID["cluster.restarts"]
+    of_one = replace(query, promql=query.promql.replace("_total", '_total{namespace="sidecar"}'))
+    answers = prometheus.read(prometheus.PrometheusSettings(url=url), (of_one,), NOW, ignore)
+    (total,) = answers["queries"].known[0].known
+    assert round(total.points[-1].value) == 13

@@ -1,5 +1,6 @@
 """Bad news never improves a result about traffic. Each case is a cluster of its own in one real Prometheus."""
 
+import re
 from datetime import timedelta
 from itertools import accumulate
 from math import inf
@@ -11,6 +12,7 @@ from benchmarks.facts import read_objects
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import readings
 from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.facts.traffic import Tally, add_by_day
 from kubefolio.integrations.traefik.metrics import hash_match
 from kubefolio.measures.availability.objective import PUBLIC_SERVICES
 from kubefolio.model.zones import locate, state_exposure
@@ -399,3 +401,17 @@ def test_an_outage_that_an_older_release_recorded_may_have_been_at_a_busy_time(p
     older = replace(served, tallies=tuple(replace(tally, outage_rates=None) for tally in served.tallies))
     results = (*others, replace(result, traffic=replace(result.traffic, served=(older,))))
     assert reaches(replace(facts, queries=replace(facts.queries, value=results)), "success_rate", 0.995) is None
+
+
+def test_a_day_that_was_recorded_without_its_usual_requests_gets_them_later(publish, tmp_path):
+    publish("evening")
+    history = tmp_path / "history.jsonl"
+    text, days = re.subn(r'(internet(?: [\d.]+){5}) [\d.]+ [\d.]+"', r'\1"', history.read_text())
+    assert days == 1
+    history.write_text(text)
+    assert reaches(publish("evening", now=NOW + timedelta(hours=1)), "success_rate", 0.995) is False
+
+
+def test_merged_services_keep_their_usual_requests():
+    tally = Tally(NOW.date(), 10, 0, 10, 1, outage_rates=(1, 3))
+    assert add_by_day([tally, tally])[0].outage_rates == (2, 6)

@@ -225,6 +225,8 @@ def _describe_limits(before: Side, after: Side, rows: list[Row]) -> list[str]:
             alone = [name for name in state.applications if name not in told and not find_counterpart(name, other)]
             if alone:
                 notes.append(f"Only seen {word} the change, so not compared: {shorten(alone, MAX_NAMED)}.")
+            if public := [name for name in alone if str(state.applications[name]).endswith("internet")]:
+                notes.append(f"Of those, the internet reaches {shorten(public, MAX_NAMED)}.")
     return notes
 
 
@@ -291,6 +293,9 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
         better, worse = (after, before) if area == "Better" else (before, after)
         if (better.state.gaps or {}).items() - (worse.state.gaps or {}).items():
             return  # the gap may hide the failure
+        failing = worse.applications.get(name)
+        if failing and any(way.is_rejected for way in failing.ways) and set(better.unread) - set(worse.unread):
+            return  # the gap may hide the broken route
         old_word = _word_health(old, before.applications.get(name))
         new_word = _word_health(new, after.applications.get(name))
         yield Row(area, name, old_word, new_word)
@@ -305,10 +310,11 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
         return  # it wasn't recorded
     earlier = before.applications.get(old_name)
     later = after.applications.get(name)
-    if not old_name and before.state.gaps != after.state.gaps and (later is None or later.is_local):
-        return  # the gap may have split it from another application
     old = find_access(old_zone, earlier) if old_name else None
     new = find_access(new_zone, later)
+    may_be_split = not old_name and before.state.gaps != after.state.gaps and (later is None or later.is_local)
+    if may_be_split and not _has_new_host(new, before):
+        return  # the gap may have split it from another application
     if old != new and (_may_hide(before, old, after, new) or _may_hide(after, new, before, old)):
         return
     if is_opened(old, new):
@@ -319,6 +325,11 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
         was, now = (application.declared and application.declared.history for application in (earlier, later))
         if was != now and bool(earlier.declared) == bool(later.declared):
             yield Row("Changed", name)
+
+
+def _has_new_host(access: Access, before: Side) -> bool:
+    earlier = {host for application in before.applications.values() for way in application.ways for host in way.hosts}
+    return not earlier.issuperset(access.hosts)
 
 
 def _may_hide(side: Side, access: Access | None, other: Side, other_access: Access | None) -> bool:

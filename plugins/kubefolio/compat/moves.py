@@ -250,6 +250,9 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "integrations.shared.backends": {
+        "compat.backends": "drop_wrong_ports",
+    },
     "cli.deploy": {
         "cli.deploy.files": "COMMIT",
     },

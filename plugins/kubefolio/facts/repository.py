@@ -57,6 +57,8 @@ class Unread(msgspec.Struct, frozen=True):
     """Files, folders or environments."""
     tool: Public[str] = ""
     """Its name, or the limit. Of another repository, `FLUX_ITSELF` if it has nothing else."""
+    releases: Public[int] = 0
+    """How many releases only that tool's files name. It rises when an application moves there."""
 
 
 class Readme(msgspec.Struct, frozen=True):

@@ -113,4 +113,9 @@ def _add(first: Tally, second: Tally) -> Tally:
     seconds = round(first.seconds + second.seconds, 3)
     pairs = zip(astuple(first.known_caveats), astuple(second.known_caveats), strict=True)
     caveats = Caveats(*(left + right for left, right in pairs))
-    return Tally(first.day, first.requests + second.requests, errors, first.timed + second.timed, seconds, caveats)
+    rates = None
+    if first.outage_rates and second.outage_rates:
+        quiet, busy = (round(sum(pair), 4) for pair in zip(first.outage_rates, second.outage_rates, strict=True))
+        rates = (quiet, busy)
+    requests = first.requests + second.requests
+    return Tally(first.day, requests, errors, first.timed + second.timed, seconds, caveats, rates)

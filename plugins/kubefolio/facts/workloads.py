@@ -240,6 +240,8 @@ class Pod(Namespaced, frozen=True):
     scheduler_message: Private[Untrusted] = Untrusted("")
     """Why the scheduler finds no node for it. The text can name nodes, taints and claims."""
     details: Private[OwnPodDetails | None] = None
+    port_names: Private[tuple[Untrusted, ...] | None] = None
+    """The names of its containers' ports; None in older snapshots and in the public edition."""
 
     @property
     def is_finished(self) -> bool:

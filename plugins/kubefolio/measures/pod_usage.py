@@ -100,7 +100,8 @@ def index_restarts(
         if not counters.series:  # an older snapshot, or an owner's query
             estimate = round(sum(point.value for point in points))
             week = Restarts(estimate, None, is_partial=True) if estimate > week.number else week
-        if application.pods or not week.is_of_current_pods:
+        says_nothing = week.is_of_current_pods or (week.is_partial and not week.number)
+        if application.pods or not says_nothing:
             restarts[application] = week
     return restarts
 

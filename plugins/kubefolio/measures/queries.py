@@ -109,7 +109,7 @@ INSTANT = (
         )
     ),
     # The subquery joins the series from before and after kube-state-metrics moved.
-    _over_a_day(_query("cluster.restarts", f"sum(increase((max by ({CONTAINER}) ({RESTARTS}))[24h:5m]))")),
+    _over_a_day(_query("cluster.restarts", f"sum(increase(({usage.RESTARTS_WITH_SIDECARS})[24h:5m]))")),
     _query("cluster.uptime", f"(time() - min{BOOT_TIMES}) / 86400"),
     _query("cluster.removed_nodes", f"count({_NODES_OF_WEEK}) - count(group by (node) (kube_node_info))"),
     _query("cluster.disk_size", usage.CLUSTER_DISK_SIZE),

@@ -197,6 +197,9 @@ CPU_PEAK = _join_workloads("max", f"max by ({_POD}) (max_over_time(rate({_CPU_TI
 CONTAINERS_OF_WEEK = by_workload(f"last_over_time({WORKING_SET}[7d]) >= bool 0", window="7d")
 
 RESTARTS = "kube_pod_container_status_restarts_total"
+_INIT_COUNTER = "kube_pod_init_container_status_restarts_total"
+_SIDECARS = 'kube_pod_init_container_info{restart_policy="Always"}'
+RESTARTS_WITH_SIDECARS = f"max by ({CONTAINER}) ({RESTARTS} or ({_INIT_COUNTER} and on ({CONTAINER}) {_SIDECARS}))"
 
 
 def _read_restarts(counter: str) -> str:
@@ -219,7 +222,7 @@ def _read_restarts(counter: str) -> str:
     return " or ".join(f'label_replace({promql}, "reason", "{name}", "", "")' for name, promql in values.items())
 
 
-_INIT_RESTARTS = _read_restarts("kube_pod_init_container_status_restarts_total")
+_INIT_RESTARTS = _read_restarts(_INIT_COUNTER)
 _ALL_RESTARTS = f'({_read_restarts(RESTARTS)} or label_replace({_INIT_RESTARTS}, "type", "init", "", ""))'
 _RESTARTS_BY_WORKLOAD = _join_workloads("sum", _ALL_RESTARTS, "7d", ", pod, container, type, reason")
 CONTAINER_RESTARTS = f"{_RESTARTS_BY_WORKLOAD} or 0 * count({RESTARTS})"

@@ -27,7 +27,7 @@ from kubefolio.model.ownership import Key, identify
 from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
 from kubefolio.model.software import plain, software_catalogue
 from kubefolio.model.status.drift import NO_CONTROLLER, Comparison, compare_with_git
-from kubefolio.model.status.health import NO_CLUSTER, Health, judge_health, name_status
+from kubefolio.model.status.health import NO_CLUSTER, Health, add_dead_ends, judge_health, name_status
 from kubefolio.model.status.partial_look import qualify, qualify_version
 from kubefolio.model.status.plain_manifests import find_manifests
 from kubefolio.model.unlisted import UnlistedSoftware
@@ -187,7 +187,7 @@ def _finish(
     listed = catalogue.by_name.get(plain(software.id)) if isinstance(software, UnlistedSoftware) else software
     ways = list_ways(draft, facts)
     exposure = judge_ways(ways, draft, facts)
-    health = _judge_whole_health(draft, facts)
+    health = add_dead_ends(_judge_whole_health(draft, facts), ways)
     version_verdict = qualify_version(judge_version(draft, listed, catalogue, identity), draft, facts)
     version = version_verdict.value if isinstance(version_verdict, Shown) else Version("")
     if draft.stated_name:

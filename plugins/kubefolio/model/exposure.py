@@ -44,13 +44,13 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
     own = {Backend(service.namespace, service.name) for service in draft.services}
     for route in draft.routes:
         names_own_service = not own.isdisjoint(route.backends)
-        for way in _drop_dead_ends(route.ways, own):
+        for way in route.ways:
             leads_somewhere = way.through or way.backends
             is_for_another = names_own_service and leads_somewhere and own.isdisjoint(way.backends)
             if not is_for_another:
                 ways.append(way)
     for service in draft.services:
-        ways += [way for way in service.ways if way.is_rejected] or service.ways
+        ways += service.ways
     hops = tuple(hop(workload.kind, workload) for workload in draft.workloads if listens_on_nodes(workload))
     if hops and (to_nodes := _find_way_to_nodes(facts)):
         ways.append(replace(to_nodes, hops=hops))
@@ -60,13 +60,10 @@ def list_ways(draft: Draft, facts: FactSet) -> tuple[Way, ...]:
     return tuple(dict.fromkeys(ways))
 
 
-def _drop_dead_ends(ways: Sequence[Way], own: set[Backend]) -> Iterator[Way]:
-    """Yield the paths of a route, without the open ones that end before an application's pods."""
-    closed = {(way.hosts, *way.backends) for way in ways if way.is_rejected and way.reason in DEAD_ENDS}
-    for way in ways:
-        ends = {(way.hosts, backend) for backend in own.intersection(way.backends) or way.backends}
-        if not (way.through and ends and ends <= closed):
-            yield way
+def _find_dropped_route(ways: Sequence[Way]) -> Missing | None:
+    """Return the fault of a Service for which a proxy drops a whole route, so that the route's zone isn't known."""
+    judged = {step for way in ways if not way.is_rejected for step in way.hops}
+    return next((way.reason for way in ways if way.reason in DEAD_ENDS and not judged.issuperset(way.hops)), None)
 
 
 def _list_unseen_ways(facts: FactSet) -> Iterator[Way]:
@@ -85,7 +82,9 @@ def _find_way_to_nodes(facts: FactSet) -> Way | None:
 def judge_ways(ways: Sequence[Way], draft: Draft, facts: FactSet) -> Verdict[Zone]:
     """Return who can reach an application. Any answer but `internet` needs every kind of route to have been read."""
     deciding = widest(ways)
-    if deciding.zone != "internet" and (reason := _find_blind_spot(draft, facts, deciding)):
+    if deciding.zone != "internet" and (
+        reason := _find_blind_spot(draft, facts, deciding) or _find_dropped_route(ways)
+    ):
         return NotKnown(reason)
     if deciding.zone == "unknown":
         open_questions = [way for way in ways if way.zone == "unknown" and way.reason]

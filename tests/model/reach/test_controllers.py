@@ -126,9 +126,9 @@ PATHS = {
     "plugin that isn't loaded": ("inside", *running(), *plugin("bouncer")),
     "only a redirect": ("inside", *running(), *REDIRECT),
     "redirect behind a proxy": ("unknown", *running("--entryPoints.web.forwardedHeaders.insecure"), *REDIRECT),
-    "target port in Traefik": ("inside", *running(), *ingress_to(8080, "traefik")),
+    "target port in Traefik": ("unknown", *running(), *ingress_to(8080, "traefik")),
     "target port in nginx": ("internet", *ingress_to(8080)),
-    "wrong port in nginx": ("inside", *ingress_to(81)),
+    "wrong port in nginx": ("internet", *ingress_to(81)),
     "nginx's second Service": (
         "internet",
         NGINX,
@@ -158,7 +158,7 @@ PATHS = {
         ingress("edge", annotations=LAN_FOR_TRAEFIK),
     ),
     "right port in Envoy": ("internet", gateway(), *route_to(80)),
-    "wrong port in Envoy": ("inside", gateway(), *route_to(8080)),
+    "wrong port in Envoy": ("internet", gateway(), *route_to(8080)),
     "Envoy's second Service": (
         "internet",
         gateway(address=HOME),

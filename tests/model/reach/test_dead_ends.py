@@ -20,8 +20,10 @@ from tests.model.reach import (
     ingress_route,
     listener,
     route,
+    shop,
     traefik,
 )
+from tests.model.reach.test_controllers import ingress_to, route_to, running
 from tests.privacy import public
 from tests.rendering.pages.test_troubles import pod, record_of
 
@@ -54,30 +56,31 @@ WAYS_IN = {
 
 @pytest.mark.parametrize("controller", WAYS_IN)
 @pytest.mark.parametrize("services", [[], [TYPO]], ids=["no Service", "no pod"])
-def test_a_route_to_nothing_is_a_warning_and_no_way_in(controller, services):
+def test_a_route_to_nothing_is_unhealthy_and_no_less_exposed(controller, services):
     working = record_of([*SHOP, *WAYS_IN[controller], service("shop/shop")])
     assert working.exposure != "inside"
     assert not working.remarks
     broken = record_of([*SHOP, *WAYS_IN[controller], *services])
-    assert (broken.exposure, broken.remarks, broken.needs_attention) == ("inside", WARNING, True)
+    assert (broken.exposure, broken.remarks, broken.needs_attention) == (working.exposure, WARNING, True)
+    assert shop(read_objects([*SHOP, *WAYS_IN[controller], *services])).health == "Degraded"
 
 
-def test_a_load_balancer_without_pods_is_no_way_in():
+def test_a_load_balancer_without_pods_is_a_warning():
     record = record_of([*SHOP, balancer("shop/shop", PUBLIC, to="shop-v1")])
-    assert (record.exposure, record.remarks) == ("inside", WARNING)
+    assert (record.exposure, record.remarks) == ("internet", WARNING)
 
 
 def test_the_public_edition_agrees_and_the_host_still_counts_for_the_uptime():
     facts = read_objects([*SHOP, ingress(), TYPO])
-    assert [application.zone for application in applications(public(facts))] == ["inside"]
+    assert [(each.zone, each.health) for each in applications(public(facts))] == [("internet", "Degraded")]
     assert PublicServices(locate(facts)).public_hosts == {HOST}
 
 
-@pytest.mark.parametrize(("phase", "zone"), [("Running", "internet"), ("Failed", "inside")])
-def test_a_label_that_a_pod_gets_later_counts_until_the_pod_ends(phase, zone):
+@pytest.mark.parametrize(("phase", "remarks"), [("Running", ()), ("Failed", WARNING)])
+def test_a_label_that_a_pod_gets_later_counts_until_the_pod_ends(phase, remarks):
     leader = pod("shop/shop", phase=phase)
     leader["metadata"]["labels"] = {"role": "leader"}
-    assert record_of([*SHOP, ingress(), leader, service("shop/shop", selector={"role": "leader"})]).exposure == zone
+    assert record_of([*SHOP, ingress(), leader, service("shop/shop", selector={"role": "leader"})]).remarks == remarks
 
 
 @pytest.mark.parametrize("spec", [{"selector": {}}, {"type": "ExternalName", "externalName": "nas.example.org"}])
@@ -86,7 +89,7 @@ def test_a_service_with_endpoints_elsewhere_needs_no_pod(spec):
     assert [way.zone for way in located.ways] == ["internet"]
 
 
-@pytest.mark.parametrize("field", ["pods", "services", "stateful_sets"])
+@pytest.mark.parametrize("field", ["pods", "services", "stateful_sets", "daemon_sets", "cron_jobs", "rollouts"])
 def test_an_unread_kind_closes_no_route(field):
     facts = read_objects([*SHOP, ingress(), TYPO])
     unread = replace(getattr(facts, field), value=Missing("forbidden", "forbidden"))
@@ -105,3 +108,21 @@ def test_a_second_backend_that_is_missing_leaves_the_way_open(more, remarks):
 def test_another_host_of_a_shared_ingress_is_no_trouble():
     shared = ingress(hosts={HOST: "shop", "old.example.com": "gone"})
     assert not record_of([*SHOP, service("shop/shop"), shared]).remarks
+
+
+@pytest.mark.parametrize("kind", ["containers", "initContainers"])
+@pytest.mark.parametrize(("target", "health"), [("http", "Healthy"), (9000, "Healthy"), ("web", "Degraded")])
+def test_a_pod_has_to_declare_a_named_target_port(kind, target, health):
+    serving = pod("shop/shop")
+    serving["metadata"]["labels"] = {"app": "shop"}
+    serving["spec"][kind] = [{"name": "proxy", "ports": [{"name": "http", "containerPort": 8080}]}]
+    facts = read_objects([*SHOP, ingress(), serving, service("shop/shop", ports=[{"port": 80, "targetPort": target}])])
+    for edition in (facts, public(facts)):
+        assert [(each.zone, each.health) for each in applications(edition)] == [("internet", health)]
+
+
+@pytest.mark.parametrize(
+    "way_in", [ingress_to(81), (gateway(), *route_to(81)), (*running(), *ingress_to(81, "traefik"))]
+)
+def test_a_wrong_port_is_unhealthy(way_in):
+    assert shop(read_objects([*SHOP, *way_in])).health == "Degraded"

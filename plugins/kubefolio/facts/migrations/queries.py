@@ -4,7 +4,7 @@ EARLIER_DIGESTS = {
     "network.refused": ("24403657b24f", "3951d207f080"),
     "mesh.encrypted": ("5df90d407085",),
     "mesh.mutual_tls": ("1b5149c30519",),
-    "cluster.restarts": ("5cb40a8f79cc",),
+    "cluster.restarts": ("5cb40a8f79cc", "44594a2e71c9"),
     "cluster.uptime": ("e623650d1160", "c161fb05bb08"),
     "alerts.firing": ("e4f67437a268",),
     "crowdsec.decisions": ("dbf77f4c34df", "1d303e63dda8"),

@@ -20,8 +20,8 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.software import plain
 from kubefolio.facts.track_record import withhold_recorded
 
-SCHEMA = 6
-"""Version of the format, in the first line. 0.1.0 and 1.0.0 wrote no number; 4 and 5 only add to 3, and 6 adds IDs."""
+SCHEMA = 7
+"""Version of the format, in the first line. Up to 1.0.0 there was none; 4 and 5 add to 3, 6 adds IDs, and 7 gaps."""
 
 Values = dict[str, str | int | float | None]
 SOME = "some"
@@ -339,6 +339,7 @@ def _list_added_and_removed(states: Iterable[State]) -> Iterator[Change]:
             continue
         key = frozenset(gaps.items())
         before = by_gaps.get(key, after)
+        by_gaps = {fewer: state for fewer, state in by_gaps.items() if fewer < key}  # forget the gaps that closed
         by_gaps[key] = after
         if before.applications is after.applications:
             continue
@@ -368,14 +369,23 @@ def align_versions(before: State, after: State) -> Values:
     return versions
 
 
+def _list_owners(key: str, state: State) -> set[str]:
+    """Return the plain names of the applications that a key of `versions` is about."""
+    names = str((state.owners or {}).get(key, key))
+    return set(map(plain, names.split(",")))
+
+
 def _compare_versions(before: State, after: State, down: Values) -> Iterator[Change]:
     regrouped = _list_regrouped(before, after)
     copies = [name for name in after.applications or () if _without_environment(name) in regrouped] if regrouped else []
     old = _flatten(before.versions) if before.owners is after.owners else align_versions(before, after)
     new = _flatten(after.versions)
     for name in () if old is new else [name for name, value in new.items() if old.get(name, value) != value]:
-        if plain(name) in map(plain, (*regrouped, *copies)):  # the version is that of another image
-            continue
+        owners = _list_owners(name, after)
+        if not {plain(name), *owners}.isdisjoint(map(plain, (*regrouped, *copies))):
+            continue  # the version is that of another image
+        if (before.gaps or after.gaps) and owners.isdisjoint(_list_owners(name, before)):
+            continue  # the version is that of another application
         days = range(before.at.toordinal(), after.at.toordinal() + 1)
         minutes = [down.get(date.fromordinal(day).isoformat()) for day in days]
         hit = True if any(minutes) else None if None in minutes else False

@@ -127,6 +127,13 @@ def _list_container_runs(
     return tuple(runs)
 
 
+def _list_port_names(
+    containers: list[InitContainerWire] | None, init_containers: list[InitContainerWire] | None
+) -> tuple[Text, ...]:
+    ports = (port for container in (*(containers or ()), *(init_containers or ())) for port in container.ports or ())
+    return tuple(Text(port.name) for port in ports if port.name)
+
+
 def _count_restarts(
     statuses: Statuses | None, init_statuses: Statuses | None, init_containers: list[InitContainerWire] | None
 ) -> int:
@@ -454,6 +461,7 @@ KINDS = (
             types=[_CONDITIONS],
         ),
         sizes=convert(list_sizes, "spec.containers", "spec.initContainers"),
+        port_names=convert(_list_port_names, "spec.containers", "spec.initContainers"),
         container_runs=convert(_list_container_runs, _STATUSES, _INIT_STATUSES),
         restarts=convert(_count_restarts, _STATUSES, _INIT_STATUSES, "spec.initContainers"),
         reason=convert(reason, _STATUSES, "status.reason", _INIT_STATUSES, "status.conditions"),

@@ -20,6 +20,7 @@ HealthState = Literal[
     "overdue",
     "missing",
     "degraded",
+    "dead-end",
     "updating",
     "starting",
     "paused",

@@ -1,84 +1,102 @@
 """Follow a route to its Services and their pods, whichever controller serves it."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.gaps import find_gap, pick
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
-from kubefolio.integrations.shared.entrances import Attachment
+from kubefolio.integrations.shared.entrances import Attachment, Detachment
+from kubefolio.model.reach.wiring import Wiring, place_of
 from kubefolio.model.selection import index_selected
 
-NO_POD = Missing(mark("its Service selects no pod"), "absent")
-DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD)
+NO_POD = Missing(mark("its Service selects no pod in this cluster"), "absent")
+_NO_TARGET = Missing(mark("its Service names a target port that its pods lack"), "absent")
+DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD, _NO_TARGET)
 
 
-def find_dead_ends(
-    facts: FactSet, attachment: Attachment, relays: Mapping[Backend, Sequence[Backend]]
-) -> dict[Backend, Missing]:
+def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -> dict[Backend, Detachment]:
     """Return the Services of a rule that no request gets through, each with the reason."""
     if not facts.deployments.was_asked:  # Git lacks what charts and operators create
         return {}
+    route = attachment.route
     ports = _index_ports(facts, attachment)
-    reached = [backend for backend in attachment.rule.backends if backend in ports or backend in relays]
-    for backend in reached:  # grows by the relays
-        reached.extend(target for target in relays.get(backend, ()) if target not in reached)
-    dead: dict[Backend, Missing] = {}
-    for backend in reversed(reached):
-        if targets := relays.get(backend):
-            if dead.keys() >= set(targets):
-                dead[backend] = dead[targets[0]]
-        elif reason := _check_service(facts, backend, ports.get(backend, [""])):
-            dead[backend] = reason
+    named = [backend for backend in attachment.rule.backends if backend in ports or backend in wiring.relays]
+    dead: dict[Backend, Detachment] = {}
+    for backend in reversed(wiring.follow(named)):
+        if targets := wiring.relays.get(backend):
+            reason = dead[targets[0]].reason if dead.keys() >= set(targets) else None
+        else:
+            reasons = [check_service(facts, backend, port, route.kind) for port in ports.get(backend, [""])]
+            reason = reasons[0] if all(reasons) else None
+        if reason:
+            port = f":{ports[backend][0]}" if reason == NO_PORT and not targets else ""
+            dead[backend] = Detachment(route, reason, (backend,), f"{backend.service}{port}")
     return dead
 
 
 def _index_ports(facts: FactSet, attachment: Attachment) -> dict[Backend, list[str]]:
-    """Return the backends that are known to be Services, with the ports that `drop_wrong_ports` hasn't checked."""
+    """Return the backends that are known to be Services, with the ports that the route names."""
     if not (attachment.route.rules or attachment.route.paths):  # the kinds of its backends weren't read
         return {backend: [""] for backend in attachment.rule.backends if backend in index_services(facts)}
-    ports = {target.backend: [""] for target in attachment.rule.targets if target.port != "use-annotation"}
-    for path in attachment.route.paths:
-        for target in path.targets:
+    ports: dict[Backend, list[str]] = {}
+    of_paths = (target for path in attachment.route.paths for target in path.targets)
+    for target in (*attachment.rule.targets, *of_paths):
+        if target.port != "use-annotation":  # an action of AWS' controller
             ports.setdefault(target.backend, []).append(target.port)
     return ports
 
 
-def _check_service(facts: FactSet, backend: Backend, ports: Sequence[str]) -> Missing | None:
+def check_service(facts: FactSet, backend: Backend, port: str = "", route_kind: str = "") -> Missing | None:
+    """Return why a port of a Service leads to no pod; without a port, why none of its ports does."""
     service = index_services(facts).get(backend)
     if service is None:
         may_exist = "@" in backend.service or facts.services.gap(backend.namespace)
         return None if may_exist else NO_SERVICE
-    if all(lacks_port(service, port) for port in ports):
+    if lacks_port(service, port, route_kind):
         return NO_PORT
-    return NO_POD if backend in find_empty_services(facts) else None
+    if not service.selector or service.type == "ExternalName" or facts.pods.gap(service.namespace):
+        return None
+    pods = (pod for pod in _index_pods(facts).get(service.namespace, ()) if _may_select(service, pod))
+    targets = [own.target for own in service.ports if not port or port in (str(own.port), own.name)]
+    reason = NO_POD if backend in _find_without_workload(facts) else None
+    for pod in pods:
+        if not targets or any(_may_listen(pod, target) for target in targets):
+            return None
+        reason = _NO_TARGET
+    return reason
 
 
 @once
-def find_empty_services(facts: FactSet) -> frozenset[Backend]:
-    """Return the Services that select neither a pod nor a pod template. A workload may be scaled to zero on purpose."""
-    pods = defaultdict[str, list[Pod]](list)
+def _index_pods(facts: FactSet) -> Mapping[str, Sequence[Pod]]:
+    by_namespace = defaultdict[str, list[Pod]](list)
     for pod in seen(facts.pods):
-        pods[pod.namespace].append(pod)
-    empty = set()
-    for service in _list_without_workload(facts):
-        gap = find_gap(facts.pods, facts.deployments, facts.stateful_sets, namespace=service.namespace)
-        if not gap and not any(_may_select(service, pod) for pod in pods[service.namespace]):
-            empty.add(Backend(service.namespace, service.name))
-    return frozenset(empty)
+        by_namespace[pod.namespace].append(pod)
+    return by_namespace
 
 
-def _list_without_workload(facts: FactSet) -> Iterator[Service]:
-    services = [service for service in seen(facts.services) if service.selector and service.type != "ExternalName"]
-    workloads = (workload for workload in seen(*pick(facts, WORKLOAD_FIELDS)) if workload.kind != "Job")
-    selected = index_selected(services, workloads)
-    return (service for service in services if not selected[service.namespace, service.name])
+@once
+def _find_without_workload(facts: FactSet) -> frozenset[Backend]:
+    """Return the Services that are known to select no pod template. A workload may be scaled to zero on purpose."""
+    readings = pick(facts, (field for field in WORKLOAD_FIELDS if field != "jobs"))
+    selected = index_selected(seen(facts.services), seen(*readings))
+    unmatched = (service for service in seen(facts.services) if not selected[service.namespace, service.name])
+    return frozenset(
+        place_of(service)
+        for service in unmatched
+        if not find_gap(*readings, namespace=service.namespace, tolerate=NEWER_KINDS)
+    )
+
+
+def _may_listen(pod: Pod, target: str) -> bool:
+    """Return whether a pod may have a target port. Only a named one has to be declared."""
+    return not target or target.isdigit() or pod.port_names is None or target in pod.port_names
 
 
 def _may_select(service: Service, pod: Pod) -> bool:

@@ -14,8 +14,8 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, Route, Service
 from kubefolio.facts.routing import ServedRule
 from kubefolio.integrations import KINDS, aws_load_balancer
-from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance, hop
-from kubefolio.model.reach.dead_ends import NO_POD, find_dead_ends, find_empty_services
+from kubefolio.integrations.shared.entrances import Attachment, Entrance, hop
+from kubefolio.model.reach.dead_ends import check_service, find_dead_backends
 from kubefolio.model.reach.ports import (
     CLOSED,
     Ports,
@@ -73,15 +73,15 @@ class Survey:
                 self.statements.find((), host)
         for attachment in self._wiring.attachments:
             ports = _list_ports(attachment)
-            dead_ends = find_dead_ends(self._facts, attachment, self._wiring.relays)
-            for backend, reason in dead_ends.items():
-                self.rejections.append(Detachment(attachment.route, reason, (backend,), backend.service))
+            dead_ends = find_dead_backends(self._facts, attachment, self._wiring)
+            self.rejections += [end for end in dead_ends.values() if end not in self.rejections]
             working = tuple(backend for backend in attachment.rule.backends if backend not in dead_ends)
             rule = replace(attachment.rule, backends=working)
             for judged in self._judge.list_ways(attachment):
                 way = replace(judged, unlinked_hosts=judged.hosts) if find_port(judged, ports) else judged
                 self._route_ways[attachment.route].append(way)
-                self._route_ways[attachment.route] += (_close(way, *dead_end) for dead_end in dead_ends.items())
+                for backend, end in dead_ends.items():
+                    self._route_ways[attachment.route].append(_close(way, backend, end.reason))
                 self._served_rules[attachment.route].append(ServedRule(rule, way, ports))
                 for step in way.hops if way.zone == "internet" else ():
                     self._passing_through[step].append(way)
@@ -115,8 +115,8 @@ class Survey:
             by_action = Way("unknown", backends=(place_of(service),), reason=UNREAD_ACTION)
             ways = [*ways, replace(CLOSED, is_stated=True) if is_settled else by_action]
         ways = list(map(self._settle, ways))
-        if place_of(service) in find_empty_services(self._facts):
-            ways += [_close(way, place_of(service), NO_POD) for way in ways if way.through and not way.is_entrance]
+        if ways and (reason := check_service(self._facts, place_of(service))):
+            ways += [_close(way, place_of(service), reason) for way in ways if way.through and not way.is_entrance]
         return replace(service, zone=zone, ways=tuple(ways))
 
     def locate_gateway(self, gateway: Gateway) -> Gateway:

@@ -1,14 +1,14 @@
 """How tunnels, gateways, routes and Services are connected, from the evidence of every integration."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.network import Service
 from kubefolio.facts.routing import TunnelRule
 from kubefolio.integrations import INTEGRATIONS
-from kubefolio.integrations.shared.backends import drop_wrong_ports, index_services
+from kubefolio.integrations.shared.backends import index_services
 from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance
 from kubefolio.model.reach.tunnels import list_tunnels
 
@@ -45,7 +45,7 @@ class Wiring:
             entrances += integration.list_entrances(facts)
             for relay, backend in integration.list_relays(facts):
                 self.relays[relay].append(backend)
-            for result in _check_ports(facts, integration.list_attachments(facts)):
+            for result in integration.list_attachments(facts):
                 if isinstance(result, Detachment):
                     self.detachments.append(result)
                 else:
@@ -89,11 +89,6 @@ class Wiring:
     def is_unclear(self, rule: TunnelRule) -> bool:
         """Return whether a tunnel's rule forwards neither to a known gateway nor to the Service of a route."""
         return rule not in self.to_entrances and rule.service not in self.leading_to
-
-
-def _check_ports(facts: FactSet, outcomes: Iterable[Attachment | Detachment]) -> Iterator[Attachment | Detachment]:
-    for outcome in outcomes:
-        yield from drop_wrong_ports(facts, outcome) if isinstance(outcome, Attachment) else [outcome]
 
 
 def _identify(entrance: Entrance) -> object:

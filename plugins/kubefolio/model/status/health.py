@@ -1,6 +1,6 @@
 """Whether an application is healthy. What runs decides: a GitOps controller can only make the verdict worse."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -8,6 +8,7 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.delivery import GitopsApplication
+from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.image import parse_image
@@ -18,6 +19,7 @@ from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.running import Delivery, HealthState
 from kubefolio.model.draft import Draft
 from kubefolio.model.ownership import Key, identify, index_deliveries, key_of
+from kubefolio.model.reach.dead_ends import DEAD_ENDS
 from kubefolio.model.selection import index_pods
 from kubefolio.model.status.workload_health import (
     PartHealth,
@@ -99,6 +101,16 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     if doubt and health.status != "Degraded":
         return doubt
     return Shown(health, tuple(part.subject for part in parts if part.state == health.state))
+
+
+def add_dead_ends(verdict: Shown[Health] | NotKnown, ways: Sequence[Way]) -> Shown[Health] | NotKnown:
+    """Return a verdict that's no longer healthy if a way into the application ends before its pods."""
+    backends = [backend for way in ways if way.reason in DEAD_ENDS for backend in way.backends]
+    if not backends or isinstance(verdict, NotKnown) or verdict.value.status != "Healthy":
+        return verdict
+    service = Reference("Service", backends[0].namespace, backends[0].service)
+    parts = (PartHealth("dead-end", service), *verdict.value.parts)
+    return Shown(replace(verdict.value, parts=parts), (service,))
 
 
 @once

@@ -25,7 +25,7 @@ class Restarts(NamedTuple):
 
 
 def count_week(
-    pods: Collection[Pod], counters: Iterable[Series], watched_since: datetime | None, now: datetime
+    pods: Collection[Pod], counters: Collection[Series], watched_since: datetime | None, now: datetime
 ) -> Restarts:
     """Return the restarts of the last 7 days, or of the part of them that the pods or Prometheus know.
 
@@ -35,7 +35,7 @@ def count_week(
     has_whole_week = watched_since is not None and watched_since <= start
     by_pod = _index_counters(counters, pods)
     of_current = 0
-    is_partial = False
+    is_partial = not pods and any(("type", "init") in series.labels for series in counters)  # they may be sidecars
     for pod in pods:
         counter = by_pod[pod.namespace, pod.name]
         if not pod.started_at or pod.started_at < start:

@@ -26,6 +26,7 @@ from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.track_record import find_track_record
 from kubefolio.model.verdict import Shown
+from kubefolio.model.version import SUITES
 from kubefolio.model.zones import has_only_git
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
@@ -72,9 +73,12 @@ def _list_gaps(facts: FactSet) -> Values:
     gaps: Values = {}
     if has_only_git(facts):
         for part in list_unread(facts):
-            gaps[f"{part.kind} {part.tool}".strip()] = SOME if part.kind == "unrendered" else len(part.places)
-        if files := list_broken_files(facts):
-            gaps["files"] = len(files)
+            if part.kind in ("unrendered", "invalid", "limit"):
+                gaps[part.kind] = SOME
+            elif part.kind != "route":
+                gaps[f"{part.kind} {part.tool}".strip()] = len(part.places) + part.releases
+        if list_broken_files(facts):
+            gaps["files"] = SOME
         return gaps
     of_operators = (field for integration in INTEGRATIONS for field in integration.pod_owner_fields)
     for field in (*APPLICATION_FIELDS, *WORKLOAD_FIELDS, *of_operators, "pods", "nodes", "services", "volume_claims"):
@@ -122,7 +126,8 @@ def _list_regrouped(world: World) -> Values | None:
         for name in application.former_names:
             is_stated = name == renamed or "stated" in application.bonds
             pairs[f"{application.name} ({name})"] = "stated" if is_stated else "found"
-        if correction and correction.image:  # its version has another meaning
+        is_suite = application.software and application.software.id in SUITES
+        if is_suite or (correction and correction.image):  # its version has another meaning than it once had
             pairs[f"{application.name} ({application.name})"] = "stated"
     return pairs
 

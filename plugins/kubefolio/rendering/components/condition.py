@@ -34,6 +34,11 @@ _WORDS: Mapping[str, tuple[str, str]] = {
     "scheduled": (mark("Scheduled"), mark("is scheduled")),
 }
 """States with more exact words than those in `HEALTH`."""
+_EXPLANATIONS: Mapping[str, str] = {
+    "run-failed": mark("The last run of {name} failed"),
+    "dead-end": mark("Requests for the Service {name} reach no pod"),
+    "overdue": mark("{name} hasn't succeeded for several of its schedules"),
+}
 REASONS: Mapping[str, tuple[str, str]] = {reason: _WORDS[state] for reason, state in POD_FAILURES.items()}
 """Reason in a pod's status → everyday words, alone and after a name."""
 HEALTH: Mapping[str, tuple[Tone, tuple[str, str]]] = {
@@ -103,10 +108,8 @@ def _explain(application: Application, part: PartHealth, now: datetime | None) -
     if pod and pod.restarts and pod.started_at and part.state in POD_FAILURES.values():
         since = format_day(pod.started_at, now)
         return trn("{count} restart since {day}", "{count} restarts since {day}", pod.restarts, day=since)
-    if part.state == "run-failed":
-        return tr("The last run of {name} failed", name=part.subject.name)
-    if part.state == "overdue":
-        return tr("{name} hasn't succeeded for several of its schedules", name=part.subject.name)
+    if part.state in _EXPLANATIONS:
+        return tr(_EXPLANATIONS[part.state], name=part.subject.name)
     if lacking := list_lacking(application):
         return lacking[0]
     if part.state == "update-failed":

@@ -10,7 +10,7 @@ _MAX_REPAIRS = 20
 _MISTAKE = re.compile(r"(?s)(.*) - at `\$(\.[\w.\[\]/-]+)`")
 _NUMBER = re.compile(r"-?\d+(\.\d+)?(e\+?\d+)?")
 _DISPENSABLE = re.compile(
-    r".*\.(creationTimestamp|startTime|startedAt|lastTransitionTime|priority|tolerations|containerPort|env|imageID)$"
+    r".*\.(creationTimestamp|startTime|startedAt|lastTransitionTime|priority|tolerations|containerPort|imageID)$"
 )
 """Fields that an object can do without. With the default for `replicas` or `privileged`, it could look better."""
 

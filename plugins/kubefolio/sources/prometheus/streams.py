@@ -8,6 +8,7 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.network import Route
 from kubefolio.facts.routing import RouteRule
 from kubefolio.facts.traffic import Audience
+from kubefolio.integrations.shared.backends import NO_PORT
 from kubefolio.integrations.shared.meters import Labelled
 
 
@@ -46,6 +47,9 @@ def _list_audiences(route: Route, rule: RouteRule, services: tuple[Backend, ...]
     ways = [way for way in route.ways if set(way.backends).intersection(services)] or route.ways
     for host in rule.hosts or route.hosts or ("",):
         of_host = [way for way in ways if host in way.hosts or not way.hosts] or ways
+        without_port = {backend for way in of_host if way.reason == NO_PORT for backend in way.backends}
+        if without_port and without_port.issuperset(services):
+            continue
         zones = {way.zone for way in of_host if not way.is_rejected}
         if "internet" in zones and rule.clients != "private":
             yield "internet"

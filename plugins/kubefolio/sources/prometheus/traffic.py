@@ -24,6 +24,7 @@ from kubefolio.sources.prometheus.streams import Stream
 from kubefolio.sources.prometheus.usual_hours import UsualHours
 
 _QUERY = Query(TRAFFIC, "")
+_RETRIED_DAYS = 14
 _ROUTE_FIELDS = ("ingresses", "ingress_routes", "traefik_services", "http_routes", "grpc_routes")
 _PROBE = tuple(label for labels in PROBE_LABELS.values() for label in labels)
 _CHECKS = (
@@ -175,6 +176,9 @@ class _Ledger:
                 sent = min(tally.requests, round(checks[account]))
                 self._tallies[account][day] = replace(tally, caveats=replace(caveats, probes=sent, blind=blind))
 
+    def lacks_outage_rates(self, day: date) -> bool:
+        return not any(day in tallies and tallies[day].outage_rates for tallies in self._tallies.values())
+
     def add_outage_rates(self, day: date, usual: UsualHours) -> None:
         """Add the usual traffic at the times of a day's outages, or raise QueryError."""
         hosts = defaultdict[_Account, set[str]](set)
@@ -241,7 +245,8 @@ def _read_days(
             ledger.add_caveats(day, probes, unready)
             new_days.append(day)
     usual = UsualHours(scraped, {result.id: result.uptime for result in watched if result.uptime}, ledger.assign)
-    for day in new_days:
+    unrated = filter(ledger.lacks_outage_rates, sorted(scraped)[-_RETRIED_DAYS:])  # an earlier query may have failed
+    for day in sorted({*new_days, *unrated}):
         ledger.add_outage_rates(day, usual)
 
 

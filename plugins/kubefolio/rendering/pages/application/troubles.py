@@ -107,6 +107,9 @@ def list_recent_stops(world: World, application: Application) -> list[Stop]:
 
 
 def count_restarts(world: World, application: Application) -> int | Missing:
-    """Return the restarts that are known to be in the last 7 days, also those of pods that are gone."""
+    """Return the restarts of the last 7 days, also those of pods that are gone. The pods alone can't tell them."""
     restarts = world.restarts.get(application)
-    return restarts.number if restarts else NO_SERIES
+    _cpu, _memory, charted = world.usage[application]
+    if not restarts or isinstance(charted.points, Missing) or (restarts.is_partial and restarts.is_of_current_pods):
+        return NO_SERIES
+    return restarts.number

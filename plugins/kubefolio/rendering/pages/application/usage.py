@@ -46,6 +46,8 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
             if resource is CPU and world.partly_watched:
                 points = tuple(point for point in points if point.at not in world.partly_watched)
             peaks = world.peaks.get((application, resource.name))
+            if now and resource is CPU and world.current_usage[application].source != "Prometheus":
+                now = None  # metrics-server's sample is too short to compare with averages
             if peaks and now:
                 peaks = peaks._replace(points=[*peaks.points, Point(window.end, now.value)])
             elif now and all(now.value > point.value for point in points):

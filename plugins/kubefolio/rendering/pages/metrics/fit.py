@@ -44,7 +44,8 @@ def list_misfits(world: World) -> tuple[list[FitRow], int]:
     found = [misfit for application in world.application_pages for misfit in judge.judge(application, world.pods)]
     misfits = [misfit for misfit in found if not is_hidden(misfit.workload, misfit.container.name)]
     misfits.sort(key=lambda misfit: (misfit.problem != "killed", -misfit.bytes_at_stake * misfit.pods))
-    chosen = misfits[:_MOST]
+    urgent_first = sorted(misfits, key=lambda misfit: misfit.problem not in _URGENT)
+    chosen = sorted(urgent_first[:_MOST], key=misfits.index)
     return [_describe(world, misfit) for misfit in chosen], len(misfits) - len(chosen)
 
 

@@ -9,6 +9,8 @@ from kubefolio.core.language import format_percent, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import QueryResult
+from kubefolio.facts.problems import is_failure
 from kubefolio.measures.base import format_value
 from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.model.usage.nodes import index_by_node
@@ -61,6 +63,15 @@ def _find_full_nodes(world: World) -> Iterator[Note]:
                 share=share,
             ),
         )
+    elif any(result.id == averages.id and _has_failed(result) for result in seen(world.facts.queries)):
+        yield Note(
+            tr("The workers' peak wasn't measured"),
+            tr("Prometheus gave no complete answer, so it isn't known whether they can replace one another."),
+        )
+
+
+def _has_failed(result: QueryResult) -> bool:
+    return bool(result.warnings) or is_failure(result.series)
 
 
 def _takes_pods(node: Node) -> bool:
@@ -104,10 +115,5 @@ def _find_restarts(world: World) -> Iterator[Note]:
         link = fill('<a href="{}">{}</a>', relative(RELIABILITY, world.application_pages[worst]), worst.name)
         yield Note(
             tr("One application keeps restarting"),
-            sentence(
-                "{count} of {total} restarts in the last 24 hours were {name}.",
-                count=round(most),
-                total=round(total),
-                name=link,
-            ),
+            sentence("Most restarts in the last 24 hours were {name}.", name=link),
         )

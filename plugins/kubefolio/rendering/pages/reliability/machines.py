@@ -21,6 +21,7 @@ from kubefolio.measures.queries import HOUR_S
 from kubefolio.model.usage.nodes import index_by_node
 from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.chart import draw_chart
+from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.base import World
 
 MAX_NODES = 12
@@ -106,7 +107,8 @@ def _draw_usage(world: World, resource: Resource, points: Sequence[Point], highe
     minutes = 15 if resource.query == "node.cpu" else 0
     peaks = Peaks(highest, average_minutes=minutes) if highest else None
     drawing = draw_chart(tr(resource.title), points, "ratio", world.find_week(HOUR_S), top=1, peaks=peaks)
-    return UsageCell(drawing, format_percent(peak, 0))
+    is_partial = not highest and resource.query != "node.disk"
+    return UsageCell(drawing, qualify(format_percent(peak, 0), is_partial=is_partial))
 
 
 def _title(world: World, resource: Resource) -> str:

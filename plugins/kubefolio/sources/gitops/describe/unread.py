@@ -143,9 +143,9 @@ def _may_hide_applications(application: DeclaredApplication) -> bool:
     return application.role == "app" and not application.is_rendered and any(map(_MAKES_APPLICATIONS.search, names))
 
 
-def _report(kind: UnreadKind, files: Iterable[str], tool: str = "") -> Iterator[Unread]:
+def _report(kind: UnreadKind, files: Iterable[str], tool: str = "", releases: int = 0) -> Iterator[Unread]:
     if places := sorted(set(files)):
-        yield Unread(kind, tuple(map(text, places)), tool)
+        yield Unread(kind, tuple(map(text, places)), tool, releases)
 
 
 def _find_top(repo: Repo) -> str:
@@ -163,7 +163,8 @@ def find_other_tools(repo: Repo, written: Sequence[Obj], known: Sequence[Declare
     files = [file for file in repo.tree.files if is_wanted(file)]
     for tool in _TOOLS:
         candidates = filter(re.compile(tool.path).search, files)
-        yield from _report("tool", (file for file in candidates if _deploys_more(repo, file, tool, names)), tool.name)
+        releases = {file: _count_other_releases(repo, file, tool, names) for file in candidates}
+        yield from _report("tool", filter(releases.get, releases), tool.name, sum(releases.values()))
     foreign = [obj for obj in written if (obj.group, obj.kind) in _CONTROLLERS and plain(obj.name) not in names]
     for name in sorted(set(_CONTROLLERS.values())):
         declaring = (obj.file for obj in foreign if _CONTROLLERS[obj.group, obj.kind] == name)
@@ -175,13 +176,14 @@ def find_other_tools(repo: Repo, written: Sequence[Obj], known: Sequence[Declare
         yield from _report("unrendered", filter(is_wanted, _list_broken_workloads(repo)))
 
 
-def _deploys_more(repo: Repo, file: str, tool: _Tool, known: set[str]) -> bool:
+def _count_other_releases(repo: Repo, file: str, tool: _Tool, known: set[str]) -> int:
+    """Return how many unknown releases a tool's file deploys; 1 if their names can't be told."""
     content = decode(repo.tree.read(file))
     if not re.search(tool.content, content, re.MULTILINE):
-        return False
+        return 0
     releases = re.findall(tool.release, content, re.MULTILINE) if tool.release else []
     releases = [name.removesuffix("-bootstrap") for name in releases]
-    return not releases or any(plain(name) not in known and not _DEFINITIONS.search(name) for name in releases)
+    return sum(plain(name) not in known and not _DEFINITIONS.search(name) for name in releases) if releases else 1
 
 
 def _is_stray_values(repo: Repo, file: str) -> bool:
