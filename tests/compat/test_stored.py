@@ -78,7 +78,7 @@ def test_what_a_release_stored_is_written_back_in_the_current_format(release):
     assert facts.schema == SCHEMA
     assert decode_snapshot(encode_snapshot(facts)) == facts
     history = encode_lines(decode_lines((FOLDER / release / "source/history.jsonl").read_bytes(), "history"))
-    assert json.loads(history.splitlines()[0])["schema"] == 6
+    assert json.loads(history.splitlines()[0])["schema"] == 7
 
 
 @pytest.mark.slow

@@ -21,6 +21,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.proxies import Cloudflared, Traefik
 from kubefolio.integrations.cloudflare_tunnel import parse_rules
 from kubefolio.model.applications import applications
+from kubefolio.model.reach.dead_ends import DEAD_ENDS
 from kubefolio.model.zones import state_exposure
 from kubefolio.sources import kubernetes
 from tests.isolated.traefik_setups import AUTH_ADDRESS, FILE, NAMES, PORTS, Door, Setup, build_applications
@@ -168,6 +169,12 @@ def test_no_verdict_is_false_and_nine_of_ten_are_known(cluster, pods, seeds, tmp
     assert all(zones[zone] for zone in ("internet", "network", "inside")), zones
 
 
+def is_rightly_dead(application, arrived):
+    """Return whether we report a dead end, which keeps its route's zone, and indeed no request arrived."""
+    is_dead = any(way.reason in DEAD_ENDS for way in application.ways)
+    return is_dead and all(request.name != application.name for request in arrived)
+
+
 def compare(setup, facts, arrived, anonymous, zones):
     """Yield the false verdicts, and count all in `zones`."""
     for owner, stated, let_in in list_owners(setup, facts, arrived):
@@ -176,7 +183,7 @@ def compare(setup, facts, arrived, anonymous, zones):
             expected = find_zone({request for request in arrived if request.name == name}, let_in)
             zone = by_name[name].zone
             zones[zone] += 1
-            if zone not in (expected, "unknown"):
+            if zone not in (expected, "unknown") and not is_rightly_dead(by_name[name], arrived):
                 yield f"{setup.instances[0]} {name}, {owner}: {zone}, but Traefik says {expected}"
     for application in applications(facts):
         own = {request for request in arrived if request.name == application.name}
@@ -193,5 +200,5 @@ def compare_without_arguments(setup, facts, arrived):
         for application in applications(stated):
             expected = find_zone({request for request in arrived if request.name == application.name}, let_in)
             is_wrong = application.zone != "unknown" and (application.zone == "internet") != (expected == "internet")
-            if is_wrong and application.name in NAMES:
+            if is_wrong and application.name in NAMES and not is_rightly_dead(application, arrived):
                 yield f"{setup.instances[0]} {application.name}, in a file, {owner}: {application.zone}, not {expected}"

@@ -82,10 +82,10 @@ def _find_way_to_nodes(facts: FactSet) -> Way | None:
 def judge_ways(ways: Sequence[Way], draft: Draft, facts: FactSet) -> Verdict[Zone]:
     """Return who can reach an application. Any answer but `internet` needs every kind of route to have been read."""
     deciding = widest(ways)
-    if deciding.zone != "internet" and (
-        reason := _find_blind_spot(draft, facts, deciding) or _find_dropped_route(ways)
-    ):
-        return NotKnown(reason)
+    if deciding.zone != "internet":
+        reason = _find_blind_spot(draft, facts, deciding) or _find_dropped_route(ways)
+        if reason:
+            return NotKnown(reason)
     if deciding.zone == "unknown":
         open_questions = [way for way in ways if way.zone == "unknown" and way.reason]
         return NotKnown(

@@ -39,7 +39,7 @@ def test_wasted_memory_does_not_push_out_a_container_at_its_limit():
 
 
 def test_a_sample_of_metrics_server_is_not_the_highest_average():
-    sample = thing("metrics.k8s.io/v1beta1", "PodMetrics", "shop/shop-5d9c7b8f6-0")
+    sample = thing("metrics.k8s.io/v1beta1", "Pod", "shop/shop-5d9c7b8f6-0")
     sample["containers"] = [{"name": "app", "usage": {"cpu": "3", "memory": "1Mi"}}]
     facts = add_week(read_objects([node("ash"), *list_objects("shop", [container()]), sample]))
     page = show_application(fail(facts, "pod.cpu"), "shop", PRIVATE)

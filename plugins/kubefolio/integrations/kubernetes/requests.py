@@ -21,9 +21,9 @@ class HostPortWire(Wire):
     """What a container's port takes up on its node."""
 
     host_port: int | None = None
-    name: str | None = None
     protocol: str | None = None
     host_ip: str | None = msgspec.field(name="hostIP", default=None)
+    name: str | None = None
 
 
 class InitContainerWire(Wire):
