@@ -83,7 +83,7 @@ def test_a_nodes_chart_is_empty_where_it_has_no_data() -> None:
     (chart,) = read_charts(drawing, "")
     hours = [[(round(168 * place), round(share, 2)) for place, share in run] for run in chart.runs]
     assert hours == [[(0, 0.9), (1, 0.5), (2, 0.1)], [(100, 0.3)]]
-    assert peak == "90%"
+    assert peak == "≥\N{NO-BREAK SPACE}90%"
 
 
 @pytest.mark.parametrize("hours", [0, 11, 13, 22])
