@@ -211,6 +211,9 @@ def answer(query: Query) -> QueryResult:
         return QueryResult(query.id, query.promql, (Series((), points),), 0, 0, (), uptime=_uptime())
     names = {"nodename": "node-1", "model_name": "12th Gen Intel(R) Core(TM) i5-12400"}
     names |= {"namespace": "web", "workload": "web", "workload_type": "deployment"}
+    if query.id == "container.restarts":
+        names |= {"type": "", "reason": "highest"}
+        points = (Point(NOW, 13),)
     kept = [label for label in query.labels if label not in ("instance", "node")]  # those only serve to find the node
     labels = tuple((U(label), U(names.get(label, label))) for label in kept)
     return query.answered((Series(labels, points),))
