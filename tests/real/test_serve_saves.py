@@ -379,12 +379,15 @@ def write_edited_site(folder, name, *, look):
         pytest.param("bilingual", False, 7, marks=pytest.mark.nightly),
     ],
 )
-def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, name, look, seed):
+def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, monkeypatch, name, look, seed):
+    if name != "owner":
+        monkeypatch.setenv("PYTHONHASHSEED", "1")  # panzoom prints a set
     chance = random.Random(seed)  # noqa: S311
     with serve(write_edited_site(tmp_path / "edited", name, look=look), "mkdocs", "serve") as preview:
         for step in range(20):
             change_at_random(preview, chance, step)
             time.sleep(chance.choice([0, 0.7, 2]))  # to meet each phase of a rebuild; no outcome depends on it
+        combined_sites.commit_all(preview.folder)  # or the revision date of a new page is the time of its build
         save(preview, "index.md", "# Home\n\nNearly the end.\n")
         preview.wait_until(lambda: "Nearly the end." in preview.read("") and is_idle(preview))
         with holding_builds(preview):
@@ -393,8 +396,9 @@ def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, name, look, 
     with serve(preview.folder, "mkdocs", "serve") as again:
         fresh = download(again)
     assert edited.keys() == fresh.keys()
-    for path in fresh:
-        assert edited[path].splitlines() == fresh[path].splitlines(), path
+    feeds = {path for path in fresh if path.startswith("feed_")}  # the RSS plugin keeps the pages of earlier builds
+    for path in sorted(fresh.keys() - feeds):
+        assert edited[path].split(b"<") == fresh[path].split(b"<"), path
 
 
 @pytest.mark.parametrize("command", ["mkdocs serve", "kubefolio serve", "kubefolio serve --engine=properdocs"])

@@ -269,7 +269,7 @@ def write_site(folder: Path, features: Iterable[str], *, look: bool, **options) 
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content.encode() if isinstance(content, str) else content)
     write_small_example(folder)
-    _commit(folder)
+    commit_all(folder)
     return SmallSite(folder)
 
 
@@ -288,7 +288,8 @@ def _merge(config: dict, added: dict) -> None:
             config[name] = value
 
 
-def _commit(folder: Path) -> None:
+def commit_all(folder: Path) -> None:
+    """Commit the files of a folder, with a fixed date."""
     dates = dict.fromkeys(("GIT_AUTHOR_DATE", "GIT_COMMITTER_DATE"), "2026-03-04T12:00:00Z")
     git = ["git", "-c", "user.name=Ada", "-c", "user.email=ada@example.org", "-c", "commit.gpgsign=false"]
     for arguments in (["init"], ["add", "."], ["commit", "-m", "Start"]):
