@@ -128,14 +128,20 @@ def exec_user(command: str, *arguments: str) -> dict[str, Any]:
         exec_user("sh", "-c", f"echo {SECRET}"),
         exec_user("sh", "-c", "echo '{}'"),
         exec_user("sh", "-c", 'echo \'{"apiVersion": "client.authentication.k8s.io/v1", "status": {}}\''),
-        exec_user("/nowhere/no-such-plugin"),
     ],
-    ids=["fails", "garbage", "nothing", "empty", "not installed"],
+    ids=["fails", "garbage", "nothing", "empty"],
 )
 def test_an_exec_plugin_without_credentials_is_reported(user: dict[str, Any], tmp_path: Path) -> None:
     assert why(write(tmp_path / "kubeconfig", user)) == (
-        "kubernetes: the kubeconfig's exec plugin gave no credentials. To see why: kubectl get nodes"
+        "kubernetes: the kubeconfig's exec plugin gave no credentials. "
+        f"To see why: kubectl --kubeconfig {tmp_path}/kubeconfig get nodes"
     )
+
+
+def test_a_missing_exec_plugin_shows_its_install_hint(tmp_path: Path) -> None:
+    user = exec_user("/nowhere/no-such-plugin")
+    user["exec"]["installHint"] = "Install it with:\n  brew install login\n"
+    assert "can't be started. Install it with: brew install login." in why(write(tmp_path / "kubeconfig", user))
 
 
 def test_a_hanging_exec_plugin_is_killed_with_its_children(tmp_path: Path) -> None:

@@ -2,11 +2,11 @@
 
 import logging
 import os
-import sys
-import time
+import shlex
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
+from subprocess import TimeoutExpired
 from typing import Annotated, Any
 from urllib.parse import quote
 
@@ -124,24 +124,40 @@ def is_in_cluster(settings: KubernetesSettings) -> bool:
 
 def _load_context(config: Any, configuration: Any, context: Context, settings: KubernetesSettings) -> None:  # noqa: ANN401
     """Let the client load the certificates and credentials of a context into its configuration."""
-    plugin = context.user.get("exec")
-    if plugin is not None:
-        _bound_plugin(plugin, settings.exec_timeout_s)
+    user = dict(context.user)
+    if user.pop("exec", None) is not None and "token" not in user:
+        user |= _log_in(context, settings)
     document = {
         "contexts": [{"name": "chosen", "context": {"cluster": "chosen", "user": "chosen"}}],
         "clusters": [{"name": "chosen", "cluster": context.cluster}],
-        "users": [{"name": "chosen", "user": context.user}],
+        "users": [{"name": "chosen", "user": user}],
     }
-    began = time.monotonic()
     with _quiet_root():
         config.load_kube_config_from_dict(document, "chosen", configuration, persist_config=False)
-    if plugin is not None and not (_authorization(configuration) or configuration.cert_file):
-        late = time.monotonic() - began >= settings.exec_timeout_s
-        when = f" within {settings.exec_timeout_s:g} s (sources.kubernetes.exec_timeout_s)" if late else ""
-        raise SourceError(
-            f"kubernetes: the kubeconfig's exec plugin gave no credentials{when}. To see why: kubectl get nodes",
-            UNUSABLE,
-        )
+
+
+def _log_in(context: Context, settings: KubernetesSettings) -> dict[str, str]:
+    """Return the credentials of a context's exec plugin, or raise SourceError."""
+    plugin = context.user["exec"]
+    reason = ""
+    try:
+        if credentials := exec_plugin.log_in(plugin, context.cluster, settings.exec_timeout_s):
+            return credentials
+    except TimeoutExpired:
+        reason = f" within {settings.exec_timeout_s:g} s (sources.kubernetes.exec_timeout_s)"
+    except OSError:
+        hint = " ".join((plugin.get("installHint") or "").split())
+        reason = f", because it can't be started. {hint}".rstrip(". ")
+    step = f"To see why: {format_kubectl(settings)} get nodes"
+    raise SourceError(f"kubernetes: the kubeconfig's exec plugin gave no credentials{reason}. {step}", UNUSABLE)
+
+
+def format_kubectl(settings: KubernetesSettings) -> str:
+    """Return the beginning of a kubectl command for this cluster."""
+    words = ["kubectl", "--context", settings.context] if settings.context else ["kubectl"]
+    if settings.kubeconfig and os.pathsep not in settings.kubeconfig:  # kubectl takes several only from $KUBECONFIG
+        words += ["--kubeconfig", str(Path(settings.kubeconfig).expanduser())]
+    return shlex.join(words)
 
 
 def _impersonation(user: Mapping[str, Any]) -> HTTPHeaderDict:
@@ -162,16 +178,9 @@ def _impersonation(user: Mapping[str, Any]) -> HTTPHeaderDict:
     return headers
 
 
-def _bound_plugin(plugin: dict[str, Any], seconds: float) -> None:
-    """Run the exec plugin through `exec_plugin`, which ends it in time; the client would wait forever."""
-    runner = ["-I", exec_plugin.__file__, f"{seconds:g}", plugin.get("interactiveMode") or "IfAvailable"]
-    plugin["args"] = [*runner, plugin["command"], *(plugin.get("args") or ())]
-    plugin["command"] = sys.executable
-
-
 @contextmanager
 def _quiet_root() -> Iterator[None]:
-    """Keep the client from adding a root log handler, which would print a plugin's errors."""
+    """Keep the client from adding a root log handler, which would print its errors."""
     root = logging.getLogger()
     handler = logging.NullHandler()
     root.addHandler(handler)
