@@ -30,6 +30,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.gaps import describe_gaps
 from kubefolio.rendering.pages.checks.network import find_ways_in
+from kubefolio.rendering.pages.checks.redundancy import find_replicas
 from kubefolio.rendering.pages.checks.statements import STATEMENTS, Proof
 from kubefolio.rendering.pages.checks.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
@@ -246,7 +247,7 @@ def test_tls_is_not_seen_to_work_for_all_while_one_route_is_unknown() -> None:
     text = checks(Site(edition="private"), facts)
     assert "Works partly" in text
     assert "1 of 2 exposed applications; TLS can't be seen for 1" in text
-    assert "Close direct ports" not in text
+    assert "Use routes with TLS" not in text
 
 
 HOST_NETWORK = deployment("agent/agent")
@@ -343,3 +344,11 @@ def test_only_the_private_site_names_the_certificate_that_expires_next():
     assert "Next to expire" not in published
     assert "expired on" not in published
     assert "certificate" in " ".join(build_pages(World(facts))[0].keywords).lower()
+
+
+@pytest.mark.parametrize(("replicas", "title"), [(1, "Keep volumes on a second node"), (9, "Rebuild missing replicas")])
+def test_a_rebuild_is_only_advised_for_volumes_that_should_have_more_replicas(replicas: int, title: str) -> None:
+    volumes = (msgspec.structs.replace(volume, replicas=replicas) for volume in EXAMPLE.longhorn_volumes.known)
+    proof = find_replicas(World(msgspec.structs.replace(EXAMPLE, longhorn_volumes=found(*volumes)), SITE))
+    assert proof
+    assert title in str(proof.step)

@@ -41,7 +41,7 @@ def find_ways_in(world: World) -> Proof | None:
     doubts = [sentence(text, count=tls.doubts[doubt]) for doubt, text in _DOUBTS.items() if doubt in tls.doubts]
     how = Markup("; ").join([share, *doubts])
     step = Note(
-        sentence("Close direct ports"),
+        sentence("Use routes with TLS"),
         counted(
             "{count} application has a port of its own, or a route without TLS.",
             "{count} applications have a port of their own, or a route without TLS.",

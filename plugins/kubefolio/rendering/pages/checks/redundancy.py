@@ -15,8 +15,9 @@ def find_replicas(world: World) -> Proof | None:
     whole = judge_replicas(world.storage, seen(world.facts.volume_claims))
     if not whole:
         return None
+    has_lost_replicas = any(volume.is_replicated and volume.is_whole is False for volume in world.storage.redundancy)
     step = Note(
-        sentence("Rebuild missing replicas"),
+        sentence("Rebuild missing replicas") if has_lost_replicas else sentence("Keep volumes on a second node"),
         counted(
             "{count} volume has too few replicas, or all of them on one node.",
             "{count} volumes have too few replicas, or all of them on one node.",
