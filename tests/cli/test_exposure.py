@@ -12,7 +12,7 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.cli.advice.exposure import ask_exposure
+from kubefolio.cli.advice.exposure import ask_exposure, examine_exposure
 from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
@@ -88,6 +88,12 @@ def test_a_host_that_the_tunnel_leaves_out_is_suggested_without_its_entrance():
         shop(cluster(ingress("traefik", ""), *BLOG, rules=rules)).exposure.setting
         == f'exposure: {{network: ["{HOST}"]}}'
     )
+
+
+@pytest.mark.parametrize("can_ask", [True, False])
+def test_doctor_first_offers_to_ask_the_tunnel(can_ask):
+    (finding,) = examine_exposure(cluster(*HIDDEN), "", can_ask_tunnels=can_ask)
+    assert ('tunnels to ["http://cloudflared.tunnel.svc:' in finding.text.splitlines()[1]) == can_ask
 
 
 def test_no_line_on_a_page_makes_another_route_private():

@@ -13,6 +13,7 @@ from kubefolio.sources.kubernetes.rbac import NAME, render_rbac
 from tests.real.conftest import StartPrometheus
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.ports import free_ports
+from tests.real.servers.process import wait_until
 
 NAMESPACE = "kubefolio-doctor"
 SAMPLES = "# TYPE up gauge\nup 1 1700000000\n# EOF\n"
@@ -39,8 +40,11 @@ def test_forbidden_resources_are_listed_with_the_command_that_grants_access(
     apiserver.kubectl("apply", "--filename=-", stdin="\n---\n".join(one for one in manifests if "Binding" not in one))
     code, said = doctor(tmp_path, "--from", "-", kubeconfig=apiserver.kubeconfig_for(f"{NAMESPACE}/{NAME}"))
     assert re.search(r"! Rights +you may not list ", said)
-    assert "kubefolio doctor --rbac | kubectl apply -f -    as an admin" in said
+    assert re.search(r"kubefolio doctor --rbac \| kubectl apply -f - +as an admin", said)
     assert code == 0, said
+    (binding,) = re.findall(r"kubectl (create clusterrolebinding .*) NAME", said)
+    apiserver.kubectl(*binding.split(), "doctors-user")
+    wait_until(lambda: "pods" in apiserver.kubectl("auth", "can-i", "--list", "--as=doctors-user"), "it grants rights")
 
 
 def test_a_misspelt_context_suggests_the_closest(apiserver: ApiServer, tmp_path: Path) -> None:

@@ -22,7 +22,6 @@ from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, HOUR, NOW, running_front, series
 from tests.real.servers import faults
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
-from tests.scenarios import without
 from tests.scenarios.objects import found
 
 WEEK = 7 * DAY + HOUR
@@ -331,19 +330,15 @@ def test_doctor_names_the_value_to_set_and_the_release_label(facts):
     texts = [finding.text for finding in examine_prometheus(facts["new"], "")]
     assert (
         "Longhorn runs, but Prometheus doesn't scrape it. Not measured: the latency of volumes\n"
+        "No ServiceMonitor or PodMonitor selects it\n"
         "In its chart, set metrics.serviceMonitor.enabled: true\n"
-        "kube-prometheus-stack ignores monitors without its label: "
+        "By default, kube-prometheus-stack ignores monitors without its label: "
         "add release: watch to metrics.serviceMonitor.additionalLabels"
     ) in texts
     assert [text.partition(".")[0] for text in texts if "Traefik " in text] == [
         "Traefik runs, but Prometheus doesn't scrape it"
     ]
     assert not [text for text in texts if "Cilium" in text or "Envoy Gateway" in text]  # neither runs
-
-
-def test_doctor_says_once_that_monitors_need_an_operator(facts):
-    for of_case, count in ((facts["new"], 0), (without(facts["new"], "service_monitors", cause="absent"), 1)):
-        assert sum("add a scrape job" in finding.text for finding in examine_prometheus(of_case, "")) == count
 
 
 def test_doctor_asks_for_router_metrics_once_traefik_is_scraped(facts):

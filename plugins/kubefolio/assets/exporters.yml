@@ -3,10 +3,13 @@
 - id: node-exporter
   name: Node exporter
   problem: doesn't scrape the node exporter
+  job: node[-_]exporter|^node$
+  pod_images: [prometheus/node-exporter]
   series: node_memory_MemTotal_bytes
   gives: the usage of CPU, memory and disks
   queries: [cluster.cpu, cluster.memory, cluster.disk, cluster.disk_size, cluster.uptime, node.*]
-  advice: ""
+  advice: "In its chart, set prometheus.monitor.enabled: true"
+  labels: prometheus.monitor.additionalLabels
   needs:
     node_cpu_seconds_total: [cluster.cpu, node.cpu, node.cpu_peak]
     node_memory_MemAvailable_bytes: [cluster.memory, node.memory*]
@@ -18,10 +21,13 @@
 - id: kube-state-metrics
   name: kube-state-metrics
   problem: doesn't scrape kube-state-metrics
+  job: kube-state-metrics
+  pod_images: [kube-state-metrics/kube-state-metrics]
   series: kube_pod_container_status_restarts_total
   gives: restarts and the charts of applications
   queries: [cluster.restarts, container.restarts, cluster.removed_nodes, workload.restarts]
-  advice: ""
+  advice: "In its chart, set prometheus.monitor.enabled: true"
+  labels: prometheus.monitor.additionalLabels
   needs:
     kube_pod_container_status_restarts_total: [cluster.restarts, container.restarts]
     kube_node_info: [cluster.removed_nodes]
@@ -30,6 +36,7 @@
 - id: kubelet
   name: kubelet
   problem: doesn't scrape the kubelets
+  job: kubelet|cadvisor|kubernetes-nodes
   series: kubelet_running_pods or container_memory_working_set_bytes or kubelet_volume_stats_used_bytes
   gives: the usage of applications and volumes, and the time to start a pod
   queries: [pod.*, container.peaks, workload.c*, workload.m*, volume.*, pods.startup_time]
@@ -49,11 +56,14 @@
   series: ALERTS
   gives: the alerts that are firing
   queries: [alerts.firing]
-  advice: "In kube-prometheus-stack, set defaultRules.create: true"
+  advice: >-
+    To tell a quiet cluster from one without rules, add an alert named Watchdog with expr: vector(1).
+    kube-prometheus-stack has one, unless it's switched off under defaultRules
 
 - id: prometheus
   name: Prometheus
   images: [prometheus/prometheus, prom/prometheus]
+  job: prometheus$
   series: prometheus_http_request_duration_seconds_count
   gives: the time of its queries
   queries: [prometheus.query_time]
@@ -62,23 +72,53 @@
 - id: probes
   name: Probes
   problem: has no probes
+  job: blackbox|gatus|kuma
   series: probe_success or gatus_results_endpoint_success or monitor_status
   gives: the uptime of public services, and failed deployments
   queries: [probes.uptime]
   measures: [probes.*, delivery.failure_rate, delivery.recovery_time]
-  advice: "Install the chart prometheus-blackbox-exporter, with serviceMonitor.enabled: true and your URLs in serviceMonitor.targets"
+  advice: |-
+    Install the chart prometheus-blackbox-exporter with these values, and a target for each public URL:
+    serviceMonitor: {enabled: true, targets: [{name: blog, url: "https://blog.example.com"}]}
   labels: serviceMonitor.defaults.labels
+  without_operator: Install the chart prometheus-blackbox-exporter, and add a scrape job for /probe with your public URLs
+  if_installed:
+    - name: Gatus
+      job: gatus
+      pod_images: [twin/gatus, twinproduction/gatus]
+      series: gatus_results_endpoint_success
+      advice: "Set metrics: true in its configuration, and serviceMonitor.enabled: true in its chart"
+      labels: serviceMonitor.labels
+      without_operator: "Set metrics: true in its configuration, and add a scrape job for its pods"
+    - name: Blackbox exporter
+      job: blackbox
+      pod_images: [prometheus/blackbox-exporter]
+      series: probe_success
+      advice: &targets |-
+        It needs a target for each public URL. In its chart, set:
+        serviceMonitor: {enabled: true, targets: [{name: blog, url: "https://blog.example.com"}]}
+      if_up: *targets
+      without_operator: Add a scrape job for its /probe with your public URLs
+    - name: Uptime Kuma
+      job: kuma
+      pod_images: [louislam/uptime-kuma]
+      series: monitor_status
+      advice: Add a ServiceMonitor for it, with one of its API keys as the password of basicAuth
+      labels: metadata.labels
+      without_operator: Add a scrape job for it, with one of its API keys as the password of basic_auth
 
 - id: traefik
   name: Traefik
   images: [traefik, library/traefik]
+  job: traefik
   series: traefik_config_reloads_total or traefik_router_requests_total or traefik_service_requests_total
   gives: requests, response times and errors
   measures: [traffic.*]
   advice: >-
-    In its chart, under metrics.prometheus, set service.enabled, serviceMonitor.enabled and addRoutersLabels to true.
+    In its chart, under metrics.prometheus, set service.enabled, serviceMonitor.enabled, disableAPICheck and addRoutersLabels to true.
     Traffic counts from the next midnight UTC
   labels: metrics.prometheus.serviceMonitor.additionalLabels
+  without_operator: "In its chart, set metrics.prometheus.addRoutersLabels: true, and add a scrape job for its pods"
 
 # Both counters appear with the first request. Before it, there's nothing to advise.
 - id: traefik-routers
@@ -87,11 +127,13 @@
   series: traefik_router_requests_total or (vector(1) unless on () traefik_service_requests_total)
   problem: Traefik has no router metrics
   gives: server errors
-  advice: "In its chart, set metrics.prometheus.addRoutersLabels: true"
+  advice: "In its chart, set metrics.prometheus.addRoutersLabels: true. If it's set, a filter drops traefik_router_requests_total"
 
 - id: envoy-gateway
   name: Envoy Gateway
   images: [envoyproxy/gateway]
+  job: envoy(-proxy)?$
+  pod_labels: {app.kubernetes.io/name: envoy}
   series: envoy_server_uptime or envoy_cluster_upstream_rq_total
   gives: requests and response times
   measures: [traffic.*]
@@ -99,10 +141,13 @@
     Add a PodMonitor for the pods with app.kubernetes.io/name: envoy, with port: metrics and path: /stats/prometheus.
     Traffic counts from the next midnight UTC
   labels: metadata.labels
+  without_operator: Add a scrape job for /stats/prometheus on the metrics port of its Envoy pods
 
 - id: longhorn
   name: Longhorn
   images: [longhornio/longhorn-manager]
+  job: longhorn
+  is_daemon_set: true
   series: longhorn_node_count_total or longhorn_volume_read_latency
   gives: the latency of volumes
   queries: [storage.latency]
@@ -112,6 +157,8 @@
 - id: cloudnative-pg
   name: CloudNativePG
   images: [cloudnative-pg/cloudnative-pg]
+  job: cnpg
+  pod_labels: {cnpg.io/podRole: instance}
   series: cnpg_pg_replication_in_recovery
   gives: the uptime and replication lag of databases
   queries: [databases.*]
@@ -120,10 +167,12 @@
     The monitor in the operator's chart doesn't scrape databases
   labels: metadata.labels
   if_empty: Replication needs a database with two instances
+  without_operator: Add a scrape job for the metrics port of the databases' pods
 
 - id: crowdsec
   name: CrowdSec
   images: [crowdsecurity/crowdsec]
+  job: crowdsec
   series: cs_info or cs_active_decisions or cs_bucket_overflowed_total
   gives: detections and bans
   queries: [crowdsec.*]
@@ -136,6 +185,7 @@
 - id: ztunnel
   name: ztunnel
   images: [istio/ztunnel, release/ztunnel]
+  job: ztunnel
   series: istio_tcp_connections_opened_total
   gives: connections with mutual TLS
   queries: [mesh.*]
@@ -150,13 +200,17 @@
   queries: [mesh.*]
   advice: "Add a PodMonitor for the pods in the mesh, with port: http-envoy-prom and path: /stats/prometheus"
   labels: metadata.labels
+  without_operator: Add a scrape job for /stats/prometheus on the http-envoy-prom port of the pods in the mesh
 
 - id: cilium
   name: Cilium
   images: [cilium/cilium]
+  job: cilium(-agent)?$
   series: cilium_forward_count_total or cilium_drop_count_total or hubble_drop_total
   gives: the packets that network policies refuse
   queries: [network.refused]
-  advice: "In its chart, set prometheus.enabled and prometheus.serviceMonitor.enabled to true"
+  advice: "In its chart, set prometheus.enabled, prometheus.serviceMonitor.enabled and prometheus.serviceMonitor.trustCRDsExist to true"
   labels: prometheus.serviceMonitor.labels
   if_empty: No policy has refused a packet yet
+  without_operator: "In its chart, set prometheus.enabled: true, and add a scrape job for its pods"
+  if_up: If that target is Hubble's, add drop to hubble.metrics.enabled. Otherwise a filter may drop the series

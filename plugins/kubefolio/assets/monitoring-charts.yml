@@ -1,6 +1,9 @@
 # The Helm charts that collect the metrics of a cluster, and their values. The keys are explained in cli/advice/charts.py.
 - name: kube-prometheus-stack
   image: prometheus-operator/prometheus-operator
+  scrapes:
+    node-exporter: prometheus-node-exporter.prometheus.monitor.enabled
+    kube-state-metrics: kube-state-metrics.prometheus.monitor.enabled
   collects:
     node: nodeExporter.enabled
     container: kubelet.enabled and kubelet.serviceMonitor.cAdvisor
@@ -14,6 +17,9 @@
 
 - name: the Prometheus chart
   image: prometheus/prometheus
+  scrapes:
+    node-exporter: scrapeConfigs.kubernetes-service-endpoints.enabled
+    kube-state-metrics: scrapeConfigs.kubernetes-service-endpoints.enabled
   collects:
     node: prometheus-node-exporter.enabled
     container: scrapeConfigs.kubernetes-nodes-cadvisor.enabled
@@ -27,6 +33,9 @@
 
 - name: victoria-metrics-k8s-stack
   image: victoriametrics/operator
+  scrapes:
+    node-exporter: prometheus-node-exporter.vmScrape.enabled
+    kube-state-metrics: kube-state-metrics.vmScrape.enabled
   collects:
     node: prometheus-node-exporter.enabled
     container: kubelet.enabled and kubelet.vmScrapes.cadvisor.enabled
@@ -41,10 +50,13 @@
 
 - name: Grafana's k8s-monitoring
   image: grafana/alloy-operator
+  scrapes:
+    node-exporter: hostMetrics.enabled and hostMetrics.linuxHosts.enabled
+    kube-state-metrics: clusterMetrics.enabled and clusterMetrics.kube-state-metrics.enabled
   collects:
     node: hostMetrics.enabled, hostMetrics.linuxHosts.enabled and telemetryServices.node-exporter.deploy
-    container: clusterMetrics.enabled and clusterMetrics.cadvisor.enabled
-    kubelet: clusterMetrics.enabled and clusterMetrics.kubelet.enabled
+    container: clusterMetrics.enabled, clusterMetrics.cadvisor.enabled and telemetryServices.kube-state-metrics.deploy
+    kubelet: clusterMetrics.enabled, clusterMetrics.kubelet.enabled and telemetryServices.kube-state-metrics.deploy
     kube: clusterMetrics.enabled and telemetryServices.kube-state-metrics.deploy
   keeps:
     node: hostMetrics.linuxHosts.metricsTuning.includeMetrics

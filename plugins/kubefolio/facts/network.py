@@ -272,3 +272,5 @@ class Monitor(msgspec.Struct, frozen=True):
     any_namespace: Public[bool]
     namespaces: Name[tuple[Untrusted, ...]]
     """Empty for its own namespace."""
+    release: Name[Untrusted | Missing] = NOT_RECORDED
+    """Its `release` label, by which kube-prometheus-stack selects monitors."""

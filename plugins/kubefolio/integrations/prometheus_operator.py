@@ -8,6 +8,7 @@ MONITOR = {
     "selector": "spec.selector",
     "any_namespace": "spec.namespaceSelector.any",
     "namespaces": "spec.namespaceSelector.matchNames[]",
+    "release": "metadata.labels[release]",
 }
 
 _STACK = KnownChart(

@@ -25,7 +25,7 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     gives: str
     """The numbers that need it, in words."""
     advice: str
-    """What to set; empty if the cluster's monitoring chart collects the series in `needs`."""
+    """What to set, unless the cluster's monitoring chart collects the series in `needs`."""
     images: tuple[str, ...] = ()
     """Those by which it's recognised; without any, every cluster should have it."""
     queries: tuple[str, ...] = ()
@@ -42,6 +42,20 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Series of a monitoring chart, each with patterns for the queries that are empty without it."""
     if_unmatched: str = ""
     """What to do if those series exist, but don't say which node or pod they're about."""
+    job: str = ""
+    """A regular expression for the `job` of its targets. Without one, its pods and targets aren't examined."""
+    pod_images: tuple[str, ...] = ()
+    """The images of an exporter that every cluster should have."""
+    pod_labels: dict[str, str] = {}
+    """The labels of the pods with the metrics, if `images` are those of their controller."""
+    is_daemon_set: bool = False
+    """Whether only its DaemonSet has the metrics, although other workloads have its image."""
+    if_up: str = "A filter may drop the series, or there was nothing to count yet"
+    """Why a target that's up may lack the series."""
+    without_operator: str = "Add a scrape job for its pods"
+    """What replaces `advice` in a cluster that can't have monitors."""
+    if_installed: tuple[dict[str, object], ...] = ()
+    """For each tool that can export the series, the fields that differ if that tool is in the cluster."""
 
     @property
     def query(self) -> Query:

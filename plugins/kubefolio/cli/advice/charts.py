@@ -20,6 +20,8 @@ class MonitoringChart(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The values that must be true, by the first word of a series' name."""
     keeps: dict[str, str]
     """The value that decides which series are kept, likewise."""
+    scrapes: dict[str, str] = {}
+    """The values that make it scrape an exporter that runs already, by the exporter's id."""
     if_nodes_lack: str = ""
     """Why the kubelet's series of only some nodes may be missing."""
 
@@ -38,6 +40,6 @@ def name_values(facts: FactSet, series: Iterable[str], *, is_scraped: bool) -> I
     for chart in list_charts(facts):
         for family in families:
             if is_scraped:
-                yield f"In {chart.name}, keep it with {chart.keeps[family]}. It also needs {chart.collects[family]}"
-            else:
+                yield f"If {chart.name} drops it, keep it with {chart.keeps[family]}"
+            elif not any(chart.collects[other].startswith(f"{chart.collects[family]} and") for other in families):
                 yield f"In {chart.name}, set {chart.collects[family]} to true"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -24,6 +25,7 @@ from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.suggestions import name_exactly, suggest_option
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import has_only_git, locate, state_exposure, survey_of
+from kubefolio.sources.kubernetes.tunnels import list_connectors
 
 MAX_NAMED = 8
 _MAX_CHOICES = 80
@@ -34,7 +36,7 @@ _FORWARDED = "A port that your router forwards opens every host behind it: choos
 _ANSWER_FILE = "tried-exposure.json"
 
 
-def examine_exposure(facts: FactSet, area: str) -> Iterator[Finding]:
+def examine_exposure(facts: FactSet, area: str, *, can_ask_tunnels: bool = False) -> Iterator[Finding]:
     """Yield rejected routes, entries that match nothing, and the line that would settle what isn't known."""
     if facts.edition == "public" or facts.example:
         return
@@ -43,11 +45,24 @@ def examine_exposure(facts: FactSet, area: str) -> Iterator[Finding]:
         yield Finding("warning", f"no route or entrance matches {shorten(unmatched, MAX_NAMED)}.\n{_STRAIGHT}", area)
     if _list_unsettled(facts):
         place = place_line(suggest_option(locate(facts), _list_unknown_ways(facts)))
-        advice = f"Move what's private to 'network', and put this line {place}"
-        yield Finding("warning", f"{_summarise(facts)}\n{advice}", area)
+        lines = [_summarise(facts)]
+        if survey_of(facts).tunnels.hidden:
+            lines += _advise_asking(facts) if can_ask_tunnels else ()
+            lines.append(_STRAIGHT)
+        lines.append(f"Move what's private to 'network', and put this line {place}")
+        yield Finding("warning", "\n".join(lines), area)
     elif entrances := _list_entrances(_list_forwardable(facts)):
         advice = f"If your router forwards a port, put this line {place_line(format_option(entrances))}"
         yield Finding("ok", f"nothing leads in from the internet. {advice}", area)
+
+
+def _advise_asking(facts: FactSet) -> Iterator[str]:
+    """Yield how to read the rules of cloudflared, which saves listing the public hosts by hand."""
+    connectors = [connector for connector in list_connectors(facts) if connector.settings.metrics_port]
+    if not all(connector.settings.is_relied_on for connector in connectors):
+        urls = json.dumps([connector.urls[0] for connector in connectors])
+        yield f"To read the rules from cloudflared, set sources.kubernetes.tunnels to {urls}"
+        yield "Or state them yourself:"
 
 
 def list_rejections(facts: FactSet, area: str = "") -> Iterator[Finding]:

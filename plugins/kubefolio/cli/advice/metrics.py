@@ -17,9 +17,10 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.network import Service
-from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.kubernetes.client import KubernetesSettings, format_kubectl
 from kubefolio.sources.prometheus.discovery import Candidate, choose_candidate, list_candidates
 from kubefolio.sources.prometheus.proxy import ProxyError
+from kubefolio.sources.prometheus.targets import NOT_ASKED, Scrapes
 
 MAX_NAMED = 5
 """Queries or probes listed on one line."""
@@ -44,28 +45,30 @@ def discover(services: Iterable[Service], kubernetes: KubernetesSettings) -> Dis
     except ProxyError as error:
         reason = "you may not get services/proxy there" if error.status == HTTPStatus.FORBIDDEN else error.reason
         text = f"Found {candidates[0]}, but can't read it: {reason}"
-        return Discovery("", (Finding("warning", text, next=_forward_port(candidates[0], kubernetes.context)),))
+        return Discovery("", (Finding("warning", text, next=_forward_port(candidates[0], kubernetes)),))
     return Discovery(chosen.url, (Finding("ok", f"Using {chosen}, through the API server"),))
 
 
-def _forward_port(candidate: Candidate, context: str | None) -> str:
-    kubectl = ["kubectl", "--context", context] if context else ["kubectl"]
+def _forward_port(candidate: Candidate, kubernetes: KubernetesSettings) -> str:
     service = candidate.service
-    command = [*kubectl, "-n", service.namespace, "port-forward", f"svc/{service.name}", f"9090:{candidate.port}"]
-    return f"{shlex.join(command)}  # then add --prometheus http://127.0.0.1:9090{candidate.prefix}"
+    command = ["-n", service.namespace, "port-forward", f"svc/{service.name}", f"9090:{candidate.port}"]
+    url = f"http://127.0.0.1:9090{candidate.prefix}"
+    return f"{format_kubectl(kubernetes)} {shlex.join(command)}  # then add --prometheus {url}"
 
 
-def advise_connecting(facts: FactSet, area: str) -> Finding:
+def advise_connecting(facts: FactSet, area: str, *, is_dump: bool = False) -> Finding:
     """Return the warning for a site without Prometheus, with the URL of the cluster's."""
     text = "not connected, so uptime and usage are missing"
     if candidates := list_candidates(seen(facts.services)):
+        if is_dump:  # there's no API server to lead to the Service
+            return Finding("warning", text, area, next=_forward_port(candidates[0], KubernetesSettings()))
         text += f"\nSet sources.prometheus to {candidates[0].url}"
     elif not facts.services.gap():
-        text += "\nFound none in the cluster. Install one, such as kube-prometheus-stack, or set sources.prometheus"
+        text += "\nFound none in the cluster. Set sources.prometheus to yours, or install kube-prometheus-stack"
     return Finding("warning", text, area)
 
 
-def examine_prometheus(facts: FactSet, area: str) -> Iterator[Finding]:
+def examine_prometheus(facts: FactSet, area: str, scrapes: Scrapes = NOT_ASKED) -> Iterator[Finding]:
     """Yield what Prometheus answers and what it doesn't. There's only a tick if every query has a whole answer."""
     results = facts.queries.origin.failure or facts.queries.value
     if isinstance(results, Missing):
@@ -73,7 +76,7 @@ def examine_prometheus(facts: FactSet, area: str) -> Iterator[Finding]:
         return
     problems = [*_list_failures(results, area), *_list_partial_answers(results, area)]
     yield from problems or [Finding("ok", "answers every query", area)]
-    yield from advise_scraping(facts, results, area)
+    yield from advise_scraping(facts, results, area, scrapes)
     for result in results:
         if result.uptime and (ignored := result.uptime.ignored):
             names = plain(shorten(ignored, MAX_NAMED))

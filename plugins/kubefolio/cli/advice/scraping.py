@@ -1,13 +1,13 @@
 """What `doctor` advises for each number whose metrics Prometheus lacks."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
+from kubefolio.cli.advice.causes import Diagnosis
 from kubefolio.cli.advice.charts import list_charts, name_values
 from kubefolio.cli.terminal.output import Finding, shorten
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.image import is_image_of
 from kubefolio.facts.matching import OF_NODES, OF_PODS
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import seen
@@ -15,6 +15,7 @@ from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import Measurement
 from kubefolio.measures.exporters import EXPORTERS, Exporter
 from kubefolio.model.usage.pods import identify_pod, list_running
+from kubefolio.sources.prometheus.targets import NOT_ASKED, Scrapes
 
 _MAX_NAMED = 5
 _OF_EACH_NODE = {
@@ -23,36 +24,48 @@ _OF_EACH_NODE = {
     "node.fullest_disk": "node_filesystem_avail_bytes",
 }
 """Queries that should have a series for each node, and what they read."""
+_NO_ENDPOINTS = (
+    "has no kube_endpointslice_info and kube_endpointslice_endpoints, which tell when a Service had no ready pod\n"
+    "They come from the endpointslices collector of kube-state-metrics"
+)
 
 
-def advise_scraping(facts: FactSet, results: Sequence[QueryResult], area: str) -> Iterator[Finding]:
+def advise_scraping(
+    facts: FactSet, results: Sequence[QueryResult], area: str, scrapes: Scrapes = NOT_ASKED
+) -> Iterator[Finding]:
     """Yield how to get the series that queries lack. A tool that doesn't run isn't missed."""
     empty = [result.id for result in results if result.series == ()]
     unexplained = set(empty) - {"traffic"}  # it never has series
     advised: set[str] = set()
-    needs_monitor = False
+    diagnoses = {exporter.id: Diagnosis(facts, exporter, scrapes.targets) for exporter in EXPORTERS}
     for exporter in EXPORTERS:
         lacking = [name for name in exporter.select_queries(empty) if name not in advised]
         unexplained -= {*lacking, exporter.query.id}
-        is_expected = not exporter.images or exporter.is_running(facts)
-        if not is_expected or (exporter.queries and not lacking):
+        if not _is_expected(facts, exporter) or (exporter.queries and not lacking):
             continue
         advised.update(lacking)
         if exporter.query.id in empty:
-            needs_monitor = needs_monitor or bool(exporter.labels)
-            yield Finding("warning", "\n".join(_explain_unscraped(facts, exporter)), area)
+            yield Finding("warning", "\n".join(diagnoses[exporter.id].explain()), area)
         else:
-            yield from (Finding("skipped", text, area) for text in _explain_empty(facts, exporter, lacking))
-    yield from (Finding("warning", text, area) for text in _explain_unmeasured_nodes(facts, results))
-    monitors = facts.service_monitors.value
-    if needs_monitor and isinstance(monitors, Missing) and monitors.cause == "absent":
-        yield Finding("warning", "has no operator here. Instead of each monitor, add a scrape job for those pods", area)
+            texts = _explain_empty(facts, exporter, lacking, diagnoses[exporter.id])
+            yield from (Finding("skipped", text, area) for text in texts)
+    yield from (Finding("warning", text, area) for text in _explain_unmeasured_nodes(facts, results, diagnoses))
+    if scrapes.lacks_endpoints and "scraped/kube-state-metrics" not in empty:
+        yield Finding("skipped", "\n".join([_NO_ENDPOINTS, *name_values(facts, ["kube"], is_scraped=True)]), area)
     if unexplained:
         names = shorten(sorted(unexplained), _MAX_NAMED)
-        yield Finding("warning", f"has nothing on {names}. Are these exporters installed?", area)
+        yield Finding("warning", f"has nothing on {names}. Is their source scraped?", area)
 
 
-def _explain_empty(facts: FactSet, exporter: Exporter, queries: Sequence[str]) -> Iterator[str]:
+def _is_expected(facts: FactSet, exporter: Exporter) -> bool:
+    """Return whether the cluster should have an exporter's series. A mesh has none until a pod joins it."""
+    has_mesh = facts.pods.gap() or any(pod.proxy for pod in seen(facts.pods))
+    if exporter.is_needed_for("mesh.encrypted") and not has_mesh:
+        return False
+    return not exporter.images or exporter.is_running(facts)
+
+
+def _explain_empty(facts: FactSet, exporter: Exporter, queries: Sequence[str], diagnosis: Diagnosis) -> Iterator[str]:
     """Yield the advice for queries that have no series, though their exporter is scraped."""
     needed = exporter.index_needed(queries)
     answered = [result.id for result in seen(facts.queries) if result.series and result.id.startswith(OF_NODES)]
@@ -61,12 +74,15 @@ def _explain_empty(facts: FactSet, exporter: Exporter, queries: Sequence[str]) -
         if series in in_use or (series.startswith("kubelet_volume") and not _may_have_volume_metrics(facts)):
             continue
         lines = [f"has no usable {series}, so nothing on {shorten(names, _MAX_NAMED)}"]
+        lines += diagnosis.explain_down()
+        if series.startswith("container_") and diagnosis.lacks_cadvisor():
+            lines += name_values(facts, [series], is_scraped=False)
         lines += name_values(facts, [series], is_scraped=True)
         if any(name.startswith((OF_NODES, OF_PODS)) for name in names):
             lines.append(exporter.if_unmatched)
         yield "\n".join(lines)
     if others := [query for query in queries if not any(query in names for names in needed.values())]:
-        yield f"has nothing on {shorten(others, _MAX_NAMED)}\n{exporter.if_empty}"
+        yield "\n".join([f"has nothing on {shorten(others, _MAX_NAMED)}", *diagnosis.explain_down(), exporter.if_empty])
 
 
 def _may_have_volume_metrics(facts: FactSet) -> bool:
@@ -77,7 +93,9 @@ def _may_have_volume_metrics(facts: FactSet) -> bool:
     return any((claim.namespace, claim.name) in mounted and claim.volume not in folders for claim in claims)
 
 
-def _explain_unmeasured_nodes(facts: FactSet, results: Sequence[QueryResult]) -> Iterator[str]:
+def _explain_unmeasured_nodes(
+    facts: FactSet, results: Sequence[QueryResult], diagnoses: Mapping[str, Diagnosis]
+) -> Iterator[str]:
     """Yield the advice for series that only some of the running nodes have."""
     answered = {result.id: result.series for result in results if not isinstance(result.series, Missing)}
     nodes = [node.name for node in seen(facts.nodes) if node.adds_capacity]
@@ -88,14 +106,16 @@ def _explain_unmeasured_nodes(facts: FactSet, results: Sequence[QueryResult]) ->
             unnamed = [node for node in unnamed if node in measured]
             problem = f"has no usable {series} of {plain(shorten(lacking, _MAX_NAMED))}"
             values = name_values(facts, [series], is_scraped=True)
-            yield "\n".join([f"{problem}. Is the node exporter up there?", *values])
+            causes = diagnoses["node-exporter"].explain_nodes(lacking)
+            yield "\n".join([problem, *(causes or values)])
     pods = set(map(identify_pod, answered.get("pod.memory", ())))
     running = list_running(seen(facts.pods))
     unmeasured = {pod.node for pod in running} - {pod.node for pod in running if (pod.namespace, pod.name) in pods}
     if pods and (lacking := [node for node in nodes if node in unmeasured]):
         problem = f"has no container_memory_working_set_bytes of the pods on {plain(shorten(lacking, _MAX_NAMED))}"
-        causes = [chart.if_nodes_lack for chart in list_charts(facts) if chart.if_nodes_lack]
-        yield "\n".join([f"{problem}. Can it scrape the kubelet there?", *causes])
+        causes = diagnoses["kubelet"].explain_nodes(lacking)
+        guesses = [chart.if_nodes_lack for chart in list_charts(facts) if chart.if_nodes_lack]
+        yield "\n".join([problem, *(causes or ["Is the kubelet there one of its targets?", *guesses])])
     elif pods and (
         names := [pod.name for pod in running if pod.node in nodes and (pod.namespace, pod.name) not in pods]
     ):
@@ -116,32 +136,8 @@ def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:
         yield f"It needs {' or '.join(exporter.name for exporter in needed)}, which wasn't found in the cluster."
     for exporter in expected:
         if exporter.query.id not in scraped:
-            yield from _explain_unscraped(facts, exporter)
+            yield from Diagnosis(facts, exporter, ()).explain()
         elif taken.measure.query:
             for series in exporter.index_needed([taken.measure.query.id]):
                 yield f"It needs {series}."
                 yield from name_values(facts, [series], is_scraped=True)
-
-
-def _explain_unscraped(facts: FactSet, exporter: Exporter) -> Iterator[str]:
-    """Yield the lines of the advice: what's missing, what to set, and what makes Prometheus use the monitor."""
-    problem = exporter.problem or f"{exporter.name} runs, but Prometheus doesn't scrape it"
-    yield f"{problem}. Not measured: {exporter.gives}"
-    if exporter.needs:
-        yield f"It has no {', '.join(exporter.needs)}"
-        yield from name_values(facts, exporter.needs, is_scraped=False)
-    else:
-        yield exporter.advice
-    if exporter.labels and (release := _find_release(facts)):
-        yield f"kube-prometheus-stack ignores monitors without its label: add release: {release} to {exporter.labels}"
-
-
-def _find_release(facts: FactSet) -> str:
-    """Return the name of kube-prometheus-stack's release, which its operator has as a label; empty without one."""
-    for deployment in seen(facts.deployments):
-        images = (container.image for container in deployment.containers)
-        if any(is_image_of(image, "prometheus-operator/prometheus-operator") for image in images):
-            is_of_stack = deployment.tracking.chart.startswith("kube-prometheus-stack")
-            release = dict[str, str](deployment.labels).get("release", "")
-            return plain(release or (deployment.tracking.instance if is_of_stack else ""))
-    return ""
