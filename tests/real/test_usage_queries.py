@@ -108,4 +108,5 @@ def test_only_the_charts_of_applications_need_kube_state_metrics(clusters):
     (row,) = read_rows(show(clusters["no-owners"]), APPLICATIONS, "Memory").values()
     assert row == ["4 GiB"]
     findings = examine_prometheus(clusters["no-owners"], "")
-    assert any("kube-state-metrics. Not measured: restarts and the charts" in finding.text for finding in findings)
+    problem = "kube-state-metrics runs, but Prometheus doesn't scrape it. Not measured: restarts and the charts"
+    assert any(problem in finding.text for finding in findings)

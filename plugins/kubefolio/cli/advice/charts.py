@@ -20,10 +20,10 @@ class MonitoringChart(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The values that must be true, by the first word of a series' name."""
     keeps: dict[str, str]
     """The value that decides which series are kept, likewise."""
-    scrapes: dict[str, str] = {}
-    """The values that make it scrape an exporter that runs already, by the exporter's id."""
     if_nodes_lack: str = ""
     """Why the kubelet's series of only some nodes may be missing."""
+    scrapes: dict[str, str] = {}
+    """The values that make it scrape an exporter that runs already, by the exporter's id."""
 
 
 def list_charts(facts: FactSet) -> list[MonitoringChart]:
