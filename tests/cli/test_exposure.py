@@ -18,7 +18,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service
-from tests.model.reach import HOST, TRAEFIK, TUNNEL, cluster, ingress, ingress_route, shop
+from tests.model.reach import HOME, HOST, TRAEFIK, TUNNEL, balancer, cluster, ingress, ingress_route, shop
 from tests.real.servers.ports import free_port
 from tests.real.servers.process import wait_until
 
@@ -94,6 +94,24 @@ def test_a_host_that_the_tunnel_leaves_out_is_suggested_without_its_entrance():
 def test_doctor_first_offers_to_ask_the_tunnel(can_ask):
     (finding,) = examine_exposure(cluster(*HIDDEN), "", can_ask_tunnels=can_ask)
     assert ('tunnels to ["http://cloudflared.tunnel.svc:' in finding.text.splitlines()[1]) == can_ask
+
+
+@pytest.mark.parametrize(
+    "private",
+    [
+        ingress("tailscale", "", hosts={"": "shop"}),
+        ingress("traefik", "", hosts={"shop.home.arpa": "shop"}),
+        ingress("internal", HOME),
+        balancer("shop/direct", HOME, to="shop"),
+    ],
+    ids=["tailnet", "local host", "internal class", "load balancer"],
+)
+def test_no_suggested_line_makes_public_what_looks_private(private):
+    objects = (TUNNEL, TRAEFIK, *BLOG, private)
+    for application in applications(cluster(*objects)):
+        stated = yaml.safe_load(application.exposure.setting)["exposure"]
+        assert stated["internet"] == ["blog.example.org"]
+        assert shop(cluster(*objects, **stated)).zone == "network"
 
 
 def test_no_line_on_a_page_makes_another_route_private():

@@ -67,7 +67,7 @@ CASES = {
     "hidden tunnel, and nine hosts": ({"internet": ["class/nginx"]}, [TUNNEL, with_hosts(9)], {}),
     "hidden tunnel, and no route": ({"internet": ["service/NAMESPACE/NAME"]}, [TUNNEL], {}),
     "hidden tunnel, and a node port": (
-        {"internet": ["service/shop/open"]},
+        {"internet": ["service/NAMESPACE/NAME"]},
         [TUNNEL, service("shop/open", to="shop", type="NodePort")],
         {},
     ),

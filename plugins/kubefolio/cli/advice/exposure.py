@@ -22,7 +22,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PRIVATE_MODE
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.reach.statements import format_option, name_entry
-from kubefolio.model.reach.suggestions import name_exactly, suggest_option
+from kubefolio.model.reach.suggestions import looks_private, name_exactly, suggest_option
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import has_only_git, locate, state_exposure, survey_of
 from kubefolio.sources.kubernetes.tunnels import list_connectors
@@ -118,7 +118,7 @@ def _list_choices(facts: FactSet) -> dict[str, str]:
     entrances = defaultdict[str, set[str]](set)
     for application in _list_applications(facts):
         for way in in_question.intersection(application.ways):
-            if way.is_entrance:  # its routes stand for it
+            if way.is_entrance or looks_private(way):  # its routes stand for an entrance
                 continue
             entrances[name_entry(way)].add(application.name)
             for entry in name_exactly(way):

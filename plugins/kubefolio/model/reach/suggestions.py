@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from itertools import chain
+from itertools import chain, filterfalse
 
 from msgspec.structs import replace
 
@@ -10,6 +10,8 @@ from kubefolio.facts.exposure import StatedExposure, Way, is_entry
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.repository import UNKNOWN_CLASS
+from kubefolio.integrations import tailscale
+from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
 from kubefolio.model.reach.routes import MAY_BE_FORWARDED
 from kubefolio.model.reach.statements import format_option, name_entry
@@ -32,12 +34,16 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
             network.append(entrance)
         elif way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):
             network += (host for host in exact.hosts if is_entry(host) and host not in _list_public_hosts(located))
+        elif way.reason == NO_ADDRESS and way.hosts and all(map(_is_local, way.hosts)):
+            network += filter(is_entry, way.hosts)
         elif way.reason in _ABOUT_ENTRANCE and way.entrance != UNKNOWN_CLASS:
             internet.append(entrance)
-        elif not (_is_behind_tunnel(way) and _is_route(way)):
+        elif not _is_behind_tunnel(way):
             internet += name_exactly(exact)
     if not internet and len(network) == len(stated.network):
-        return format_option(["service/NAMESPACE/NAME"])
+        return format_option(
+            ["service/NAMESPACE/NAME"], network
+        )
     return format_option(dict.fromkeys(internet) or stated.internet, dict.fromkeys(network))
 
 
@@ -51,8 +57,15 @@ def name_exactly(way: Way) -> list[str]:
     return [name_entry(way)] if way.through else []
 
 
-def _is_route(way: Way) -> bool:
-    return way.is_entrance or way.through in ("gateway", "class", "entrypoint", "router")
+def _is_local(host: str) -> bool:
+    return host.endswith(LOCAL_DOMAINS)
+
+
+def looks_private(way: Way) -> bool:
+    """Return whether a path that only a tunnel's unread rules put in doubt is on a tailnet, or has only local hosts."""
+    is_on_tailnet = way.through == "tailnet" or way.entrance == tailscale.CLASS
+    has_local_hosts = bool(way.hosts) and all(map(_is_local, way.hosts))
+    return _is_behind_tunnel(way) and (is_on_tailnet or has_local_hosts)
 
 
 def _is_behind_tunnel(way: Way) -> bool:
@@ -75,9 +88,13 @@ def _list_public_hosts(located: FactSet) -> set[str]:
 def _list_closed_by_omission(located: FactSet) -> list[str]:
     """Return entries to suggest for `exposure.internet`: for routes that a tunnel or port forward may make public."""
     ways = _list_route_ways(located)
-    tunnelled = list(filter(_is_behind_tunnel, ways))
-    entries = set(chain.from_iterable(map(name_exactly, tunnelled)))
-    if len(entries) > _MAX_HOSTS:
+    tunnelled = [way for way in ways if _is_behind_tunnel(way) and not looks_private(way)]
+    outward = [way for way in tunnelled if not _INWARD_NAME.search(way.entrance)]
+    if outward or _list_public_hosts(located):  # the tunnel has a likelier target than an internal gateway
+        tunnelled = outward
+    entries = set(filterfalse(_is_local, chain.from_iterable(map(name_exactly, tunnelled))))
+    with_local_hosts = {name_entry(way) for way in ways if any(map(_is_local, way.hosts))}
+    if len(entries) > _MAX_HOSTS and with_local_hosts.isdisjoint(map(name_entry, tunnelled)):
         entries = set(map(name_entry, tunnelled))
     entries.update(name_entry(way) for way in ways if way.reason == MAY_BE_FORWARDED)
     return sorted(entries)
