@@ -6,7 +6,7 @@ import os
 import stat
 import tempfile
 from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 from kubefolio.core.errors import SettingsError
@@ -18,6 +18,19 @@ def write_whole(path: Path, data: bytes, *, mode: int = 0o600, is_durable: bool 
     """Replace a file atomically: readers see the old or the new content; if it's durable, even after a crash."""
     with _write_beside(path, data, mode, is_durable=is_durable) as temporary:
         temporary.replace(path)
+
+
+def replace_unchanged(path: Path, old: bytes, new: bytes, *, mode: int) -> bool:
+    """Replace a file atomically, unless another writer has changed it from `old`; return whether it was replaced.
+
+    A lock wouldn't do on a shared volume: a writer that hangs either blocks all others, or loses the lock unawares.
+    """
+    with _write_beside(path, new, mode) as temporary:
+        with suppress(FileNotFoundError):
+            if path.read_bytes() != old:
+                return False
+        temporary.replace(path)
+    return True
 
 
 def write_together(files: Mapping[Path, bytes]) -> None:

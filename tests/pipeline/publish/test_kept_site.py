@@ -1,14 +1,17 @@
 """A new pod serves the site that's on its volume, unless that was published under other rules."""
 
+import os
 import shutil
 from pathlib import Path
 
 import pytest
+import urllib3
 
 from kubefolio.pipeline.publish.kept_site import keep_site, restore_site, withdraw_restored_site
 from kubefolio.pipeline.publish.record import BuildRecord, write_record
 from tests.pipeline.publish.test_loop import Builder, builder, wait  # noqa: F401  # a fixture
 from tests.pipeline.publish.tiny import publish
+from tests.real.servers.ports import free_port
 
 VOLUME = Path("volume")
 SOURCE = Path("checkout")
@@ -85,6 +88,27 @@ def test_a_site_of_another_release_isnt_served(tmp_path, monkeypatch):
 def test_a_private_site_isnt_kept_and_neither_is_the_one_before():
     build(2, is_public=False)
     assert not list(VOLUME.glob("site/*"))
+
+
+def test_what_a_dead_pod_was_writing_is_removed_and_the_site_is_still_kept():
+    leftover = VOLUME / "site/.kubefolio-dead"
+    (leftover / ".git").mkdir(parents=True)
+    os.utime(leftover, (0, 0))
+    build(2)
+    assert [file.suffix for file in VOLUME.glob("site/*")] == [".gz"]
+
+
+@pytest.mark.slow
+def test_the_builder_answers_its_probes_while_the_volume_hangs(builder: Builder, monkeypatch):  # noqa: F811
+    monkeypatch.setenv("KUBEFOLIO_VOLUME", str(VOLUME))
+    (archive,) = VOLUME.glob("site/*")
+    archive.unlink()
+    os.mkfifo(archive)  # opening it blocks
+    port = free_port()
+    builder.start("--every=3600", f"--folder={SOURCE}", f"--port={port}")
+    wait(lambda: any(builder.into.glob("generations/*/site")))
+    assert urllib3.request("GET", f"http://127.0.0.1:{port}/metrics").status == 200
+    assert builder.number() == 0
 
 
 def test_what_another_pod_is_writing_is_left_alone():

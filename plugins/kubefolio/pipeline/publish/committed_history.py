@@ -9,7 +9,7 @@ import msgspec
 
 from kubefolio.config.mkdocs_yml import read_options
 from kubefolio.config.settings import Settings
-from kubefolio.core.files import write_whole
+from kubefolio.core.files import create_whole
 
 
 def copy_committed_history(settings: Settings, config: Path) -> None:
@@ -21,7 +21,7 @@ def copy_committed_history(settings: Settings, config: Path) -> None:
         target = Path(cluster.history)
         with suppress(OSError):  # the build warns that it can't record there
             if source.is_file() and not target.exists():
-                write_whole(target, source.read_bytes(), mode=0o644)
+                create_whole(target, source.read_bytes(), mode=0o644)
 
 
 def _list_clusters(settings: Settings) -> list[Settings]:

@@ -6,6 +6,7 @@ It's one archive, which is replaced atomically: pods share the volume, and a buc
 
 import io
 import os
+import shutil
 import sys
 import tarfile
 import time
@@ -30,9 +31,8 @@ def keep_site(volume: Path, source: Path, into: Path) -> None:
     archive = volume / "site" / _name_archive(source)
     try:
         for file in archive.parent.glob("*"):
-            is_being_written = file.name.startswith(".") and time.time() - file.stat().st_mtime < LONGEST_BUILD_S
-            if file != archive and not is_being_written:
-                file.unlink(missing_ok=True)
+            if file != archive:
+                _remove_unused(file)
         if read_record(into / "current").is_public:
             write_whole(archive, _pack((into / "current").resolve()))
             return
@@ -40,6 +40,17 @@ def keep_site(volume: Path, source: Path, into: Path) -> None:
         sys.stderr.write(f"{volume}: can't keep the site for the next pod ({error.strerror}). Check the volume.\n")
     with suppress(OSError):  # it may have a page that the owner has removed since
         archive.unlink()
+
+
+def _remove_unused(path: Path) -> None:
+    """Remove an archive, or the temporary folder of a pod that died while it wrote one."""
+    if not path.name.startswith("."):
+        path.unlink(missing_ok=True)
+        return
+    with suppress(OSError):  # another pod has just finished, or NFS keeps a replaced file for its reader
+        if time.time() - path.stat().st_mtime > LONGEST_BUILD_S:
+            remove = shutil.rmtree if path.is_dir() else os.unlink
+            remove(path)
 
 
 def _pack(generation: Path) -> bytes:

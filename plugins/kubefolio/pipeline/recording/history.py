@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import errno
 import os
+import stat
 from collections.abc import Callable, Collection
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 
 from kubefolio.core.errors import SnapshotError
-from kubefolio.core.files import find_asset, write_whole
+from kubefolio.core.files import find_asset, replace_unchanged, write_whole
 from kubefolio.core.git_ignore import ignore_folder, merge_by_union
 from kubefolio.core.programs import run
 from kubefolio.facts.factset import FactSet, cluster_of
@@ -81,14 +82,20 @@ def _read_whole(path: Path) -> list[State]:
 
 def read_lines(path: Path) -> list[State]:
     """Return the lines of one file of a history; none if it isn't there."""
+    return list(decode_lines(_read_file(path), str(path)))
+
+
+def _read_file(path: Path) -> bytes:
+    """Return a file's content; nothing if it isn't there. `Path.is_file` can take a failing volume for an empty one."""
     try:
-        if not path.is_file():
-            return []
-        if path.stat().st_size > MAX_HISTORY_BYTES:
+        status = path.stat()
+        if status.st_size > MAX_HISTORY_BYTES:
             raise SnapshotError(
                 f"{path}: is larger than {MAX_HISTORY_BYTES // 1024**2} MiB. Move it away to start a new one"
             )
-        return list(decode_lines(path.read_bytes(), str(path)))
+        return path.read_bytes() if stat.S_ISREG(status.st_mode) else b""
+    except (FileNotFoundError, NotADirectoryError):
+        return b""
     except OSError as error:
         raise SnapshotError(f"{path}: can't be read ({error.strerror})") from error
 
@@ -135,8 +142,9 @@ def _append(
     rebuilt_from: Collection[str],
     is_public: IsPublic | None = None,
 ) -> None:
-    """Append the state that `take` returns for the last one."""
-    stored = read_lines(Path(path))
+    """Append the state that `take` returns for the last one. If another builder was faster, begin again."""
+    content = _read_file(Path(path))
+    stored = list(decode_lines(content, str(path)))
     private_file = locate_private(Path(path))
     private = read_lines(private_file) if is_public else []
     lines = rename_lines(join_private(stored, private, borrows=False), show)
@@ -152,12 +160,13 @@ def _append(
     if public == stored and not is_in_conflict(Path(path)):
         return
     try:
-        if public != lines:  # first, so that a full disk loses nothing
+        if public != lines and _read_file(Path(path)) == content:  # first, so that a full disk loses nothing
             ignore_folder(private_file.parent)
             write_whole(private_file, encode_lines(update_private(private, stored, lines, is_public)))
-        replaced = Path(path).read_bytes() if stored else b""
-        write_whole(Path(path), encode_lines(public, replaced), mode=0o644)
-        if _can_merge(Path(path)):
+        encoded = encode_lines(public, content if stored else b"")
+        if not replace_unchanged(Path(path), content, encoded, mode=0o644):
+            _append(path, take, show, rebuilt_from, is_public)
+        elif _can_merge(Path(path)):
             merge_by_union(Path(path))
     except OSError as error:
         advice = "Free some space" if error.errno == errno.ENOSPC else "Set another path: 'history'"
