@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import json
 import os
+import shlex
 import socket
 from collections.abc import Iterator
 from datetime import UTC, datetime
@@ -11,11 +11,16 @@ from http import HTTPStatus
 from pathlib import Path
 from urllib.parse import urlsplit
 
+import msgspec
+
+from kubefolio.cli.deploy.argocd import name_kubectl, read_application
+from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.output import Finding, count
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.settings import Settings
 from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -27,6 +32,18 @@ from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.values import is_loopback
 from kubefolio.sources.forward_proxy import create_pool
 from kubefolio.sources.http import Connection, FetchError, Limits
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+
+
+class _Status(msgspec.Struct, frozen=True):
+    """What an online site of any release says about itself in `data/status.json`."""
+
+    latest: datetime | None
+    oldest: datetime | None = None
+    max_age_s: float = 0
+    problems: int = 0
+    edition: str = ""
+    example: bool = False
 
 
 def find_pages_url(remote: str) -> str:
@@ -55,27 +72,47 @@ def check_online(url: str, remote: str, facts: FactSet) -> Iterator[Finding]:
         yield Finding("skipped", "not checked: it needs the address", "Site")
         return
     yield Finding("ok", f"{host} is in DNS", "Address")
-    yield _check_data(url, remote, is_live=read_mode() == "live")
+    # Beside a private release, the public site is on Pages.
+    is_live = read_mode() == "live" and find_edition(read_effective_values()) != "private"
+    yield _check_data(url, remote, is_live=is_live)
 
 
 def _check_data(url: str, remote: str, *, is_live: bool) -> Finding:
     settings = load_settings(CONFIG)
     status_url = f"{url}{settings.prefix}data/status.json"
     try:
-        status = json.loads(Connection(status_url, create_pool(url), {}, Limits(total_s=15)).get(""))
-        latest = datetime.fromisoformat(status["latest"]).astimezone(UTC)
+        answer = Connection(status_url, create_pool(url), {}, Limits(total_s=15)).get("")
+        status = msgspec.json.decode(answer, type=_Status)
     except FetchError as error:
         return Finding("error", f"{url} can't be read: {error.reason}", "Site", next=_explain_pages(error, remote))
-    except (ValueError, KeyError, TypeError):
+    except (msgspec.MsgspecError, ValueError):
         return Finding("error", f"{url} shows another site", "Site")
+    if status.edition == "private":
+        return Finding("error", f"{url} shows the private site, without a sign-in. Take it offline", "Site")
+    step = _name_log(settings) if is_live else "kubefolio snapshot  # says what it can't read; then commit and push"
+    if status.latest is None:
+        return Finding("warning", f"{url} has no data", "Site", next=step)
+    latest = status.latest.astimezone(UTC)
     text = f"{url} has data from {latest.day} {latest:%b %Y, %H:%M} UTC"
     if not is_live and Path(PUBLIC_FILE).exists():
         saved_at = read_snapshot(Path(PUBLIC_FILE)).observed_at
         if saved_at and saved_at > latest:
             return Finding("warning", f"{text}, and your snapshot is newer. Did CI fail?", "Site")
-    if is_live and datetime.now(UTC) - latest > read_duration(settings.max_age):
-        return Finding("warning", f"{text}. Read the builder's log: it should be newer", "Site")
+    if status.problems:
+        problems = count(status.problems, "problem")
+        return Finding("warning", f"{text},\nbut reports {problems} with its sources", "Site", next=step)
+    age = datetime.now(UTC) - (status.oldest or latest).astimezone(UTC)
+    max_age_s = status.max_age_s or read_duration(settings.max_age).total_seconds()
+    if age.total_seconds() > max_age_s and not status.example:
+        return Finding("warning", f"{text}.\nIts oldest data is older than max_age allows", "Site", next=step)
     return Finding("ok", text, "Site")
+
+
+def _name_log(settings: Settings) -> str:
+    """Return the command for the logs of all builders: the problem may be that of one replica."""
+    site = read_application()
+    kubectl = shlex.join(name_kubectl(settings.sources.kubernetes or KubernetesSettings()))
+    return f"{kubectl} -n {site.namespace} logs -l app.kubernetes.io/instance={site.name} -c builder --tail=50"
 
 
 def _explain_pages(error: FetchError, remote: str) -> str:
