@@ -22,5 +22,6 @@ gateway:
 persistence:
   enabled: false
 
+replicaCount: 2
 resourceQuota:
   enabled: true

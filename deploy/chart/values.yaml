@@ -98,6 +98,8 @@ contentSecurityPolicy: {}
 
 # Pods that serve the site.
 replicaCount: 2
+# Let a replica wait for a node of its own, rather than join another. Ignored before Kubernetes 1.27, and with ReadWriteOnce.
+separateNodes: false
 # Requests and limits of the container that builds, or with `image` serves, the site.
 resources: {}
 # Labels that a node must have.

@@ -69,4 +69,4 @@ def test_only_a_private_service_finds_the_port_of_a_private_pod():
 def test_no_shared_cache_may_keep_the_private_site():
     (files,) = (manifest["data"] for manifest in render("start", **PRIVATE) if manifest["kind"] == "ConfigMap")
     assert '"public,' not in files["nginx.conf"]
-    assert 'default "private, no-cache"' in files["nginx.conf"]
+    assert 'default "private, no-cache, no-transform"' in files["nginx.conf"]

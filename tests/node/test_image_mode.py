@@ -13,7 +13,7 @@ def release(site, shop, tag):
     image = f"{site.values['image']['repository']}:{tag}"
     address = f"--build-arg=SITE_URL=https://{site.values['host']}/"
     build_and_load(shop, site.cluster, site.folder / "site.Dockerfile", image, address)
-    site.deploy(f"--set=image.tag={tag}")
+    site.deploy(f"--set=image.tag={tag}", "--set=replicaCount=2")  # for a single node, init chooses one
     site.wait_for_rollout()
 
 

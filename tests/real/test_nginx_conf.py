@@ -21,6 +21,7 @@ from tests.real.servers.nginx import Nginx
 CONF = Path(__file__).parents[2] / "nginx.conf"
 BROTLI = Path("/usr/lib/nginx/modules/ngx_http_brotli_static_module.so")
 
+FOR_PAGES = "public, no-cache, no-transform"
 HEADERS = {
     "Content-Security-Policy": "default-src 'none'; base-uri 'self'; connect-src 'self'; font-src 'self'; "
     "form-action 'none'; frame-ancestors 'self'; frame-src 'self'; img-src 'self' data:; manifest-src 'self'; "
@@ -85,14 +86,24 @@ def test_every_response_has_the_security_headers(get: Get, folder: Path) -> None
 
 def test_pages_are_revalidated_and_hashed_files_cached_forever(get: Get, folder: Path) -> None:
     for path in ("/", "/page/", "/assets/site.css", "/data/status.json"):
-        assert get(path).headers["Cache-Control"] == "no-cache", path
+        expected = FOR_PAGES if path.endswith("/") else "private, no-cache, no-transform"
+        assert get(path).headers["Cache-Control"] == expected, path
         assert get(path, If_None_Match=get(path).headers["ETag"]).status == 304, path
     for_good = "public, max-age=31536000, immutable"
     assert get(style(folder)).headers["Cache-Control"] == for_good
     assert get(style(folder), If_None_Match=get(style(folder)).headers["ETag"]).headers["Cache-Control"] == for_good
     for gone in ("/assets/site.0123456789abcdef.css", "/assets/bundle.01234567.min.js"):
         answer = get(gone)
-        assert (answer.status, answer.headers["Cache-Control"]) == (404, "no-cache")
+        assert (answer.status, answer.headers["Cache-Control"]) == (404, FOR_PAGES)
+
+
+def test_a_proxy_that_may_not_transform_gets_a_compressed_page_and_can_revalidate_it(get: Get) -> None:
+    proxy = {"Accept_Encoding": "br, gzip", "Via": "1.1 proxy"}
+    page = get("/", **proxy)
+    assert (page.headers["Content-Encoding"], page.headers["Vary"]) == ("gzip", "Accept-Encoding")
+    for tag in (page.headers["ETag"], f"W/{page.headers['ETag']}"):
+        again = get("/", If_None_Match=tag, **proxy)
+        assert (again.status, again.headers["Cache-Control"]) == (304, FOR_PAGES)
 
 
 def test_missing_pages_return_404_with_the_themed_page(get: Get) -> None:
@@ -110,7 +121,7 @@ def test_each_language_has_its_own_404_page(get: Get, folder: Path) -> None:
     for path in ("/es/nada", "/es/nada/", "/es/nada/mas/?x=/fr/", "/es/404.html", "/es/"):
         answer = get(path)
         assert (answer.status, answer.data) == ((200, b"hola") if path == "/es/" else (404, b"no hay")), path
-        assert answer.headers["Cache-Control"] == "no-cache"
+        assert answer.headers["Cache-Control"] == FOR_PAGES
     for path in ("/fr/rien/", "/page/es/nada/", "/es", "/esp/404.html", "/es/../nada"):
         assert b"no hay" not in get(path).data, path
 

@@ -117,7 +117,7 @@ def test_hashed_assets_are_cached_forever_and_pages_revalidated(site: Path, ngin
     font = urllib3.request("GET", f"{nginx.url}/assets/fonts/geist-latin.woff2", retries=False)
     assert font.headers["Cache-Control"] == "public, max-age=2592000"
     page = urllib3.request("GET", f"{nginx.url}/reliability/", retries=False)
-    assert page.headers["Cache-Control"] == "no-cache"
+    assert page.headers["Cache-Control"] == "public, no-cache, no-transform"
     again = urllib3.request(
         "GET", f"{nginx.url}/reliability/", headers={"If-None-Match": page.headers["ETag"]}, retries=False
     )

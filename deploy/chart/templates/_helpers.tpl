@@ -32,7 +32,15 @@ securityContext:
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile:
     type: RuntimeDefault
-{{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" }}
+tolerations:
+  {{- with .Values.tolerations }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+  {{- /* By default, a pod stays on a dead node for five minutes. The first match counts, so the owner's come first. */}}
+  {{- range list "not-ready" "unreachable" }}
+  - {key: node.kubernetes.io/{{ . }}, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
+  {{- end }}
+{{- range $key := list "imagePullSecrets" "nodeSelector" }}
 {{- with index $.Values $key }}
 {{ $key }}:
   {{- toYaml . | nindent 2 }}
@@ -159,7 +167,7 @@ istio.io/dataplane-mode: ambient
   {{- end }}
 {{- end }}
 {{- if include "kubefolio.isPrivate" . }}
-  {{- $conf = $conf | replace "public, max-age" "private, max-age" | replace "no-cache" "private, no-cache" }}
+  {{- $conf = $conf | replace "\"public, " "\"private, " }}
 {{- end }}
 {{- $conf }}
 {{- end }}

@@ -5,6 +5,7 @@
 {{- $port := $isPrivate | ternary "private" "http" }}
 {{- $historyClaim := include "kubefolio.historyClaim" . }}
 {{- $onOneNode := and $historyClaim (eq (include "kubefolio.historyAccessMode" .) "ReadWriteOnce") }}
+{{- $since127 := semverCompare ">=1.27.0-0" .Capabilities.KubeVersion.Version }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -46,18 +47,26 @@ spec:
       terminationGracePeriodSeconds: 40
       {{- if $onOneNode }}
       # Pods of one node can share a ReadWriteOnce volume, so the old pod serves until the new one is ready.
+      # If that were required, a pod that's ending on a drained or dead node would keep its successor Pending.
       affinity:
         podAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  {{- include "kubefolio.selector" . | nindent 18 }}
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    {{- include "kubefolio.selector" . | nindent 20 }}
       {{- else }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+          # A drained node still counts, so a replica waits for it: nothing would part two replicas afterwards.
+          whenUnsatisfiable: {{ if and .Values.separateNodes $since127 }}DoNotSchedule{{ else }}ScheduleAnyway{{ end }}
+          {{- if $since127 }}
+          # If the old pods counted, a roll-out could end with all new ones on one node.
+          matchLabelKeys: [pod-template-hash]
+          {{- end }}
           labelSelector:
             matchLabels:
               {{- include "kubefolio.selector" . | nindent 14 }}
@@ -293,6 +302,9 @@ metadata:
     {{- include "kubefolio.labels" . | nindent 4 }}
 spec:
   minAvailable: 1
+  {{- if $since127 }}
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  {{- end }}
   selector:
     matchLabels:
       {{- include "kubefolio.selector" . | nindent 6 }}

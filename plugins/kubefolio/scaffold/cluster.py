@@ -2,12 +2,41 @@
 
 from __future__ import annotations
 
+import json
+from pathlib import Path
 from statistics import mode
+from typing import Any
 
+from kubefolio.core.errors import SourceError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import StorageClass
+from kubefolio.sources.http import FetchError
+from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
+from kubefolio.sources.kubernetes.dump_objects import find_dumped
 from kubefolio.sources.prometheus.discovery import list_candidates
+
+_RESOURCES = {
+    "Gateway": ("gateway.networking.k8s.io", "v1", "gateways"),
+    "Ingress": ("networking.k8s.io", "v1", "ingresses"),
+    "IngressRoute": ("traefik.io", "v1alpha1", "ingressroutes"),
+    "StorageClass": ("storage.k8s.io", "v1", "storageclasses"),
+}
+
+
+def read_object(cluster: KubernetesSettings | None, kind: str, namespace: str, name: str) -> dict[str, Any]:
+    """Return an object of the cluster; empty if it can't be read."""
+    if cluster is None:
+        return {}
+    group, version, resource = _RESOURCES[kind]
+    try:
+        if cluster.dump:
+            return find_dumped(Path(cluster.dump).expanduser(), group, kind, namespace, name)
+        scope = f"namespaces/{namespace}/" if namespace else ""
+        path = f"/apis/{group}/{version}/{scope}{resource}/{name}"
+        return dict(json.loads(connect(cluster).get(path)))
+    except (FetchError, SourceError, ValueError):
+        return {}
 
 
 def find_prometheus_url(facts: FactSet) -> str:

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
+from collections.abc import Iterator
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.network import Route
+from kubefolio.facts.network import GatewayListener, Route
+from kubefolio.facts.routing import Middleware
+from kubefolio.integrations.traefik.middlewares import find_chain
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import locate
 
@@ -23,6 +26,9 @@ class Entrance:
     """`namespace/name`, the class, or the entry points with commas; empty for the default."""
     routes: tuple[Route, ...] = ()
     is_public: bool = False
+    listeners: tuple[GatewayListener, ...] = ()
+    redirects: tuple[tuple[Route, Middleware], ...] = ()
+    """The routes that one of Traefik's middlewares redirects to HTTPS."""
 
     @property
     def label(self) -> str:
@@ -34,6 +40,20 @@ class Entrance:
         domains = {address, _domain_of(address)}
         return [route for route in self.routes if not domains.isdisjoint(map(_domain_of, route.hosts))]
 
+    def list_models(self, address: str) -> list[Route]:
+        """Return the routes of applications that are most like a public site at an address."""
+        serving = [route for route in self.routes if _serves_application(route)]
+        replaced = [route for route in serving if address in route.hosts]
+        neighbours = [route for route in self.list_neighbours(address) if _serves_application(route)]
+        closest = replaced or neighbours or serving
+        return [route for route in closest if route.zone == "internet"] or closest
+
+
+def _serves_application(route: Route) -> bool:
+    """Return False for a redirect, a route that's rejected, and cert-manager's answer to a challenge."""
+    is_rejected = {parent.accepted for parent in route.parent_refs} == {False}
+    return bool(route.backends) and not is_rejected and not route.name.startswith("cm-acme-http-solver-")
+
 
 def _domain_of(host: str) -> str:
     return host.partition(".")[2] if host.count(".") > 1 else host
@@ -44,12 +64,15 @@ def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
     located = locate(facts)
     entrances = [
         *_list_gateways(located),
-        *_group_routes("Ingress", seen(located.ingresses)),
-        *_group_routes("IngressRoute", seen(located.ingress_routes)),
+        *_group_routes(located, "Ingress", seen(located.ingresses)),
+        *_group_routes(located, "IngressRoute", seen(located.ingress_routes)),
     ]
 
-    def rank(entrance: Entrance) -> tuple[bool, int, int]:
-        return entrance.is_public, len(entrance.list_neighbours(address)), len(entrance.routes)
+    def rank(entrance: Entrance) -> tuple[bool, int, int, bool]:
+        neighbours = sum(map(_serves_application, entrance.list_neighbours(address)))
+        serving = sum(map(_serves_application, entrance.routes))
+        has_tls = any(route.tls for route in entrance.routes)  # their twins without TLS usually redirect
+        return entrance.is_public, neighbours, serving, has_tls
 
     return sorted(entrances, key=rank, reverse=True)
 
@@ -60,11 +83,13 @@ def _list_gateways(facts: FactSet) -> list[Entrance]:
         if any(listener.protocol in ("HTTP", "HTTPS") for listener in gateway.listeners):
             name = f"{gateway.namespace}/{gateway.name}"
             routes = tuple(route for route in seen(facts.http_routes) if name in route.parents)
-            entrances.append(Entrance("Gateway", name, routes, gateway.zone == "internet"))
+            entrances.append(Entrance("Gateway", name, routes, gateway.zone == "internet", gateway.listeners))
     return entrances
 
 
-def _group_routes(kind: Literal["Ingress", "IngressRoute"], routes: tuple[Route, ...]) -> list[Entrance]:
+def _group_routes(
+    facts: FactSet, kind: Literal["Ingress", "IngressRoute"], routes: tuple[Route, ...]
+) -> list[Entrance]:
     groups = defaultdict[str, list[Route]](list)
     for route in routes:
         if route.hosts or kind == "Ingress":  # Traefik's dashboard has no host
@@ -72,8 +97,17 @@ def _group_routes(kind: Literal["Ingress", "IngressRoute"], routes: tuple[Route,
     entrances = []
     for name, members in groups.items():
         is_public = any(route.zone == "internet" for route in members)
-        entrances.append(Entrance(kind, name, tuple(members), is_public))
+        redirects = tuple(_list_redirects(facts, members))
+        entrances.append(Entrance(kind, name, tuple(members), is_public, redirects=redirects))
     return entrances
+
+
+def _list_redirects(facts: FactSet, routes: list[Route]) -> Iterator[tuple[Route, Middleware]]:
+    for route in routes:
+        names = [name for rule in route.rules for name in rule.middlewares]
+        for middleware in find_chain(facts, route, names).values():
+            if middleware and middleware.redirects_to_https:
+                yield route, middleware
 
 
 def is_ambiguous(entrances: list[Entrance]) -> bool:

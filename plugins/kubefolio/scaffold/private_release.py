@@ -33,10 +33,10 @@ def add_private_release(target: Target, first_name: str, repository: str) -> lis
     else:
         copied |= {key: first[key] for key in _FOR_BUILDER if key in first}
     name = name_second_release(first_name, target.facts)
-    target = replace(target, routing=Routing(), is_private=True)
+    target = replace(target, routing=Routing(), is_private=True, placement=None)
     with second_release():
         texts = render_settings(target, name, repository, find_repository().folder)
-        values = yaml.safe_load(texts[find_values()]) | copied | {"replicaCount": 1}
+        values = yaml.safe_load(texts[find_values()]) | copied
         texts[find_values()] = _HEADER + yaml.safe_dump(values, sort_keys=False)
     added = [path for path in texts if not Path(path).exists()]
     write_together({Path(path): texts[path].encode() for path in added})

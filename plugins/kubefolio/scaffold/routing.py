@@ -2,39 +2,36 @@
 
 from __future__ import annotations
 
-import json
-from dataclasses import field
+from dataclasses import field, replace
 from fnmatch import fnmatchcase
-from pathlib import Path
+from statistics import multimode
 from typing import Any
 
-from kubefolio.core.errors import SourceError
 from kubefolio.core.frozen import frozen
-from kubefolio.facts.network import Route
+from kubefolio.facts.network import GatewayListener, Route
+from kubefolio.facts.routing import Middleware
+from kubefolio.scaffold.cluster import read_object
 from kubefolio.scaffold.entrances import Entrance
-from kubefolio.sources.http import FetchError
-from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
-from kubefolio.sources.kubernetes.dump_objects import find_dumped
+from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 CLUSTER_ISSUER = "cert-manager.io/cluster-issuer"
 MIDDLEWARES = "traefik.ingress.kubernetes.io/router.middlewares"
 SHARED_ANNOTATIONS = (
     CLUSTER_ISSUER,
+    "alb.ingress.kubernetes.io/listen-ports",
     "alb.ingress.kubernetes.io/scheme",
+    "alb.ingress.kubernetes.io/ssl-redirect",
     "alb.ingress.kubernetes.io/target-type",
     "external-dns.alpha.kubernetes.io/cloudflare-proxied",
     "external-dns.alpha.kubernetes.io/target",
     "kubernetes.io/ingress.class",
+    "nginx.ingress.kubernetes.io/force-ssl-redirect",
+    "nginx.ingress.kubernetes.io/ssl-redirect",
     "traefik.ingress.kubernetes.io/router.entrypoints",
     "traefik.ingress.kubernetes.io/router.tls",
     "traefik.ingress.kubernetes.io/router.tls.certresolver",
 )
 """Annotations that describe the entrance. Others, such as a login, belong to one application."""
-_RESOURCES = {
-    "Gateway": ("gateway.networking.k8s.io", "v1", "gateways"),
-    "Ingress": ("networking.k8s.io", "v1", "ingresses"),
-    "IngressRoute": ("traefik.io", "v1alpha1", "ingressroutes"),
-}
 _NAME_LABEL = "kubernetes.io/metadata.name"
 
 
@@ -53,48 +50,74 @@ class Routing:
 def plan_routing(entrance: Entrance, address: str, namespace: str, cluster: KubernetesSettings | None) -> Routing:
     """Return how to expose an address through an entrance. `cluster` is asked for details that facts don't have."""
     if entrance.kind == "Gateway":
-        gateway = _read_object(cluster, "Gateway", *entrance.name.split("/"))
+        gateway = read_object(cluster, "Gateway", *entrance.name.split("/"))
         return _plan_http_route(entrance, gateway, address, namespace)
-    replaced = [route for route in entrance.routes if address in route.hosts]
-    model = (replaced or entrance.list_neighbours(address) or entrance.routes)[0]
-    manifest = _read_object(cluster, entrance.kind, model.namespace, model.name)
+    model = max(entrance.list_models(address) or entrance.routes, key=lambda route: route.tls)
+    redirect = next((middleware for route, middleware in entrance.redirects if route is model), None)
+    manifest = read_object(cluster, entrance.kind, model.namespace, model.name)
     if entrance.kind == "Ingress":
-        return _plan_ingress(model, manifest, namespace)
-    return _plan_ingress_route(model, manifest, address)
-
-
-def _read_object(cluster: KubernetesSettings | None, kind: str, namespace: str, name: str) -> dict[str, Any]:
-    """Return an object of the cluster; empty if it can't be read."""
-    if cluster is None:
-        return {}
-    group, version, resource = _RESOURCES[kind]
-    try:
-        if cluster.dump:
-            return find_dumped(Path(cluster.dump).expanduser(), group, kind, namespace, name)
-        path = f"/apis/{group}/{version}/namespaces/{namespace}/{resource}/{name}"
-        return dict(json.loads(connect(cluster).get(path)))
-    except (FetchError, SourceError, ValueError):
-        return {}
+        return _plan_ingress(model, manifest, namespace, redirect)
+    return _plan_ingress_route(model, manifest, address, redirect)
 
 
 def _plan_http_route(entrance: Entrance, gateway: dict[str, Any], address: str, namespace: str) -> Routing:
     gateway_namespace, name = entrance.name.split("/")
     values = {"gateway": {"enabled": True, "name": name, "namespace": gateway_namespace}}
+    listeners = _list_listeners(entrance, address)
+    others = replace(entrance, routes=tuple(route for route in entrance.routes if route.namespace != namespace))
+    ports = _choose_ports(others, address)
+    chosen = [listener for listener in listeners if not ports or listener.port in ports]
+    names_listener = bool(ports) and (len(ports) == 1 or chosen != listeners)
+    if not chosen:
+        place = f" on port {max(ports)}" if listeners else ""
+        warning = f"{entrance.label} has no listener for {address}{place}. Add one"
+        return Routing(values, warning=warning if gateway else "")  # a snapshot's host names may be aliases
+    if names_listener:
+        chosen = chosen[:1]
+        values["gateway"]["sectionName"] = chosen[0].name
     if not gateway:
         return Routing(values)
-    listeners = [listener for listener in gateway["spec"]["listeners"] if _serves(listener, address)]
-    if not listeners:
-        return Routing(values, warning=f"{entrance.label} has no listener for {address}. Add one")
-    for listener in sorted(listeners, key=lambda listener: listener["protocol"] != "HTTPS"):
-        labels = _find_required_labels(listener, gateway_namespace, namespace)
+    manifests = {listener.get("name", ""): listener for listener in gateway["spec"]["listeners"]}
+    for listener in chosen:
+        labels = _find_required_labels(manifests.get(listener.name, {}), gateway_namespace, namespace)
         if labels is not None:
             return Routing(values, labels)
-    warning = f"{entrance.label} doesn't accept routes from the namespace {namespace}. Add it to allowedRoutes"
-    return Routing(values, warning=warning)
+    refusal = f"{entrance.label} doesn't accept routes from the namespace {namespace}"
+    return Routing(values, warning=f"{refusal}. Add it to allowedRoutes of the listener {chosen[0].name}")
 
 
-def _serves(listener: dict[str, Any], address: str) -> bool:
-    return listener["protocol"] in ("HTTP", "HTTPS") and fnmatchcase(address, listener.get("hostname", "*"))
+def _list_listeners(entrance: Entrance, address: str) -> list[GatewayListener]:
+    """Return the listeners for an address: HTTPS first, and then the closest host name, which gets its requests."""
+
+    def rank(listener: GatewayListener) -> tuple[bool, int]:
+        return listener.protocol == "HTTPS", len(listener.hostname.lstrip("*"))
+
+    for_web = [listener for listener in entrance.listeners if listener.protocol in ("HTTP", "HTTPS")]
+    matching = [listener for listener in for_web if fnmatchcase(address, listener.hostname or "*")]
+    return sorted(matching, key=rank, reverse=True)
+
+
+def _choose_ports(entrance: Entrance, address: str) -> frozenset[int]:
+    """Return the ports that most neighbours use; empty for all. Names won't do: each host may have a listener."""
+    secure = frozenset(listener.port for listener in entrance.listeners if listener.protocol == "HTTPS")
+    usual = multimode(_find_ports(entrance, route) for route in entrance.list_models(address))
+    if usual:
+        return max(usual, key=lambda ports: bool(ports) and ports <= secure)
+    has_redirect = any(not route.backends for route in entrance.routes)
+    return secure if has_redirect else frozenset()
+
+
+def _find_ports(entrance: Entrance, route: Route) -> frozenset[int]:
+    """Return the ports of the listeners that a route asks for; empty if it takes all."""
+    ports = set[int]()
+    for parent in route.parent_refs:
+        if f"{parent.kind} {parent.namespace}/{parent.name}" != entrance.label or parent.accepted is False:
+            continue
+        if not (parent.section or parent.port):
+            return frozenset()
+        named = [listener for listener in entrance.listeners if parent.section in ("", listener.name)]
+        ports.update(listener.port for listener in named if parent.port in (None, listener.port))
+    return frozenset(ports)
 
 
 def _find_required_labels(listener: dict[str, Any], gateway_namespace: str, namespace: str) -> dict[str, str] | None:
@@ -124,8 +147,10 @@ def _copy_annotations(manifest: dict[str, Any]) -> dict[str, str]:
     return {key: annotations[key] for key in SHARED_ANNOTATIONS if key in annotations}
 
 
-def _plan_ingress(model: Route, manifest: dict[str, Any], release: str) -> Routing:
+def _plan_ingress(model: Route, manifest: dict[str, Any], release: str, redirect: Middleware | None) -> Routing:
     annotations = _copy_annotations(manifest)
+    if redirect and len(model.entry_points) != 1:  # on a single entry point, it would redirect all requests or none
+        annotations[MIDDLEWARES] = f"{redirect.namespace}-{redirect.name}@kubernetescrd"
     ingress: dict[str, Any] = {"enabled": True, "tls": model.tls, "annotations": annotations}
     if model.parents and "kubernetes.io/ingress.class" not in annotations:  # older servers refuse both
         ingress["className"] = model.parents[0]
@@ -138,7 +163,7 @@ def _plan_ingress(model: Route, manifest: dict[str, Any], release: str) -> Routi
     return Routing({"ingress": ingress}, warning=warning, model=model)
 
 
-def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str) -> Routing:
+def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str, redirect: Middleware | None) -> Routing:
     tls = manifest.get("spec", {}).get("tls") or {}
     route = {
         "enabled": True,
@@ -152,4 +177,10 @@ def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str) ->
     warning = ""
     if "secretName" in tls:
         warning = f"The site has no certificate of its own. Check that one of Traefik's covers {address}"
-    return Routing({"ingressRoute": route}, warning=warning, model=model)
+    values: dict[str, Any] = {"ingressRoute": route}
+    if redirect and len(model.parents) != 1:  # a copy, because Traefik may refuse another namespace's
+        route["middlewares"] = [{"name": redirect.name}]
+        kind = {"apiVersion": "traefik.io/v1alpha1", "kind": "Middleware"}
+        spec = {"redirectScheme": {"scheme": "https", "permanent": True}}
+        values["extraObjects"] = [{**kind, "metadata": {"name": redirect.name}, "spec": spec}]
+    return Routing(values, warning=warning, model=model)

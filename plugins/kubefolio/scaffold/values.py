@@ -23,8 +23,10 @@ from kubefolio.pipeline.address import is_loopback as is_loopback  # noqa: PLC04
 from kubefolio.scaffold import cluster
 from kubefolio.scaffold.layout import find_application, find_values
 from kubefolio.scaffold.pipelines import keeps_cache, needs_history
+from kubefolio.scaffold.placement import Placement, find_claim, plan_placement, plan_replicas
 from kubefolio.scaffold.repository import Repository, find_remote, name_image, to_https
 from kubefolio.scaffold.routing import Routing
+from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 NO_TAG = "not-built-yet"
 """The tag of a site's image until CI commits one."""
@@ -43,6 +45,8 @@ class Target:
     image: str = ""
     """Where CI pushes; empty to name it after the repository."""
     is_private: bool = False
+    placement: Placement | None = None
+    """None to choose it from the facts alone."""
 
 
 def render_settings(
@@ -79,7 +83,7 @@ def render_settings(
         "has_operator": not isinstance(target.facts.pod_monitors.value, Missing),
         "monitoring_release": cluster.find_monitoring_release(target.facts),
         "istio": istio,
-        "storage_class": cluster.find_storage_class(target.facts),
+        "placement": target.placement or choose_placement(target, way, name, name),
     }
     templates = jinja2.Environment(  # noqa: S701  # YAML, not HTML
         loader=jinja2.FileSystemLoader(package_path("assets/deploy")),
@@ -89,6 +93,16 @@ def render_settings(
     )
     templates.filters["yaml"] = _to_yaml
     return {path: templates.get_template(f"{kind}.yaml.j2").render(context) for kind, path in paths.items()}
+
+
+def choose_placement(
+    target: Target, way: str, release: str, namespace: str, connection: KubernetesSettings | None = None
+) -> Placement:
+    """Return the volume and the replicas of a release. `connection` is asked for details that facts don't have."""
+    if way == "image":
+        return plan_replicas(target.facts)
+    claim = find_claim(target.facts, release, namespace)
+    return plan_placement(target.facts, claim, connection, is_private=target.is_private)
 
 
 def _to_yaml(value: object) -> str:

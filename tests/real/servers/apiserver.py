@@ -65,6 +65,7 @@ def running_apiserver(
     crds: Collection[KubeObject] = (),
     for_controllers: bool = False,
     egress: str = "",
+    options: Collection[str] = (),
 ) -> Iterator[ApiServer]:
     """Run etcd and kube-apiserver with their data, keys and logs in `directory`, which must be empty or absent.
 
@@ -74,6 +75,7 @@ def running_apiserver(
         crds: The CustomResourceDefinitions that it serves from the start; see `definitions.build_crds`.
         for_controllers: Set it up for `running_control_plane`.
         egress: The Unix socket of a tunnel that takes all its connections to pods, as Konnectivity would.
+        options: Further options of kube-apiserver.
 
     Raises:
         ServerNotFound: A program is not on this machine.
@@ -91,6 +93,7 @@ def running_apiserver(
         seed_crds(etcd_url, crds)
         apiserver = _apiserver(programs, directory, etcd_url, port)
         apiserver += _WITH_CONTROLLERS if for_controllers else _WITHOUT_CONTROLLERS
+        apiserver += options
         if egress:
             apiserver += _egress(directory, egress)
         if audit:

@@ -133,20 +133,28 @@ def build_node(
 
 @contextmanager
 def running_control_plane(
-    directory: Path, *, crds: Collection[KubeObject] = (), node_grace_s: int = 10
+    directory: Path,
+    *,
+    crds: Collection[KubeObject] = (),
+    node_grace_s: int = 10,
+    retry_s: int = 10,
+    options: Collection[str] = (),
 ) -> Iterator[ControlPlane]:
     """Run a cluster with `NODES`, with its data and logs in `directory`. A node may be silent for `node_grace_s`.
+
+    The scheduler tries a waiting pod again after `retry_s`. `options` are for the API server.
 
     Raises:
         ServerNotFound: A program is not on this machine.
         ServerFailed: The nodes didn't get ready.
     """
     with ExitStack() as stack:
-        server = stack.enter_context(running_apiserver(directory, audit=False, crds=crds, for_controllers=True))
+        apiserver = running_apiserver(directory, audit=False, crds=crds, for_controllers=True, options=options)
+        server = stack.enter_context(apiserver)
         for number, name in enumerate(NODES, start=1):
             labels = {"node-role.kubernetes.io/control-plane": ""} if number == 1 else {}
             server.raw("POST", "/api/v1/nodes", build_node(name, address=f"192.168.7.{number}", labels=labels))
-        for name, command in _list_commands(server, directory, node_grace_s).items():
+        for name, command in _list_commands(server, directory, node_grace_s, retry_s).items():
             process = running(
                 command,
                 name=name,
@@ -162,7 +170,7 @@ def running_control_plane(
         yield plane
 
 
-def _list_commands(server: ApiServer, directory: Path, node_grace_s: int) -> dict[str, list[str | Path]]:
+def _list_commands(server: ApiServer, directory: Path, node_grace_s: int, retry_s: int) -> dict[str, list[str | Path]]:
     common = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
     return {
         "kubelets": [sys.executable, "-m", "tests.real.servers.kubelets", server.url, server.ca_file],
@@ -171,7 +179,7 @@ def _list_commands(server: ApiServer, directory: Path, node_grace_s: int) -> dic
             *common,
             # It can miss that a pod's victim is gone, and by default only tries that pod again after five minutes.
             # It looks for such pods every 30 seconds.
-            "--pod-max-in-unschedulable-pods-duration=10s",
+            f"--pod-max-in-unschedulable-pods-duration={retry_s}s",
         ],
         "kube-controller-manager": [
             find_program("kube-controller-manager"),

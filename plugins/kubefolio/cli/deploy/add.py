@@ -34,7 +34,7 @@ from kubefolio.privacy.decisions import Decisions, read_decisions, write_decisio
 from kubefolio.privacy.names import name_repository
 from kubefolio.scaffold.deploy import Changes, build_files, update_site
 from kubefolio.scaffold.entrances import Entrance, is_ambiguous, list_entrances
-from kubefolio.scaffold.layout import find_pipeline, find_values, has_second_release
+from kubefolio.scaffold.layout import find_application, find_pipeline, find_values, has_second_release
 from kubefolio.scaffold.own_build import list_line_changes
 from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_own_requirements
 from kubefolio.scaffold.pipelines import name_build
@@ -42,7 +42,7 @@ from kubefolio.scaffold.private_release import add_private_release
 from kubefolio.scaffold.release import name_release
 from kubefolio.scaffold.repository import REGISTRIES, find_repository, to_https
 from kubefolio.scaffold.routing import Routing, plan_routing
-from kubefolio.scaffold.values import PLACEHOLDER_ADDRESS, Target, read_section
+from kubefolio.scaffold.values import PLACEHOLDER_ADDRESS, Target, choose_placement, read_section
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 
@@ -97,6 +97,10 @@ def add_deploy(
         doubts += _doubt_code_host()
 
     target = Target(address, cluster.facts, routing, settings.sources, image, is_private)
+    if way != "pages" and not Path(values).exists():
+        placement = choose_placement(target, way, *_locate_release(cluster.facts), cluster.connection)
+        target = replace(target, placement=placement)
+        doubts += filter(None, [placement.warning])
     with override(sources=[]):
         changes = update_site(build_files(way, target))
         if (is_private and has_public_release) or (way != "pages" and has_second_release()):
@@ -123,6 +127,15 @@ def add_deploy(
     problems += own_build
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
     return [_summarize(way, changes, settings), *warnings]
+
+
+def _locate_release(facts: FactSet) -> tuple[str, str]:
+    """Return the name and the namespace of the site's release."""
+    if Path(find_application()).exists():
+        application = read_application()
+        return application.name, application.namespace
+    name = name_release(facts)
+    return name, name
 
 
 def _save_own_names(application: SiteApplication, settings: Settings) -> None:
@@ -162,7 +175,8 @@ def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tupl
     elif is_ambiguous(entrances):
         others = ", ".join(entrance.label for entrance in entrances[1:])
         doubts.append(f"check that visitors come through {chosen.label}. The cluster also has: {others}")
-    routing = plan_routing(chosen, address, name_release(cluster.facts), cluster.connection)
+    _, namespace = _locate_release(cluster.facts)
+    routing = plan_routing(chosen, address, namespace, cluster.connection)
     if routing.warning:
         doubts.append(routing.warning)
     return routing, doubts

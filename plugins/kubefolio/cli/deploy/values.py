@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from kubefolio.cli.deploy.argocd import SiteApplication
@@ -18,9 +19,10 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route
 from kubefolio.integrations.traefik.middlewares import name_middleware, split_middlewares
 from kubefolio.scaffold.cluster import find_argocd_namespace, is_ambient
-from kubefolio.scaffold.entrances import list_entrances
+from kubefolio.scaffold.entrances import Entrance, list_entrances
 from kubefolio.scaffold.layout import find_application, find_values
 from kubefolio.scaffold.pipelines import keeps_cache, needs_history
+from kubefolio.scaffold.placement import describe_claim, find_claim
 from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
 from kubefolio.scaffold.values import (
     can_pod_read,
@@ -52,6 +54,7 @@ def check_values(
         yield from _check_host(values, site, facts)
     if values.get("mode", "live") == "live":
         yield from _check_repository(values)
+        yield from _check_claim(values, site, facts)
         yield from _check_builder(values, sources.kubernetes or KubernetesSettings())
         yield from _check_gitops(values, sources)
         yield from _check_prometheus(values, sources, facts)
@@ -80,8 +83,39 @@ def _check_route(
     if label not in entrances:
         text = f"{label} doesn't exist. The cluster has: {', '.join(entrances) or 'no Gateway or Ingress'}"
         yield Finding("error", text, file=find_values())
-    elif warning := plan_routing(entrances[label], address, site.namespace, cluster).warning:
+    elif warning := _judge_listener(entrances[label], gateway.get("sectionName"), address, site.namespace, cluster):
         yield Finding("warning", warning, file=find_values())
+
+
+def _judge_listener(
+    entrance: Entrance, section: str | None, address: str, namespace: str, cluster: KubernetesSettings | None
+) -> str:
+    """Return what's wrong with the listener that the owner names, or with naming none; empty if nothing is."""
+    if section:
+        named = tuple(listener for listener in entrance.listeners if listener.name == section)
+        routing = plan_routing(replace(entrance, routes=(), listeners=named), address, namespace, cluster)
+        return routing.warning and f"{routing.warning}, or correct gateway.sectionName"
+    routing = plan_routing(entrance, address, namespace, cluster)
+    usual = routing.values["gateway"].get("sectionName")
+    protocols = {listener.name: listener.protocol for listener in entrance.listeners}
+    is_http_open = any(
+        listener.protocol == "HTTP" and listener.allowed_namespaces != "Same" for listener in entrance.listeners
+    )
+    if protocols.get(usual) == "HTTPS" and is_http_open and not routing.warning:
+        return f"the route names no listener, so it can skip a redirect to HTTPS. Set gateway.sectionName to {usual}"
+    return routing.warning
+
+
+def _check_claim(values: dict[str, Any], site: SiteApplication, facts: FactSet) -> Iterator[Finding]:
+    persistence = read_section(values, "persistence")
+    claim = find_claim(facts, site.name, site.namespace)
+    if not claim or values.get("history") or not persistence.get("enabled"):
+        return
+    existing = describe_claim(claim)
+    for key, default in (("accessMode", "ReadWriteOnce"), ("storageClass", claim.storage_class)):
+        if (persistence.get(key) or default) != existing[key]:
+            text = f"the claim {claim.name} exists, and can't change. Set persistence.{key} to '{existing[key]}'"
+            yield Finding("error", text, file=find_values())
 
 
 def _check_host(values: dict[str, Any], site: SiteApplication, facts: FactSet) -> Iterator[Finding]:

@@ -20,7 +20,7 @@ def find_dumped(path: Path, group: str, kind: str, namespace: str, name: str) ->
             for body in _list_objects(file, allowance):
                 metadata = mapping(body.get("metadata"))
                 is_of_kind = body["kind"] == kind and str(body["apiVersion"]).startswith(f"{group}/")
-                if is_of_kind and (metadata.get("namespace"), metadata.get("name")) == (namespace, name):
+                if is_of_kind and (metadata.get("namespace") or "", metadata.get("name")) == (namespace, name):
                     return body
     return {}
 

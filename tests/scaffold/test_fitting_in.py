@@ -1,0 +1,173 @@
+"""The volume, the replicas and the listener that `init --deploy` chooses."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from benchmarks.facts import read_objects
+from kubefolio.cli.deploy.add import TargetCluster, add_deploy
+from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.scaffold.entrances import list_entrances
+from kubefolio.scaffold.placement import plan_placement
+from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+from tests.model.manifests import thing
+
+ADDRESS = "me.example.net"
+API = "gateway.networking.k8s.io/v1"
+VALUES = Path("deploy/values.yaml")
+
+
+@pytest.fixture
+def read(tmp_path):
+    """Return a function that returns the cluster with some objects."""
+
+    def read_dump(*objects):
+        dump = tmp_path / "dump.yaml"
+        dump.write_text(yaml.safe_dump_all(objects))
+        return TargetCluster(read_objects(objects), KubernetesSettings(dump=str(dump)))
+
+    return read_dump
+
+
+def deploy(cluster):
+    return "\n".join(finding.text for finding in add_deploy("argocd", ADDRESS, cluster, asks=False))
+
+
+def node(name, taint="", system="Talos (v1.11.0)"):
+    spec = {"taints": [{"key": taint, "effect": "NoSchedule"}] if taint else [], "unschedulable": "unsched" in taint}
+    return thing("v1", "Node", f"/{name}", spec, status={"nodeInfo": {"osImage": system}})
+
+
+def storage(name, provisioner="driver.longhorn.io", **parameters):
+    kind = {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass"}
+    return kind | {"metadata": {"name": name}, "provisioner": provisioner, "parameters": parameters}
+
+
+NODES = [node("a"), node("b")]
+
+
+@pytest.mark.parametrize(
+    ("objects", "replicas", "warning"),
+    [
+        ([*NODES, storage("chosen")], 2, ""),
+        ([*NODES, storage("a-disk", "rancher.io/local-path"), storage("chosen")], 2, ""),
+        ([*NODES, storage("chosen", "rook-ceph.cephfs.csi.ceph.com")], 2, ""),
+        ([*NODES, storage("chosen", "cluster.local/nfs-subdir-external-provisioner")], 2, ""),
+        ([*NODES, storage("chosen", "csi.san.synology.com", protocol="nfs")], 2, ""),
+        ([*NODES, storage("chosen", "csi.san.synology.com", protocol="iscsi")], 1, "one node"),
+        ([*NODES, storage("chosen", "rook-ceph.rbd.csi.ceph.com")], 1, "one node"),
+        ([*NODES, storage("chosen", migratable="true"), storage("longhorn-static")], 1, "one node"),
+        ([*NODES, storage("chosen", dataLocality="strict-local")], 1, "one node"),
+        ([*NODES, storage("chosen", numberOfReplicas="1")], 1, "one node"),
+        ([*NODES, node("c", system="Ubuntu 24.04"), storage("chosen")], 2, "NFSv4"),
+        ([node("a"), storage("chosen")], 1, ""),
+        ([node("a"), node("b", "node-role.kubernetes.io/control-plane"), storage("chosen")], 1, "one node"),
+        ([node("a"), node("b", "node.kubernetes.io/unschedulable"), storage("chosen")], 2, ""),
+    ],
+)
+def test_two_replicas_share_a_volume_where_nodes_and_storage_allow(read, objects, replicas, warning):
+    cluster = read(*objects)
+    placement = plan_placement(cluster.facts, None, cluster.connection, is_private=False)
+    mode = "ReadWriteMany" if replicas == 2 else "ReadWriteOnce"
+    assert (placement.replicas, placement.persistence) == (replicas, {"storageClass": "chosen", "accessMode": mode})
+    assert warning in placement.warning
+    assert bool(warning) is bool(placement.warning)
+
+
+@pytest.mark.usefixtures("site")
+def test_values_that_would_change_a_claim_are_reported_and_new_ones_keep_it(read):
+    deploy(read(*NODES, storage("longhorn")))
+    spec = {"storageClassName": "old", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "5Gi"}}}
+    claim = thing("v1", "PersistentVolumeClaim", "portfolio/portfolio-history", spec)
+    cluster = read(*NODES, storage("longhorn"), claim, thing("v1", "Service", "portfolio/portfolio"))
+    assert "can't change. Set persistence.accessMode to 'ReadWriteOnce'" in deploy(cluster)
+    VALUES.unlink()
+    assert "can't change" not in deploy(cluster)
+    kept = {"enabled": True, "storageClass": "old", "accessMode": "ReadWriteOnce", "size": "5Gi"}
+    assert read_config(VALUES)["persistence"] == kept
+
+
+def listener(name, port, hostname="*.example.net", scope="All"):
+    protocol = "HTTP" if port == 80 else "HTTPS"
+    allowed = {"namespaces": {"from": scope}}
+    return {"name": name, "port": port, "protocol": protocol, "hostname": hostname, "allowedRoutes": allowed}
+
+
+def gateway(*listeners):
+    return thing(API, "Gateway", "edge/door", {"listeners": [listener("plain", 80), *listeners]})
+
+
+def route(name, *sections, **parent):
+    parents = [{"name": "door", "namespace": "edge", "sectionName": section, **parent} for section in sections or [""]]
+    rule = {} if name == "redirect" else {"backendRefs": [{"name": name, "port": 80}]}
+    spec = {"parentRefs": parents, "hostnames": [f"{name}.example.net"], "rules": [rule]}
+    return thing(API, "HTTPRoute", f"apps/{name}", spec)
+
+
+def plan(cluster):
+    return plan_routing(list_entrances(cluster.facts, ADDRESS)[0], ADDRESS, "me", cluster.connection)
+
+
+SECURE = listener("secure", 443)
+OF_WIKI = listener("wiki", 443, "wiki.example.net")
+
+
+@pytest.mark.parametrize(
+    ("listeners", "routes", "section", "warning"),
+    [
+        ([SECURE], [route("redirect", "plain"), route("wiki", "secure")], "secure", ""),
+        ([SECURE], [route("redirect", "plain")], "secure", ""),
+        ([SECURE], [route("cm-acme-http-solver-x", "plain"), route("wiki", port=443)], "secure", ""),
+        ([SECURE], [route("a", "plain"), route("b", "plain"), route("wiki", "secure")], "plain", ""),
+        ([SECURE], [route("wiki")], None, ""),
+        ([SECURE], [route("wiki", "plain", "secure")], None, ""),
+        ([SECURE, listener("other", 8443)], [route("wiki", "other")], "other", ""),
+        ([OF_WIKI, SECURE, listener("own", 443, ADDRESS)], [route("wiki", "wiki")], "own", ""),
+        ([OF_WIKI], [route("wiki", "wiki")], None, "no listener for me.example.net on port 443"),
+        ([listener("secure", 443, scope="Same")], [route("wiki", "secure")], "secure", "allowedRoutes"),
+    ],
+)
+def test_the_route_takes_the_listener_of_its_neighbours(read, listeners, routes, section, warning):
+    routing = plan(read(gateway(*listeners), *routes))
+    assert routing.values["gateway"].get("sectionName") == section
+    assert warning in routing.warning
+    assert bool(warning) is bool(routing.warning)
+
+
+@pytest.mark.usefixtures("site")
+def test_values_without_the_listener_or_with_an_unknown_one_are_reported(read):
+    cluster = read(gateway(SECURE), route("wiki", "secure"))
+    assert "sectionName" not in deploy(cluster)
+    written = VALUES.read_text()
+    for line, advice in {"": "Set gateway.sectionName to secure", "sectionName: x": "correct gateway.sec"}.items():
+        VALUES.write_text(written.replace("sectionName: secure", line))
+        assert advice in deploy(cluster)
+
+
+TO_HTTPS = thing("traefik.io/v1alpha1", "Middleware", "apps/secure", {"redirectScheme": {"scheme": "https"}})
+
+
+def ingress_route(name, *entry_points, **spec):
+    rule = {"match": "Host(`wiki.example.net`)", "services": [{"name": "wiki"}], "middlewares": [{"name": "secure"}]}
+    spec |= {"entryPoints": list(entry_points), "routes": [rule]}
+    return thing("traefik.io/v1alpha1", "IngressRoute", f"apps/{name}", spec)
+
+
+def test_an_ingress_keeps_the_redirect_of_its_neighbour_but_not_its_login(read):
+    spec = {"rules": [{"host": "wiki.example.net", "http": {"paths": [{"backend": {"service": {"name": "wiki"}}}]}}]}
+    annotations = {MIDDLEWARES: "apps-login@kubernetescrd,apps-secure@kubernetescrd"}
+    routing = plan(read(TO_HTTPS, thing("networking.k8s.io/v1", "Ingress", "apps/wiki", spec, annotations=annotations)))
+    assert routing.values["ingress"]["annotations"] == {MIDDLEWARES: "apps-secure@kubernetescrd"}
+
+
+def test_an_ingress_route_on_both_entry_points_gets_a_copy_of_the_redirect(read):
+    values = plan(read(TO_HTTPS, ingress_route("wiki", "web", "websecure"))).values
+    (copy,) = values["extraObjects"]
+    assert values["ingressRoute"]["middlewares"] == [copy["metadata"]]
+
+
+def test_the_twin_that_only_redirects_is_not_the_model(read):
+    values = plan(read(TO_HTTPS, ingress_route("a", "web"), ingress_route("b", "websecure", tls={}))).values
+    assert values["ingressRoute"]["entryPoints"] == ["websecure"]
