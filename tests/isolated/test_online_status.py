@@ -1,0 +1,38 @@
+"""`doctor --deploy` believes what the online site says about itself."""
+
+import json
+from datetime import UTC, datetime
+
+import pytest
+
+from kubefolio.cli.deploy.online import check_online
+from kubefolio.facts.factset import FactSet
+from kubefolio.scaffold.values import Target, render_settings
+from tests.real.servers.faults import Answer, Faults
+from tests.real.servers.httpserver import serving
+from tests.scaffold.conftest import site  # noqa: F401  # a fixture
+
+LOGS = "kubectl -n me logs -l app.kubernetes.io/instance=me -c builder --tail=50"
+
+
+@pytest.mark.parametrize(
+    ("way", "status", "level", "step"),
+    [
+        ("argocd", {}, "ok", ""),
+        ("argocd", {"problems": 1}, "warning", LOGS),
+        ("argocd", {"latest": None}, "warning", LOGS),
+        ("argocd", {"oldest": "2020-01-01T00:00:00Z"}, "warning", LOGS),
+        ("argocd", {"oldest": "2020-01-01T00:00:00Z", "max_age_s": 10**10}, "ok", ""),
+        ("argocd", {"edition": "private"}, "error", ""),
+        ("argocd", {"latest": "v2"}, "error", ""),
+        ("image", {"problems": 2}, "warning", "kubefolio snapshot"),
+    ],
+)
+def test_a_problem_comes_with_the_command_that_shows_why(site, way, status, level, step):  # noqa: F811
+    (site / "deploy").mkdir()
+    for path, text in render_settings(Target("", FactSet()), "me", "https://example.net/me", way=way).items():
+        (site / path).write_text(text)
+    body = json.dumps({"latest": datetime.now(UTC).isoformat()} | status).encode()
+    with serving(lambda _: Answer(body=body), Faults()) as url:
+        _, finding = check_online(f"{url}/", "", FactSet())
+    assert (finding.level, finding.next.partition("  #")[0]) == (level, step)
