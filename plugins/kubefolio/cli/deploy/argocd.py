@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 import shlex
 import time
@@ -33,7 +32,7 @@ from kubefolio.scaffold.layout import find_application
 from kubefolio.scaffold.release import has_source
 from kubefolio.scaffold.repository import run, to_https
 from kubefolio.sources.http import FetchError
-from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
+from kubefolio.sources.kubernetes.client import KubernetesSettings, connect, format_kubectl
 
 _PATIENCE_S = 2
 
@@ -88,10 +87,7 @@ def read_application() -> SiteApplication:
 
 def name_kubectl(cluster: KubernetesSettings) -> list[str]:
     """Return kubectl with the options that lead it to a cluster."""
-    kubectl = ["kubectl", "--context", cluster.context] if cluster.context else ["kubectl"]
-    if cluster.kubeconfig and os.pathsep not in cluster.kubeconfig:  # kubectl takes several only from $KUBECONFIG
-        kubectl += ["--kubeconfig", cluster.kubeconfig]
-    return kubectl
+    return shlex.split(format_kubectl(cluster))
 
 
 def has_pod(site: SiteApplication, cluster: KubernetesSettings) -> bool:

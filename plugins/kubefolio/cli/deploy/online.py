@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shlex
 import socket
 from collections.abc import Iterator
 from datetime import UTC, datetime
@@ -13,7 +12,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 
-from kubefolio.cli.deploy.argocd import name_kubectl, read_application
+from kubefolio.cli.deploy.argocd import read_application
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.options import CONFIG
@@ -32,7 +31,7 @@ from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.values import is_loopback
 from kubefolio.sources.forward_proxy import create_pool
 from kubefolio.sources.http import Connection, FetchError, Limits
-from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.kubernetes.client import KubernetesSettings, format_kubectl
 
 
 class _Status(msgspec.Struct, frozen=True):
@@ -111,7 +110,7 @@ def _check_data(url: str, remote: str, *, is_live: bool) -> Finding:
 def _name_log(settings: Settings) -> str:
     """Return the command for the logs of all builders: the problem may be that of one replica."""
     site = read_application()
-    kubectl = shlex.join(name_kubectl(settings.sources.kubernetes or KubernetesSettings()))
+    kubectl = format_kubectl(settings.sources.kubernetes or KubernetesSettings())
     return f"{kubectl} -n {site.namespace} logs -l app.kubernetes.io/instance={site.name} -c builder --tail=50"
 
 

@@ -41,9 +41,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
         elif not _is_behind_tunnel(way):
             internet += name_exactly(exact)
     if not internet and len(network) == len(stated.network):
-        return format_option(
-            ["service/NAMESPACE/NAME"], network
-        )
+        return format_option(["service/NAMESPACE/NAME"], network)
     return format_option(dict.fromkeys(internet) or stated.internet, dict.fromkeys(network))
 
 
