@@ -62,3 +62,13 @@ def test_the_suggested_policy_allows_the_fonts_of_a_library(tmp_path, tag):
     suggested = find_blocked(tmp_path, "", {})
     assert suggested["font-src"] == ["https://cdn.example.org"]
     assert find_blocked(tmp_path, "", suggested) == {}
+
+
+def test_an_encrypted_page_has_no_readable_copy(tmp_path):
+    site = write_site(tmp_path, (), look=True)
+    site.write("encrypt.py", "def on_page_context(context, page, **_): page.content = page.content.encode().hex()")
+    site.write("mkdocs.yml", site.read("mkdocs.yml") + "hooks: [encrypt.py]\nnav: [index.md, guides/rack.md]\n")
+    site.succeed("build")
+    files = [file for file in (tmp_path / "site").rglob("*") if file.is_file()]
+    assert b"in the cellar".hex() in site.read("site/guides/rack/index.html")
+    assert [file for file in files if b"in the cellar" in file.read_bytes()] == []

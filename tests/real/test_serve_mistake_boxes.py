@@ -47,6 +47,7 @@ def build_with(preview, path, text):
         ("rack.md", "rack/", '--8<-- "<b>gone.txt"', "<b>gone.txt"),
         ("rack.md", "rack/", '{% include-markdown "gone.md" %}', "gone.md"),
         ("what's-new.md", "what%27s-new/", LEAK, "private-address"),
+        ("rack.md", "rack/", '{{ measure("nodes.totl") }}', "docs/rack.md:5: unknown measure 'nodes.totl'"),
         ("año nuevo.md", "a%C3%B1o%20nuevo/", "[Up](attic.md)", "attic.md"),
         ("apps/immich.md", "applications/immich/", "[A node](claim:nodse)", "nodse"),
     ],
@@ -80,6 +81,12 @@ def test_a_warning_is_printed_when_it_appears_and_when_it_returns(served):
         build_with(served, "rack.md", f"{GOOD}\n{text}\n")
         counts.append(served.log.read_text().count("a link 'loft.md'"))
     assert counts == [1, 1, 1, 2]
+
+
+def test_invalid_front_matter_is_on_its_page(served):
+    build_with(served, "rack.md", f"---\ntitle: Backups: how to\n---\n{GOOD}")
+    assert "not valid YAML" in read_box(served, "rack/")
+    build_with(served, "rack.md", GOOD)
 
 
 def test_a_broken_note_leaves_the_facts_of_its_application(served):

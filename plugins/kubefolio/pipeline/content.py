@@ -308,7 +308,8 @@ class Content:
         self._reference = ReferenceBlocks(self.measured, lambda text: self.report([Problem(Severity.ADVICE, text)]))
         verdicts = check_claims(result.claims, self.measured.measurements)
         self.prose.verdicts = {verdict.claim.id: verdict for verdict in verdicts}
-        self.report(Problem(Severity.ADVICE, text) for text in pages.list_broken())
+        severity = Severity.FAULT if self.policy.is_serving else Severity.ADVICE  # a preview shows faults on the page
+        self.report(Problem(severity, text) for text in pages.list_broken())
         self._generate(result.claims)
         self.links = CrossLinks(self.measured, written, {file.path for file in self.made}, self.moved, self.prose)
         self.prose.relink = self._relink

@@ -57,6 +57,8 @@ _SOURCE = re.compile(rb"\ssrc\s*=", re.IGNORECASE)
 _TYPE = re.compile(rb"\stype\s*=\s*[\"']?\s*([^\s\"'>]*)", re.IGNORECASE)
 _SCRIPT_TYPES = frozenset({b"", b"module", b"text/javascript", b"application/javascript"})
 _PATH = re.compile(rb"\"[^\":\\]*\"|'[^':\\]*'")
+_MINIFIED_PATH = re.compile(rb"`[\w./-]*`")
+"""It stays in a script's shape, because `public.yml` has digests of those."""
 _QUOTED = re.compile(rb"\"[^\"]*\"|'[^']*'")
 
 
@@ -87,9 +89,8 @@ def known_scripts(site: Path) -> frozenset[bytes] | None:
     page = site / THEME
     if not page.is_file():
         return None
-    return frozenset(
-        {REDIRECT, *_read_theme_scripts(), *(_shape(match) for match in _SCRIPT.finditer(page.read_bytes()))}
-    )
+    shapes = (_MINIFIED_PATH.sub(b'""', _shape(match)) for match in _SCRIPT.finditer(page.read_bytes()))
+    return frozenset({REDIRECT, *_read_theme_scripts(), *shapes})
 
 
 @cache
@@ -115,7 +116,8 @@ def find_scripts(document: bytes, known: frozenset[bytes] = frozenset()) -> Iter
     """Yield everything that could run and isn't known."""
     for match in _SCRIPT.finditer(document):
         shape = _shape(match)
-        if shape in known or (match["attributes"] == b"" and _PAGE_DATA.fullmatch(match["body"])):
+        is_known = shape in known or _MINIFIED_PATH.sub(b'""', shape) in known
+        if is_known or (match["attributes"] == b"" and _PAGE_DATA.fullmatch(match["body"])):
             continue
         if _LIGHTBOX.fullmatch(match["body"] or b"") and _inline(match):
             continue

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from kubefolio.privacy.gate import scan_site
-from kubefolio.privacy.scripts import add_policies, find_scripts, policy
+from kubefolio.privacy.scripts import add_policies, find_scripts, known_scripts, policy
 from tests.engines.mkdocs.test_plugins import build_site, write_site
 
 NGINX = Path(__file__).parents[3] / "nginx.conf"
@@ -57,3 +57,11 @@ def test_a_page_gets_its_policy_and_keeps_everything_else(tmp_path):
 def test_the_lightbox_plugin_may_only_pass_constants(attribute, effect, end, is_found):
     page = f'<script {attribute}>const lightbox = GLightbox({{"loop": false, "openEffect": {effect}}});\n{end}</script>'
     assert bool(list(find_scripts(page.encode()))) is is_found
+
+
+def test_a_minifier_may_put_the_themes_paths_in_backticks(tmp_path):
+    (tmp_path / "404.html").write_text("<script>scope=new URL(`/`,location)</script>")
+    known = known_scripts(tmp_path)
+    assert not list(find_scripts(b"<script>scope=new URL(`../..`,location)</script>", known))
+    assert list(find_scripts(b"<script>scope=new URL(`${alert(1)}`,location)</script>", known))
+    assert next(find_scripts(b"<script>open(`help`)</script>")).code == "open(`help`)"  # as 1.5.0 approved it

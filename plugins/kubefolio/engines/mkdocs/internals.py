@@ -233,6 +233,17 @@ def allow_percent_in_macro_errors() -> None:
     format_error.register(object, format_escaped)  # what a hook registers comes first
 
 
+def raise_macro_errors(*, is_wanted: bool) -> None:
+    """Choose whether mkdocs-macros raises a page's error. By default, it replaces the page with a traceback."""
+    from mkdocs_macros import errors, plugin  # noqa: PLC0415  # only sites with macros load it
+
+    def raise_error(error: Exception, **_: object) -> None:
+        raise error
+
+    has_hook = Exception in errors.format_error.registry
+    vars(plugin)["format_error"] = raise_error if is_wanted and not has_hook else errors.format_error
+
+
 def hide_pages(config: MkDocsConfig, plugins: Collection[object], kind: type[Page]) -> None:
     """Keep pages of one class from some plugins while they're rendered."""
     names = config.plugins._event_origins  # noqa: SLF001

@@ -19,6 +19,8 @@ from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.generated import GeneratedPage, find_source
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.preview_log import Logged, follow_build
+from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
+from kubefolio.pipeline.own_pages.written import read_title
 
 if TYPE_CHECKING:
     from wsgiref.types import StartResponse, WSGIEnvironment
@@ -34,8 +36,8 @@ _BOX_PLACE = re.compile(rb"</main>|</body>|\Z")
 _PREFIX = re.compile(r"^(?:WARNING -  )?kubefolio: |^Error \w+ page '.*':$")
 _PAGE = re.compile(r"(?:^|\B')((?:[^':\n]|\b'\b)+\.(?:md|markdown))[':]")
 """How we and MkDocs name a page. The first one in a message has the mistake."""
-_OTHER_PLUGIN = re.compile(r"\.plugins\.(?!kubefolio)|^root$|^kubefolio$")
-"""The loggers whose warnings stay in the terminal: those of other plugins, and that of our advice."""
+_NO_MISTAKES = re.compile(r"git|rss|^root$|^kubefolio$")
+"""The loggers whose warnings stay in the terminal: those about uncommitted pages, and that of our advice."""
 
 
 def keep_building_after_mistakes(config: MkDocsConfig) -> None:
@@ -54,8 +56,9 @@ def _run_markdown_plugins(markdown: str, *, page: Page, config: MkDocsConfig, fi
     except Exception as error:  # of any plugin
         if isinstance(page, GeneratedPage):
             raise
-        log.error("docs/%s: %s", page.file.src_uri, error)  # noqa: TRY400
-        return ""
+        path = page.file.src_uri
+        log.error(describe_macro_mistake(Path(config.config_file_path), path, str(error)))  # noqa: TRY400
+        return f"# {read_title(markdown, path)}"  # for the menu. The text may still have parts that aren't public
 
 
 def _guard_rendering(page: Page, **_: object) -> None:
@@ -87,7 +90,7 @@ def list_messages(records: Iterable[Logged], level: int) -> list[str]:
 
 
 def _is_shown(record: Logged, level: int = logging.WARNING) -> bool:
-    return record.level >= (logging.ERROR if _OTHER_PLUGIN.search(record.logger) else level)
+    return record.level >= (logging.ERROR if _NO_MISTAKES.search(record.logger) else level)
 
 
 def _find_built_pages(text: str, languages: Sequence[internals.Built]) -> Iterator[str]:

@@ -5,19 +5,23 @@ from __future__ import annotations
 import re
 from base64 import b64encode
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 from jinja2 import Environment
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
 
 from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.generated import GeneratedPage
+from kubefolio.pipeline.content import Content
+from kubefolio.rendering.markdown_extension import folder_of
 
 _NEED_A_FILE = ("git-", "rss")
 """How the names of plugins begin that look up each page in Git. They fail at a page without a file."""
 _NEED_ALL_PAGES = ("llmstxt", "redirects")
 """Plugins that note which pages there are, and add none."""
+_ENCRYPTING = re.compile(r"(?<![a-z])encrypt")
 _PREVIEW_TAG = re.compile(r"""<meta (?:property|name)=["']?((?:og|twitter):[\w:]+)(?:="[^"]*"|='[^']*'|[^>])*+>\n?""")
 _ICON_URL = re.compile(r"""url\("?(icons/[\w-]+\.svg)"?\)""")
 
@@ -31,6 +35,22 @@ def arrange_events(config: MkDocsConfig) -> None:
         internals.run_last(config, "nav", [plugins["section-index"]])
     readers = [plugin for name, plugin in plugins.items() if name.startswith(_NEED_A_FILE)]
     internals.hide_pages(config, readers, GeneratedPage)
+
+
+def find_encrypting(config: MkDocsConfig) -> str:
+    """Return the name of a plugin or hook that encrypts pages; empty without one."""
+    return next(filter(_ENCRYPTING.search, config.plugins), "")
+
+
+def share_macros(config: MkDocsConfig, content: Content) -> None:
+    """Give our macros to markdownextradata, which renders each page with Jinja, and fails at an unknown call."""
+
+    def find_page() -> Page:
+        return cast("Page", internals.find_current_page(config))
+
+    plugin: Any = config.plugins.get("markdownextradata")
+    if plugin:
+        plugin.env.globals |= content.list_macros(lambda: folder_of(find_page().url), lambda: find_page().file.src_uri)
 
 
 def link_languages(files: Files, config: MkDocsConfig) -> None:

@@ -147,9 +147,11 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if "i18n" not in config.plugins:  # it copies the theme for each language
             internals.skip_listing_icons(config)
         other_plugins.arrange_events(config)
+        other_plugins.share_macros(config, self.content)
         if macros := config.plugins.get("macros"):
             internals.hide_pages(config, [macros], ListedPage)  # it would compile each title
             internals.allow_percent_in_macro_errors()
+            internals.raise_macro_errors(is_wanted=self.is_serving)
             macros.env.add_extension(FactsExtension)
             macros.env.add_extension(Anchors)
             macros.env.filters = list_filters(self.content.site.language) | macros.env.filters
@@ -210,6 +212,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
                 config.extra.setdefault("scope", "/")  # else an inline script of Material differs on every page
         else:
             self._report_unused(add_templates(config))
+            if "encryptcontent" in config.plugins:
+                self.content.report([Problem(Severity.ADVICE, "encryptcontent's password form needs 'look: false'")])
 
     def _report_unused(self, names: str) -> None:
         if names:
@@ -401,7 +405,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             self._kept.reuse(env, config, self._nav, files, self.content.list_data())
             if not self._is_dirty:
                 self.built = internals.Built(config, files, self._nav, env)
-        if self._publishes_markdown:
+        if self._publishes_markdown and not other_plugins.find_encrypting(config):  # the copies would be readable
             add_markdown(files, config)
         if not (self.is_serving or "i18n" in config.plugins):  # the next page, or language, may use others
             self._optional.hold_back(files, with_languages=SEARCH in config.plugins and not self.content.is_guest)

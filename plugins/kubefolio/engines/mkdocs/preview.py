@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import re
 import shutil
 import tempfile
 import time
@@ -22,6 +21,7 @@ from kubefolio.engines.mkdocs.file_events import poll_at_file_events
 from kubefolio.engines.mkdocs.internals import Built
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.mistakes import MistakeBoxes, find_failure, list_messages
+from kubefolio.engines.mkdocs.other_plugins import find_encrypting
 from kubefolio.engines.mkdocs.preview_log import PreviewLog
 from kubefolio.engines.mkdocs.problems import warn_and_go_on
 from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, is_complete, read_inputs, render_saved
@@ -40,11 +40,6 @@ _PAUSE_S = 1.0
 _SETTLE_S = 0.2
 """For how long a file may be missing or empty while an editor saves it."""
 _STEP_S = 0.01
-_UNSAFE = {
-    "mkdocs_static_i18n": "only knows the language that it built last",
-    r"(?<![a-z])encrypt": "may not encrypt a single page",
-}
-"""A pattern in a plugin's module name → why a page can't be rendered alone with it."""
 _SEARCH_INDEX = "search_index.json"
 """It changes with every saved text, which isn't worth a second reload."""
 
@@ -193,10 +188,10 @@ class PreviewBuilder:
 
 
 def _refuse_unsafe(built: Built) -> None:
-    for module in internals.list_page_listeners(built.config):
-        for pattern, reason in _UNSAFE.items():
-            if re.search(pattern, module):
-                raise _UnsafeError(f"{module.partition('.')[0]} {reason}")
+    if name := find_encrypting(built.config):
+        raise _UnsafeError(f"{name} may not encrypt a single page")
+    if any(module.startswith("mkdocs_static_i18n") for module in internals.list_page_listeners(built.config)):
+        raise _UnsafeError("mkdocs_static_i18n only knows the language that it built last")
 
 
 def _log_failure(error: BaseException) -> None:
