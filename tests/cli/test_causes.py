@@ -64,7 +64,9 @@ def diagnose(exporter, *parts):
         ("node-exporter", [tool("example/renamed:1"), DOWN._replace(job="node-exporter")], "is down", "not installed"),
         ("kubelet", [DOWN._replace(job="kubelet", pod="")], "is down", "enabled"),
         ("kubelet", [monitor("watch/watch-kubelet")], "no target", "enabled"),
-        ("longhorn", [tool(), monitor("watch/longhorn")], "namespaceSelector", "enabled"),
+        ("longhorn", [tool(), monitor("empty/longhorn")], "namespaceSelector", "enabled"),
+        ("longhorn", [tool(), monitor("watch/blackbox-longhorn")], "serviceMonitor.enabled", "namespaceSelector"),
+        ("probes", [tool(BLACKBOX), deployment("up/gatus", "ghcr.io/twin/gatus:v5"), DOWN], "is down", "Gatus"),
         ("longhorn", [tool()], "metrics.serviceMonitor.enabled", "down"),
         ("longhorn", [tool(ready=0), deployment("tools/deployer", LONGHORN)], "no ready pods", "enabled"),
         ("longhorn", [tool(), monitor()], "add release: watch", "enabled"),
@@ -120,3 +122,17 @@ def test_the_series_about_endpoints_are_missed_behind_grafanas_chart():
     (finding,) = advise_scraping(facts, [], "", Scrapes(lacks_endpoints=True))
     assert "kube_endpointslice_endpoints" in finding.text
     assert "clusterMetrics.kube-state-metrics.metricsTuning.includeMetrics" in finding.text
+    assert "kube-state-metrics.collectors" in finding.text
+
+
+@pytest.mark.parametrize("pods", [[], [pod("Pending")]])
+def test_every_command_names_the_cluster(pods):
+    facts = read_objects([tool(NODE_EXPORTER, 0), *pods])
+    results = [BY_ID["node-exporter"].query.answered(()), Query("node.cpu", "").answered(())]
+    (finding,) = advise_scraping(facts, results, "", kubectl="kubectl --context home")
+    assert finding.text.count("kubectl") == finding.text.count("kubectl --context home") > 0
+
+
+def test_cadvisor_is_only_missed_among_known_targets():
+    assert diagnose("kubelet").lacks_cadvisor()
+    assert not Diagnosis(read_objects([]), BY_ID["kubelet"], []).lacks_cadvisor()

@@ -18,7 +18,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service
-from tests.model.reach import HOME, HOST, TRAEFIK, TUNNEL, balancer, cluster, ingress, ingress_route, shop
+from tests.model.reach import HOME, HOST, LAN_ONLY, TRAEFIK, TUNNEL, balancer, cluster, ingress, ingress_route, shop
 from tests.real.servers.ports import free_port
 from tests.real.servers.process import wait_until
 
@@ -103,11 +103,14 @@ def test_doctor_first_offers_to_ask_the_tunnel(can_ask):
         ingress("traefik", "", hosts={"shop.home.arpa": "shop"}),
         ingress("internal", HOME),
         balancer("shop/direct", HOME, to="shop"),
+        ingress_route(match="Host(`shop.tail1234.ts.net`)"),
+        ingress_route("lan"),
+        ingress("nginx", "10.0.0.9", {"nginx.ingress.kubernetes.io/whitelist-source-range": "10.0.0.0/8"}),
     ],
-    ids=["tailnet", "local host", "internal class", "load balancer"],
+    ids=["tailnet", "local host", "internal class", "load balancer", "tailnet host", "middleware", "annotation"],
 )
 def test_no_suggested_line_makes_public_what_looks_private(private):
-    objects = (TUNNEL, TRAEFIK, *BLOG, private)
+    objects = (TUNNEL, TRAEFIK, LAN_ONLY, *BLOG, private)
     for application in applications(cluster(*objects)):
         stated = yaml.safe_load(application.exposure.setting)["exposure"]
         assert stated["internet"] == ["blog.example.org"]
@@ -149,3 +152,9 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
     assert child.returncode == 0
     CliRunner().invoke(main, ["init", "--name", "Ann", "--deploy", "none"])
     assert load_settings(tmp_path / "portfolio/mkdocs.yml").exposure.internet == (HOST,)
+
+
+def test_a_host_with_an_allow_list_on_only_one_path_may_be_public():
+    admin = ingress_route("lan", match=f"Host(`{HOST}`) && PathPrefix(`/admin`)")
+    (finding,) = examine_exposure(cluster(TUNNEL, TRAEFIK, LAN_ONLY, admin, ingress("traefik", HOME)), "")
+    assert HOST in finding.text.splitlines()[-1]

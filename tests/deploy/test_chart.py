@@ -262,3 +262,9 @@ def test_pods_share_a_node_only_for_a_volume_that_needs_it(values, on_one_node):
     assert ("affinity" in pod_of(workload)) is on_one_node
     assert bool(of_kind(manifests, "PodDisruptionBudget")) is not on_one_node
     assert bool(of_kind(manifests, "PersistentVolumeClaim")) is ("history" not in values)
+
+
+@pytest.mark.parametrize(("replicas", "rule"), [(1, "preferred"), (2, "required")])
+def test_replicas_with_an_unshared_volume_are_never_parted(replicas, rule):
+    (workload,) = workloads_of(render("live", persistence={"enabled": True}, replicaCount=replicas))
+    assert list(pod_of(workload)["affinity"]["podAffinity"]) == [f"{rule}DuringSchedulingIgnoredDuringExecution"]

@@ -1,7 +1,7 @@
 """`doctor --deploy` believes what the online site says about itself."""
 
 import json
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -36,3 +36,13 @@ def test_a_problem_comes_with_the_command_that_shows_why(site, way, status, leve
     with serving(lambda _: Answer(body=body), Faults()) as url:
         _, finding = check_online(f"{url}/", "", FactSet())
     assert (finding.level, finding.next.partition("  #")[0]) == (level, step)
+
+
+@pytest.mark.parametrize(("days", "level"), [(2, "ok"), (8, "warning")])
+def test_a_cluster_may_allow_older_data_than_the_site(site, days, level):  # noqa: F811
+    options = {"clusters": {"edge": {"snapshot": "edge.json", "max_age": "7d"}}}
+    (site / "mkdocs.yml").write_text(json.dumps({"site_name": "Me", "plugins": [{"kubefolio": options}]}))
+    status = {"latest": (datetime.now(UTC) - timedelta(days=days)).isoformat(), "max_age_s": 86400}
+    with serving(lambda _: Answer(body=json.dumps(status).encode()), Faults()) as url:
+        _, finding = check_online(f"{url}/", "", FactSet())
+    assert finding.level == level

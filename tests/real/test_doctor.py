@@ -9,6 +9,8 @@ from pathlib import Path
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.scaffold.cluster import read_object
+from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.rbac import NAME, render_rbac
 from tests.real.conftest import StartPrometheus
 from tests.real.servers.kubeclient import ApiServer
@@ -45,6 +47,21 @@ def test_forbidden_resources_are_listed_with_the_command_that_grants_access(
     (binding,) = re.findall(r"kubectl (create clusterrolebinding .*) NAME", said)
     apiserver.kubectl(*binding.split(), "doctors-user")
     wait_until(lambda: "pods" in apiserver.kubectl("auth", "can-i", "--list", "--as=doctors-user"), "it grants rights")
+
+
+def test_the_right_to_list_is_enough_to_read_one_object(apiserver: ApiServer) -> None:
+    apiserver.kubectl("create", "serviceaccount", "lister", "--namespace=default")
+    apiserver.kubectl("create", "clusterrole", "lister", "--verb=list", "--resource=ingresses")
+    apiserver.kubectl(
+        "create", "clusterrolebinding", "lister", "--clusterrole=lister", "--serviceaccount=default:lister"
+    )
+    cluster = KubernetesSettings(kubeconfig=str(apiserver.kubeconfig_for("default/lister")))
+    apiserver.kubectl("create", "ingress", "listed", "--namespace=default", "--default-backend=web:80")
+    try:
+        wait_until(lambda: read_object(cluster, "Ingress", "default", "listed"), "the Ingress is read")
+        assert read_object(cluster, "Ingress", "default", "other") == {}
+    finally:
+        apiserver.kubectl("delete", "ingress", "listed", "--namespace=default")
 
 
 def test_a_misspelt_context_suggests_the_closest(apiserver: ApiServer, tmp_path: Path) -> None:

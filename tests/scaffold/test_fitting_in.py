@@ -13,6 +13,7 @@ from kubefolio.scaffold.placement import plan_placement
 from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.manifests import thing
+from tests.model.reach import TUNNEL
 
 ADDRESS = "me.example.net"
 API = "gateway.networking.k8s.io/v1"
@@ -52,7 +53,9 @@ NODES = [node("a"), node("b")]
     ("objects", "replicas", "warning"),
     [
         ([*NODES, storage("chosen")], 2, ""),
-        ([*NODES, storage("a-disk", "rancher.io/local-path"), storage("chosen")], 2, ""),
+        ([*NODES, storage("a-disk", "rancher.io/local-path"), storage("chosen")], 2, "class chosen"),
+        ([*NODES, storage("chosen", "rbd"), storage("media", "nfs.csi.k8s.io", subDir="media")], 1, "one node"),
+        ([*NODES, storage("chosen", "nfs.csi.k8s.io", subDir="${pvc.metadata.name}")], 2, ""),
         ([*NODES, storage("chosen", "rook-ceph.cephfs.csi.ceph.com")], 2, ""),
         ([*NODES, storage("chosen", "cluster.local/nfs-subdir-external-provisioner")], 2, ""),
         ([*NODES, storage("chosen", "csi.san.synology.com", protocol="nfs")], 2, ""),
@@ -72,6 +75,7 @@ def test_two_replicas_share_a_volume_where_nodes_and_storage_allow(read, objects
     placement = plan_placement(cluster.facts, None, cluster.connection, is_private=False)
     mode = "ReadWriteMany" if replicas == 2 else "ReadWriteOnce"
     assert (placement.replicas, placement.persistence) == (replicas, {"storageClass": "chosen", "accessMode": mode})
+    assert placement.has_separate_nodes is (replicas == 2)
     assert warning in placement.warning
     assert bool(warning) is bool(placement.warning)
 
@@ -80,9 +84,11 @@ def test_two_replicas_share_a_volume_where_nodes_and_storage_allow(read, objects
 def test_values_that_would_change_a_claim_are_reported_and_new_ones_keep_it(read):
     deploy(read(*NODES, storage("longhorn")))
     spec = {"storageClassName": "old", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "5Gi"}}}
-    claim = thing("v1", "PersistentVolumeClaim", "portfolio/portfolio-history", spec)
+    claim = thing("v1", "PersistentVolumeClaim", "portfolio/portfolio-history", spec, status={"phase": "Bound"})
     cluster = read(*NODES, storage("longhorn"), claim, thing("v1", "Service", "portfolio/portfolio"))
     assert "can't change. Set persistence.accessMode to 'ReadWriteOnce'" in deploy(cluster)
+    assert "Set persistence.size to '5Gi'" in deploy(cluster)
+    assert "so delete it" in deploy(read(claim | {"status": {"phase": "Pending"}}))
     VALUES.unlink()
     assert "can't change" not in deploy(cluster)
     kept = {"enabled": True, "storageClass": "old", "accessMode": "ReadWriteOnce", "size": "5Gi"}
@@ -138,7 +144,7 @@ def test_the_route_takes_the_listener_of_its_neighbours(read, listeners, routes,
 
 @pytest.mark.usefixtures("site")
 def test_values_without_the_listener_or_with_an_unknown_one_are_reported(read):
-    cluster = read(gateway(SECURE), route("wiki", "secure"))
+    cluster = read(gateway(SECURE), route("redirect", "plain"), route("wiki", "secure"))
     assert "sectionName" not in deploy(cluster)
     written = VALUES.read_text()
     for line, advice in {"": "Set gateway.sectionName to secure", "sectionName: x": "correct gateway.sec"}.items():
@@ -166,8 +172,50 @@ def test_an_ingress_route_on_both_entry_points_gets_a_copy_of_the_redirect(read)
     values = plan(read(TO_HTTPS, ingress_route("wiki", "web", "websecure"))).values
     (copy,) = values["extraObjects"]
     assert values["ingressRoute"]["middlewares"] == [copy["metadata"]]
+    assert "extraObjects" not in plan(read(TO_HTTPS, ingress_route("wiki", "web", "websecure", tls={}))).values
 
 
 def test_the_twin_that_only_redirects_is_not_the_model(read):
     values = plan(read(TO_HTTPS, ingress_route("a", "web"), ingress_route("b", "websecure", tls={}))).values
     assert values["ingressRoute"]["entryPoints"] == ["websecure"]
+
+
+def test_a_class_that_was_not_read_is_not_shared(read):
+    assert plan_placement(read(*NODES, storage("longhorn")).facts, None, None, is_private=False).replicas == 1
+
+
+@pytest.mark.usefixtures("site")
+def test_without_a_redirect_a_tunnel_may_need_the_other_listener(read):
+    cluster = read(TUNNEL, gateway(SECURE), route("wiki", "secure"))
+    assert "your tunnel leads to the listener secure" in deploy(cluster)
+    VALUES.write_text(VALUES.read_text().replace("sectionName: secure", ""))
+    assert "sectionName" not in deploy(cluster)
+
+
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize(
+    ("mode", "new_node", "remedy"),
+    [
+        ("ReadWriteOnce", "b", "delete pod portfolio-new"),
+        ("ReadWriteOnce", "a", ""),
+        ("ReadWriteMany", "b", ""),
+        ("ReadWriteMany", "", "set separateNodes to false"),
+    ],
+)
+def test_a_stuck_pod_has_a_remedy_that_keeps_the_site_online(read, mode, new_node, remedy):
+    def pod(name, node_name, phase, conditions):
+        spec = {"nodeName": node_name, "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}
+        return thing("v1", "Pod", f"portfolio/{name}", spec, status={"phase": phase, "conditions": conditions})
+
+    deploy(read(*NODES))
+    message = "1 node(s) didn't match pod topology spread constraints"
+    unscheduled = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message}
+    cluster = read(
+        thing("v1", "PersistentVolumeClaim", "portfolio/data", {"accessModes": [mode]}),
+        pod("portfolio-old", "a", "Running", [{"type": "Ready", "status": "True"}]),
+        pod("portfolio-new", new_node, "Pending", [] if new_node else [unscheduled]),
+    )
+    findings = add_deploy("argocd", ADDRESS, cluster, asks=False)
+    advice = "".join(finding.text + finding.next for finding in findings if "waits for" in finding.text)
+    assert remedy in advice
+    assert bool(remedy) is bool(advice)

@@ -47,9 +47,16 @@ spec:
       terminationGracePeriodSeconds: 40
       {{- if $onOneNode }}
       # Pods of one node can share a ReadWriteOnce volume, so the old pod serves until the new one is ready.
-      # If that were required, a pod that's ending on a drained or dead node would keep its successor Pending.
       affinity:
         podAffinity:
+          {{- if gt (int .Values.replicaCount) 1 }}
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  {{- include "kubefolio.selector" . | nindent 18 }}
+          {{- else }}
+          # If it were required, a pod that's ending on a drained or dead node would keep its successor Pending.
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
@@ -57,6 +64,7 @@ spec:
                 labelSelector:
                   matchLabels:
                     {{- include "kubefolio.selector" . | nindent 20 }}
+          {{- end }}
       {{- else }}
       topologySpreadConstraints:
         - maxSkew: 1

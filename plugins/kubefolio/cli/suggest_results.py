@@ -21,6 +21,7 @@ from kubefolio.facts.kinship import ALIASED
 from kubefolio.measures import Measurement
 from kubefolio.model.applications import applications
 from kubefolio.pipeline.own_pages.written import find_language
+from kubefolio.sources.kubernetes.client import KubernetesSettings, format_kubectl
 
 _EFFECT = "One link turns its table into a table of results: rows without one are shown as your word"
 _ALL = "all"
@@ -70,7 +71,8 @@ def _explain_no_value(taken: Measurement, site: OwnSite) -> list[str]:
     if not isinstance(taken.value, Missing):
         return []
     reason = f"It stays your word, because {taken.measure.id} has no value today: {taken.value.missing}."
-    return [reason, *advise_on_value(site.subject.facts, taken)]
+    cluster = site.settings.sources.kubernetes or KubernetesSettings(context="CONTEXT")
+    return [reason, *advise_on_value(site.subject.facts, taken, format_kubectl(cluster))]
 
 
 def _try_row(row: TypedRow, site: OwnSite, application: str) -> tuple[TypedRow | None, list[str]]:

@@ -24,6 +24,7 @@ def replace_unchanged(path: Path, old: bytes, new: bytes, *, mode: int) -> bool:
     """Replace a file atomically, unless another writer has changed it from `old`; return whether it was replaced.
 
     A lock wouldn't do on a shared volume: a writer that hangs either blocks all others, or loses the lock unawares.
+    If two writers both compare before either renames, the first one's change is lost.
     """
     with _write_beside(path, new, mode) as temporary:
         with suppress(FileNotFoundError):

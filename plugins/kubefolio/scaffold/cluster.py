@@ -33,9 +33,9 @@ def read_object(cluster: KubernetesSettings | None, kind: str, namespace: str, n
         if cluster.dump:
             return find_dumped(Path(cluster.dump).expanduser(), group, kind, namespace, name)
         scope = f"namespaces/{namespace}/" if namespace else ""
-        path = f"/apis/{group}/{version}/{scope}{resource}/{name}"
-        return dict(json.loads(connect(cluster).get(path)))
-    except (FetchError, SourceError, ValueError):
+        path = f"/apis/{group}/{version}/{scope}{resource}?fieldSelector=metadata.name={name}"  # our role only lists
+        return dict(json.loads(connect(cluster).get(path))["items"][0])
+    except (FetchError, SourceError, LookupError, ValueError):
         return {}
 
 

@@ -40,6 +40,13 @@ class Entrance:
         domains = {address, _domain_of(address)}
         return [route for route in self.routes if not domains.isdisjoint(map(_domain_of, route.hosts))]
 
+    @property
+    def has_http_redirect(self) -> bool:
+        """Return whether a route without backends asks for one of the Gateway's HTTP listeners."""
+        plain = [listener for listener in self.listeners if listener.protocol == "HTTP"]
+        parents = [parent for route in self.routes if not route.backends for parent in route.parent_refs]
+        return any(parent.section == each.name or parent.port == each.port for parent in parents for each in plain)
+
     def list_models(self, address: str) -> list[Route]:
         """Return the routes of applications that are most like a public site at an address."""
         serving = [route for route in self.routes if _serves_application(route)]

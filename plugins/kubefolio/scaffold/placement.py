@@ -48,8 +48,7 @@ class Placement:
 def plan_replicas(facts: FactSet) -> Placement:
     """Return the placement without a volume. On a single node, the budget of two replicas would block each drain."""
     workers = _list_workers(facts)
-    available = [node for node in workers if node.schedulable and not node.is_down]
-    return Placement(replicas=1 if len(workers) == 1 else 2, has_separate_nodes=len(available) > 1)
+    return Placement(replicas=1 if len(workers) == 1 else 2, has_separate_nodes=len(workers) > 1)
 
 
 def plan_placement(
@@ -59,13 +58,17 @@ def plan_placement(
     may_have_claim = is_unreadable(facts.volume_claims.value)
     may_share = len(_list_workers(facts)) > 1 and not (is_private or may_have_claim)
     pods = plan_replicas(facts)
-    warning = ""
+    usual = find_storage_class(facts)
+    warnings = []
     if claim:
         persistence = describe_claim(claim)
     elif may_share and (shared := _find_shared_class(facts, cluster)):
         persistence = {"storageClass": shared.name, "accessMode": _SHARED}
-        warning = _NEEDS_NFS if _may_lack_nfs(facts, shared) else ""
-    elif usual := find_storage_class(facts):
+        if shared != usual:
+            warnings.append(f"the replicas share a volume of the class {shared.name}. Check that it suits private data")
+        if _may_lack_nfs(facts, shared):
+            warnings.append(_NEEDS_NFS)
+    elif usual:
         persistence = {"storageClass": usual.name, "accessMode": _EXCLUSIVE}
     else:
         return Placement() if is_private else pods
@@ -73,7 +76,7 @@ def plan_placement(
         return Placement(persistence)
     if persistence["accessMode"] == _EXCLUSIVE:
         return Placement(persistence, warning=_ON_ONE_NODE if len(seen(facts.nodes)) > 1 else "")
-    return Placement(persistence, pods.replicas, pods.has_separate_nodes, warning)
+    return Placement(persistence, pods.replicas, pods.has_separate_nodes, "\n".join(warnings))
 
 
 def find_claim(facts: FactSet, release: str, namespace: str) -> VolumeClaim | None:
@@ -118,7 +121,11 @@ def _find_shared_class(facts: FactSet, cluster: KubernetesSettings | None) -> St
 
 def _can_share(storage_class: StorageClass, cluster: KubernetesSettings | None) -> bool:
     """Return whether a class is known to provision file systems that several nodes can mount."""
-    parameters = read_object(cluster, "StorageClass", "", storage_class.name).get("parameters") or {}
+    manifest = read_object(cluster, "StorageClass", "", storage_class.name)
+    parameters = manifest.get("parameters") or {}
+    folders = [str(value) for key, value in parameters.items() if key.lower() in ("subdir", "pathpattern")]
+    if not manifest or any("${" not in folder for folder in folders):  # a fixed folder holds the owner's files
+        return False
     if storage_class.provisioner == _LONGHORN:
         is_for_existing_volumes = storage_class.name == "longhorn-static"
         return not is_for_existing_volumes and all(parameters.get(key) != value for key, value in _UNSHARED_LONGHORN)

@@ -103,8 +103,7 @@ def _choose_ports(entrance: Entrance, address: str) -> frozenset[int]:
     usual = multimode(_find_ports(entrance, route) for route in entrance.list_models(address))
     if usual:
         return max(usual, key=lambda ports: bool(ports) and ports <= secure)
-    has_redirect = any(not route.backends for route in entrance.routes)
-    return secure if has_redirect else frozenset()
+    return secure if entrance.has_http_redirect else frozenset()
 
 
 def _find_ports(entrance: Entrance, route: Route) -> frozenset[int]:
@@ -178,7 +177,7 @@ def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str, re
     if "secretName" in tls:
         warning = f"The site has no certificate of its own. Check that one of Traefik's covers {address}"
     values: dict[str, Any] = {"ingressRoute": route}
-    if redirect and len(model.parents) != 1:  # a copy, because Traefik may refuse another namespace's
+    if redirect and not model.tls and len(model.parents) != 1:  # a copy, because Traefik may refuse another namespace's
         route["middlewares"] = [{"name": redirect.name}]
         kind = {"apiVersion": "traefik.io/v1alpha1", "kind": "Middleware"}
         spec = {"redirectScheme": {"scheme": "https", "permanent": True}}

@@ -26,9 +26,11 @@ _MAX_NAMED = 3
 class Diagnosis:
     """An exporter's workloads and scrape targets, and what they say about its missing series."""
 
-    def __init__(self, facts: FactSet, exporter: Exporter, targets: Sequence[Target]) -> None:
-        installed = (replace(exporter, **fields) for fields in exporter.if_installed)
-        self._exporter = next((tool for tool in installed if _list_workloads(facts, tool)), exporter)
+    def __init__(self, facts: FactSet, exporter: Exporter, targets: Sequence[Target], kubectl: str = "kubectl") -> None:
+        tools = (replace(exporter, **fields) for fields in exporter.if_installed)
+        installed = [tool for tool in tools if _list_workloads(facts, tool)]
+        self._exporter = max(installed, key=partial(_is_scraped, facts, targets), default=exporter)
+        self._kubectl = kubectl
         self._facts = facts
         self._workloads = _list_workloads(facts, self._exporter)
         self._all_targets = targets
@@ -73,12 +75,13 @@ class Diagnosis:
         without_pod = [name for name in names if name not in pods]
         if self._workloads and without_pod and not self._facts.pods.gap():
             lines.append(f"{self._exporter.name} has no running pod on {shorten(without_pod, _MAX_NAMED)}")
-            lines.append(f"To see its tolerations and events: {_format_describe(self._workloads[0])}")
+            lines.append(f"To see its tolerations and events: {_format_describe(self._kubectl, self._workloads[0])}")
         return lines
 
     def lacks_cadvisor(self) -> bool:
-        """Return whether no target is known for the kubelets' second endpoint, which measures containers."""
-        return not any("cadvisor" in target.job + target.metrics_path for target in self._targets)
+        """Return whether the targets are known, and lack the kubelets' second endpoint, which measures containers."""
+        has_cadvisor = any("cadvisor" in target.job + target.metrics_path for target in self._targets)
+        return bool(self._all_targets) and not has_cadvisor
 
     def explain_down(self, *places: str) -> Iterator[str]:
         """Yield the advice for targets that are down; with `places`, only at these nodes, pods or addresses."""
@@ -106,14 +109,15 @@ class Diagnosis:
         yield f"{name} has 0 of {workload.desired} ready"
         if pods := index_pods(self._facts).get(key_of(workload)):
             state = pods[0].reason or pods[0].phase
-            yield f"A pod is in {state}. To see why: kubectl -n {workload.namespace} describe pod {pods[0].name}"
+            command = f"{self._kubectl} -n {workload.namespace} describe pod {pods[0].name}"
+            yield f"A pod is in {state}. To see why: {command}"
             return
-        yield f"To see why: {_format_describe(workload)}"
+        yield f"To see why: {_format_describe(self._kubectl, workload)}"
         levels = {namespace.name: namespace.pod_security for namespace in seen(self._facts.namespaces)}
         if workload.host_access != () and levels.get(workload.namespace) != "privileged":
             label = "pod-security.kubernetes.io/enforce=privileged"
             yield "If Pod Security refuses its host access, as by default on Talos, allow that in the whole namespace:"
-            yield f"kubectl label --overwrite namespace {workload.namespace} {label}"
+            yield f"{self._kubectl} label --overwrite namespace {workload.namespace} {label}"
 
     def _explain_dropped(self) -> Iterator[str]:
         if any(target.drops_series for target in self._targets):
@@ -144,7 +148,8 @@ class Diagnosis:
         if monitors:
             yield from self._explain_unused(monitors[0])
             return
-        if not self._exporter.pod_labels and (monitor := self._find_named_monitor()):
+        of_others = (monitor for deployment in seen(facts.deployments) for monitor in _list_monitors(facts, deployment))
+        if not self._exporter.pod_labels and (monitor := self._find_named_monitor()) and monitor not in of_others:
             yield f"{_name(monitor)} exists, but doesn't select it. Check its selector and namespaceSelector"
             return
         if not (_lacks_operator(facts) or facts.service_monitors.gap() or facts.pod_monitors.gap()):
@@ -211,6 +216,10 @@ def _scrapes(facts: FactSet, target: Target, workload: Workload) -> bool:
     return target.pod in pods or any(service.name == target.service for service in _list_services(facts, workload))
 
 
+def _is_scraped(facts: FactSet, targets: Sequence[Target], exporter: Exporter) -> bool:
+    return any(_scrapes(facts, target, workload) for workload in _list_workloads(facts, exporter) for target in targets)
+
+
 def _list_monitors(facts: FactSet, workload: Workload) -> Iterator[Monitor]:
     for monitor in seen(facts.service_monitors, facts.pod_monitors):
         if monitor.any_namespace or workload.namespace in (monitor.namespaces or (monitor.namespace,)):
@@ -223,8 +232,8 @@ def _name(subject: Workload | Monitor) -> str:
     return f"{subject.kind} {subject.namespace}/{subject.name}"
 
 
-def _format_describe(workload: Workload) -> str:
-    return f"kubectl -n {workload.namespace} describe {workload.kind.lower()} {workload.name}"
+def _format_describe(kubectl: str, workload: Workload) -> str:
+    return f"{kubectl} -n {workload.namespace} describe {workload.kind.lower()} {workload.name}"
 
 
 def _list_operators(facts: FactSet) -> list[Workload]:

@@ -68,7 +68,9 @@ def advise_connecting(facts: FactSet, area: str, *, is_dump: bool = False) -> Fi
     return Finding("warning", text, area)
 
 
-def examine_prometheus(facts: FactSet, area: str, scrapes: Scrapes = NOT_ASKED) -> Iterator[Finding]:
+def examine_prometheus(
+    facts: FactSet, area: str, scrapes: Scrapes = NOT_ASKED, kubectl: str = "kubectl"
+) -> Iterator[Finding]:
     """Yield what Prometheus answers and what it doesn't. There's only a tick if every query has a whole answer."""
     results = facts.queries.origin.failure or facts.queries.value
     if isinstance(results, Missing):
@@ -76,7 +78,7 @@ def examine_prometheus(facts: FactSet, area: str, scrapes: Scrapes = NOT_ASKED) 
         return
     problems = [*_list_failures(results, area), *_list_partial_answers(results, area)]
     yield from problems or [Finding("ok", "answers every query", area)]
-    yield from advise_scraping(facts, results, area, scrapes)
+    yield from advise_scraping(facts, results, area, scrapes, kubectl)
     for result in results:
         if result.uptime and (ignored := result.uptime.ignored):
             names = plain(shorten(ignored, MAX_NAMED))

@@ -26,18 +26,18 @@ _OF_EACH_NODE = {
 """Queries that should have a series for each node, and what they read."""
 _NO_ENDPOINTS = (
     "has no kube_endpointslice_info and kube_endpointslice_endpoints, which tell when a Service had no ready pod\n"
-    "They come from the endpointslices collector of kube-state-metrics"
+    "Check that the Helm value kube-state-metrics.collectors includes endpointslices"
 )
 
 
 def advise_scraping(
-    facts: FactSet, results: Sequence[QueryResult], area: str, scrapes: Scrapes = NOT_ASKED
+    facts: FactSet, results: Sequence[QueryResult], area: str, scrapes: Scrapes = NOT_ASKED, kubectl: str = "kubectl"
 ) -> Iterator[Finding]:
     """Yield how to get the series that queries lack. A tool that doesn't run isn't missed."""
     empty = [result.id for result in results if result.series == ()]
     unexplained = set(empty) - {"traffic"}  # it never has series
     advised: set[str] = set()
-    diagnoses = {exporter.id: Diagnosis(facts, exporter, scrapes.targets) for exporter in EXPORTERS}
+    diagnoses = {exporter.id: Diagnosis(facts, exporter, scrapes.targets, kubectl) for exporter in EXPORTERS}
     for exporter in EXPORTERS:
         lacking = [name for name in exporter.select_queries(empty) if name not in advised]
         unexplained -= {*lacking, exporter.query.id}
@@ -123,7 +123,7 @@ def _explain_unmeasured_nodes(
         yield f"{problem}. They may have just started, or run in a sandbox such as gVisor"
 
 
-def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:
+def advise_on_value(facts: FactSet, taken: Measurement, kubectl: str = "kubectl") -> Iterator[str]:
     """Yield what to switch on for a measure that has no value."""
     if isinstance(taken.value, Missing) and taken.value.cause == "not-configured":
         yield from (f"To connect it, set sources.{origin.source} in mkdocs.yml." for origin in taken.origins[-1:])
@@ -136,7 +136,7 @@ def advise_on_value(facts: FactSet, taken: Measurement) -> Iterator[str]:
         yield f"It needs {' or '.join(exporter.name for exporter in needed)}, which wasn't found in the cluster."
     for exporter in expected:
         if exporter.query.id not in scraped:
-            yield from Diagnosis(facts, exporter, ()).explain()
+            yield from Diagnosis(facts, exporter, (), kubectl).explain()
         elif taken.measure.query:
             for series in exporter.index_needed([taken.measure.query.id]):
                 yield f"It needs {series}."

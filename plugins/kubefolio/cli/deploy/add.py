@@ -30,6 +30,7 @@ from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import is_failure
+from kubefolio.model.reach.tunnels import list_tunnels
 from kubefolio.privacy.decisions import Decisions, read_decisions, write_decisions
 from kubefolio.privacy.names import name_repository
 from kubefolio.scaffold.deploy import Changes, build_files, update_site
@@ -179,6 +180,9 @@ def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tupl
     routing = plan_routing(chosen, address, namespace, cluster.connection)
     if routing.warning:
         doubts.append(routing.warning)
+    section = read_section(routing.values, "gateway").get("sectionName")
+    if section and list_tunnels(cluster.facts).hidden and not chosen.has_http_redirect:
+        doubts.append(f"check that your tunnel leads to the listener {section}, or remove gateway.sectionName")
     return routing, doubts
 
 

@@ -102,7 +102,8 @@ def _check_data(url: str, remote: str, *, is_live: bool) -> Finding:
         return Finding("warning", f"{text},\nbut reports {problems} with its sources", "Site", next=step)
     age = datetime.now(UTC) - (status.oldest or latest).astimezone(UTC)
     max_age_s = status.max_age_s or read_duration(settings.max_age).total_seconds()
-    if age.total_seconds() > max_age_s and not status.example:
+    of_clusters = [read_duration(each.max_age).total_seconds() for each in settings.clusters.values() if each.max_age]
+    if age.total_seconds() > max([max_age_s, *of_clusters]) and not status.example:
         return Finding("warning", f"{text}.\nIts oldest data is older than max_age allows", "Site", next=step)
     return Finding("ok", text, "Site")
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
@@ -17,6 +18,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route
+from kubefolio.facts.quantity import parse_quantity
 from kubefolio.integrations.traefik.middlewares import name_middleware, split_middlewares
 from kubefolio.scaffold.cluster import find_argocd_namespace, is_ambient
 from kubefolio.scaffold.entrances import Entrance, list_entrances
@@ -32,7 +34,7 @@ from kubefolio.scaffold.values import (
     namespace_of,
     read_section,
 )
-from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.kubernetes.client import KubernetesSettings, format_kubectl
 
 
 def check_values(
@@ -59,6 +61,7 @@ def check_values(
         yield from _check_gitops(values, sources)
         yield from _check_prometheus(values, sources, facts)
     yield from _check_mesh(values, site, facts)
+    yield from _check_rollout(site, facts, format_kubectl(cluster or KubernetesSettings()))
 
 
 def has_route(values: dict[str, Any]) -> bool:
@@ -101,7 +104,7 @@ def _judge_listener(
     is_http_open = any(
         listener.protocol == "HTTP" and listener.allowed_namespaces != "Same" for listener in entrance.listeners
     )
-    if protocols.get(usual) == "HTTPS" and is_http_open and not routing.warning:
+    if protocols.get(usual) == "HTTPS" and is_http_open and entrance.has_http_redirect and not routing.warning:
         return f"the route names no listener, so it can skip a redirect to HTTPS. Set gateway.sectionName to {usual}"
     return routing.warning
 
@@ -112,10 +115,30 @@ def _check_claim(values: dict[str, Any], site: SiteApplication, facts: FactSet) 
     if not claim or values.get("history") or not persistence.get("enabled"):
         return
     existing = describe_claim(claim)
-    for key, default in (("accessMode", "ReadWriteOnce"), ("storageClass", claim.storage_class)):
-        if (persistence.get(key) or default) != existing[key]:
-            text = f"the claim {claim.name} exists, and can't change. Set persistence.{key} to '{existing[key]}'"
-            yield Finding("error", text, file=find_values())
+    defaults = {"accessMode": "ReadWriteOnce", "storageClass": claim.storage_class}
+    changed = [key for key, default in defaults.items() if (persistence.get(key) or default) != existing[key]]
+    with suppress(ValueError):  # Kubernetes names a size that's no quantity
+        if parse_quantity(str(persistence.get("size", "1Gi"))) < parse_quantity(existing.get("size", "0")):
+            changed.append("size")
+    for key in changed:
+        step = f"Set persistence.{key} to '{existing[key]}'" if claim.has_volume else "It has no volume, so delete it"
+        yield Finding("error", f"the claim {claim.name} exists, and can't change. {step}", file=find_values())
+
+
+def _check_rollout(site: SiteApplication, facts: FactSet, kubectl: str) -> Iterator[Finding]:
+    """Yield the remedy for each new pod that's stuck. The chart keeps an old pod online meanwhile."""
+    pods = [pod for pod in seen(facts.pods) if pod.namespace == site.namespace and pod.name.startswith(f"{site.name}-")]
+    claims = [claim for claim in seen(facts.volume_claims) if claim.namespace == site.namespace]
+    exclusive = {claim.name for claim in claims if claim.access_modes == ("ReadWriteOnce",)}
+    holders = {name: pod.node for pod in pods if pod.ready for name in exclusive.intersection(pod.claims)}
+    for pod in pods:
+        holder = next(filter(None, map(holders.get, pod.claims)), "")
+        if holder and pod.phase == "Pending" and pod.node not in ("", holder):
+            text = f"{pod.name} waits for a volume that's in use on {holder}. Once that node takes new pods:"
+            yield Finding("warning", text, "Rollout", next=f"{kubectl} -n {site.namespace} delete pod {pod.name}")
+        elif "topology spread" in pod.scheduler_message:
+            text = f"{pod.name} waits for a node of its own. If none is coming back, set separateNodes to false"
+            yield Finding("warning", text, "Rollout")
 
 
 def _check_host(values: dict[str, Any], site: SiteApplication, facts: FactSet) -> Iterator[Finding]:

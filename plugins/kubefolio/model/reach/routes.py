@@ -78,6 +78,17 @@ class RouteJudge:
                 sign_in=next((guard.sign_in for guard in guards if guard.sign_in), ""),
             )
 
+    def list_restricted_hosts(self) -> set[str]:
+        """Return the hosts on which every rule with a backend admits only private addresses."""
+        restricted = set[str]()
+        unrestricted = set[str]()
+        for attachment in self._wiring.attachments:
+            if any(guard.clients == "private" for guard in self._list_guards(attachment)):
+                restricted.update(attachment.rule.hosts)
+            elif attachment.rule.backends:
+                unrestricted.update(attachment.rule.hosts)
+        return restricted - unrestricted
+
     def _list_guards(self, attachment: Attachment) -> list[Guard]:
         guards = [Guard(clients=attachment.rule.clients, unread=attachment.doubt)]
         for integration in INTEGRATIONS:

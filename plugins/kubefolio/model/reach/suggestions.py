@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from itertools import chain, filterfalse
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -16,6 +16,7 @@ from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_
 from kubefolio.model.reach.routes import MAY_BE_FORWARDED
 from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, list_tunnels
+from kubefolio.model.zones import survey_of
 
 _MAX_HOSTS = 8
 _ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, MAY_BE_FORWARDED)
@@ -56,7 +57,7 @@ def name_exactly(way: Way) -> list[str]:
 
 
 def _is_local(host: str) -> bool:
-    return host.endswith(LOCAL_DOMAINS)
+    return host.endswith((*LOCAL_DOMAINS, ".ts.net"))
 
 
 def looks_private(way: Way) -> bool:
@@ -90,9 +91,12 @@ def _list_closed_by_omission(located: FactSet) -> list[str]:
     outward = [way for way in tunnelled if not _INWARD_NAME.search(way.entrance)]
     if outward or _list_public_hosts(located):  # the tunnel has a likelier target than an internal gateway
         tunnelled = outward
-    entries = set(filterfalse(_is_local, chain.from_iterable(map(name_exactly, tunnelled))))
-    with_local_hosts = {name_entry(way) for way in ways if any(map(_is_local, way.hosts))}
-    if len(entries) > _MAX_HOSTS and with_local_hosts.isdisjoint(map(name_entry, tunnelled)):
+    private_hosts: set[str] = {host for way in ways for host in way.hosts if _is_local(host)}
+    if tunnelled and located.edition != "public":
+        private_hosts |= survey_of(located).list_restricted_hosts()
+    entries = set(chain.from_iterable(map(name_exactly, tunnelled))) - private_hosts
+    with_private_hosts = {name_entry(way) for way in ways if private_hosts.intersection(way.hosts)}
+    if len(entries) > _MAX_HOSTS and with_private_hosts.isdisjoint(map(name_entry, tunnelled)):
         entries = set(map(name_entry, tunnelled))
     entries.update(name_entry(way) for way in ways if way.reason == MAY_BE_FORWARDED)
     return sorted(entries)

@@ -44,6 +44,7 @@ class Survey:
         self._judge = RouteJudge(facts, self._wiring, self._ports, self.statements)
         self.tunnels = self._wiring.tunnels
         self.open_names = self._judge.open_names
+        self.list_restricted_hosts = self._judge.list_restricted_hosts
         self.rejections = [entry for entry in dict.fromkeys(self._wiring.detachments) if entry.is_mistake]
         self._entrances_by_service = defaultdict[Backend, list[Entrance]](list)
         for entrance in self._wiring.entrances:
