@@ -27,8 +27,9 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.dump import read_dump
 from tests.gaps.lab import NEW, OLD, URL, argo_application, draw_cluster, draw_repository
-from tests.model.manifests import deployment, labels, service
+from tests.model.manifests import deployment, labels, service, thing
 from tests.model.reach import HOST, ingress
+from tests.rendering.pages.test_troubles import pod
 from tests.rendering.single_cluster import render
 from tests.scenarios import without
 from tests.sources.gitops.conftest import GitFolder
@@ -255,3 +256,26 @@ def test_the_corrected_version_of_flux_is_no_upgrade(tmp_path):
     released = replace(corrected, versions={"Flux": "v1.5.1"}, regrouped={})
     upgraded = replace(corrected, versions={"Flux": "v2.6.0"})
     assert [change.after for change in History((released, corrected, upgraded)).changes] == ["v2.6.0"]
+
+
+@pytest.mark.parametrize("containers", ["containerStatuses", "initContainerStatuses"])
+@pytest.mark.parametrize(
+    ("key", "state", "time"), [("state", "running", "startedAt"), ("lastState", "terminated", "finishedAt")]
+)
+def test_a_dump_without_nodes_is_no_older_than_its_containers(containers, key, state, time, tmp_path):
+    status = {
+        "startTime": "2025-02-01T00:00:00Z",
+        containers: [{"name": "shop", key: {state: {time: START.isoformat()}}}],
+    }
+    facts = read_cluster(tmp_path, [thing("v1", "Pod", "shop/shop", {"containers": []}, status=status)], 9)
+    assert facts.pods.origin.observed_at == START
+
+
+def test_an_old_restart_is_no_new_crash_in_a_dump_without_nodes(tmp_path):
+    stop = {"exitCode": 1, "startedAt": "2025-02-28T13:05:00Z", "finishedAt": "2025-02-28T13:06:00Z"}
+    container = {"name": "shop", "restartCount": 4, "lastState": {"terminated": stop}}
+    heartbeat = {"type": "Ready", "status": "True", "lastHeartbeatTime": START.isoformat()}
+    node = thing("v1", "Node", "/one", status={"conditions": [heartbeat]})
+    objects = [node, deployment("shop/shop"), pod("shop/shop", containerStatuses=[container])]
+    partial = read_cluster(tmp_path, objects, 1, "nodes", "not-dumped")
+    assert "crashing" not in diff_facts(tmp_path, read_cluster(tmp_path, objects, 0), partial)

@@ -31,6 +31,7 @@ from tests.model.manifests import deployment, thing
 from tests.real.monitoring import DAY, END, HOUR, NOW, running_front
 from tests.real.servers.faulty import query_of
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
+from tests.scenarios import without
 
 GATEWAY = "gateway.networking.k8s.io/v1"
 MIDNIGHT = END - END % DAY
@@ -190,6 +191,11 @@ def test_pages_show_the_figures_and_say_which_one_is_not_measured(server):
     html = unescape(render_template(page.template, page.view))
     for text in ("as Envoy Gateway counted", "11,500", "in the 4 days observed", "25\u00a0ms", "miss the errors"):
         assert text in html
+
+
+def test_an_unread_controller_leaves_the_traffic_of_a_whole_namespace_known(server):
+    facts = without(collect(server.url, cluster="istio"), "argocd_applications", cause="forbidden")
+    assert measure(facts, "success_rate@mesh").decide(lambda rate: rate >= 0.99) is False
 
 
 def test_of_istio_only_the_gateways_count(server):

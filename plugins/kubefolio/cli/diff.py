@@ -296,9 +296,18 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
         failing = worse.applications.get(name)
         if failing and any(way.is_rejected for way in failing.ways) and set(better.unread) - set(worse.unread):
             return  # the gap may hide the broken route
+        own_gaps = set(worse.state.gaps or ()) - set(better.state.gaps or ())
+        if failing and "nodes" in own_gaps and _is_between_crashes(failing):
+            return  # without the nodes' heartbeats, a dump's date may be that of an old restart
         old_word = _word_health(old, before.applications.get(name))
         new_word = _word_health(new, after.applications.get(name))
         yield Row(area, name, old_word, new_word)
+
+
+def _is_between_crashes(application: Application) -> bool:
+    """Return whether an application is only unhealthy because a pod that's ready again has just restarted."""
+    pod = describe_condition(application, None, has_git=False).pod
+    return pod is not None and all(each.ready for each in (pod, *application.pods))
 
 
 def _compare_access(name: str, before: Side, after: Side, network: str) -> Iterator[Row]:

@@ -15,6 +15,7 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
+from kubefolio.core.language import mark
 from kubefolio.facts.base import Cause, Missing, NotReadError, Partial, Reading, SkippedObject, note_origins
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.problems import is_failure
@@ -23,6 +24,7 @@ T = TypeVar("T")
 
 NEWER_KINDS: frozenset[Cause] = frozenset({"not-recorded"})
 """Tolerate these, and an older snapshot keeps its verdicts though it lacks kinds that we read today."""
+NOT_IN_DUMP = mark("the dump has no {kind}")
 
 
 def pick(facts: FactSet, fields: Iterable[str]) -> list[Reading[Any]]:

@@ -6,9 +6,12 @@ from typing import TypeVar
 
 from kubefolio.core.language import Message, mark
 from kubefolio.core.spelling import suggest
-from kubefolio.facts.base import Missing, NotReadError, attempt
+from kubefolio.facts.base import Missing, NotReadError, Origin, Origins, attempt, collect_origins, note_origins
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import pick
 from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
+from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.measures.base import Measure, Measurement, Value, Windowed
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.verdict import NotKnown
@@ -53,7 +56,15 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
 
     def compute(facts: FactSet) -> Value | Windowed:
         assert measure.per_application  # noqa: S101  # the caller has looked
-        return measure.per_application(facts, _find_application(facts, name))
+        try:
+            with collect_origins() as noted:
+                application = _find_application(facts, name)
+                value = measure.per_application(facts, application)
+            if measure.id.startswith(f"{TRAFFIC}.") and _has_all_services(facts, application):
+                noted = _drop_grouping(facts, noted)
+        finally:
+            note_origins(*noted)
+        return value
 
     application = attempt(lambda: _find_application(facts, name))
     if isinstance(application, Missing):
@@ -66,6 +77,19 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
     return replace(
         measure, id=f"{measure.id}@{name}", title=title, definition=definition, compute=compute, adds_up=False
     )
+
+
+def _has_all_services(facts: FactSet, application: Application) -> bool:
+    """Return whether an application has each Service of its namespace, so that no unread object could add one."""
+    names = {service.name for service in seen(facts.services) if service.namespace == application.namespace}
+    return names == {service.name for service in application.services}
+
+
+def _drop_grouping(facts: FactSet, origins: Origins) -> Origins:
+    """Return the origins without the unread kinds that only group Services into applications."""
+    readings = pick(facts, (*APPLICATION_FIELDS, *WORKLOAD_FIELDS))
+    unread = {reading.origin.locator for reading in readings if reading.gap()}
+    return {origin: None for origin in origins if not (isinstance(origin, Origin) and origin.locator in unread)}
 
 
 def _as_message(text: str) -> Message:

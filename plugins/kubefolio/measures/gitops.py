@@ -9,7 +9,7 @@ from kubefolio.facts.base import Missing, NotReadError, Partial, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import known_gitops_applications
 from kubefolio.measures.base import Bounds, Measure, Value, Windowed, share
-from kubefolio.model.applications import Application, applications, is_switched_off
+from kubefolio.model.applications import Application, applications, is_switched_off, may_have_dead_end
 from kubefolio.model.declared import check_unread
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
@@ -31,7 +31,7 @@ BY_CONTROLLER = ("synced", "out_of_sync", "automated")
 def _applications(suffix: str, title: str, definition: str, holds: Callable[[Application], bool]) -> Measure:
     """Return a measure that counts applications; Git alone only tells their total."""
 
-    def count(facts: FactSet) -> Value:
+    def count(facts: FactSet) -> Value | Windowed:
         everything = applications(facts)
         is_seen = any(application.gitops or application.workloads for application in everything)
         if suffix != "total" and not is_seen and isinstance(facts.deployments.value, Missing):
@@ -40,11 +40,21 @@ def _applications(suffix: str, title: str, definition: str, holds: Callable[[App
             known_gitops_applications(facts)  # else nobody could say it
         if suffix in ("healthy", "degraded"):
             _check_known(facts, [application.health_verdict for application in everything])
+            if unchecked := sum(map(may_have_dead_end, everything)):
+                return _bound_health(suffix, sum(map(holds, everything)), unchecked)
         elif suffix in ("synced", "out_of_sync"):
             _check_known(facts, [application.git_verdict for application in everything if application.gitops])
         return sum(map(holds, everything))
 
     return Measure(f"applications.{suffix}", title, definition, count, adds_up=True)
+
+
+def _bound_health(suffix: str, count: int, unchecked: int) -> Windowed:
+    """Return the count of healthy or degraded applications, if the routes of some healthy ones may be dead ends."""
+    note = tr("Only counts the part of the cluster that could be read.")
+    qualifier = tr("(routes not checked)")
+    bounds = Bounds(count - unchecked, count) if suffix == "healthy" else Bounds(count, count + unchecked)
+    return Windowed(count, None, note, bounds, qualifier)
 
 
 def _check_known(facts: FactSet, verdicts: list[Verdict[object]]) -> None:

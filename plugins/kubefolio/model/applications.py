@@ -24,6 +24,7 @@ from kubefolio.model.draft import Deployer, Draft
 from kubefolio.model.exposure import judge_ways, list_ways
 from kubefolio.model.grouping.drafts import list_drafts
 from kubefolio.model.ownership import Key, identify
+from kubefolio.model.reach.dead_ends import find_route_gap
 from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
 from kubefolio.model.software import plain, software_catalogue
 from kubefolio.model.status.drift import NO_CONTROLLER, Comparison, compare_with_git
@@ -187,7 +188,9 @@ def _finish(
     listed = catalogue.by_name.get(plain(software.id)) if isinstance(software, UnlistedSoftware) else software
     ways = list_ways(draft, facts)
     exposure = judge_ways(ways, draft, facts)
-    health = add_dead_ends(_judge_whole_health(draft, facts), ways)
+    is_remote = draft.gitops and not draft.gitops.is_local
+    route_gap = None if is_remote else find_route_gap(facts, draft.namespace, ways)
+    health = add_dead_ends(_judge_whole_health(draft, facts), ways, route_gap)
     version_verdict = qualify_version(judge_version(draft, listed, catalogue, identity), draft, facts)
     version = version_verdict.value if isinstance(version_verdict, Shown) else Version("")
     if draft.stated_name:
@@ -260,6 +263,12 @@ def find_group(application: Application) -> Group:
         return application.software.group
     is_own = application.images or application.routes or application.exposed
     return "people" if is_own and "gateway" not in application.name else "platform"
+
+
+def may_have_dead_end(application: Application) -> bool:
+    """Return whether an application counts as healthy although its routes weren't checked."""
+    verdict = application.health_verdict
+    return isinstance(verdict, Shown) and verdict.value.route_gap is not None
 
 
 def is_switched_off(application: Application) -> bool:

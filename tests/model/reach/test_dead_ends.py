@@ -5,8 +5,10 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing
+from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import locate
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.sources.prometheus.probes import PublicServices
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import (
@@ -25,7 +27,9 @@ from tests.model.reach import (
 )
 from tests.model.reach.test_controllers import ingress_to, route_to, running
 from tests.privacy import public
-from tests.rendering.pages.test_troubles import pod, record_of
+from tests.rendering.pages.measured import show_application
+from tests.rendering.pages.test_troubles import PRIVATE, pod, record_of
+from tests.scenarios import without
 
 ISTIO = "networking.istio.io/v1"
 SHOP = (NODE, deployment("shop/shop"))
@@ -126,3 +130,49 @@ def test_a_pod_has_to_declare_a_named_target_port(kind, target, health):
 )
 def test_a_wrong_port_is_unhealthy(way_in):
     assert shop(read_objects([*SHOP, *way_in])).health == "Degraded"
+
+
+@pytest.mark.parametrize("field", ["stateful_sets", "cron_jobs", "rollouts"])
+def test_an_unread_workload_is_no_excuse_while_the_application_runs(field):
+    facts = read_objects([*SHOP, pod("shop/shop"), ingress(), TYPO])
+    assert shop(without(facts, field, cause="forbidden")).health == "Degraded"
+
+
+@pytest.mark.parametrize(
+    ("controller", "field"),
+    [("nginx", "services"), ("nginx", "pods"), ("nginx", "ingresses"), ("HTTPRoute", "http_routes")],
+)
+def test_a_gap_that_hides_a_dead_end_meets_no_target_and_is_no_recovery(controller, field):
+    whole = read_objects([*SHOP, *WAYS_IN[controller], TYPO])
+    facts = without(whole, field, cause="forbidden")
+    for edition in (facts, public(facts)):
+        measured = measure_all(edition)
+        assert measured["applications.degraded"].bounds == measured["applications.healthy"].bounds == (0, 1)
+    assert "1 of 1 pods ready&#46; Its routes weren" in show_application(facts, "shop", PRIVATE)
+    state = take_state(whole)
+    for _day in range(2):
+        state = take_state(facts, last=state)
+        assert state.applications["shop"].startswith("Unknown")
+        assert not {"applications.degraded", "applications.healthy"} & state.measures.keys()
+
+
+@pytest.mark.parametrize(
+    ("controller", "field"),
+    [
+        ("HTTPRoute", "gateways"),
+        ("Istio", "istio_gateways"),
+        ("nginx", "ingress_classes"),
+        ("TraefikService", "traefik_services"),
+    ],
+)
+def test_an_unread_step_of_a_route_meets_no_target(controller, field):
+    facts = without(read_objects([*SHOP, *WAYS_IN[controller], TYPO]), field, cause="forbidden")
+    assert not measure_all(facts)["applications.degraded"].decide(lambda count: count == 0)
+
+
+@pytest.mark.parametrize(
+    ("more", "words"), [([], "Not served to"), ([balancer("shop/direct", PUBLIC, to="shop")], "Open to")]
+)
+def test_an_application_is_only_called_open_if_a_way_works(more, words):
+    page = show_application(read_objects([*SHOP, ingress(), TYPO, *more]), "shop", PRIVATE)
+    assert f"<small>{words}</small>" in page

@@ -1,9 +1,12 @@
 """A peak isn't lost to a failed query or a long list, and isn't made of a short sample."""
 
+import pytest
 from msgspec.structs import replace
 
-from benchmarks.facts import read_objects
+from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.base import Missing
+from kubefolio.facts.metrics import Point, Series
+from kubefolio.measures import measure_all
 from kubefolio.measures.promql import BY_ID
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.fit import list_misfits
@@ -13,7 +16,7 @@ from tests.model.manifests import thing
 from tests.rendering.pages.drawn import read_charts
 from tests.rendering.pages.measured import add_week, container, list_objects, show_application
 from tests.rendering.pages.rendered import read_texts
-from tests.rendering.pages.test_troubles import PRIVATE, node
+from tests.rendering.pages.test_troubles import PRIVATE, ago, node, pod
 
 
 def fail(facts, *names):
@@ -45,3 +48,22 @@ def test_a_sample_of_metrics_server_is_not_the_highest_average():
     page = show_application(fail(facts, "pod.cpu"), "shop", PRIVATE)
     assert read_texts(page, ".kf-totals b")[0] == "3 CPU"
     assert " 3 CPU" not in read_charts(page, ".kf-totals")[0].words
+
+
+def with_answers(facts, *results):
+    return replace(facts, queries=replace(facts.queries, value=results))
+
+
+def test_a_run_between_two_points_has_its_peak():
+    facts = add_week(read_objects([node("ash"), *list_objects("shop", [container()])]))
+    labels = (("namespace", "shop"), ("workload", "shop"), ("workload_type", "deployment"))
+    peak = BY_ID["workload.memory_peak"].answered((Series(labels, (Point(NOW, 7 * 2**30),)),))
+    page = show_application(with_answers(facts, BY_ID["workload.memory"].answered(()), peak), "shop", PRIVATE)
+    assert "7 GiB" in read_charts(page, ".kf-totals")[0].words
+
+
+@pytest.mark.parametrize(("hours", "counted", "amount"), [(5, 4, "at least 13"), (5, 20, "20"), (30, 4, "4")])
+def test_a_day_has_at_least_the_restarts_of_its_new_pods(hours, counted, amount):
+    objects = [pod("shop/shop", startTime=ago(hours), containerStatuses=[{"name": "shop", "restartCount": 13}])]
+    result = BY_ID["cluster.restarts"].answered((Series((), (Point(NOW, counted),)),))
+    assert measure_all(with_answers(read_objects(objects), result))["restarts.24h"].amount == amount

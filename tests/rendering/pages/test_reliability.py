@@ -122,3 +122,9 @@ def test_each_objective_of_an_incident_has_its_own_duration() -> None:
 def test_the_bar_has_only_the_part_of_an_outage_that_is_in_the_window() -> None:
     shown = view(observed((31 * DAY, 30 * DAY - 20, 0), (30 * DAY - 20, 0, 1)))
     assert "20\u00a0min</title>" in shown.budgets[0].bar
+
+
+def test_the_minutes_of_the_heading_and_the_verdict_add_up() -> None:
+    shown = view(observed((31 * DAY, 101, 1), (101, 10, 0.4), (10, 0, 1)))
+    assert shown.title == "Public services: 55 minutes down, 43 allowed"
+    assert shown.budgets[0].left == "12\u00a0min"

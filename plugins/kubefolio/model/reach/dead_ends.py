@@ -4,21 +4,22 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
 from kubefolio.core.language import mark
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
-from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
+from kubefolio.facts.gaps import NEWER_KINDS, NOT_IN_DUMP, find_gap, pick
+from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
 from kubefolio.integrations.shared.entrances import Attachment, Detachment
 from kubefolio.model.reach.wiring import Wiring, place_of
-from kubefolio.model.selection import index_selected
+from kubefolio.model.selection import index_pods, index_selected
 
 NO_POD = Missing(mark("its Service selects no pod in this cluster"), "absent")
 _NO_TARGET = Missing(mark("its Service names a target port that its pods lack"), "absent")
 DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD, _NO_TARGET)
+_APPLICATION_LABELS = ("app", "app.kubernetes.io/name", "app.kubernetes.io/instance")
 
 
 def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -> dict[Backend, Detachment]:
@@ -83,15 +84,45 @@ def _index_pods(facts: FactSet) -> Mapping[str, Sequence[Pod]]:
 
 @once
 def _find_without_workload(facts: FactSet) -> frozenset[Backend]:
-    """Return the Services that are known to select no pod template. A workload may be scaled to zero on purpose."""
+    """Return the Services that select no pod template. A workload, even an unread one, may be scaled to zero."""
     readings = pick(facts, (field for field in WORKLOAD_FIELDS if field != "jobs"))
     selected = index_selected(seen(facts.services), seen(*readings))
     unmatched = (service for service in seen(facts.services) if not selected[service.namespace, service.name])
     return frozenset(
         place_of(service)
         for service in unmatched
-        if not find_gap(*readings, namespace=service.namespace, tolerate=NEWER_KINDS)
+        if not find_gap(*readings, namespace=service.namespace, tolerate=NEWER_KINDS) or _has_own_pods(facts, service)
     )
+
+
+def _has_own_pods(facts: FactSet, service: Service) -> bool:
+    """Return whether a Service's application runs: a pod shares its label, or a pod's workload has its name."""
+    labels = {(key, value) for key, value in (*service.labels, *service.selector) if key in _APPLICATION_LABELS}
+    neighbours = _index_pods(facts).get(service.namespace, ())
+    own = [pod for pod in neighbours if pod.rules and not labels.isdisjoint(pod.rules.labels)]
+    for kind in ("Deployment", "StatefulSet", "DaemonSet", "Rollout"):
+        own += index_pods(facts).get((kind, service.namespace, service.name), ())
+    return any(pod.phase == "Running" for pod in own)
+
+
+def find_route_gap(facts: FactSet, namespace: str, ways: Sequence[Way]) -> Missing | None:
+    """Return why an application with these ways in may have a dead end that wasn't seen."""
+    gap = find_gap(facts.services, *_list_incomplete_routes(facts), namespace=namespace, tolerate=NEWER_KINDS)
+    if not gap and any(way.through for way in ways):
+        return find_gap(facts.pods, namespace=namespace, tolerate=NEWER_KINDS)
+    return gap
+
+
+@once
+def _list_incomplete_routes(facts: FactSet) -> list[Reading[object]]:
+    """Return the readings of routes that have a gap, without the custom kinds of which a dump shows no sign."""
+    incomplete = []
+    for reading in pick(facts, (*ROUTE_FIELDS, "traefik_services")):
+        is_optional = reading is not facts.ingresses and facts.custom_resource_definitions.gap()
+        gap = reading.gap()
+        if gap and not (is_optional and gap.code == NOT_IN_DUMP):
+            incomplete.append(reading)
+    return incomplete
 
 
 def _may_listen(pod: Pod, target: str) -> bool:
@@ -102,6 +133,16 @@ def _may_listen(pod: Pod, target: str) -> bool:
 def _may_select(service: Service, pod: Pod) -> bool:
     """Return whether a Service selects a pod, or the pod's labels weren't recorded."""
     return not pod.is_finished and (pod.rules is None or set(service.selector) <= set(pod.rules.labels))
+
+
+def is_cut_off(ways: Sequence[Way]) -> bool:
+    """Return whether there are ways in, and each is a dead end for all of its Services."""
+    dead = {(way.hops, backend) for way in ways if way.reason in DEAD_ENDS for backend in way.backends}
+    for way in ways:
+        ended = {backend for hops, backend in dead if hops == way.hops[-1:]}
+        if way.through and not (ended and ended.issuperset(way.backends)):
+            return False
+    return bool(dead)
 
 
 def lacks_service(way: Way) -> bool:

@@ -58,6 +58,8 @@ class Health:
     """The health of each workload, pod and controller report of the application, the worst first."""
     unread: Missing | None = None
     """Why some of the application's objects may be missing from the verdict."""
+    route_gap: Missing | None = None
+    """Why the routes of an otherwise healthy application weren't followed to its pods."""
 
     @property
     def state(self) -> HealthState:
@@ -103,11 +105,15 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
     return Shown(health, tuple(part.subject for part in parts if part.state == health.state))
 
 
-def add_dead_ends(verdict: Shown[Health] | NotKnown, ways: Sequence[Way]) -> Shown[Health] | NotKnown:
+def add_dead_ends(
+    verdict: Shown[Health] | NotKnown, ways: Sequence[Way], gap: Missing | None
+) -> Shown[Health] | NotKnown:
     """Return a verdict that's no longer healthy if a way into the application ends before its pods."""
     backends = [backend for way in ways if way.reason in DEAD_ENDS for backend in way.backends]
-    if not backends or isinstance(verdict, NotKnown) or verdict.value.status != "Healthy":
+    if isinstance(verdict, NotKnown) or verdict.value.status != "Healthy":
         return verdict
+    if not backends:
+        return Shown(replace(verdict.value, route_gap=gap), verdict.evidence) if gap else verdict
     service = Reference("Service", backends[0].namespace, backends[0].service)
     parts = (PartHealth("dead-end", service), *verdict.value.parts)
     return Shown(replace(verdict.value, parts=parts), (service,))

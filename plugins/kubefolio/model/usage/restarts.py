@@ -59,6 +59,17 @@ def count_week(
     return Restarts(of_current + of_gone, since if since > start else None, is_partial, is_unwatched)
 
 
+def count_since(pods: Iterable[Pod], start: datetime) -> int:
+    """Return the restarts that the pods' own counts prove to be after a time."""
+    number = 0
+    for pod in pods:
+        if pod.started_at and pod.started_at >= start:
+            number += pod.restarts
+        else:
+            number += _count_in_old_pod(pod, Counter(), start, has_whole_week=False)[0]
+    return number
+
+
 def _index_counters(counters: Iterable[Series], pods: Collection[Pod]) -> defaultdict[tuple[str, str], Counter[str]]:
     """Return the values of each pod by their `reason`. Of init containers, only sidecars count."""
     lasting = {size.name for pod in pods for size in pod.sizes}

@@ -21,7 +21,7 @@ from kubefolio.integrations import INTEGRATIONS
 from kubefolio.measures import CATALOGUE, Catalogue, Measurement, measure_all
 from kubefolio.measures.days import record_ranges, round_down
 from kubefolio.measures.recovery import record_recovery
-from kubefolio.model.applications import Application, list_copies
+from kubefolio.model.applications import Application, list_copies, may_have_dead_end
 from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.track_record import find_track_record
@@ -50,7 +50,7 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
     state = State(
         facts.observed_at.replace(microsecond=0),
         cluster_of(facts),
-        applications=_list_applications(world),
+        applications=_list_applications(world, last),
         versions=versions,
         owners=owners,
         regrouped=_list_regrouped(world),
@@ -106,13 +106,17 @@ def _list_deployments(facts: FactSet, last: State | None) -> Values | None:
     return record_deployments(facts, applications, last.deployments if last else None) or None
 
 
-def _list_applications(world: World) -> Values | None:
+def _list_applications(world: World, last: State | None) -> Values | None:
     if isinstance(world.applications, Missing):
         return None
-    return {
-        f"{application.name}{suffix}": f"{application.health} {application.zone}".strip()
-        for application, suffix in list_copies(world.applications)
-    }
+    earlier = last.applications if last and last.applications else {}
+    states: Values = {}
+    for application, suffix in list_copies(world.applications):
+        name = f"{application.name}{suffix}"
+        would_recover = str(earlier.get(name)).startswith(("Degraded", "Unknown"))
+        health = "Unknown" if would_recover and may_have_dead_end(application) else application.health
+        states[name] = f"{health} {application.zone}".strip()
+    return states
 
 
 def _list_regrouped(world: World) -> Values | None:
@@ -226,8 +230,8 @@ def _round(taken: Measurement) -> str | float | None:
     """Return a value rounded to what pages show; None if it's missing, partial, or from a snapshot."""
     if isinstance(taken.value, Missing) or taken.gap or any(origin.from_snapshot for origin in taken.origins):
         return None
-    if (
-        taken.bounds and taken.measure.unit == "count" and taken.value == taken.bounds.low
-    ):  # only the least that it can be
-        return None
+    if taken.bounds and taken.measure.unit == "count":
+        is_only_a_bound = taken.value == taken.bounds.low or (taken.measure.adds_up and taken.value in taken.bounds)
+        if is_only_a_bound:
+            return None
     return round_down(taken.value) if isinstance(taken.value, float) else taken.value

@@ -13,6 +13,7 @@ from kubefolio.core.errors import SourceError
 from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import NOT_IN_DUMP
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.integrations import Kind
 from kubefolio.sources.kubernetes.dump_contents import Contents, Part
@@ -98,7 +99,7 @@ class _Dump:
         if not any(part.objects or part.is_damaged for part in parts) and self._lacks_definition(kind):
             return Reading(Missing(Message("the cluster does not serve {kind}", kind=kind.label), "absent"), origin)
         if not parts and not self._is_left_out_if_empty(kind):
-            return Reading(Missing(Message("the dump has no {kind}", kind=kind.label), "not-dumped"), origin)
+            return Reading(Missing(Message(NOT_IN_DUMP, kind=kind.label), "not-dumped"), origin)
         reason = SOME_NAMESPACES
         if any(part.is_damaged for part in parts):
             reason = Missing(Message("a file of the dump with {kind} is damaged", kind=kind.label), "not-dumped")

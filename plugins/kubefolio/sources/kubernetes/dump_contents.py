@@ -40,6 +40,10 @@ class _Dated(TypedDict, total=False):
     reconciledAt: Plain
     renewTime: Plain
     startTime: Plain
+    startedAt: Plain
+    finishedAt: Plain
+    completionTime: Plain
+    lastSuccessfulTime: Plain
 
 
 class _Metadata(_Dated, total=False):
@@ -48,8 +52,15 @@ class _Metadata(_Dated, total=False):
     managedFields: list[_Dated] | None
 
 
+class _Container(TypedDict, total=False):
+    state: dict[str, _Dated]
+    lastState: dict[str, _Dated]
+
+
 class _Status(_Dated, total=False):
     conditions: list[_Dated] | None
+    containerStatuses: list[_Container] | None
+    initContainerStatuses: list[_Container] | None
 
 
 class _Outline(_Dated, total=False):
@@ -192,7 +203,10 @@ def _list_times(outline: Body) -> set[str]:
     metadata = mapping(outline.get("metadata"))
     status = mapping(outline.get("status"))
     entries = (*mappings(metadata.get("managedFields")), *mappings(status.get("conditions")))
-    places = (outline, metadata, mapping(outline.get("spec")), status, *entries)
+    places = [outline, metadata, mapping(outline.get("spec")), status, *entries]
+    for container in (*mappings(status.get("containerStatuses")), *mappings(status.get("initContainerStatuses"))):
+        for key in ("state", "lastState"):
+            places += map(mapping, mapping(container.get(key)).values())
     return {string(place[key]) for place in places for key in _TIMES.intersection(place)}
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.network import Zone
 from kubefolio.model.applications import Application
+from kubefolio.model.reach.dead_ends import is_cut_off
 from kubefolio.rendering.pages.application.floors import Floor, list_floors
 from kubefolio.rendering.pages.application.storage import Backup, describe_backup
 from kubefolio.rendering.pages.application.whereabouts import list_addresses
@@ -38,6 +39,8 @@ class Slice:
     floors: tuple[Floor, ...]
     """Exposed floors and parts come first, so the door is drawn above the very first part."""
     copy: Backup | None
+    is_cut_off: bool = False
+    """Whether no request from that zone reaches a pod."""
 
     @property
     def is_narrow(self) -> bool:
@@ -61,6 +64,7 @@ def draw_slice(world: World, one: Application) -> Slice | None:
         wall=", ".join(guards or ()),
         floors=floors,
         copy=describe_backup(world, one),
+        is_cut_off=is_cut_off([way for way in one.ways if way.is_rejected or way.zone == one.zone]),
     )
 
 

@@ -15,7 +15,7 @@ from kubefolio.measures.queries import STEP_OF_USE_S
 from kubefolio.model.applications import Application
 from kubefolio.model.usage.peaks import Peaks
 from kubefolio.model.usage.pods import list_running
-from kubefolio.rendering.components.chart import Mark, draw_chart
+from kubefolio.rendering.components.chart import Mark, Window, draw_chart
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, read_amount
 from kubefolio.rendering.pages.metrics.rankings import list_measured_volumes
@@ -38,14 +38,16 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
     window = world.find_week(STEP_OF_USE_S)
     running = list_running(application.pods) if world.site.shows_gaps else []
     for resource, use in zip((CPU, MEMORY), world.usage[application], strict=False):
-        if use.step_s and not isinstance(use.points, Missing):
+        if use.step_s:
             now = read_amount(resource, world.current_usage.get(application))
             amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
             title = tr_known(use.title)
-            points = use.points
+            points = () if isinstance(use.points, Missing) else use.points
             if resource is CPU and world.partly_watched:
                 points = tuple(point for point in points if point.at not in world.partly_watched)
             peaks = world.peaks.get((application, resource.name))
+            if peaks and not points:  # a short job runs between two points
+                points = (max(peaks.points, key=lambda point: point.value),)
             if now and resource is CPU and world.current_usage[application].source != "Prometheus":
                 now = None  # metrics-server's sample is too short to compare with averages
             if peaks and now:
@@ -55,8 +57,11 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
             marks = list(_list_marks(resource, running))
             if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks):
                 yield UsageChart(title, amount, "", drawing)
-    if not (world.volume_weeks and application.claims):
-        return
+    if world.volume_weeks and application.claims:
+        yield from _chart_fullest_volume(world, application, window)
+
+
+def _chart_fullest_volume(world: World, application: Application, window: Window) -> Iterator[UsageChart]:
     volume = max(list_measured_volumes(world, application), key=lambda volume: volume.fullness, default=None)
     if volume and (week := world.volume_weeks.get((volume.claim.namespace, volume.claim.name))):
         detail = tr("of {size}", size=format_size(volume.measured_size))

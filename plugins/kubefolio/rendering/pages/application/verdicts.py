@@ -49,7 +49,11 @@ def _describe_look(health: Health) -> str:
     if desired := sum(part.desired for part in health.parts):
         ready = sum(min(part.ready, part.desired) for part in health.parts)
         note = tr("{count} of {whole} pods ready.", count=ready, whole=desired)
-    return _add_unread(note, health.unread)
+    if health.route_gap:
+        note += " " + tr("Its routes weren't checked.")
+    for gap in dict.fromkeys((health.route_gap, health.unread)):
+        note = _add_unread(note, gap)
+    return note
 
 
 def _add_unread(note: str, unread: Missing | None) -> str:

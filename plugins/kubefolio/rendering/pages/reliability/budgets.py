@@ -108,13 +108,14 @@ def list_budgets(
             continue
         availability = availabilities[objective]
         is_met = objective.is_met(availability)
+        left_min = window.shown_budget_min - window.shown_down_min
         yield Budget(
             title=title,
             bar=_draw_bar(window, outages[objective], scale),
             share=(availability.as_range() if is_met is None else availability).amount,
             target=format_percent(objective.target),
             verdict=_TONES[is_met],
-            left=describe_minutes(abs(window.left_bounds.low if is_met else window.left_min)),
+            left=describe_minutes(max(0, left_min - window.unobserved_min) if is_met else abs(left_min)),
             note=availability.note,
             scope=availability.scope,
             is_range=is_met is None or availability.form == "range",
