@@ -124,7 +124,7 @@ def test_an_application_has_one_state(seed):
     assert listed == on_map
     for name in IMAGES:
         (heading,) = texts(parse(seed, f"applications/{name}"), "h1")
-        assert heading.endswith(f"{name} is {listed[name].lower()}")
+        assert heading.replace("isn't", "is not").endswith(f"{name} is {listed[name].lower()}")
     healthy = re.search(r"(\d+)( of \d+)? healthy", texts(parse(seed, "map"), "header p")[0])
     assert int(healthy[1]) == list(listed.values()).count("Healthy")
 
