@@ -56,6 +56,7 @@ PLAIN_LABELS = frozenset(
         "le",
         "method",
         "mode",
+        "restart_policy",
         "model_name",
         "owner_kind",
         "phase",
