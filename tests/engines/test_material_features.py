@@ -20,12 +20,13 @@ def test_zensical_shows_tags_dates_the_edit_link_and_blocks_too(tmp_path):
 @pytest.mark.slow
 def test_a_site_with_static_i18n_and_a_blog_builds(tmp_path):
     site = write_site(tmp_path, ("blog", "i18n"), look=True)
-    site.write("docs/shop.md", '# Shop\n\n<a class="md-button">Buy</a>\n')
+    site.write("docs/shop.md", '---\nstatus: new\n---\n# Shop\n\n<a class="md-button">Buy</a>\n')
     outcome = build(site, "--no-strict")  # those two warn about each other
     assert outcome.code == 0, outcome.output
     assert find_missing(tmp_path / "site", "i18n", look=True) == []
     assert "/es/applications/</loc>" in site.read("site/sitemap.xml")
     assert "the class 'md-button' in docs/shop.md: not used" in outcome.output
+    assert "'status' in the front matter of docs/shop.md" in outcome.output
 
 
 @pytest.mark.parametrize(

@@ -83,9 +83,13 @@ def test_a_warning_is_printed_when_it_appears_and_when_it_returns(served):
     assert counts == [1, 1, 1, 2]
 
 
-def test_invalid_front_matter_is_on_its_page(served):
-    build_with(served, "rack.md", f"---\ntitle: Backups: how to\n---\n{GOOD}")
-    assert "not valid YAML" in read_box(served, "rack/")
+@pytest.mark.parametrize(
+    ("line", "message"), [("title: Backups: how to", "not valid YAML"), ("template: gone.html", "no template")]
+)
+def test_invalid_front_matter_is_on_its_page(served, line, message):
+    build_with(served, "rack.md", f"---\n{line}\n---\n{GOOD}")
+    assert message in read_box(served, "rack/")
+    assert read_box(served, "shelf/") == ""
     build_with(served, "rack.md", GOOD)
 
 

@@ -72,3 +72,14 @@ def name_unstyled(pages: Mapping[str, str]) -> str:
         for name in _COMPONENT.findall(html):
             first_page.setdefault(name, path)
     return ", ".join(f"the class '{name}' in docs/{path}" for name, path in first_page.items())
+
+
+def name_unused_metadata(pages: Mapping[str, Mapping[str, Any]]) -> str:
+    """Return the keys that only Material shows, each with the first page that has it, given front matter by path."""
+    first_page: dict[str, str] = {}
+    for path, front in pages.items():
+        if front.get("status") in ("new", "deprecated"):
+            first_page.setdefault("status", path)
+        if front.get("links") and front.get("template") == "blog-post.html":
+            first_page.setdefault("links", path)
+    return ", ".join(f"'{key}' in the front matter of docs/{path}" for key, path in first_page.items())

@@ -10,6 +10,7 @@ from ipaddress import ip_address
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from jinja2 import Environment, TemplateNotFound
 from markupsafe import Markup
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
@@ -46,6 +47,7 @@ def keep_building_after_mistakes(config: MkDocsConfig) -> None:
     if macros := config.plugins.get("macros"):
         macros.config["on_error_fail"] = False  # it would end the server
     internals.run_first(config, "pre_page", _guard_rendering)
+    config.plugins.events["env"].append(_drop_missing_templates)
     vars(config.plugins)["on_page_markdown"] = _run_markdown_plugins
 
 
@@ -76,6 +78,16 @@ def _guard_rendering(page: Page, **_: object) -> None:
 
     if source := find_source(page):
         vars(page)["render"] = partial(render, source)
+
+
+def _drop_missing_templates(env: Environment, *, files: Files, **_: object) -> None:
+    for file in files:
+        if file.page and (name := file.page.meta.get("template")):
+            try:
+                env.get_template(str(name))
+            except TemplateNotFound:
+                log.error("docs/%s: the theme has no template '%s'", file.src_uri, name)  # noqa: TRY400
+                del file.page.meta["template"]
 
 
 def find_failure(records: Iterable[Logged]) -> str:

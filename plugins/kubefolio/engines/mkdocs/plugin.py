@@ -53,7 +53,7 @@ from kubefolio.engines.mkdocs.theme import (
     translate_templates,
 )
 from kubefolio.engines.mkdocs.unpublished import exclude_unpublished
-from kubefolio.engines.unused_options import UNUSED, name_unstyled
+from kubefolio.engines.unused_options import UNUSED, name_unstyled, name_unused_metadata
 from kubefolio.pipeline.address import choose_address
 from kubefolio.pipeline.content import Content, walk_nav
 from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages, prune_nav
@@ -389,6 +389,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             other_plugins.share_look(env, config)
             own_pages = [file.page for file in files if file.page and not file.generated_by]
             self._report_unused(name_unstyled({page.file.src_uri: page.content or "" for page in own_pages}))
+            usual_pages = (page for page in own_pages if not self.content.portfolio.is_laid_out(page.file.src_uri))
+            self._report_unused(name_unused_metadata({page.file.src_uri: page.meta for page in usual_pages}))
         else:
             add_versions(config, list_versions(self.content.made))
         env.globals["kubefolio"] = {

@@ -165,8 +165,12 @@ class PreviewBuilder:
             with self._log.rebuilding():
                 self._build()
         except (Exception, SystemExit) as error:  # noqa: BLE001  # MkDocs would hold back all requests from now on
-            _log_failure(error)
-            self._boxes.failure = list_messages(self._log.list_records(), logging.ERROR) or [str(error)]
+            texts = list_messages(self._log.list_records(), logging.ERROR)
+            if not (texts and isinstance(error, Abort)):
+                texts.append(f"{type(error).__name__}: {error}")
+            if texts != self._boxes.failure:
+                _log_failure(error)
+            self._boxes.failure = texts
             log.error("the build stopped, so the preview shows the last good version")  # noqa: TRY400
             clean_directory(str(self._site))
             shutil.copytree(self._last_good, self._site, symlinks=True, dirs_exist_ok=True)

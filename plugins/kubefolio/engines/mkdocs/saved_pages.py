@@ -90,7 +90,7 @@ def _list_saved(before: Inputs, now: Inputs) -> Iterator[tuple[str, str]]:
             raise NeedsBuildError("a file is new, gone, or not a page")
         text = _decode(new)
         if _outline(_decode(old), file.name) != _outline(text, file.name):
-            raise NeedsBuildError("a page's title, front matter, results or blocks have changed")
+            raise NeedsBuildError("a change can affect other pages, as a title, a block or a page's first text can")
         yield str(file), text
 
 
