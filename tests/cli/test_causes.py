@@ -24,6 +24,8 @@ OPERATOR = deployment(
 UP = Target(is_up=True, drops_series=False, namespace="tools", service="tool", pod="tool-1")
 DOWN = UP._replace(is_up=False)
 OTHER = UP._replace(namespace="watch", service="operator", pod="operator-1")
+PROBE = Target(is_up=False, drops_series=False, job="web", instance="https://blog.example.net")
+STOPPED_GATUS = deployment("up/gatus", "ghcr.io/twin/gatus:v5") | {"status": {"readyReplicas": 0}}
 POLICY = thing("networking.k8s.io/v1", "NetworkPolicy", "tools/closed", {"podSelector": {}, "policyTypes": ["Ingress"]})
 PRIVILEGED = thing("v1", "Namespace", "/tools", labels={"pod-security.kubernetes.io/enforce": "privileged"})
 
@@ -78,6 +80,12 @@ def diagnose(exporter, *parts):
         ("cloudnative-pg", [tool("ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0"), UP], "no pods", "PodMonitor"),
         ("probes", [tool("ghcr.io/twin/gatus:v5")], "metrics: true", "blackbox"),
         ("probes", [tool("louislam/uptime-kuma:2")], "API keys", "blackbox"),
+        ("probes", [tool(BLACKBOX), PROBE], "is down: https://blog", "No ServiceMonitor"),
+        ("probes", [tool(BLACKBOX), deployment("up/gatus", "ghcr.io/twin/gatus:v5"), PROBE], "is down", "Gatus"),
+        ("longhorn", [tool(), PROBE], "No ServiceMonitor", "is down"),
+        ("probes", [tool(BLACKBOX), STOPPED_GATUS], "targets:", "Gatus"),
+        ("longhorn", [tool(), UP._replace(drops_series=True)], "may be switched off", "Keep these"),
+        ("traefik", [tool("traefik:v3.5.0")], "serviceMonitor.enabled", "addRoutersLabels"),
         ("probes", [tool(BLACKBOX)], "targets:", "Install"),
         ("probes", [tool(BLACKBOX), monitor(), UP], "targets:", "Install"),
         ("probes", [tool(BLACKBOX), monitor(), DOWN], "is down", "targets:"),

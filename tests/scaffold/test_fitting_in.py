@@ -6,13 +6,14 @@ import pytest
 import yaml
 
 from benchmarks.facts import read_objects
+from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.cli.deploy.add import TargetCluster, add_deploy
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.scaffold.entrances import list_entrances
 from kubefolio.scaffold.placement import plan_placement
 from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
 from kubefolio.sources.kubernetes.client import KubernetesSettings
-from tests.model.manifests import thing
+from tests.model.manifests import deployment, service, thing
 from tests.model.reach import TUNNEL
 
 ADDRESS = "me.example.net"
@@ -176,8 +177,49 @@ def test_an_ingress_route_on_both_entry_points_gets_a_copy_of_the_redirect(read)
 
 
 def test_the_twin_that_only_redirects_is_not_the_model(read):
-    values = plan(read(TO_HTTPS, ingress_route("a", "web"), ingress_route("b", "websecure", tls={}))).values
-    assert values["ingressRoute"]["entryPoints"] == ["websecure"]
+    cluster = read(TO_HTTPS, ingress_route("a", "web"), ingress_route("b", "websecure", tls={}))
+    assert [entrance.name for entrance in list_entrances(cluster.facts, ADDRESS)] == ["websecure"]
+    middleware, twin = plan(cluster).values["extraObjects"]
+    (rule,) = twin["spec"]["routes"]
+    assert twin["spec"]["entryPoints"] == ["web"]
+    assert (rule["match"], rule["middlewares"]) == (f"Host(`{ADDRESS}`)", [middleware["metadata"]])
+
+
+@pytest.mark.parametrize(
+    ("hosts", "section", "is_copied"),
+    [
+        (["wiki.example.net"], "secure", True),
+        (["wiki.example.net"], "plain", False),
+        (["*.example.net"], "secure", False),
+        ([], "secure", False),
+    ],
+)
+def test_the_site_gets_a_redirect_where_each_host_has_its_own(read, hosts, section, is_copied):
+    filters = [{"type": "RequestRedirect", "requestRedirect": {"scheme": "https", "statusCode": 301}}]
+    redirect = route("redirect", "plain")
+    redirect["spec"] |= {"hostnames": hosts, "rules": [{"filters": filters}]}
+    values = plan(read(gateway(SECURE), redirect, route("wiki", section))).values
+    specs = [copy["spec"] for copy in values.get("extraObjects", ())]
+    copies = [(spec["hostnames"], spec["parentRefs"][0]["sectionName"], spec["rules"][0]["filters"]) for spec in specs]
+    assert copies == ([([ADDRESS], "plain", filters)] if is_copied else [])
+
+
+@pytest.mark.parametrize(
+    ("right", "busier", "address"),
+    [("external", "main", "10.0.0.2"), ("main", "internal", "10.0.0.2"), ("main", "vpn", "100.101.1.2")],
+)
+def test_init_and_doctor_prefer_the_same_gateway(read, right, busier, address):
+    objects = [
+        thing(API, "Gateway", f"edge/{name}", {"listeners": [SECURE]}, status={"addresses": [{"value": value}]})
+        for name, value in {right: "10.0.0.1", busier: address}.items()
+    ]
+    for name, parent in {"blog": right, "wiki": busier, "vault": busier}.items():
+        attached = route(name, "secure")
+        attached["spec"]["parentRefs"][0]["name"] = parent
+        objects += [attached, deployment(f"apps/{name}", "example/app:1"), service(f"apps/{name}")]
+    cluster = read(*objects)
+    assert plan(cluster).values["gateway"]["name"] == right
+    assert f'internet: ["gateway/edge/{right}"]' in list(examine_exposure(cluster.facts, ""))[-1].text
 
 
 def test_a_class_that_was_not_read_is_not_shared(read):

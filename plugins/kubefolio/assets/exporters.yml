@@ -92,6 +92,7 @@
       without_operator: "Set metrics: true in its configuration, and add a scrape job for its pods"
     - name: Blackbox exporter
       job: blackbox
+      is_prober: true
       pod_images: [prometheus/blackbox-exporter]
       series: probe_success
       advice: &targets |-
@@ -115,10 +116,9 @@
   gives: requests, response times and errors
   measures: [traffic.*]
   advice: >-
-    In its chart, under metrics.prometheus, set service.enabled, serviceMonitor.enabled, disableAPICheck and addRoutersLabels to true.
+    In its chart, under metrics.prometheus, set service.enabled, serviceMonitor.enabled and disableAPICheck to true.
     Traffic counts from the next midnight UTC
   labels: metrics.prometheus.serviceMonitor.additionalLabels
-  without_operator: "In its chart, set metrics.prometheus.addRoutersLabels: true, and add a scrape job for its pods"
 
 # Both counters appear with the first request. Before it, there's nothing to advise.
 - id: traefik-routers
@@ -127,7 +127,7 @@
   series: traefik_router_requests_total or (vector(1) unless on () traefik_service_requests_total)
   problem: Traefik has no router metrics
   gives: server errors
-  advice: "In its chart, set metrics.prometheus.addRoutersLabels: true. If it's set, a filter drops traefik_router_requests_total"
+  advice: "Check that its chart has metrics.prometheus.addRoutersLabels: true. If so, a filter drops traefik_router_requests_total"
 
 - id: envoy-gateway
   name: Envoy Gateway

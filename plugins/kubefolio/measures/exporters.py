@@ -50,12 +50,14 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The labels of the pods with the metrics, if `images` are those of their controller."""
     is_daemon_set: bool = False
     """Whether only its DaemonSet has the metrics, although other workloads have its image."""
-    if_up: str = "A filter may drop the series, or there was nothing to count yet"
+    if_up: str = "The series may be switched off or filtered out, or there was nothing to count yet"
     """Why a target that's up may lack the series."""
     without_operator: str = "Add a scrape job for its pods"
     """What replaces `advice` in a cluster that can't have monitors."""
     if_installed: tuple[dict[str, object], ...] = ()
     """For each tool that can export the series, the fields that differ if that tool is in the cluster."""
+    is_prober: bool = False
+    """Whether its targets are named after what it probes, rather than after its pods."""
 
     @property
     def query(self) -> Query:

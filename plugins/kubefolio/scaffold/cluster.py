@@ -18,6 +18,7 @@ from kubefolio.sources.prometheus.discovery import list_candidates
 
 _RESOURCES = {
     "Gateway": ("gateway.networking.k8s.io", "v1", "gateways"),
+    "HTTPRoute": ("gateway.networking.k8s.io", "v1", "httproutes"),
     "Ingress": ("networking.k8s.io", "v1", "ingresses"),
     "IngressRoute": ("traefik.io", "v1alpha1", "ingressroutes"),
     "StorageClass": ("storage.k8s.io", "v1", "storageclasses"),

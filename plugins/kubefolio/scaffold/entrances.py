@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
@@ -14,6 +14,7 @@ from kubefolio.facts.network import GatewayListener, Route
 from kubefolio.facts.routing import Middleware
 from kubefolio.integrations.traefik.middlewares import find_chain
 from kubefolio.model.applications import applications
+from kubefolio.model.reach.suggestions import rate_entrance
 from kubefolio.model.zones import locate
 
 
@@ -29,6 +30,8 @@ class Entrance:
     listeners: tuple[GatewayListener, ...] = ()
     redirects: tuple[tuple[Route, Middleware], ...] = ()
     """The routes that one of Traefik's middlewares redirects to HTTPS."""
+    twins: tuple[Route, ...] = ()
+    """The IngressRoutes without TLS that only redirect to one of `routes`."""
 
     @property
     def label(self) -> str:
@@ -75,11 +78,11 @@ def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
         *_group_routes(located, "IngressRoute", seen(located.ingress_routes)),
     ]
 
-    def rank(entrance: Entrance) -> tuple[bool, int, int, bool]:
+    def rank(entrance: Entrance) -> tuple[bool, int, int, int, bool]:
         neighbours = sum(map(_serves_application, entrance.list_neighbours(address)))
         serving = sum(map(_serves_application, entrance.routes))
         has_tls = any(route.tls for route in entrance.routes)  # their twins without TLS usually redirect
-        return entrance.is_public, neighbours, serving, has_tls
+        return entrance.is_public, rate_entrance(facts, entrance.name), neighbours, serving, has_tls
 
     return sorted(entrances, key=rank, reverse=True)
 
@@ -98,15 +101,26 @@ def _group_routes(
     facts: FactSet, kind: Literal["Ingress", "IngressRoute"], routes: tuple[Route, ...]
 ) -> list[Entrance]:
     groups = defaultdict[str, list[Route]](list)
+    plain = [route for route in routes if kind == "IngressRoute" and not route.tls]
+    twins = [route for route, _ in _list_redirects(facts, plain) if _has_secure_twin(route, routes)]
     for route in routes:
+        if route in twins:
+            continue
         if route.hosts or kind == "Ingress":  # Traefik's dashboard has no host
             groups[",".join(route.parents)].append(route)
     entrances = []
     for name, members in groups.items():
         is_public = any(route.zone == "internet" for route in members)
         redirects = tuple(_list_redirects(facts, members))
-        entrances.append(Entrance(kind, name, tuple(members), is_public, redirects=redirects))
+        own_twins = tuple(twin for twin in twins if _has_secure_twin(twin, members))
+        entrances.append(Entrance(kind, name, tuple(members), is_public, redirects=redirects, twins=own_twins))
     return entrances
+
+
+def _has_secure_twin(route: Route, others: Sequence[Route]) -> bool:
+    """Return whether a route with TLS serves the same host to the same visitors. A tunnel may only use plain HTTP."""
+    secure = (other for other in others if other.tls and set(other.hosts) & set(route.hosts))
+    return any(other.zone == "internet" or route.zone != "internet" for other in secure)
 
 
 def _list_redirects(facts: FactSet, routes: list[Route]) -> Iterator[tuple[Route, Middleware]]:

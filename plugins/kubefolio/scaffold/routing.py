@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import field, replace
 from fnmatch import fnmatchcase
+from itertools import chain
 from statistics import multimode
 from typing import Any
 
@@ -33,6 +34,9 @@ SHARED_ANNOTATIONS = (
 )
 """Annotations that describe the entrance. Others, such as a login, belong to one application."""
 _NAME_LABEL = "kubernetes.io/metadata.name"
+_GATEWAY_API = "gateway.networking.k8s.io"
+_TRAEFIK_API = "traefik.io/v1alpha1"
+_REDIRECT_NAME = "site-to-https"
 
 
 @frozen
@@ -51,13 +55,60 @@ def plan_routing(entrance: Entrance, address: str, namespace: str, cluster: Kube
     """Return how to expose an address through an entrance. `cluster` is asked for details that facts don't have."""
     if entrance.kind == "Gateway":
         gateway = read_object(cluster, "Gateway", *entrance.name.split("/"))
-        return _plan_http_route(entrance, gateway, address, namespace)
+        routing = _plan_http_route(entrance, gateway, address, namespace)
+        if gateway and (redirects := _read_host_redirects(entrance, address, namespace, cluster)):
+            return _add_http_redirect(routing, gateway, _list_listeners(entrance, address), redirects[0], namespace)
+        return routing
     model = max(entrance.list_models(address) or entrance.routes, key=lambda route: route.tls)
     redirect = next((middleware for route, middleware in entrance.redirects if route is model), None)
     manifest = read_object(cluster, entrance.kind, model.namespace, model.name)
     if entrance.kind == "Ingress":
         return _plan_ingress(model, manifest, namespace, redirect)
-    return _plan_ingress_route(model, manifest, address, redirect)
+    return _plan_ingress_route(model, manifest, address, redirect, entrance.twins)
+
+
+def _read_host_redirects(
+    entrance: Entrance, address: str, namespace: str, cluster: KubernetesSettings | None
+) -> list[dict[str, Any]]:
+    """Return the neighbours' redirects to HTTPS as HTTPRoute specs for an address; none if one already covers it."""
+    specs = []
+    for route in entrance.routes:
+        if route.backends or route.namespace == namespace:
+            continue
+        manifest = read_object(cluster, "HTTPRoute", route.namespace, route.name)
+        rules = manifest.get("spec", {}).get("rules") or ()
+        for step in chain.from_iterable(rule.get("filters") or () for rule in rules):
+            redirect = {"statusCode": 302, **step.get("requestRedirect", {})}  # Argo CD compares defaults too
+            if redirect.get("scheme") != "https" or redirect.keys() & {"hostname", "path"}:
+                continue
+            if any(fnmatchcase(address, host) for host in route.hosts or ("*",)):
+                return []
+            matches = [{"path": {"type": "PathPrefix", "value": "/"}}]
+            filters = [step | {"requestRedirect": redirect}]
+            specs.append({"hostnames": [address], "rules": [{"matches": matches, "filters": filters}]})
+    return specs
+
+
+def _add_http_redirect(
+    routing: Routing, gateway: dict[str, Any], listeners: list[GatewayListener], spec: dict[str, Any], namespace: str
+) -> Routing:
+    """Add an HTTPRoute with a redirect's spec on the HTTP listener, if the site is only served over HTTPS."""
+    own = routing.values["gateway"]
+    plain = [listener.name for listener in listeners if listener.protocol == "HTTP"]
+    if routing.warning or own.get("sectionName") in (None, *plain):
+        return routing
+    manifests = {listener.get("name", ""): listener for listener in gateway["spec"]["listeners"]}
+    labels = _find_required_labels(manifests.get(plain[0], {}), own["namespace"], namespace) if plain else None
+    if labels is None:
+        return replace(routing, warning="The site has no redirect to HTTPS: no HTTP listener accepts its routes")
+    parent = {"group": _GATEWAY_API, "kind": "Gateway", "name": own["name"], "namespace": own["namespace"]}
+    parents = {"parentRefs": [parent | {"sectionName": plain[0]}]}
+    route = _build_redirect(f"{_GATEWAY_API}/v1", "HTTPRoute", parents | spec)
+    return Routing(routing.values | {"extraObjects": [route]}, routing.namespace_labels | labels)
+
+
+def _build_redirect(api_version: str, kind: str, spec: dict[str, Any]) -> dict[str, Any]:
+    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": _REDIRECT_NAME}, "spec": spec}
 
 
 def _plan_http_route(entrance: Entrance, gateway: dict[str, Any], address: str, namespace: str) -> Routing:
@@ -162,7 +213,9 @@ def _plan_ingress(model: Route, manifest: dict[str, Any], release: str, redirect
     return Routing({"ingress": ingress}, warning=warning, model=model)
 
 
-def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str, redirect: Middleware | None) -> Routing:
+def _plan_ingress_route(
+    model: Route, manifest: dict[str, Any], address: str, redirect: Middleware | None, twins: tuple[Route, ...]
+) -> Routing:
     tls = manifest.get("spec", {}).get("tls") or {}
     route = {
         "enabled": True,
@@ -177,9 +230,16 @@ def _plan_ingress_route(model: Route, manifest: dict[str, Any], address: str, re
     if "secretName" in tls:
         warning = f"The site has no certificate of its own. Check that one of Traefik's covers {address}"
     values: dict[str, Any] = {"ingressRoute": route}
+    middleware = _build_redirect(_TRAEFIK_API, "Middleware", {"redirectScheme": {"scheme": "https", "permanent": True}})
     if redirect and not model.tls and len(model.parents) != 1:  # a copy, because Traefik may refuse another namespace's
-        route["middlewares"] = [{"name": redirect.name}]
-        kind = {"apiVersion": "traefik.io/v1alpha1", "kind": "Middleware"}
-        spec = {"redirectScheme": {"scheme": "https", "permanent": True}}
-        values["extraObjects"] = [{**kind, "metadata": {"name": redirect.name}, "spec": spec}]
+        route["middlewares"] = [{"name": _REDIRECT_NAME}]
+        values["extraObjects"] = [middleware]
+    elif twins and model.tls:
+        rule = {"kind": "Rule", "match": f"Host(`{address}`)", "middlewares": [{"name": _REDIRECT_NAME}]}
+        rule["services"] = [{"kind": "TraefikService", "name": "noop@internal"}]
+        twin = _build_redirect(_TRAEFIK_API, "IngressRoute", {"entryPoints": list(twins[0].parents), "routes": [rule]})
+        twin["metadata"]["annotations"] = _copy_annotations(manifest)
+        if class_name:
+            twin["spec"]["ingressClassName"] = class_name
+        values["extraObjects"] = [middleware, twin]
     return Routing(values, warning=warning, model=model)

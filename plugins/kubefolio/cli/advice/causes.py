@@ -29,7 +29,7 @@ class Diagnosis:
     def __init__(self, facts: FactSet, exporter: Exporter, targets: Sequence[Target], kubectl: str = "kubectl") -> None:
         tools = (replace(exporter, **fields) for fields in exporter.if_installed)
         installed = [tool for tool in tools if _list_workloads(facts, tool)]
-        self._exporter = max(installed, key=partial(_is_scraped, facts, targets), default=exporter)
+        self._exporter = max(installed, key=partial(_rank_tool, facts, targets), default=exporter)
         self._kubectl = kubectl
         self._facts = facts
         self._workloads = _list_workloads(facts, self._exporter)
@@ -37,7 +37,7 @@ class Diagnosis:
         self._targets = list(filter(self._is_own, targets))
 
     def _is_own(self, target: Target) -> bool:
-        if any(_scrapes(self._facts, target, workload) for workload in self._workloads):
+        if _is_target_of(self._facts, self._exporter, self._workloads, target):
             return True
         if target.pod and (self._workloads or self._exporter.pod_labels):
             return False
@@ -49,7 +49,7 @@ class Diagnosis:
         if not exporter.job:
             problem = exporter.problem or f"has no metrics of {exporter.name}"
             lines = list(self._advise_monitor()) if exporter.labels else [exporter.advice]
-        elif self._workloads and not any(map(self._has_pods, self._workloads)):
+        elif self._workloads and not any(_has_pods(self._facts, workload) for workload in self._workloads):
             problem = f"{exporter.name} is installed, but has no ready pods"
             lines = list(self._explain_no_pods(max(self._workloads, key=lambda workload: workload.desired)))
         elif lines := list(self.explain_down()):
@@ -98,9 +98,6 @@ class Diagnosis:
                 policies = shorten(sorted({policy.name for policy in isolation.closed_by}), _MAX_NAMED)
                 yield f"Check that a network policy in {workload.namespace} lets Prometheus in. These apply: {policies}"
 
-    def _has_pods(self, workload: Workload) -> bool:
-        return bool(workload.ready) or any(not pod.reason for pod in list_running_pods(self._facts, workload))
-
     def _explain_no_pods(self, workload: Workload) -> Iterator[str]:
         name = _name(workload)
         if not workload.desired:
@@ -120,10 +117,9 @@ class Diagnosis:
             yield f"{self._kubectl} label --overwrite namespace {workload.namespace} {label}"
 
     def _explain_dropped(self) -> Iterator[str]:
+        yield f"Its target is up. {self._exporter.if_up}"
         if any(target.drops_series for target in self._targets):
-            yield "Its target is up, and metric relabeling drops some of its series. Keep these"
-        else:
-            yield f"Its target is up. {self._exporter.if_up}"
+            yield "Its metric relabeling drops some series, but Prometheus doesn't report which"
         yield from name_values(self._facts, self._exporter.needs, is_scraped=True)
 
     def _explain_no_workload(self) -> Iterator[str]:
@@ -216,8 +212,20 @@ def _scrapes(facts: FactSet, target: Target, workload: Workload) -> bool:
     return target.pod in pods or any(service.name == target.service for service in _list_services(facts, workload))
 
 
-def _is_scraped(facts: FactSet, targets: Sequence[Target], exporter: Exporter) -> bool:
-    return any(_scrapes(facts, target, workload) for workload in _list_workloads(facts, exporter) for target in targets)
+def _is_target_of(facts: FactSet, exporter: Exporter, workloads: Sequence[Workload], target: Target) -> bool:
+    is_probe = "://" in target.instance or target.job.startswith("probe/")
+    return (exporter.is_prober and is_probe) or any(_scrapes(facts, target, workload) for workload in workloads)
+
+
+def _has_pods(facts: FactSet, workload: Workload) -> bool:
+    return bool(workload.ready) or any(not pod.reason for pod in list_running_pods(facts, workload))
+
+
+def _rank_tool(facts: FactSet, targets: Sequence[Target], exporter: Exporter) -> tuple[bool, bool]:
+    """Return whether an exporter has running pods, and whether it has targets."""
+    workloads = _list_workloads(facts, exporter)
+    has_targets = any(_is_target_of(facts, exporter, workloads, target) for target in targets)
+    return any(_has_pods(facts, workload) for workload in workloads), has_targets
 
 
 def _list_monitors(facts: FactSet, workload: Workload) -> Iterator[Monitor]:

@@ -22,7 +22,13 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PRIVATE_MODE
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.reach.statements import format_option, name_entry
-from kubefolio.model.reach.suggestions import looks_private, name_exactly, suggest_option
+from kubefolio.model.reach.suggestions import (
+    list_tailnet_entrances,
+    looks_private,
+    name_exactly,
+    rate_entrance,
+    suggest_option,
+)
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import has_only_git, locate, state_exposure, survey_of
 from kubefolio.sources.kubernetes.tunnels import list_connectors
@@ -51,7 +57,7 @@ def examine_exposure(facts: FactSet, area: str, *, can_ask_tunnels: bool = False
             lines.append(_STRAIGHT)
         lines.append(f"Move what's private to 'network', and put this line {place}")
         yield Finding("warning", "\n".join(lines), area)
-    elif entrances := _list_entrances(_list_forwardable(facts)):
+    elif entrances := _list_likeliest_entrances(facts, _list_forwardable(facts)):
         advice = f"If your router forwards a port, put this line {place_line(format_option(entrances))}"
         yield Finding("ok", f"nothing leads in from the internet. {advice}", area)
 
@@ -203,6 +209,7 @@ def _list_forwardable(facts: FactSet) -> list[Way]:
         ways += application.ways
     if facts.exposure or any(way.zone == "internet" for way in ways):
         return []
+    ways = [way for way in ways if way.entrance not in list_tailnet_entrances(facts)]
     return [way for way in ways if way.zone == "network" and way.hosts and way.through not in ("service", "tailnet")]
 
 
@@ -230,5 +237,6 @@ def _list_unknown_ways(facts: FactSet) -> list[Way]:
     return ways
 
 
-def _list_entrances(ways: list[Way]) -> list[str]:
-    return sorted(set(map(name_entry, ways)))
+def _list_likeliest_entrances(facts: FactSet, ways: list[Way]) -> list[str]:
+    ratings = {name_entry(way): rate_entrance(facts, way.entrance) for way in ways}
+    return sorted(entry for entry, rating in ratings.items() if rating == max(ratings.values()))

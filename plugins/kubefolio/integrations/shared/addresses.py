@@ -11,6 +11,7 @@ PRIVATE_RANGES = """
 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 169.254.0.0/16 127.0.0.0/8 fc00::/7 fe80::/10 ::1/128
 """
 PRIVATE = tuple(map(ip_network, PRIVATE_RANGES.split()))
+_TAILNET = (ip_network("100.64.0.0/10"), ip_network("fd7a:115c:a1e0::/48"))
 HOSTS: tuple[tuple[re.Pattern[str], Zone], ...] = (
     (re.compile(r".*\.svc(\.[\w.-]+)?|.*\.cluster\.local"), "inside"),
     (re.compile(r"internal-.*\.elb\.amazonaws\.com(\.cn)?|.*\.ts\.net"), "network"),
@@ -41,6 +42,14 @@ def _zone_of_host(host: str, scheme: str) -> Zone:
         if pattern.fullmatch(host):
             return zone
     return SCHEMES.get(scheme, "unknown")
+
+
+def is_tailnet_address(address: str) -> bool:
+    """Return whether an IP address or a host name is of the kind that Tailscale assigns."""
+    try:
+        return any(ip_address(address) in network for network in _TAILNET)
+    except ValueError:
+        return address.endswith(".ts.net")
 
 
 def split_list(*annotations: str | None) -> tuple[Text, ...]:

@@ -33,7 +33,7 @@ MAY_BE_FORWARDED = Missing("its address is private, but its name suggests that a
 _MAY_MATCH = Missing("its route names no exact host, and may match one that the internet reaches", "undecidable")
 _MAY_SHARE = Missing("its controller may also serve it at an entrance that is more open", "undecidable")
 _MAY_BE_OPEN = ("internet", "unknown")
-_OUTWARD_NAME = re.compile(r"\b(external|public)\b[^/]*$")
+OUTWARD_NAME = re.compile(r"\b(external|public)\b[^/]*$")
 _WITHOUT_HOSTS = ("TCPRoute", "UDPRoute", "IngressRouteTCP", "IngressRouteUDP")
 _STATED_OPEN = Way("internet", is_stated=True)
 
@@ -132,7 +132,7 @@ class RouteJudge:
 
         False if a tunnel may explain the name, or if the owner has set `exposure.internet`.
         """
-        if self._statements.lists_internet or not _OUTWARD_NAME.search(entrance.name):
+        if self._statements.lists_internet or not OUTWARD_NAME.search(entrance.name):
             return False
         return not self._wiring.tunnels.hidden and not self._wiring.has_tunnel(entrance)
 

@@ -11,9 +11,9 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.integrations import tailscale
-from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
+from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, is_tailnet_address
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
-from kubefolio.model.reach.routes import MAY_BE_FORWARDED
+from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME
 from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, list_tunnels
 from kubefolio.model.zones import survey_of
@@ -56,6 +56,22 @@ def name_exactly(way: Way) -> list[str]:
     return [name_entry(way)] if way.through else []
 
 
+def rate_entrance(facts: FactSet, name: str) -> int:
+    """Return 1 if a gateway or class seems meant for the internet, -1 if it seems private, and otherwise 0."""
+    if name in list_tailnet_entrances(facts) or _INWARD_NAME.search(name):
+        return -1
+    return 1 if OUTWARD_NAME.search(name) else 0
+
+
+@once
+def list_tailnet_entrances(facts: FactSet) -> set[str]:
+    """Return the names of the Gateways and Ingress classes whose addresses are all on a tailnet."""
+    addresses = {f"{gateway.namespace}/{gateway.name}": set(gateway.addresses) for gateway in seen(facts.gateways)}
+    for ingress in seen(facts.ingresses):
+        addresses.setdefault(",".join(ingress.parents), set()).update(ingress.addresses)
+    return {name for name, own in addresses.items() if own and all(map(is_tailnet_address, own))}
+
+
 def _is_local(host: str) -> bool:
     return host.endswith((*LOCAL_DOMAINS, ".ts.net"))
 
@@ -88,7 +104,7 @@ def _list_closed_by_omission(located: FactSet) -> list[str]:
     """Return entries to suggest for `exposure.internet`: for routes that a tunnel or port forward may make public."""
     ways = _list_route_ways(located)
     tunnelled = [way for way in ways if _is_behind_tunnel(way) and not looks_private(way)]
-    outward = [way for way in tunnelled if not _INWARD_NAME.search(way.entrance)]
+    outward = [way for way in tunnelled if rate_entrance(located, way.entrance) >= 0]
     if outward or _list_public_hosts(located):  # the tunnel has a likelier target than an internal gateway
         tunnelled = outward
     private_hosts: set[str] = {host for way in ways for host in way.hosts if _is_local(host)}
