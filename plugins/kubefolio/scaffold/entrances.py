@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
@@ -82,7 +83,10 @@ def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
         neighbours = sum(map(_serves_application, entrance.list_neighbours(address)))
         serving = sum(map(_serves_application, entrance.routes))
         has_tls = any(route.tls for route in entrance.routes)  # their twins without TLS usually redirect
-        return entrance.is_public, rate_entrance(facts, entrance.name), neighbours, serving, has_tls
+        rating = rate_entrance(facts, entrance.name)
+        if entrance.listeners and not any(fnmatchcase(address, each.hostname or "*") for each in entrance.listeners):
+            rating = min(rating, 0)  # it may be public, but for other hosts
+        return entrance.is_public, rating, neighbours, serving, has_tls
 
     return sorted(entrances, key=rank, reverse=True)
 

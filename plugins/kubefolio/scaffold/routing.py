@@ -72,6 +72,7 @@ def _read_host_redirects(
 ) -> list[dict[str, Any]]:
     """Return the neighbours' redirects to HTTPS as HTTPRoute specs for an address; none if one already covers it."""
     specs = []
+    sections = {"", *(listener.name for listener in _list_listeners(entrance, address))}
     for route in entrance.routes:
         if route.backends or route.namespace == namespace:
             continue
@@ -81,7 +82,8 @@ def _read_host_redirects(
             redirect = {"statusCode": 302, **step.get("requestRedirect", {})}  # Argo CD compares defaults too
             if redirect.get("scheme") != "https" or redirect.keys() & {"hostname", "path"}:
                 continue
-            if any(fnmatchcase(address, host) for host in route.hosts or ("*",)):
+            is_attached = any(each.section in sections and each.accepted is not False for each in route.parent_refs)
+            if is_attached and any(fnmatchcase(address, host) for host in route.hosts or ("*",)):
                 return []
             matches = [{"path": {"type": "PathPrefix", "value": "/"}}]
             filters = [step | {"requestRedirect": redirect}]

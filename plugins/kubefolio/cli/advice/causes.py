@@ -213,7 +213,7 @@ def _scrapes(facts: FactSet, target: Target, workload: Workload) -> bool:
 
 
 def _is_target_of(facts: FactSet, exporter: Exporter, workloads: Sequence[Workload], target: Target) -> bool:
-    is_probe = "://" in target.instance or target.job.startswith("probe/")
+    is_probe = ("://" in target.instance and not (target.pod or target.service)) or target.job.startswith("probe/")
     return (exporter.is_prober and is_probe) or any(_scrapes(facts, target, workload) for workload in workloads)
 
 

@@ -165,7 +165,7 @@ def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tupl
     question = f"How do visitors reach {address or 'your site'}?"
     if not address:
         address = PLACEHOLDER_ADDRESS
-        doubts.append(f"{address} is only an example. Set host to your site's address")
+        doubts.append(f"{address} is only an example. Replace it everywhere in this file")
     entrances = list_entrances(cluster.facts, address)
     if not entrances:
         return Routing(), doubts

@@ -12,8 +12,12 @@ from kubefolio.core.cache import Results, keep_results
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.engines.mkdocs.home_map import split_at_map
+from kubefolio.engines.mkdocs.log import open_log
+from kubefolio.engines.mkdocs.other_plugins import find_encrypting
 from kubefolio.engines.mkdocs.theme import language_of
 from kubefolio.rendering.portfolio.seo import LLMS
+
+log = open_log(__name__)
 
 _NEEDS_PARSER = re.compile(r'kf-prose|<pre\b|<ol class="kf-deps')
 """A note, a README, a block of code, or the steps of a rebuild."""
@@ -55,6 +59,9 @@ _TEXTS |= {
 
 def add_markdown(files: Files, config: MkDocsConfig) -> None:
     """Add each page as Markdown, and link to those files in `llms.txt`."""
+    if name := find_encrypting(config):
+        log.info("pages get no Markdown copies, because %s wouldn't encrypt those", name)
+        return
     root = config.site_url or "/"
     texts: dict[str, str] = {}  # both by the URL of the HTML page
     twin_urls: dict[str, str] = {}

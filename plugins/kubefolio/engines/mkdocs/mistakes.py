@@ -10,12 +10,13 @@ from ipaddress import ip_address
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from jinja2 import Environment, TemplateNotFound
+from jinja2 import Environment, TemplateError, TemplateNotFound
 from markupsafe import Markup
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
+from kubefolio.core.errors import KubefolioError
 from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.generated import GeneratedPage, find_source
 from kubefolio.engines.mkdocs.log import open_log
@@ -59,7 +60,11 @@ def _run_markdown_plugins(markdown: str, *, page: Page, config: MkDocsConfig, fi
         if isinstance(page, GeneratedPage):
             raise
         path = page.file.src_uri
-        log.error(describe_macro_mistake(Path(config.config_file_path), path, str(error)))  # noqa: TRY400
+        if isinstance(error, KubefolioError | TemplateError):
+            text = describe_macro_mistake(Path(config.config_file_path), path, str(error))
+        else:
+            text = f"docs/{path}: {internals.find_failed_plugin(error)} failed: {type(error).__name__}: {error}"
+        log.error(text)  # noqa: TRY400
         return f"# {read_title(markdown, path)}"  # for the menu. The text may still have parts that aren't public
 
 
@@ -82,7 +87,8 @@ def _guard_rendering(page: Page, **_: object) -> None:
 
 def _drop_missing_templates(env: Environment, *, files: Files, **_: object) -> None:
     for file in files:
-        if file.page and (name := file.page.meta.get("template")):
+        if file.page and "template" in file.page.meta:
+            name = file.page.meta["template"]
             try:
                 env.get_template(str(name))
             except TemplateNotFound:

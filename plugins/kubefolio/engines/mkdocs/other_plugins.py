@@ -21,7 +21,7 @@ _NEED_A_FILE = ("git-", "rss")
 """How the names of plugins begin that look up each page in Git. They fail at a page without a file."""
 _NEED_ALL_PAGES = ("llmstxt", "redirects")
 """Plugins that note which pages there are, and add none."""
-_ENCRYPTING = re.compile(r"(?<![a-z])encrypt")
+_ENCRYPTING = re.compile(r"(?<![a-z])(?<!lets[-_])encrypt")
 _PREVIEW_TAG = re.compile(r"""<meta (?:property|name)=["']?((?:og|twitter):[\w:]+)(?:="[^"]*"|='[^']*'|[^>])*+>\n?""")
 _ICON_URL = re.compile(r"""url\("?(icons/[\w-]+\.svg)"?\)""")
 
@@ -48,9 +48,8 @@ def share_macros(config: MkDocsConfig, content: Content) -> None:
     def find_page() -> Page:
         return cast("Page", internals.find_current_page(config))
 
-    plugin: Any = config.plugins.get("markdownextradata")
-    if plugin:
-        plugin.env.globals |= content.list_macros(lambda: folder_of(find_page().url), lambda: find_page().file.src_uri)
+    if env := getattr(config.plugins.get("markdownextradata"), "env", None):
+        env.globals |= content.list_macros(lambda: folder_of(find_page().url), lambda: find_page().file.src_uri)
 
 
 def link_languages(files: Files, config: MkDocsConfig) -> None:

@@ -407,7 +407,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             self._kept.reuse(env, config, self._nav, files, self.content.list_data())
             if not self._is_dirty:
                 self.built = internals.Built(config, files, self._nav, env)
-        if self._publishes_markdown and not other_plugins.find_encrypting(config):  # the copies would be readable
+        if self._publishes_markdown:
             add_markdown(files, config)
         if not (self.is_serving or "i18n" in config.plugins):  # the next page, or language, may use others
             self._optional.hold_back(files, with_languages=SEARCH in config.plugins and not self.content.is_guest)
