@@ -153,13 +153,13 @@ def test_the_pages_state_the_same_true_peak_whatever_the_minute_of_the_build(url
         assert memory.words == f"Highest {mibs} MiB, on {day_of(peak_age)}"
         assert read_rows(metrics, "#fit table", "Highest")[name] == [f"{mibs} MiB"]
     assert read_charts(metrics, ".kf-use")[0].words == f"Highest 95%, on {day_of(NIGHT)}"
-    assert read_charts(metrics, "#cluster")[0].words == f"Highest 9.5 GiB, on {day_of(NIGHT)} (5-minute average)"
+    assert read_charts(metrics, "#cluster")[0].words == f"Highest ≥ 9.5 GiB, on {day_of(NIGHT)} (5-minute average)"
 
 
 def test_the_highest_cpu_is_not_below_the_present_value(url):
     page = show_application(read(url, deploy("busy")), "busy", SITE)
     assert read_texts(page, ".kf-totals b")[0] == "2 CPU"
-    assert read_charts(page, ".kf-totals")[0].words.startswith("Highest 2 CPU")
+    assert read_charts(page, ".kf-totals")[0].words.startswith("Highest ≥ 2 CPU")
 
 
 def test_a_weeks_restarts_are_those_of_present_and_earlier_pods(url):

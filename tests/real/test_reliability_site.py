@@ -153,7 +153,7 @@ def test_node_peaks_match_promtool(name: str, built: Built) -> None:
     query, column = CATALOGUE.by_id[name], ["node.cpu", "node.memory", "node.disk"].index(name) + 1
     for one in promtool(built, query.promql, *span(query)):
         ((*_, cells),) = [built.cells("metrics/index.md", one["metric"]["nodename"])]
-        percent = float(re.search(r"Highest (?:point )?([\d.]+)%, on ", cells[column])[1])
+        percent = float(re.search(r"Highest (?:point |≥\s)?([\d.]+)%, on ", cells[column])[1])
         assert percent == round(100 * max(float(value) for _, value in one["values"]), 1)
 
 

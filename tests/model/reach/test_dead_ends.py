@@ -1,5 +1,7 @@
 """A route only reaches an application if its Service is there and selects pods, whichever controller serves it."""
 
+from html import unescape
+
 import pytest
 from msgspec.structs import replace
 
@@ -9,6 +11,9 @@ from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import locate
 from kubefolio.pipeline.recording.states import take_state
+from kubefolio.rendering.pages.applications.view import build_pages
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.map import draw_map
 from kubefolio.sources.prometheus.probes import PublicServices
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import (
@@ -176,3 +181,12 @@ def test_an_unread_step_of_a_route_meets_no_target(controller, field):
 def test_an_application_is_only_called_open_if_a_way_works(more, words):
     page = show_application(read_objects([*SHOP, ingress(), TYPO, *more]), "shop", PRIVATE)
     assert f"<small>{words}</small>" in page
+
+
+@pytest.mark.parametrize("field", ["services", "pods", "ingresses"])
+def test_the_headline_and_the_summaries_say_that_routes_were_not_checked(field):
+    facts = without(read_objects([*SHOP, *WAYS_IN["nginx"], TYPO]), field, cause="forbidden")
+    world = World(facts, PRIVATE)
+    assert "is healthy (routes not checked)" in unescape(show_application(facts, "shop", PRIVATE))
+    assert build_pages(world)[0].view.counts == ("1 healthy (routes not checked)",)
+    assert "Routes weren't checked for 1 of them." in unescape(str(draw_map(world, "architecture/")))

@@ -138,14 +138,15 @@ def _list_nodes(cluster: Cluster, now: float) -> _Truths:
 def _find_peak(cluster: Cluster, node: Machine, resource: str) -> Truth:
     """Return the highest share of a node, at any minute."""
     most = max(_use_of_node(cluster, node, resource, time) for time in _MINUTES)
-    return Truth(most / _size_of_node(node, resource), needs=_OF_HOSTS, is_optional=not node.is_up)
+    share = most / _size_of_node(node, resource)
+    return Truth(share, needs=_OF_HOSTS, may_be_lower_bound=resource == "cpu", is_optional=not node.is_up)
 
 
 def _find_peak_of_pods(pods: list[Pod], resource: str) -> Truth:
     """Return the most that pods used together. Of several containers, a minimum that covers the largest will do."""
     total = max(_use_of_pods(pods, resource, time + 1) for time in _MINUTES)
     largest = max(_use_of_pods([pod], resource, time + 1) for pod in pods for time in _MINUTES)
-    return Truth(total, total - largest, may_be_lower_bound=len(pods) > 1)
+    return Truth(total, total - largest, may_be_lower_bound=len(pods) > 1 or resource == "cpu")
 
 
 def _use_of_applications(cluster: Cluster, applications: Iterable[str], resource: str, now: float) -> Truth:

@@ -222,3 +222,14 @@ def test_charts_add_at_most_6_kb_to_an_applications_page():
     (section,) = (part for part in page.split("<section") if "kf-chart" in part)
     assert len(read_charts(page, ".kf-totals")) == 3
     assert len(section.encode()) < 5_800  # which leaves room for the tag of the script
+
+
+def test_the_clusters_chart_keeps_its_peak_when_a_node_was_down_for_days():
+    facts = add_week(read_objects([node("ash"), node("elm")]))
+    weeks = (series(0.2, nodename="ash"), series(0.2, hours_ago=49, nodename="elm"))
+    night = Point(NOW - timedelta(days=4), 0.6)
+    peaks = tuple(replace_fact(week, points=(night,)) for week in weeks)
+    results = (BY_ID["node.memory"].answered(weeks), BY_ID["node.memory_average"].answered(peaks))
+    facts = replace_fact(facts, queries=replace_fact(facts.queries, value=results))
+    (memory,) = read_charts(show(facts), ".kf-totals")
+    assert memory.words == "Highest ≥ 60%, on 16 Nov (5-minute average)"

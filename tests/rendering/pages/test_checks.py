@@ -39,7 +39,7 @@ from tests.model import reach
 from tests.model.manifests import deployment, read_world, service, thing
 from tests.privacy import public
 from tests.rendering.pages.rendered import pages, seen
-from tests.scenarios import SITE
+from tests.scenarios import SITE, without
 from tests.scenarios.moments import NOW
 from tests.scenarios.objects import U, found, node, workload
 
@@ -352,3 +352,18 @@ def test_a_rebuild_is_only_advised_for_volumes_that_should_have_more_replicas(re
     proof = find_replicas(World(msgspec.structs.replace(EXAMPLE, longhorn_volumes=found(*volumes)), SITE))
     assert proof
     assert title in str(proof.step)
+
+
+def test_an_unread_protection_counts_as_not_verified() -> None:
+    view = build_pages(World(without(EXAMPLE, "volume_claims", cause="forbidden"), SITE))[0].view
+    states = [row.state.text for row in view.rows]
+    assert (states.count("Not read"), states.count("Not verified")) == (1, 0)
+    assert view.heading.endswith("1 isn't verified")
+
+
+def test_a_gap_does_not_take_the_tls_protection_off_the_page() -> None:
+    objects = [reach.NODE, deployment("shop/shop"), deployment("blog/blog"), service("shop/shop"), reach.ingress()]
+    facts = read_objects(objects)
+    private = Site(edition="private")
+    assert "Fails for 1" in checks(private, without(facts, "stateful_sets", cause="forbidden"))
+    assert "use TLSNot read" in checks(private, without(facts, "services", cause="forbidden"))

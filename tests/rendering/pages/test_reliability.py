@@ -128,3 +128,10 @@ def test_the_minutes_of_the_heading_and_the_verdict_add_up() -> None:
     shown = view(observed((31 * DAY, 101, 1), (101, 10, 0.4), (10, 0, 1)))
     assert shown.title == "Public services: 55 minutes down, 43 allowed"
     assert shown.budgets[0].left == "12\u00a0min"
+
+
+@pytest.mark.parametrize(("up_since", "length"), [(200, "20\u00a0min"), (20, "20\u00a0min or more")])
+def test_an_outage_may_go_on_while_only_its_own_probe_is_silent(up_since, length) -> None:
+    hosts = {"photos.example.net": [(DAY, 220, 1), (220, 200, 0), (up_since, 0, 1)]}
+    (incident,) = view(observed((DAY, 220, 1), (220, 200, 0.5), (200, 0, 1), hosts=hosts)).incidents
+    assert incident.what == f"Public services: some down for {length} (photos.example.net)"

@@ -148,8 +148,12 @@ def _add_details(uptime: Uptime, outage: Outage) -> Outage:
     start = minute_of(outage.start)
     end = minute_of(outage.end)
     places = []
+    timelines = [uptime.spans]
     for probed in uptime.hosts:
         spans = clip(probed.spans, start, end)
         if probed.host and any(span.share < 1 for span in spans):
             places.append(probed.host)
-    return replace(outage, places=tuple(places), may_be_longer=any(list_gaps(uptime.spans, start - 1, end + 1)))
+            if probed.is_probed:
+                timelines.append(probed.spans)
+    may_be_longer = any(any(list_gaps(timeline, start - 1, end + 1)) for timeline in timelines)
+    return replace(outage, places=tuple(places), may_be_longer=may_be_longer)

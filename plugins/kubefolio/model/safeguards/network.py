@@ -9,7 +9,7 @@ from itertools import starmap
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError, attempt
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.gaps import pick
+from kubefolio.facts.gaps import check_complete, pick
 from kubefolio.facts.merge import known, seen
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.exposure import is_only_entrance
@@ -48,7 +48,9 @@ class MeshCoverage:
 def judge_ways_in(facts: FactSet, outcomes: Mapping[Application, str]) -> TlsCoverage | None:
     """Return the verdict on the share of exposed applications that use TLS, given each one's `route` check result."""
     if not {"pass", "fail"} & {*outcomes.values()}:
-        known(*pick(facts, _ROUTERS))  # raises if it only seems that nothing is exposed
+        routes = known(*pick(facts, _ROUTERS))  # raises if it only seems that nothing is exposed
+        if routes and "unknown" in outcomes.values():
+            check_complete(facts.services, facts.deployments, facts.daemon_sets)  # a controller's settings decide
         return None
     answers = Counter(filter(None, starmap(_judge_tls, outcomes.items())))
     total = answers.total()

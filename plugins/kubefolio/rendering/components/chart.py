@@ -201,7 +201,8 @@ def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window,
     day = format_day(peak.at, window.end)
     if not peaks:
         return tr("Highest point {amount}, on {day}", amount=amount, day=day)
-    words = tr("Highest {amount}, on {day}", amount=qualify(amount, is_partial=peaks.is_partial), day=day)
+    may_be_higher = peaks.is_partial or peaks.average_minutes > 0  # averages are only taken at a query's steps
+    words = tr("Highest {amount}, on {day}", amount=qualify(amount, is_partial=may_be_higher), day=day)
     if peaks.average_minutes:
         return tr("{peak} ({minutes}-minute average)", peak=words, minutes=peaks.average_minutes)
     return words

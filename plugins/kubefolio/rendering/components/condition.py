@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.workloads import Pod
-from kubefolio.model.applications import Application
+from kubefolio.model.applications import Application, may_have_dead_end
 from kubefolio.model.status.drift import NO_CONTROLLER
 from kubefolio.model.status.workload_health import POD_FAILURES, PartHealth
 from kubefolio.model.verdict import NotKnown
@@ -96,7 +96,15 @@ def describe_condition(one: Application, now: datetime | None, *, has_git: bool)
     if part.state == "running":
         tone = "quiet"
     why = _explain(one, part, now) or git.difference
-    return Condition(tr_known(word), tr_known(says), tone, why, part.pod, git.state, git.wanted)
+    says = qualify_health(tr_known(says), [one])
+    return Condition(tr_known(word), says, tone, why, part.pod, git.state, git.wanted)
+
+
+def qualify_health(words: str, applications: Iterable[Application]) -> str:
+    """Return words like `3 healthy`, with a remark if the routes of a healthy application weren't checked."""
+    if any(map(may_have_dead_end, applications)):
+        return words + " " + tr("(routes not checked)")
+    return words
 
 
 def _explain(application: Application, part: PartHealth, now: datetime | None) -> str:

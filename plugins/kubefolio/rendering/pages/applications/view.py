@@ -16,6 +16,7 @@ from kubefolio.model.applications import Application, is_switched_off
 from kubefolio.model.guesses import count_guesses
 from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.model.verdict import NotKnown
+from kubefolio.rendering.components.condition import qualify_health
 from kubefolio.rendering.components.links import APPLICATIONS, relative, team_page
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.applications.download import list_files
@@ -150,7 +151,7 @@ def _count_by_health(applications: Sequence[Application]) -> Iterator[str]:
     counts = Counter(application.health for application in applications)
     stopped = sum(map(is_switched_off, applications))
     if count := counts["Healthy"]:
-        yield trn("{count} healthy", "{count} healthy", count)
+        yield qualify_health(trn("{count} healthy", "{count} healthy", count), applications)
     if count := counts["Degraded"] + counts["Missing"]:
         yield trn("{count} not healthy", "{count} not healthy", count)
     if count := counts["Progressing"]:

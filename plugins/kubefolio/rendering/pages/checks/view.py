@@ -179,11 +179,11 @@ def _summarise(proofs: Collection[Proof | Missing]) -> str:
             phrases.append(trn("{count} works partly", "{count} work partly", partly))
         else:
             phrases.append(trn("{count} protection works partly", "{count} protections work partly", partly))
-    if written := states["written"]:
+    if unproven := len(proofs) - works - partly - states["absent"]:
         if phrases:
-            phrases.append(trn("{count} isn't verified", "{count} aren't verified", written))
+            phrases.append(trn("{count} isn't verified", "{count} aren't verified", unproven))
         else:
-            phrases.append(trn("{count} protection isn't verified", "{count} protections aren't verified", written))
+            phrases.append(trn("{count} protection isn't verified", "{count} protections aren't verified", unproven))
     return ", ".join(phrases) or tr("No protection was found")
 
 
@@ -192,7 +192,10 @@ def _describe_protection(world: World, statement: Statement, proof: Proof | Miss
         return ProtectionRow(statement, "", State(tr("Not read"), "quiet"), tr_known(proof.missing), "")
     since = _find_beginning(world, statement, proof.state)
     word, tone = WORDS[proof.state]
-    return ProtectionRow(statement, proof.by, State(tr(word), tone), proof.how, since)
+    state = State(tr(word), tone)
+    if proof.state == "unknown" and proof.coverage and proof.coverage.lacking and world.site.shows_gaps:
+        state = State(tr("Fails for {count}", count=proof.coverage.lacking), "bad")
+    return ProtectionRow(statement, proof.by, state, proof.how, since)
 
 
 def _find_beginning(world: World, statement: Statement, state: Found) -> str:

@@ -12,7 +12,7 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import format_number, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
-from kubefolio.model.applications import Application, is_switched_off
+from kubefolio.model.applications import Application, is_switched_off, may_have_dead_end
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, relative
@@ -57,6 +57,7 @@ class MapView:
     of_unknown_health: int = 0
     switched_off: int = 0
     healthy_count: int = 0
+    with_unchecked_routes: int = 0
 
 
 def draw_map(world: World, page: str) -> Markup:
@@ -93,6 +94,7 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
         healthy=format_number(health["Healthy"]) if has_health and (health["Healthy"] or not health["Unknown"]) else "",
         of_unknown_health=health["Unknown"],
         healthy_count=health["Healthy"],
+        with_unchecked_routes=sum(map(may_have_dead_end, applications)),
         switched_off=sum(map(is_switched_off, applications)),
         on_internet=zones["internet"] - open_gateways,
         open_gateways=open_gateways,

@@ -37,6 +37,8 @@ def list_steps(
         note = tr("a gateway for other applications")
     elif any(isinstance(member.exposure, Stated) for member in members):
         note = tr("stated by the owner")
+    elif world.has_cluster and first.zone == "unknown" and not any(member.has_address for member in members):
+        note = tr("no exposure found")
     yield Step(tr("Reachable from"), name_zone(world.site, first.zone), note)
     if from_outside := [way for way in ways if way.zone != "inside"]:
         yield Step(tr("Exposed through"), name_doors(from_outside), ", ".join(hosts[:_MAX_NAMES]))

@@ -73,14 +73,19 @@ def _draw_week(world: World, resource: Resource, total: Total, week: Sequence[Po
     window = world.find_week(HOUR_S)
     title = tr(resource.title)
     by_time = add_up_week(world.facts, resource.name) if now else {}
+    peaks = None
     if now and by_time and not (week and _has_removed_nodes(world)):
         amounts = [Point(at, then.share * then.size) for at, then in by_time.items() if not then.left_out]
+        peaks = _read_peaks(world, resource)
         if len(amounts) >= _MOSTLY * len(by_time):
             marks = _list_marks(total, now.size)
-            peaks = _read_peaks(world, resource)
             return draw_chart(title, amounts, resource.unit, window, top=now.size, marks=marks, peaks=peaks)
         week = [Point(at, then.share) for at, then in by_time.items()]
-    return draw_chart(title, week, "ratio", window, top=1, marks=_list_marks(total, 1))
+        if peaks:
+            largest_size = max(then.size for then in by_time.values())
+            shares = [Point(point.at, point.value / largest_size) for point in peaks.points]
+            peaks = peaks._replace(points=shares, is_partial=True)
+    return draw_chart(title, week, "ratio", window, top=1, marks=_list_marks(total, 1), peaks=peaks)
 
 
 def _read_peaks(world: World, resource: Resource) -> Peaks | None:
