@@ -260,4 +260,4 @@ def test_a_history_of_format_3_keeps_the_outage_of_a_deleted_route(collect, tmp_
     line["uptime"]["probes"] = "0123456789"
     file.write_text(json.dumps(line))
     assert count_minutes(collect("outage", [PHOTOS], retention=retention)) == minutes
-    assert json.loads(file.read_text().splitlines()[0])["schema"] == 6
+    assert json.loads(file.read_text().splitlines()[0])["schema"] == 7
