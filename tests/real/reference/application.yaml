@@ -6,7 +6,7 @@ workload:
         imagePullSecrets: [{name: registry-login}],
         initContainers: [{name: prepare, image: "busybox:1.$number", $init_variables}],
         containers: [{
-          name: main, image: "$image", resources: $resources, $variables,
+          name: main, image: "$image", resources: $resources, $variables, ports: [{name: web, containerPort: 8080}],
           volumeMounts: [{name: data, mountPath: /data/$name}, {name: keys, mountPath: /etc/keys}, {name: share, mountPath: /mnt/share}]}],
         volumes: [{name: data, persistentVolumeClaim: {claimName: $name-data}}, {name: keys, $keys}, {name: share, $share}]}}}}
   - DaemonSet $name:
