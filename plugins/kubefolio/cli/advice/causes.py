@@ -63,7 +63,7 @@ class Diagnosis:
         else:
             problem = exporter.problem or f"has no metrics of {exporter.name}"
             lines = list(self._explain_no_workload())
-        needs = [f"It has no {', '.join(exporter.needs)}"] if exporter.needs else []
+        needs = [f"These numbers need {', '.join(exporter.needs)}"] if exporter.needs else []
         return [f"{problem}. Not measured: {exporter.gives}", *lines, *needs]
 
     def explain_nodes(self, names: Sequence[str]) -> list[str]:

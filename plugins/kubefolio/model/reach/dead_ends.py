@@ -13,12 +13,14 @@ from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
 from kubefolio.integrations.shared.entrances import Attachment, Detachment
+from kubefolio.model.ownership import Key
 from kubefolio.model.reach.wiring import Wiring, place_of
 from kubefolio.model.selection import index_pods, index_selected
 
 NO_POD = Missing(mark("its Service selects no pod in this cluster"), "absent")
 _NO_TARGET = Missing(mark("its Service names a target port that its pods lack"), "absent")
 DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD, _NO_TARGET)
+_TEMPLATE_FIELDS = tuple(field for field in WORKLOAD_FIELDS if field != "jobs")
 _APPLICATION_LABELS = ("app", "app.kubernetes.io/name", "app.kubernetes.io/instance")
 
 
@@ -71,7 +73,14 @@ def check_service(facts: FactSet, backend: Backend, port: str = "", route_kind: 
         if not targets or any(_may_listen(pod, target) for target in targets):
             return None
         reason = _NO_TARGET
-    return reason
+    workloads = _index_workloads(facts)[service.namespace, service.name]
+    has_all_pods = all(map(index_pods(facts).get, workloads))  # the port may be that of a workload without pods
+    return reason if has_all_pods else None
+
+
+@once
+def _index_workloads(facts: FactSet) -> Mapping[tuple[str, str], Sequence[Key]]:
+    return index_selected(seen(facts.services), seen(*pick(facts, _TEMPLATE_FIELDS)))
 
 
 @once
@@ -85,8 +94,8 @@ def _index_pods(facts: FactSet) -> Mapping[str, Sequence[Pod]]:
 @once
 def _find_without_workload(facts: FactSet) -> frozenset[Backend]:
     """Return the Services that select no pod template. A workload, even an unread one, may be scaled to zero."""
-    readings = pick(facts, (field for field in WORKLOAD_FIELDS if field != "jobs"))
-    selected = index_selected(seen(facts.services), seen(*readings))
+    readings = pick(facts, _TEMPLATE_FIELDS)
+    selected = _index_workloads(facts)
     unmatched = (service for service in seen(facts.services) if not selected[service.namespace, service.name])
     return frozenset(
         place_of(service)
