@@ -213,7 +213,7 @@ def answer(query: Query) -> QueryResult:
     names |= {"namespace": "web", "workload": "web", "workload_type": "deployment"}
     if query.id == "container.restarts":
         names |= {"type": "", "reason": "highest"}
-        points = (Point(NOW, 13),)
+        points = (Point(NOW, 13.0),)
     kept = [label for label in query.labels if label not in ("instance", "node")]  # those only serve to find the node
     labels = tuple((U(label), U(names.get(label, label))) for label in kept)
     return query.answered((Series(labels, points),))
