@@ -132,7 +132,9 @@ class Report:
         self.hold(*(comparison.line for comparison in comparisons))
 
     def sum_up(self) -> None:
-        """Print all targets again."""
+        """Print the comparisons with their costs, and all targets again."""
+        if rows := [comparison.row for comparison in self.comparisons]:
+            self.say("\n".join(["### Comparisons\n", COMPARISONS, *rows, ""]))
         self.say("\n".join(["### Targets\n", TARGETS, *(line.row for line in self.lines), "", self._describe()]))
 
     def write(self, page: Path = PAGE, targets_page: Path = TARGETS_PAGE) -> None:
