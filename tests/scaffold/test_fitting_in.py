@@ -261,3 +261,14 @@ def test_a_stuck_pod_has_a_remedy_that_keeps_the_site_online(read, mode, new_nod
     advice = "".join(finding.text + finding.next for finding in findings if "waits for" in finding.text)
     assert remedy in advice
     assert bool(remedy) is bool(advice)
+
+
+@pytest.mark.parametrize(("address", "chosen"), [(ADDRESS, "external"), ("me.main.org", "main")])
+def test_a_public_name_only_loses_to_a_gateway_that_listens_for_the_address(read, address, chosen):
+    gateways = [
+        thing(API, "Gateway", f"edge/{name}", {"listeners": [listener("secure", 443, f"*.{name}.org")]})
+        for name in ("external", "main")
+    ]
+    attached = route("wiki", "secure")
+    attached["spec"]["parentRefs"][0]["name"] = "main"
+    assert list_entrances(read(*gateways, attached).facts, address)[0].name == f"edge/{chosen}"

@@ -78,17 +78,24 @@ def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
         *_group_routes(located, "Ingress", seen(located.ingresses)),
         *_group_routes(located, "IngressRoute", seen(located.ingress_routes)),
     ]
+    is_address_served = any(_may_serve(entrance, address) for entrance in entrances)  # an example's address isn't
 
     def rank(entrance: Entrance) -> tuple[bool, int, int, int, bool]:
         neighbours = sum(map(_serves_application, entrance.list_neighbours(address)))
         serving = sum(map(_serves_application, entrance.routes))
         has_tls = any(route.tls for route in entrance.routes)  # their twins without TLS usually redirect
         rating = rate_entrance(facts, entrance.name)
-        if entrance.listeners and not any(fnmatchcase(address, each.hostname or "*") for each in entrance.listeners):
+        if is_address_served and not _may_serve(entrance, address):
             rating = min(rating, 0)  # it may be public, but for other hosts
         return entrance.is_public, rating, neighbours, serving, has_tls
 
     return sorted(entrances, key=rank, reverse=True)
+
+
+def _may_serve(entrance: Entrance, address: str) -> bool:
+    """Return whether an entrance has a listener for an address, or needs none."""
+    hostnames = [listener.hostname or "*" for listener in entrance.listeners]
+    return not hostnames or any(fnmatchcase(address, hostname) for hostname in hostnames)
 
 
 def _list_gateways(facts: FactSet) -> list[Entrance]:
