@@ -47,8 +47,12 @@ def _read_clients(ranges: str | None, older_name: str | None) -> Clients:
     return classify_clients((ranges or older_name or "").split())
 
 
-def _read_paths(namespace: str | None, path: str | None, others: list[str], main: str | None) -> tuple[RoutePath, ...]:
-    targets = tuple(map(Target, services(namespace, others, main)))
+def _read_paths(
+    namespace: str | None, path: str | None, others: list[str], main: str | None, port: int | str | None
+) -> tuple[RoutePath, ...]:
+    """Return the path of a Route. A port's name is that of the Service's port, while a number is that of the pods."""
+    port_name = Text(port if isinstance(port, str) and not port.isdigit() else "")
+    targets = tuple(Target(backend, port_name) for backend in services(namespace, others, main))
     return (RoutePath(Text(path or ""), targets=targets),)
 
 
@@ -91,7 +95,9 @@ _OPENSHIFT_ROUTE = ROUTE | {
     "backends": convert(services, NAMESPACE, "spec.alternateBackends[].name", "spec.to.name"),
     "tls": convert(is_there, "spec.tls"),
     "uses": convert(_read_certificate, "spec.tls"),
-    "paths": convert(_read_paths, NAMESPACE, "spec.path", "spec.alternateBackends[].name", "spec.to.name"),
+    "paths": convert(
+        _read_paths, NAMESPACE, "spec.path", "spec.alternateBackends[].name", "spec.to.name", "spec.port.targetPort"
+    ),
     "clients": convert(_read_clients, _ALLOW_LIST.format("allow"), _ALLOW_LIST.format("white")),
 }
 

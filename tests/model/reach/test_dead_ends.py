@@ -190,3 +190,47 @@ def test_the_headline_and_the_summaries_say_that_routes_were_not_checked(field):
     assert "is healthy (routes not checked)" in unescape(show_application(facts, "shop", PRIVATE))
     assert build_pages(world)[0].view.counts == ("1 healthy (routes not checked)",)
     assert "Routes weren't checked for 1 of them." in unescape(str(draw_map(world, "architecture/")))
+
+
+def _labelled_pod(place, **more):
+    manifest = pod(place, **more)
+    manifest["metadata"]["labels"] = {"app": "shop"}
+    return manifest
+
+
+_NAMED_TARGET = service("shop/shop", ports=[{"port": 80, "targetPort": "web"}])
+
+
+def test_a_cron_job_with_the_same_labels_excuses_no_target_port():
+    spec = {"schedule": "0 3 * * *", "jobTemplate": {"spec": deployment("shop/shop")["spec"]}}
+    cron_job = thing("batch/v1", "CronJob", "shop/shop", spec)
+    facts = read_objects([*SHOP, ingress(), _labelled_pod("shop/shop"), _NAMED_TARGET, cron_job])
+    assert shop(facts).health == "Degraded"
+
+
+def test_a_target_port_may_be_that_of_a_workload_whose_only_pod_was_evicted():
+    pods = (_labelled_pod("shop/shop", phase="Failed"), _labelled_pod("shop/database"))
+    (located,) = locate(read_objects([*SHOP, ingress(), _NAMED_TARGET, *pods])).ingresses.known
+    assert not any(way.is_rejected for way in located.ways)
+
+
+@pytest.mark.parametrize("second", ["host", "path"])
+def test_a_wrong_port_beside_a_right_one_is_unhealthy_but_open(second):
+    with_port, manifest = ingress_to(80)
+    (wrong,) = ingress_to(81)[1]["spec"]["rules"]
+    rules = manifest["spec"]["rules"]
+    if second == "host":
+        rules.append({**wrong, "host": f"console.{HOST}"})
+    else:
+        rules[0]["http"]["paths"].append({**wrong["http"]["paths"][0], "path": "/console"})
+    facts = read_objects([*SHOP, with_port, manifest])
+    assert shop(facts).health == "Degraded"
+    assert "<small>Open to</small>" in show_application(facts, "shop", PRIVATE)
+
+
+@pytest.mark.parametrize(("port", "health"), [("8080-tcp", "Healthy"), (8080, "Healthy"), ("http", "Degraded")])
+def test_a_route_of_openshift_has_to_name_a_port_of_its_service(port, health):
+    spec = {"host": HOST, "to": {"name": "shop"}, "port": {"targetPort": port}}
+    manifest = thing("route.openshift.io/v1", "Route", "shop/shop", spec)
+    backend = service("shop/shop", ports=[{"name": "8080-tcp", "port": 80, "targetPort": 8080}])
+    assert shop(read_objects([*SHOP, manifest, backend])).health == health

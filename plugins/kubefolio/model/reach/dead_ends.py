@@ -13,19 +13,20 @@ from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
 from kubefolio.integrations.shared.entrances import Attachment, Detachment
-from kubefolio.model.ownership import Key
+from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.reach.wiring import Wiring, place_of
 from kubefolio.model.selection import index_pods, index_selected
 
 NO_POD = Missing(mark("its Service selects no pod in this cluster"), "absent")
 _NO_TARGET = Missing(mark("its Service names a target port that its pods lack"), "absent")
-DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD, _NO_TARGET)
+SOME_PORTS = Missing(mark("one of the ports that the route names leads to no pod"), "absent")
+DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD, _NO_TARGET, SOME_PORTS)
 _TEMPLATE_FIELDS = tuple(field for field in WORKLOAD_FIELDS if field != "jobs")
 _APPLICATION_LABELS = ("app", "app.kubernetes.io/name", "app.kubernetes.io/instance")
 
 
 def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -> dict[Backend, Detachment]:
-    """Return the Services of a rule that no request gets through, each with the reason."""
+    """Return the Services of a rule at which requests end before a pod, each with the reason."""
     if not facts.deployments.was_asked:  # Git lacks what charts and operators create
         return {}
     route = attachment.route
@@ -37,7 +38,7 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
             reason = dead[targets[0]].reason if dead.keys() >= set(targets) else None
         else:
             reasons = [check_service(facts, backend, port, route.kind) for port in ports.get(backend, [""])]
-            reason = reasons[0] if all(reasons) else None
+            reason = SOME_PORTS if any(reasons) and not all(reasons) else reasons[0]
         if reason:
             port = f":{ports[backend][0]}" if reason == NO_PORT and not targets else ""
             dead[backend] = Detachment(route, reason, (backend,), f"{backend.service}{port}")
@@ -74,8 +75,16 @@ def check_service(facts: FactSet, backend: Backend, port: str = "", route_kind: 
             return None
         reason = _NO_TARGET
     workloads = _index_workloads(facts)[service.namespace, service.name]
-    has_all_pods = all(map(index_pods(facts).get, workloads))  # the port may be that of a workload without pods
-    return reason if has_all_pods else None
+    return reason if _find_without_pods(facts).isdisjoint(workloads) else None  # the port may be theirs
+
+
+@once
+def _find_without_pods(facts: FactSet) -> frozenset[Key]:
+    """Return the workloads that could serve requests, but have no pod at the moment."""
+    workloads = seen(facts.deployments, facts.stateful_sets, facts.daemon_sets, facts.rollouts)
+    templates = {("Deployment", rollout.namespace, str(rollout.template_from)) for rollout in seen(facts.rollouts)}
+    keys = set(map(key_of, workloads)) - templates
+    return frozenset(key for key in keys if all(pod.is_finished for pod in index_pods(facts).get(key, ())))
 
 
 @once
@@ -146,9 +155,10 @@ def _may_select(service: Service, pod: Pod) -> bool:
 
 def is_cut_off(ways: Sequence[Way]) -> bool:
     """Return whether there are ways in, and each is a dead end for all of its Services."""
-    dead = {(way.hops, backend) for way in ways if way.reason in DEAD_ENDS for backend in way.backends}
+    dead = [way for way in ways if way.reason in DEAD_ENDS and way.reason != SOME_PORTS]
     for way in ways:
-        ended = {backend for hops, backend in dead if hops == way.hops[-1:]}
+        own_ends = (end for end in dead if (end.hops, end.hosts) == (way.hops[-1:], way.hosts))
+        ended = {backend for end in own_ends for backend in end.backends}
         if way.through and not (ended and ended.issuperset(way.backends)):
             return False
     return bool(dead)
