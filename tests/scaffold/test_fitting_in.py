@@ -15,6 +15,7 @@ from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import TUNNEL
+from tests.scenarios import without
 
 ADDRESS = "me.example.net"
 API = "gateway.networking.k8s.io/v1"
@@ -272,3 +273,18 @@ def test_a_public_name_only_loses_to_a_gateway_that_listens_for_the_address(read
     attached = route("wiki", "secure")
     attached["spec"]["parentRefs"][0]["name"] = "main"
     assert list_entrances(read(*gateways, attached).facts, address)[0].name == f"edge/{chosen}"
+
+
+@pytest.mark.parametrize(
+    ("name", "unread", "words"),
+    [("internal", (), "name its entrance"), ("main", ("ingresses",), "not known for every application")],
+)
+def test_doctor_suggests_no_private_gateway_and_rules_out_nothing_unread(read, name, unread, words):
+    status = {"addresses": [{"value": "10.0.0.1"}]}
+    entrance = thing(API, "Gateway", f"edge/{name}", {"listeners": [SECURE]}, status=status)
+    attached = route("wiki", "secure")
+    attached["spec"]["parentRefs"][0]["name"] = name
+    facts = read(entrance, attached, deployment("apps/wiki"), service("apps/wiki")).facts
+    (finding,) = examine_exposure(without(facts, *unread), "")
+    assert words in finding.text
+    assert "gateway/edge" not in finding.text

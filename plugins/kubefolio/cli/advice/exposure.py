@@ -57,9 +57,21 @@ def examine_exposure(facts: FactSet, area: str, *, can_ask_tunnels: bool = False
             lines.append(_STRAIGHT)
         lines.append(f"Move what's private to 'network', and put this line {place}")
         yield Finding("warning", "\n".join(lines), area)
-    elif entrances := _list_likeliest_entrances(facts, _list_forwardable(facts)):
-        advice = f"If your router forwards a port, put this line {place_line(format_option(entrances))}"
-        yield Finding("ok", f"nothing leads in from the internet. {advice}", area)
+    elif reason := _find_blind_spot(facts):
+        yield Finding("skipped", f"not known for every application: {reason.missing}", area)
+    elif forwardable := _list_forwardable(facts):
+        step = "name its entrance in exposure.internet"
+        if entrances := _list_likeliest_entrances(facts, forwardable):
+            step = f"put this line {place_line(format_option(entrances))}"
+        yield Finding("ok", f"nothing leads in from the internet. If your router forwards a port, {step}", area)
+
+
+def _find_blind_spot(facts: FactSet) -> Missing | None:
+    """Return why it isn't known who reaches an application that has a way in."""
+    for application in _list_applications(facts):
+        if application.ways and isinstance(application.exposure, NotKnown):
+            return application.exposure.reason
+    return None
 
 
 def _advise_asking(facts: FactSet) -> Iterator[str]:
@@ -238,5 +250,6 @@ def _list_unknown_ways(facts: FactSet) -> list[Way]:
 
 
 def _list_likeliest_entrances(facts: FactSet, ways: list[Way]) -> list[str]:
+    """Return the entrances of these ways that a router most likely forwards to; none that seems private."""
     ratings = {name_entry(way): rate_entrance(facts, way.entrance) for way in ways}
-    return sorted(entry for entry, rating in ratings.items() if rating == max(ratings.values()))
+    return sorted(entry for entry, rating in ratings.items() if rating == max(0, *ratings.values()))
