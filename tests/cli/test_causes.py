@@ -7,6 +7,8 @@ from benchmarks.facts import read_objects
 from kubefolio.cli.advice.causes import Diagnosis
 from kubefolio.cli.advice.scraping import advise_scraping
 from kubefolio.facts.metrics import Query
+from kubefolio.facts.series import API_SERVERS
+from kubefolio.measures import load_catalogue
 from kubefolio.measures.exporters import EXPORTERS
 from kubefolio.sources.prometheus.targets import Scrapes, Target
 from tests.model.manifests import deployment, service, thing
@@ -144,3 +146,32 @@ def test_every_command_names_the_cluster(pods):
 def test_cadvisor_is_only_missed_among_known_targets():
     assert diagnose("kubelet").lacks_cadvisor()
     assert not Diagnosis(read_objects([]), BY_ID["kubelet"], []).lacks_cadvisor()
+
+
+RENAMED_API_SERVER = UP._replace(job="k3s-server", namespace="default", service="kubernetes")
+
+
+@pytest.mark.parametrize(
+    ("promql", "objects", "target", "right", "wrong"),
+    [
+        (API_SERVERS, [OPERATOR], UP, "kubeApiServer.enabled", "clusterMetrics"),
+        (API_SERVERS, [deployment("watch/alloy", "grafana/alloy-operator:1")], UP, "apiServer.enabled", "kubeApi"),
+        (API_SERVERS, [OPERATOR, monitor("watch/watch-apiserver")], UP, "watch-apiserver exists", "enabled"),
+        (API_SERVERS, [OPERATOR], RENAMED_API_SERVER, 'max(up{job="k3s-server"})', "enabled"),
+        ('up{job="own"}', [OPERATOR], UP, "measures.yml", "enabled"),
+    ],
+)
+def test_missing_uptime_of_the_api_server_has_a_remedy(promql, objects, target, right, wrong):
+    results = [Query("api.uptime", f"max({promql})").answered(())]
+    (finding,) = advise_scraping(read_objects(objects), results, "", Scrapes((target,)))
+    assert right in finding.text
+    assert wrong not in finding.text
+
+
+def test_the_line_for_a_renamed_job_works_as_printed(tmp_path):
+    results = [Query("api.uptime", API_SERVERS).answered(())]
+    (finding,) = advise_scraping(read_objects([]), results, "", Scrapes((RENAMED_API_SERVER,)))
+    measures = tmp_path / "measures.yml"
+    measures.write_text(finding.text.splitlines()[-1])
+    queries = {query.id: query.promql for query in load_catalogue(str(measures)).queries}
+    assert queries["api.uptime"] == 'max(up{job="k3s-server"})'

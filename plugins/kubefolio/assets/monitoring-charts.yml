@@ -5,6 +5,7 @@
     node-exporter: prometheus-node-exporter.prometheus.monitor.enabled
     kube-state-metrics: kube-state-metrics.prometheus.monitor.enabled
   collects:
+    apiserver: kubeApiServer.enabled
     node: nodeExporter.enabled
     container: kubelet.enabled and kubelet.serviceMonitor.cAdvisor
     kubelet: kubelet.enabled
@@ -21,6 +22,7 @@
     node-exporter: scrapeConfigs.kubernetes-service-endpoints.enabled
     kube-state-metrics: scrapeConfigs.kubernetes-service-endpoints.enabled
   collects:
+    apiserver: scrapeConfigs.kubernetes-api-servers.enabled
     node: prometheus-node-exporter.enabled
     container: scrapeConfigs.kubernetes-nodes-cadvisor.enabled
     kubelet: scrapeConfigs.kubernetes-nodes.enabled
@@ -37,6 +39,7 @@
     node-exporter: prometheus-node-exporter.vmScrape.enabled
     kube-state-metrics: kube-state-metrics.vmScrape.enabled
   collects:
+    apiserver: kubeApiServer.enabled
     node: prometheus-node-exporter.enabled
     container: kubelet.enabled and kubelet.vmScrapes.cadvisor.enabled
     kubelet: kubelet.enabled
@@ -54,6 +57,7 @@
     node-exporter: hostMetrics.enabled and hostMetrics.linuxHosts.enabled
     kube-state-metrics: clusterMetrics.enabled and clusterMetrics.kube-state-metrics.enabled
   collects:
+    apiserver: clusterMetrics.enabled and clusterMetrics.apiServer.enabled
     node: hostMetrics.enabled, hostMetrics.linuxHosts.enabled and telemetryServices.node-exporter.deploy
     container: clusterMetrics.enabled, clusterMetrics.cadvisor.enabled and telemetryServices.kube-state-metrics.deploy
     kubelet: clusterMetrics.enabled, clusterMetrics.kubelet.enabled and telemetryServices.kube-state-metrics.deploy

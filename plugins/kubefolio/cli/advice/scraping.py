@@ -12,6 +12,7 @@ from kubefolio.facts.matching import OF_NODES, OF_PODS
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
+from kubefolio.facts.series import API_SERVERS
 from kubefolio.measures import Measurement
 from kubefolio.measures.exporters import EXPORTERS, Exporter
 from kubefolio.model.usage.pods import identify_pod, list_running
@@ -52,9 +53,25 @@ def advise_scraping(
     yield from (Finding("warning", text, area) for text in _explain_unmeasured_nodes(facts, results, diagnoses))
     if scrapes.lacks_endpoints and "scraped/kube-state-metrics" not in empty:
         yield Finding("skipped", "\n".join([_NO_ENDPOINTS, *name_values(facts, ["kube"], is_scraped=True)]), area)
+    if "api.uptime" in empty and any(API_SERVERS in result.promql for result in results):
+        unexplained.discard("api.uptime")
+        yield Finding("warning", f"has nothing on api.uptime\n{_advise_api_server(facts, scrapes)}", area)
     if unexplained:
         names = shorten(sorted(unexplained), _MAX_NAMED)
-        yield Finding("warning", f"has nothing on {names}. Is their source scraped?", area)
+        step = "Run each query in Prometheus. Scrape the series that it lacks, or correct the query in measures.yml"
+        yield Finding("warning", f"has nothing on {names}\n{step}", area)
+
+
+def _advise_api_server(facts: FactSet, scrapes: Scrapes) -> str:
+    """Return how to get the API server's uptime, which is read from the usual names of its scrape job."""
+    for target in scrapes.targets:
+        if (target.namespace, target.service) == ("default", "kubernetes") and target.job != "apiserver":
+            query = f'max(up{{job="{plain(target.job)}"}})'
+            return f"To read it from your job, add to measures.yml:\navailability: [{{id: api, query: '{query}'}}]"
+    for monitor in seen(facts.service_monitors):
+        if monitor.name.endswith("-apiserver"):
+            return f"ServiceMonitor {monitor.namespace}/{monitor.name} exists. Check that Prometheus has its target"
+    return "\n".join(name_values(facts, ["apiserver"], is_scraped=False))
 
 
 def _is_expected(facts: FactSet, exporter: Exporter) -> bool:
