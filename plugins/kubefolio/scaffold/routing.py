@@ -17,6 +17,7 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 CLUSTER_ISSUER = "cert-manager.io/cluster-issuer"
 MIDDLEWARES = "traefik.ingress.kubernetes.io/router.middlewares"
+_CERT_RESOLVER = "traefik.ingress.kubernetes.io/router.tls.certresolver"
 SHARED_ANNOTATIONS = (
     CLUSTER_ISSUER,
     "alb.ingress.kubernetes.io/listen-ports",
@@ -30,7 +31,7 @@ SHARED_ANNOTATIONS = (
     "nginx.ingress.kubernetes.io/ssl-redirect",
     "traefik.ingress.kubernetes.io/router.entrypoints",
     "traefik.ingress.kubernetes.io/router.tls",
-    "traefik.ingress.kubernetes.io/router.tls.certresolver",
+    _CERT_RESOLVER,
 )
 """Annotations that describe the entrance. Others, such as a login, belong to one application."""
 _NAME_LABEL = "kubernetes.io/metadata.name"
@@ -207,10 +208,11 @@ def _plan_ingress(model: Route, manifest: dict[str, Any], release: str, redirect
     if model.parents and "kubernetes.io/ingress.class" not in annotations:  # older servers refuse both
         ingress["className"] = model.parents[0]
     warning = ""
-    if model.tls and CLUSTER_ISSUER not in annotations:
+    if model.tls and CLUSTER_ISSUER not in annotations and _CERT_RESOLVER not in annotations:
         warning = (
             f"Nothing issues the certificate {release}-tls.\n"
-            f"Unless your default certificate covers the site, add {CLUSTER_ISSUER} to ingress.annotations"
+            "Unless your default certificate covers the site, create that Secret.\n"
+            f"If cert-manager has a ClusterIssuer, you can instead add {CLUSTER_ISSUER} to ingress.annotations"
         )
     return Routing({"ingress": ingress}, warning=warning, model=model)
 
@@ -229,7 +231,7 @@ def _plan_ingress_route(
     if class_name := manifest.get("spec", {}).get("ingressClassName"):  # older definitions lack this field
         route["className"] = class_name
     warning = ""
-    if "secretName" in tls:
+    if "secretName" in tls and not route["certResolver"]:
         warning = f"The site has no certificate of its own. Check that one of Traefik's covers {address}"
     values: dict[str, Any] = {"ingressRoute": route}
     middleware = _build_redirect(_TRAEFIK_API, "Middleware", {"redirectScheme": {"scheme": "https", "permanent": True}})

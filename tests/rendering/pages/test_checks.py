@@ -346,8 +346,8 @@ def test_only_the_private_site_names_the_certificate_that_expires_next():
     assert "certificate" in " ".join(build_pages(World(facts))[0].keywords).lower()
 
 
-@pytest.mark.parametrize(("replicas", "title"), [(1, "Keep volumes on a second node"), (9, "Rebuild missing replicas")])
-def test_a_rebuild_is_only_advised_for_volumes_that_should_have_more_replicas(replicas: int, title: str) -> None:
+@pytest.mark.parametrize(("replicas", "title"), [(1, "Keep volumes on a second node"), (9, "Lower the number")])
+def test_no_rebuild_is_advised_for_one_replica_or_more_than_fit(replicas: int, title: str) -> None:
     volumes = (msgspec.structs.replace(volume, replicas=replicas) for volume in EXAMPLE.longhorn_volumes.known)
     proof = find_replicas(World(msgspec.structs.replace(EXAMPLE, longhorn_volumes=found(*volumes)), SITE))
     assert proof

@@ -16,6 +16,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.model.exposure import find_exposure_gap
+from kubefolio.model.platform import platform
 from kubefolio.model.zones import locate
 from kubefolio.scaffold.layout import find_values
 from kubefolio.scaffold.values import read_section
@@ -40,7 +41,9 @@ def check_access(facts: FactSet) -> Iterator[Finding]:
     elif has_route(values) and not policy.get("from"):
         text = "a route to the private site needs the namespace of your gateway's pods. Set networkPolicy.from"
         yield Finding("error", text, file=find_values())
-    if not policy.get("enabled", True):
+    if platform(facts).enforces_policies is False:
+        yield Finding("warning", "every pod can open the private site: nothing enforces network policies", "Access")
+    elif not policy.get("enabled", True):
         yield Finding("warning", "every pod can open the private site. Set networkPolicy.enabled", file=find_values())
     for other in seen(facts.network_policies):
         is_beside = other.namespace == site.namespace and other.name != site.name

@@ -16,7 +16,8 @@ from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.merge import seen
+from kubefolio.facts.gaps import pick
+from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.integrations.traefik.middlewares import name_middleware, split_middlewares
@@ -72,7 +73,10 @@ def has_route(values: dict[str, Any]) -> bool:
 def _check_route(
     values: dict[str, Any], site: SiteApplication, facts: FactSet, cluster: KubernetesSettings | None
 ) -> Iterator[Finding]:
-    if not has_route(values) and find_edition(values) == "public":
+    routes = seen(*pick(facts, ROUTE_FIELDS))
+    own_routes = [route for route in routes if route.tracking.name != "kubefolio"]  # a sync removes the chart's
+    routed = {(backend.namespace, backend.service) for route in own_routes for backend in route.backends}
+    if not has_route(values) and (site.namespace, site.name) not in routed and find_edition(values) == "public":
         service = f"http://{site.name}.{site.namespace}.svc"
         text = f"no route leads to the site.\nEnable gateway, ingress or ingressRoute, or point a tunnel at {service}"
         yield Finding("warning", text, file=find_values())
@@ -162,6 +166,8 @@ def _describe_lost(route: Route, host: str, values: dict[str, Any], namespace: s
     if not lost:
         return "Other filters and annotations of the old route, such as a login, aren't copied."
     place = f"{MIDDLEWARES} in ingress.annotations" if ingress.get("enabled") else "ingressRoute.middlewares"
+    if read_section(values, "gateway").get("enabled"):
+        place += f", and enable only {'ingress' if ingress.get('enabled') else 'ingressRoute'}"
     return f"The new route lacks the old one's middlewares: {', '.join(lost)}.\nTo keep them, set {place}."
 
 

@@ -302,8 +302,8 @@ RULES: tuple[Rule, ...] = (
         " and deleting the namespace deletes both.",
         checked="No other application runs workloads in its namespaces, and it runs none in default, kube-public or "
         "kube-node-lease.",
-        fix="Give it a destination namespace of its own. If sharing is intended, as for the parts of a monitoring "
-        "stack, exempt it and say why.",
+        fix="Give it a destination namespace of its own. Its volume claims won't move with it, so save their data "
+        "first. If sharing is intended, as in kube-system or a monitoring stack, exempt it and say why.",
         check=check_own_namespace,
     ),
     Rule(
@@ -311,8 +311,8 @@ RULES: tuple[Rule, ...] = (
         title="Own service account",
         why="If you give the default service account a permission, every pod that uses it gets it too.",
         checked="Each workload has a service account other than default, or its pods don't get the token of default.",
-        fix="Set spec.template.spec.serviceAccountName. If a workload never calls the API server, set "
-        "automountServiceAccountToken: false.",
+        fix="If a workload never calls the API server, set automountServiceAccountToken: false. Otherwise, create a "
+        "ServiceAccount with the permissions that it needs, and set the pod's serviceAccountName.",
         check=check_service_account,
     ),
     Rule(
@@ -322,8 +322,8 @@ RULES: tuple[Rule, ...] = (
         checked="A network policy of Kubernetes or Cilium selects each workload and denies ingress by default, none "
         "allows all ingress, and the cluster enforces policies. Pods on the host network fail: policies don't apply "
         "to them.",
-        fix="Add a policy with podSelector: {} and policyTypes: [Ingress] to the namespace, then one for each "
-        "connection that you allow. Leave out empty rules (- {}): they allow everything.",
+        fix="Your network plugin has to enforce policies. Add one for each connection that you allow, then one with "
+        "podSelector: {} and policyTypes: [Ingress]. Leave out empty rules (- {}): they allow everything.",
         check=check_network_policy,
         thresholds=frozenset({"directions"}),
     ),
@@ -333,7 +333,8 @@ RULES: tuple[Rule, ...] = (
         why="Draining a node for an upgrade evicts its pods. With a budget, Kubernetes waits until enough others run.",
         checked="A PodDisruptionBudget selects each Deployment, StatefulSet and Rollout with two or more replicas. "
         "A budget can't protect a single replica; it would only block the drain.",
-        fix="Add a PodDisruptionBudget with the workload's selector, and minAvailable or maxUnavailable.",
+        fix="Add a PodDisruptionBudget with the workload's selector and maxUnavailable: 1. If only one node can run "
+        "its pods, exempt it instead: the budget would block the drain.",
         check=check_disruption_budget,
         thresholds=frozenset({"min_replicas"}),
     ),
@@ -364,7 +365,8 @@ RULES: tuple[Rule, ...] = (
         why="A quota keeps one namespace from using up the cluster, for example when a controller creates pods in a "
         "loop.",
         checked="Every namespace that the application runs in has a ResourceQuota.",
-        fix="Add a ResourceQuota to the namespace, with some room above its requests.",
+        fix="Add a ResourceQuota to the namespace, with some room above its requests. Set requests for every "
+        "container first: a quota on CPU or memory rejects pods without them.",
         check=check_quota,
     ),
     Rule(
@@ -387,7 +389,8 @@ RULES: tuple[Rule, ...] = (
         checked="All its Ingresses and routes use TLS, their own or the gateway's, and it has no Service of type "
         "NodePort or LoadBalancer. Redirects, rejected routes and host ports don't count. Gateways and Ingress "
         "controllers themselves are left out.",
-        fix="Change the Service to ClusterIP, and add an Ingress with TLS, or an HTTPRoute to an HTTPS listener.",
+        fix="Change the Service to ClusterIP, and add an Ingress with TLS, or an HTTPRoute to an HTTPS listener. "
+        "If it doesn't serve HTTP, as with DNS or a game server, exempt it and say why.",
         check=check_route,
         thresholds=frozenset({"tls"}),
     ),
@@ -397,7 +400,8 @@ RULES: tuple[Rule, ...] = (
         why="Without metrics, you can't get alerts, or find out when a problem began.",
         checked="A ServiceMonitor or PodMonitor selects at least one of its long-running workloads, or the annotation "
         "prometheus.io/scrape is true. Whether a Prometheus selects the monitor isn't checked.",
-        fix="Add a ServiceMonitor for the Service and port that serve metrics.",
+        fix="With the Prometheus operator, add a ServiceMonitor or PodMonitor for the port that serves metrics. "
+        "If the application has no metrics, add an exporter or exempt it.",
         check=check_metrics,
     ),
     Rule(
@@ -407,7 +411,7 @@ RULES: tuple[Rule, ...] = (
         checked="Each container or its pod sets runAsNonRoot: true, and none sets runAsUser: 0, as the restricted "
         "Pod Security Standard requires. A user ID alone doesn't count.",
         fix="Set securityContext.runAsNonRoot: true for the pod. "
-        "If the image's user isn't a number, set runAsUser too.",
+        "If the image's user is root or isn't a number, set runAsUser too. If the image needs root, exempt it.",
         check=check_non_root,
     ),
     Rule(
@@ -415,7 +419,8 @@ RULES: tuple[Rule, ...] = (
         title="Read-only root filesystem",
         why="Attackers can't change the program, and it can't write data where it would be lost.",
         checked="Each container and init container sets readOnlyRootFilesystem: true.",
-        fix="Set securityContext.readOnlyRootFilesystem: true, and mount an emptyDir where the program has to write.",
+        fix="Set securityContext.readOnlyRootFilesystem: true, and mount an emptyDir for temporary files. "
+        "Data that has to last needs a persistent volume.",
         check=lambda subject: _judge_containers(subject, lambda _, container: container.read_only_root),
     ),
     Rule(

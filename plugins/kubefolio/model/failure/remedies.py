@@ -136,7 +136,8 @@ def add_members(facts: FactSet) -> Applied | None:
     """Simulate promoting workers until there are three control-plane nodes. The promoted nodes get no taint."""
     nodes = facts.nodes.known
     servers = [node for node in nodes if node.is_control_plane]
-    workers = [node.name for node in nodes if node.ready is True and not node.is_control_plane]
+    suitable = [node for node in nodes if not node.is_virtual and not node.os_image.startswith("Windows")]
+    workers = [node.name for node in suitable if node.ready is True and not node.is_control_plane]
     if not 0 < len(servers) < _MEMBERS <= len(servers) + len(workers):
         return None
     promoted = tuple(workers[: _MEMBERS - len(servers)])

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from markupsafe import Markup
 
 from kubefolio.facts.base import Missing
+from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.data.restores import recall_restores
 from kubefolio.model.data.storage import Stored
@@ -33,6 +34,13 @@ def find_backups(world: World) -> Proof | None:
     if copied.lacking:
         title = counted("Back up {count} more volume", "Back up {count} more volumes", copied.lacking)
         reason = counted("No backup of it was found.", "No backup of them was found.", copied.lacking)
+        if all(world.storage.backups.failure_of(volume.claim) for volume in volumes if volume.lacks_backup):
+            title = counted(
+                "Repair the backup of {count} volume", "Repair the backups of {count} volumes", copied.lacking
+            )
+            reason = sentence("The last run had errors.")
+        elif world.storage.backups.schedules:
+            reason += " " + sentence("Before adding a schedule, check that yours has run and includes the volume data.")
         step = Note(title, reason)
     elif any(volume.archiving_fails_since for volume in volumes):
         step = Note(sentence("Repair WAL archiving"), sentence("Recent changes of a database aren't saved."))
@@ -70,12 +78,13 @@ def find_restores(world: World) -> Proof | None:
         return Proof.of(restores, sentence("Last restored {day}, perhaps without volumes", day=link_fact(day)))
     if restores.unknown:
         return Proof.of(restores, sentence("Restores weren't read"))
-    step = Note(sentence("Restore a backup"), _suggest_restore(world))
+    can_restore = any(backup.phase in ("Completed", "PartiallyFailed") for backup in seen(world.facts.backups))
+    step = Note(sentence("Restore a backup with Velero"), _suggest_restore(world)) if can_restore else None
     return Proof.of(restores, sentence("No restore is recorded"), step)
 
 
 def _suggest_restore(world: World) -> Markup:
-    """Name the application with the most data in backups, if gaps are published."""
+    """Name the application with the most data in Velero's backups, if gaps are published."""
     sizes = {application.name: _backed_up_bytes(world, application) for application in world.application_pages}
     if not world.site.shows_gaps or not any(sizes.values()):
         return sentence("No restore is recorded")
@@ -84,5 +93,7 @@ def _suggest_restore(world: World) -> Markup:
 
 
 def _backed_up_bytes(world: World, application: Application) -> float:
-    sizes = [claim.requested_bytes for claim in application.claims if world.storage.of(claim).backups]
+    volumes = map(world.storage.of, application.claims)
+    in_velero = [volume for volume in volumes if any(copy.tool == "Velero" for copy in volume.backups)]
+    sizes = [volume.claim.requested_bytes for volume in in_velero]
     return sum(size for size in sizes if not isinstance(size, Missing))

@@ -11,6 +11,7 @@ from kubefolio.facts.base import need
 from kubefolio.measures.crowdsec import BLOCK_COUNTS
 from kubefolio.model.platform import platform
 from kubefolio.model.safeguards.network import judge_blocking, judge_default_deny, judge_encryption, judge_ways_in
+from kubefolio.model.security.workload_security import list_policies
 from kubefolio.rendering.components.encode import counted, fill, sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
@@ -106,6 +107,10 @@ def _suggest_isolation(world: World, still_open: int) -> Note | None:
         "except on the host network.",
         still_open,
     )
+    if any(policy.allows("Ingress") for policy in list_policies(world.facts)):
+        reason += " " + sentence("Also narrow the policies that allow all traffic.")
+    if cluster.enforces_policies is None:
+        reason += " " + sentence("First check that your network plugin enforces policies.")
     return Note(sentence("Deny traffic by default"), reason)
 
 

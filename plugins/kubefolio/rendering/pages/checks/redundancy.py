@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from markupsafe import Markup
+
 from kubefolio.facts.merge import seen
 from kubefolio.model.safeguards.data import judge_quorum, judge_replicas
 from kubefolio.rendering.components.encode import counted, sentence
@@ -15,9 +17,8 @@ def find_replicas(world: World) -> Proof | None:
     whole = judge_replicas(world.storage, seen(world.facts.volume_claims))
     if not whole:
         return None
-    has_lost_replicas = any(volume.is_replicated and volume.is_whole is False for volume in world.storage.redundancy)
     step = Note(
-        sentence("Rebuild missing replicas") if has_lost_replicas else sentence("Keep volumes on a second node"),
+        _suggest_replicas(world),
         counted(
             "{count} volume has too few replicas, or all of them on one node.",
             "{count} volumes have too few replicas, or all of them on one node.",
@@ -26,6 +27,18 @@ def find_replicas(world: World) -> Proof | None:
     )
     how = sentence("{share} volumes have all their replicas", share=link_coverage(whole))
     return Proof.of(whole, add_doubt(how, whole), step if whole.lacking else None)
+
+
+def _suggest_replicas(world: World) -> Markup:
+    """Return the next step for volumes that lack replicas. By default, Longhorn needs a node for each replica."""
+    nodes = len(seen(world.facts.longhorn_nodes) or seen(world.facts.nodes))
+    degraded = {each.volume for each in world.storage.redundancy if each.is_replicated and each.is_whole is False}
+    volumes = seen(world.facts.longhorn_volumes)
+    if nodes == 1 and (volumes or not degraded):
+        return sentence("Add a second storage node")
+    if nodes and any(volume.name in degraded and volume.replicas > nodes for volume in volumes):
+        return sentence("Lower the number of replicas, or add a storage node")
+    return sentence("Rebuild missing replicas") if degraded else sentence("Keep volumes on a second node")
 
 
 def find_quorum(world: World) -> Proof | None:

@@ -14,10 +14,13 @@ from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import Missing, attempt, need
 from kubefolio.facts.factset import fields_of
 from kubefolio.measures.standard.rules import Rule
+from kubefolio.model.applications import Application
+from kubefolio.model.makers import judge_maker
 from kubefolio.model.safeguards.coverage import Found
+from kubefolio.model.security.pod_groups import list_pod_groups
 from kubefolio.rendering.components.encode import counted, format_day
 from kubefolio.rendering.components.links import CHECKS
 from kubefolio.rendering.components.tone import State, Tone
@@ -140,7 +143,7 @@ def _build_view(world: World) -> ChecksView:
         has_cluster=world.has_cluster,
         as_of=world.checked_at,
         rows=[_describe_protection(world, statement, proof) for statement, proof in shown.items()],
-        steps=(*_list_protection_steps(proofs), *_list_check_steps(checks))[:MAX_STEPS],
+        steps=(*_list_protection_steps(proofs), *_list_check_steps(world, checks))[:MAX_STEPS],
         checks=checks,
         trend=world.trends.find(world.measured["scorecard.share"]) if checks else None,
         missing=tr_known(scorecard.missing) if isinstance(scorecard, Missing) and world.has_cluster else "",
@@ -231,13 +234,26 @@ def _list_protection_steps(proofs: _Proofs) -> Iterator[Note]:
             yield proof.step
 
 
-def _list_check_steps(checks: Sequence[Check]) -> Iterator[Note]:
+def _list_check_steps(world: World, checks: Sequence[Check]) -> Iterator[Note]:
     """Yield how to pass the most failed checks, except those that a protection's next step covers."""
     for check in reversed(checks):
         failed = check.counted - check.passed
         if failed and check.rule.id not in ("network-policy", "route"):
             fix = tr_known(check.rule.fix)
+            failing = need(world.scorecard).outcomes(check.rule.id)["fail"]
+            edits_workload = check.rule.id not in ("quota", "metrics", "disruption-budget")
+            if edits_workload and all(_is_managed(world, score.application) for score in failing):
+                fix += " " + tr(
+                    "An operator or your distribution may undo a direct edit, so look in its settings first."
+                )
             text = counted(
                 "{count} application fails this. {fix}", "{count} applications fail this. {fix}", failed, fix=fix
             )
             yield Note(tr_known(check.rule.title), text)
+
+
+def _is_managed(world: World, application: Application) -> bool:
+    """Return whether an operator or the distribution created some of an application's workloads or pods."""
+    groups = attempt(lambda: list_pod_groups(world.facts, application.workloads, application.pods))
+    workloads = application.workloads if isinstance(groups, Missing) else groups
+    return any(judge_maker(world.facts, workload) in ("operator", "distribution") for workload in workloads)

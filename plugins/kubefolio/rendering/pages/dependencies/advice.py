@@ -8,14 +8,18 @@ from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Missing, Namespaced, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.failure import Advice, Remedy, RemedyKind, Step, Toll
+from kubefolio.facts.merge import seen
 from kubefolio.facts.scheduling import Reason
 from kubefolio.measures.base import format_value
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies.edges import software_id
+from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.failure.advice import advise
 from kubefolio.model.failure.losses import find_needs
 from kubefolio.model.failure.replicas import group_replicas
-from kubefolio.model.ownership import Key
+from kubefolio.model.makers import judge_maker
+from kubefolio.model.ownership import Key, key_of
+from kubefolio.model.platform import platform
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS
 from kubefolio.rendering.pages.parts import format_more, format_size, join_known
@@ -44,11 +48,11 @@ _COSTS: dict[RemedyKind, str] = {
     "volume-replica": mark(
         "It takes the disk space again. Change the volumes themselves, not only their StorageClass."
     ),
-    "spread": mark("The pods restart. With required anti-affinity, a rollout needs a spare node."),
-    "replica": mark(
-        "It doubles the requests, and needs anti-affinity to stay on another node. "
-        "A proxy can't get its own ACME certificates then."
+    "spread": mark(
+        "If the pods already prefer separate nodes, deleting one may be enough. "
+        "With required anti-affinity, a rollout needs a spare node."
     ),
+    "replica": mark("It doubles the requests, and needs anti-affinity to stay on another node."),
     "instance": mark("It doubles the requests and the disk space. A failover may lose the last writes."),
     "control-plane": mark(
         "Each needs memory and a fast disk for etcd, and must still accept pods. The API needs a shared address."
@@ -93,7 +97,7 @@ def describe_advice(facts: FactSet) -> AdviceList | None:
     if not (advice.steps or advice.holdouts or advice.loses_control_plane):
         return None
     subjects = _Subjects(facts)
-    rows = [_describe_step(step, subjects) for step in advice.steps]
+    rows = [_describe_step(facts, step, subjects) for step in advice.steps]
     rows += _list_holdouts(advice, subjects)
     return AdviceList(rows, _describe_outcome(advice) if advice.steps else "")
 
@@ -111,7 +115,7 @@ class _Subjects:
     def name(self, pods: Iterable[Namespaced], *, by_application: bool) -> str:
         """Return the first names. Those of hidden applications are only counted."""
         names: dict[object, tuple[str, bool]] = {}
-        for key in self._find(pods):
+        for key in self.find_workloads(pods):
             _, namespace, workload = key
             owner = self._owners.get(key)
             hidden = is_hidden(namespace, workload, owner.name if owner else "")
@@ -126,12 +130,12 @@ class _Subjects:
 
     def locate(self, remedy: Remedy) -> str:
         """Return the folder in Git where a change is made; empty unless there's exactly one."""
-        owners = {self._owners[key] for key in self._find(remedy.pods) if key in self._owners}
+        owners = {self._owners[key] for key in self.find_workloads(remedy.pods) if key in self._owners}
         if remedy.kind == "release":
             owners = {application for application in self._applications if software_id(application) == "longhorn"}
         return _find_folder(owners.pop()) if len(owners) == 1 else ""
 
-    def _find(self, pods: Iterable[Namespaced]) -> Iterator[Key]:
+    def find_workloads(self, pods: Iterable[Namespaced]) -> Iterator[Key]:
         return filter(None, (self._workloads.get((pod.namespace, pod.name)) for pod in pods))
 
 
@@ -144,7 +148,7 @@ def _find_folder(application: Application) -> str:
     return next((source.path for source in sources if source.path), "")
 
 
-def _describe_step(step: Step, subjects: _Subjects) -> AdviceRow:
+def _describe_step(facts: FactSet, step: Step, subjects: _Subjects) -> AdviceRow:
     remedy = step.remedy
     amounts = join_known(
         tr("{size} of memory", size=format_size(remedy.memory_bytes)) if remedy.memory_bytes else "",
@@ -152,14 +156,55 @@ def _describe_step(step: Step, subjects: _Subjects) -> AdviceRow:
     )
     names = subjects.name(remedy.pods, by_application=remedy.kind == "volume-replica")
     effects = [*_compare(step.before, step.after), *(tr(_KEPT[kept]) for kept in step.keeps)]
+    setting, sentences = _explain_change(facts, remedy, set(subjects.find_workloads(remedy.pods)))
     return AdviceRow(
         change=tr(_CHANGES[remedy.kind], names=names, nodes=", ".join(remedy.nodes), amounts=amounts),
-        detail=tr(_COSTS[remedy.kind]),
+        detail=" ".join(sentences),
         effect="; ".join(effects) or tr("Needed for the next change"),
         condition=tr("If {node} fails", node=step.node) if effects else "",
-        setting=_SETTINGS.get(remedy.kind, ""),
+        setting=setting,
         folder=subjects.locate(remedy),
     )
+
+
+def _explain_change(facts: FactSet, remedy: Remedy, keys: set[Key]) -> tuple[str, list[str]]:
+    """Return the setting that changes the workloads in `keys`, if it's known, and what to consider first."""
+    if _is_set_already(facts, remedy, keys):
+        return "", [tr("It's already set to have several replicas. Find out why no other node has a healthy one.")]
+    setting = _SETTINGS.get(remedy.kind, "")
+    sentences = [tr(_COSTS[remedy.kind])]
+    workloads = [workload for workload in seen(facts.deployments, facts.stateful_sets) if key_of(workload) in keys]
+    makers = {judge_maker(facts, workload) for workload in workloads}
+    if remedy.kind == "replica":
+        for autoscaler in seen(facts.autoscalers):
+            if (autoscaler.target_kind, autoscaler.namespace, autoscaler.target_name) in keys:
+                setting = "minReplicas: 2"
+                makers.add(judge_maker(facts, autoscaler))
+        if any(workload.runs("traefik") for workload in workloads):
+            sentences.append(tr("Traefik can't get its own ACME certificates then."))
+    if remedy.kind in ("replica", "spread") and makers & {"operator", "distribution"}:
+        setting = ""
+        sentences.append(tr("An operator or your distribution may undo a direct edit, so look in its settings first."))
+    if remedy.kind == "release" and facts.longhorn_settings.gap():
+        sentences.append(tr("The current setting wasn't read, so check it first."))
+    if remedy.kind == "control-plane" and not find_etcd_members(facts):
+        distribution = platform(facts).distribution
+        if distribution and distribution.name == "k3s":
+            sentences.append(tr("If k3s uses SQLite, move it to etcd first."))
+    return setting, sentences
+
+
+def _is_set_already(facts: FactSet, remedy: Remedy, keys: set[Key]) -> bool:
+    """Return whether the volumes, database or Deployment that should get a second replica already ask for one."""
+    if remedy.kind == "volume-replica":
+        pods = [pod for key in keys for pod in group_replicas(facts)[key].pods]
+        claims = {(pod.namespace, claim) for pod in pods for claim in pod.claims}
+        volumes = [each for each in seen(facts.longhorn_volumes) if (each.claim_namespace, each.claim) in claims]
+        return bool(volumes) and all(volume.replicas > 1 for volume in volumes)
+    if remedy.kind == "instance":
+        counts = [each.instances for each in seen(facts.databases) if ("Cluster", each.namespace, each.name) in keys]
+        return any(isinstance(count, int) and count > 1 for count in counts)
+    return remedy.kind == "replica" and any(key_of(one) in keys and one.desired > 1 for one in seen(facts.deployments))
 
 
 def _compare(before: Toll, after: Toll) -> Iterator[str]:
