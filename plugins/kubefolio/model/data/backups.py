@@ -118,6 +118,10 @@ class Backups:
         """Return since when the database on a PVC has failed to archive its write-ahead log; None if it hasn't."""
         return self._archiving_failures.get((claim.namespace, claim.name))
 
+    def has_saved_anything(self, tool: str) -> bool:
+        """Return whether a backup run of a tool has completed, at least in part."""
+        return any(run.tool == tool and (run.is_complete or run.is_partial) for run in self._runs)
+
     def last_failure(self, namespace: str | None = None) -> BackupRun | None:
         """Return the last backup run that covers a namespace (any namespace for None), if that run failed."""
         for run in self._runs:

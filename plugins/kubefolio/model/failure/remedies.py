@@ -12,14 +12,16 @@ from kubefolio.facts.base import Namespaced, Untrusted, need
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.failure import Remedy
+from kubefolio.facts.merge import seen
 from kubefolio.facts.scheduling import recorded
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations import longhorn_placement
 from kubefolio.model.failure.fates import Cluster, index_cluster, is_of_database
 from kubefolio.model.failure.nodes import NodeSet, list_positions
-from kubefolio.model.failure.replicas import Replicas
+from kubefolio.model.failure.replicas import Replicas, group_replicas
 from kubefolio.model.failure.scheduler import Rescheduling, Scheduler, is_modelled
 from kubefolio.model.failure.software import allows_replicas
+from kubefolio.model.ownership import Key, key_of
 
 FOR_LACK_OF_ROOM = ("room", "order", "eviction")
 _GIB = 2**30
@@ -32,6 +34,24 @@ class Applied:
 
     remedy: Remedy
     facts: FactSet
+
+
+def is_set_already(facts: FactSet, remedy: Remedy, keys: set[Key]) -> bool:
+    """Return whether the volumes, database or Deployment that should get a second replica already ask for one."""
+    if remedy.kind == "volume-replica":
+        pods = [pod for key in keys for pod in group_replicas(facts)[key].pods]
+        claims = {(pod.namespace, claim) for pod in pods for claim in pod.claims}
+        volumes = [each for each in seen(facts.longhorn_volumes) if (each.claim_namespace, each.claim) in claims]
+        return bool(volumes) and all(volume.replicas > 1 for volume in volumes)
+    if remedy.kind == "instance":
+        counts = [each.instances for each in seen(facts.databases) if ("Cluster", each.namespace, each.name) in keys]
+        return any(isinstance(count, int) and count > 1 for count in counts)
+    return remedy.kind == "replica" and any(key_of(one) in keys and one.desired > 1 for one in seen(facts.deployments))
+
+
+def is_release_unread(facts: FactSet) -> bool:
+    """Return whether Longhorn's pod deletion policy wasn't read."""
+    return bool(facts.longhorn_settings.gap())
 
 
 def release_volumes(facts: FactSet) -> Applied:

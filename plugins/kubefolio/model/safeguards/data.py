@@ -2,9 +2,11 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from typing import Literal
 
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.model.data.restores import Recalled
 from kubefolio.model.data.storage import Storage, Stored
@@ -34,6 +36,18 @@ def judge_replicas(storage: Storage, claims: Iterable[VolumeClaim]) -> Coverage 
         tools=[volume.tool for volume in volumes],
         is_set_up=any(volume.is_replicated for volume in volumes),
     )
+
+
+def explain_few_replicas(facts: FactSet, storage: Storage) -> Literal["one-node", "few-nodes", "lost", "not-set"]:
+    """Return why some volumes lack replicas. By default, Longhorn needs a node for each replica."""
+    nodes = len(seen(facts.longhorn_nodes) or seen(facts.nodes))
+    degraded = {each.volume for each in storage.redundancy if each.is_replicated and each.is_whole is False}
+    volumes = seen(facts.longhorn_volumes)
+    if nodes == 1 and (volumes or not degraded):
+        return "one-node"
+    if nodes and any(volume.name in degraded and volume.replicas > nodes for volume in volumes):
+        return "few-nodes"
+    return "lost" if degraded else "not-set"
 
 
 def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | None:

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from markupsafe import Markup
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.data.restores import recall_restores
 from kubefolio.model.data.storage import Stored
@@ -78,7 +77,7 @@ def find_restores(world: World) -> Proof | None:
         return Proof.of(restores, sentence("Last restored {day}, perhaps without volumes", day=link_fact(day)))
     if restores.unknown:
         return Proof.of(restores, sentence("Restores weren't read"))
-    can_restore = any(backup.phase in ("Completed", "PartiallyFailed") for backup in seen(world.facts.backups))
+    can_restore = world.storage.backups.has_saved_anything("Velero")
     step = Note(sentence("Restore a backup with Velero"), _suggest_restore(world)) if can_restore else None
     return Proof.of(restores, sentence("No restore is recorded"), step)
 

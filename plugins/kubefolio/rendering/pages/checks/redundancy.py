@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-from markupsafe import Markup
-
+from kubefolio.core.language import mark
 from kubefolio.facts.merge import seen
-from kubefolio.model.safeguards.data import judge_quorum, judge_replicas
+from kubefolio.model.safeguards.data import explain_few_replicas, judge_quorum, judge_replicas
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
 from kubefolio.rendering.pages.parts import Note
+
+_STEPS = {
+    "one-node": mark("Add a second storage node"),
+    "few-nodes": mark("Lower the number of replicas, or add a storage node"),
+    "lost": mark("Rebuild missing replicas"),
+    "not-set": mark("Keep volumes on a second node"),
+}
 
 
 def find_replicas(world: World) -> Proof | None:
@@ -18,7 +24,7 @@ def find_replicas(world: World) -> Proof | None:
     if not whole:
         return None
     step = Note(
-        _suggest_replicas(world),
+        sentence(_STEPS[explain_few_replicas(world.facts, world.storage)]),
         counted(
             "{count} volume has too few replicas, or all of them on one node.",
             "{count} volumes have too few replicas, or all of them on one node.",
@@ -27,18 +33,6 @@ def find_replicas(world: World) -> Proof | None:
     )
     how = sentence("{share} volumes have all their replicas", share=link_coverage(whole))
     return Proof.of(whole, add_doubt(how, whole), step if whole.lacking else None)
-
-
-def _suggest_replicas(world: World) -> Markup:
-    """Return the next step for volumes that lack replicas. By default, Longhorn needs a node for each replica."""
-    nodes = len(seen(world.facts.longhorn_nodes) or seen(world.facts.nodes))
-    degraded = {each.volume for each in world.storage.redundancy if each.is_replicated and each.is_whole is False}
-    volumes = seen(world.facts.longhorn_volumes)
-    if nodes == 1 and (volumes or not degraded):
-        return sentence("Add a second storage node")
-    if nodes and any(volume.name in degraded and volume.replicas > nodes for volume in volumes):
-        return sentence("Lower the number of replicas, or add a storage node")
-    return sentence("Rebuild missing replicas") if degraded else sentence("Keep volumes on a second node")
 
 
 def find_quorum(world: World) -> Proof | None:

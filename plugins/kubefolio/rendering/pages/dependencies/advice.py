@@ -16,6 +16,7 @@ from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.failure.advice import advise
 from kubefolio.model.failure.losses import find_needs
+from kubefolio.model.failure.remedies import is_release_unread, is_set_already
 from kubefolio.model.failure.replicas import group_replicas
 from kubefolio.model.makers import judge_maker
 from kubefolio.model.ownership import Key, key_of
@@ -169,7 +170,7 @@ def _describe_step(facts: FactSet, step: Step, subjects: _Subjects) -> AdviceRow
 
 def _explain_change(facts: FactSet, remedy: Remedy, keys: set[Key]) -> tuple[str, list[str]]:
     """Return the setting that changes the workloads in `keys`, if it's known, and what to consider first."""
-    if _is_set_already(facts, remedy, keys):
+    if is_set_already(facts, remedy, keys):
         return "", [tr("It's already set to have several replicas. Find out why no other node has a healthy one.")]
     setting = _SETTINGS.get(remedy.kind, "")
     sentences = [tr(_COSTS[remedy.kind])]
@@ -185,26 +186,13 @@ def _explain_change(facts: FactSet, remedy: Remedy, keys: set[Key]) -> tuple[str
     if remedy.kind in ("replica", "spread") and makers & {"operator", "distribution"}:
         setting = ""
         sentences.append(tr("An operator or your distribution may undo a direct edit, so look in its settings first."))
-    if remedy.kind == "release" and facts.longhorn_settings.gap():
+    if remedy.kind == "release" and is_release_unread(facts):
         sentences.append(tr("The current setting wasn't read, so check it first."))
     if remedy.kind == "control-plane" and not find_etcd_members(facts):
         distribution = platform(facts).distribution
         if distribution and distribution.name == "k3s":
             sentences.append(tr("If k3s uses SQLite, move it to etcd first."))
     return setting, sentences
-
-
-def _is_set_already(facts: FactSet, remedy: Remedy, keys: set[Key]) -> bool:
-    """Return whether the volumes, database or Deployment that should get a second replica already ask for one."""
-    if remedy.kind == "volume-replica":
-        pods = [pod for key in keys for pod in group_replicas(facts)[key].pods]
-        claims = {(pod.namespace, claim) for pod in pods for claim in pod.claims}
-        volumes = [each for each in seen(facts.longhorn_volumes) if (each.claim_namespace, each.claim) in claims]
-        return bool(volumes) and all(volume.replicas > 1 for volume in volumes)
-    if remedy.kind == "instance":
-        counts = [each.instances for each in seen(facts.databases) if ("Cluster", each.namespace, each.name) in keys]
-        return any(isinstance(count, int) and count > 1 for count in counts)
-    return remedy.kind == "replica" and any(key_of(one) in keys and one.desired > 1 for one in seen(facts.deployments))
 
 
 def _compare(before: Toll, after: Toll) -> Iterator[str]:
