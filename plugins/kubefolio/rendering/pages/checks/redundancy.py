@@ -2,12 +2,20 @@
 
 from __future__ import annotations
 
+from kubefolio.core.language import mark
 from kubefolio.facts.merge import seen
-from kubefolio.model.safeguards.data import judge_quorum, judge_replicas
+from kubefolio.model.safeguards.data import explain_few_replicas, judge_quorum, judge_replicas
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
 from kubefolio.rendering.pages.parts import Note
+
+_STEPS = {
+    "one-node": mark("Add a second storage node"),
+    "few-nodes": mark("Lower the number of replicas, or add a storage node"),
+    "lost": mark("Rebuild missing replicas"),
+    "not-set": mark("Keep volumes on a second node"),
+}
 
 
 def find_replicas(world: World) -> Proof | None:
@@ -15,9 +23,8 @@ def find_replicas(world: World) -> Proof | None:
     whole = judge_replicas(world.storage, seen(world.facts.volume_claims))
     if not whole:
         return None
-    has_lost_replicas = any(volume.is_replicated and volume.is_whole is False for volume in world.storage.redundancy)
     step = Note(
-        sentence("Rebuild missing replicas") if has_lost_replicas else sentence("Keep volumes on a second node"),
+        sentence(_STEPS[explain_few_replicas(world.facts, world.storage)]),
         counted(
             "{count} volume has too few replicas, or all of them on one node.",
             "{count} volumes have too few replicas, or all of them on one node.",
