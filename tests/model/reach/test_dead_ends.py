@@ -9,7 +9,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
-from kubefolio.model.zones import locate
+from kubefolio.model.zones import locate, survey_of
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.rendering.pages.applications.view import build_pages
 from kubefolio.rendering.pages.base import World
@@ -226,6 +226,10 @@ def test_a_wrong_port_beside_a_right_one_is_unhealthy_but_open(second):
     facts = read_objects([*SHOP, with_port, manifest])
     assert shop(facts).health == "Degraded"
     assert "<small>Open to</small>" in show_application(facts, "shop", PRIVATE)
+    assert [rejection.subject for rejection in survey_of(facts).rejections] == ["web:81"]
+    (located,) = locate(facts).ingresses.known
+    paths = [path for served in located.served_rules if served.rule.backends for path in served.rule.paths]
+    assert {target.port for path in paths for target in path.targets} == {"80"}
 
 
 @pytest.mark.parametrize(("port", "health"), [("8080-tcp", "Healthy"), (8080, "Healthy"), ("http", "Degraded")])

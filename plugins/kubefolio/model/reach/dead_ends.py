@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
+from msgspec.structs import replace
+
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.exposure import Backend, Way
@@ -10,6 +12,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, NOT_IN_DUMP, find_gap, pick
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Service
+from kubefolio.facts.routing import RouteRule, Target
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
 from kubefolio.integrations.shared.entrances import Attachment, Detachment
@@ -19,8 +22,8 @@ from kubefolio.model.selection import index_pods, index_selected
 
 NO_POD = Missing(mark("its Service selects no pod in this cluster"), "absent")
 _NO_TARGET = Missing(mark("its Service names a target port that its pods lack"), "absent")
-SOME_PORTS = Missing(mark("one of the ports that the route names leads to no pod"), "absent")
-DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD, _NO_TARGET, SOME_PORTS)
+_SOME_PORTS = Missing(mark("one of the ports that the route names leads to no pod"), "absent")
+DEAD_ENDS = (NO_SERVICE, NO_PORT, NO_POD, _NO_TARGET, _SOME_PORTS)
 _TEMPLATE_FIELDS = tuple(field for field in WORKLOAD_FIELDS if field != "jobs")
 _APPLICATION_LABELS = ("app", "app.kubernetes.io/name", "app.kubernetes.io/instance")
 
@@ -34,15 +37,36 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
     named = [backend for backend in attachment.rule.backends if backend in ports or backend in wiring.relays]
     dead: dict[Backend, Detachment] = {}
     for backend in reversed(wiring.follow(named)):
+        subject = str(backend.service)
         if targets := wiring.relays.get(backend):
             reason = dead[targets[0]].reason if dead.keys() >= set(targets) else None
         else:
-            reasons = [check_service(facts, backend, port, route.kind) for port in ports.get(backend, [""])]
-            reason = SOME_PORTS if any(reasons) and not all(reasons) else reasons[0]
+            reasons = {port: check_service(facts, backend, port, route.kind) for port in ports.get(backend, [""])}
+            failing = [port for port in reasons if reasons[port]]
+            if not failing:
+                continue
+            reason = reasons[failing[0]] if len(failing) == len(reasons) else _SOME_PORTS
+            if reason in (NO_PORT, _SOME_PORTS):
+                subject += f":{failing[0]}"
         if reason:
-            port = f":{ports[backend][0]}" if reason == NO_PORT and not targets else ""
-            dead[backend] = Detachment(route, reason, (backend,), f"{backend.service}{port}")
+            dead[backend] = Detachment(route, reason, (backend,), subject)
     return dead
+
+
+def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend, Detachment]) -> RouteRule:
+    """Return a rule without the Services that are dead ends, and without the paths to a dead port of the others."""
+    rule = attachment.rule
+    route = attachment.route
+    partly = {backend for backend, end in dead.items() if end.reason == _SOME_PORTS}
+
+    def is_dead(target: Target) -> bool:
+        return target.backend in partly and bool(check_service(facts, target.backend, target.port, route.kind))
+
+    if partly:
+        paths = (path for path in rule.paths or route.paths if not (path.targets and all(map(is_dead, path.targets))))
+        rule = replace(rule, paths=tuple(paths))
+    working = (backend for backend in rule.backends if backend not in dead or backend in partly)
+    return replace(rule, backends=tuple(working))
 
 
 def _index_ports(facts: FactSet, attachment: Attachment) -> dict[Backend, list[str]]:
@@ -155,7 +179,7 @@ def _may_select(service: Service, pod: Pod) -> bool:
 
 def is_cut_off(ways: Sequence[Way]) -> bool:
     """Return whether there are ways in, and each is a dead end for all of its Services."""
-    dead = [way for way in ways if way.reason in DEAD_ENDS and way.reason != SOME_PORTS]
+    dead = [way for way in ways if way.reason in DEAD_ENDS and way.reason != _SOME_PORTS]
     for way in ways:
         own_ends = (end for end in dead if (end.hops, end.hosts) == (way.hops[-1:], way.hosts))
         ended = {backend for end in own_ends for backend in end.backends}

@@ -15,7 +15,7 @@ from kubefolio.facts.network import Gateway, Route, Service
 from kubefolio.facts.routing import ServedRule
 from kubefolio.integrations import KINDS, aws_load_balancer
 from kubefolio.integrations.shared.entrances import Attachment, Entrance, hop
-from kubefolio.model.reach.dead_ends import SOME_PORTS, check_service, find_dead_backends
+from kubefolio.model.reach.dead_ends import check_service, drop_dead_ends, find_dead_backends
 from kubefolio.model.reach.ports import (
     CLOSED,
     Ports,
@@ -76,9 +76,7 @@ class Survey:
             ports = _list_ports(attachment)
             dead_ends = find_dead_backends(self._facts, attachment, self._wiring)
             self.rejections += [end for end in dead_ends.values() if end not in self.rejections]
-            unserved = {backend for backend, end in dead_ends.items() if end.reason != SOME_PORTS}
-            working = tuple(backend for backend in attachment.rule.backends if backend not in unserved)
-            rule = replace(attachment.rule, backends=working)
+            rule = drop_dead_ends(self._facts, attachment, dead_ends)
             for judged in self._judge.list_ways(attachment):
                 way = replace(judged, unlinked_hosts=judged.hosts) if find_port(judged, ports) else judged
                 self._route_ways[attachment.route].append(way)
