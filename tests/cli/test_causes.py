@@ -148,6 +148,7 @@ def test_cadvisor_is_only_missed_among_known_targets():
     assert not Diagnosis(read_objects([]), BY_ID["kubelet"], []).lacks_cadvisor()
 
 
+API_MONITOR = monitor("watch/watch-apiserver") | {"spec": {"selector": {"matchLabels": {"component": "apiserver"}}}}
 RENAMED_API_SERVER = UP._replace(job="k3s-server", namespace="default", service="kubernetes")
 
 
@@ -156,7 +157,8 @@ RENAMED_API_SERVER = UP._replace(job="k3s-server", namespace="default", service=
     [
         (API_SERVERS, [OPERATOR], UP, "kubeApiServer.enabled", "clusterMetrics"),
         (API_SERVERS, [deployment("watch/alloy", "grafana/alloy-operator:1")], UP, "apiServer.enabled", "kubeApi"),
-        (API_SERVERS, [OPERATOR, monitor("watch/watch-apiserver")], UP, "watch-apiserver exists", "enabled"),
+        (API_SERVERS, [OPERATOR, API_MONITOR], UP, "watch-apiserver exists", "enabled"),
+        (API_SERVERS, [OPERATOR, monitor("cilium/clustermesh-apiserver")], UP, "kubeApiServer.enabled", "exists"),
         (API_SERVERS, [OPERATOR], RENAMED_API_SERVER, 'max(up{job="k3s-server"})', "enabled"),
         ('up{job="own"}', [OPERATOR], UP, "measures.yml", "enabled"),
     ],

@@ -57,7 +57,7 @@
     node-exporter: hostMetrics.enabled and hostMetrics.linuxHosts.enabled
     kube-state-metrics: clusterMetrics.enabled and clusterMetrics.kube-state-metrics.enabled
   collects:
-    apiserver: clusterMetrics.enabled and clusterMetrics.apiServer.enabled
+    apiserver: clusterMetrics.enabled, clusterMetrics.apiServer.enabled and telemetryServices.kube-state-metrics.deploy
     node: hostMetrics.enabled, hostMetrics.linuxHosts.enabled and telemetryServices.node-exporter.deploy
     container: clusterMetrics.enabled, clusterMetrics.cadvisor.enabled and telemetryServices.kube-state-metrics.deploy
     kubelet: clusterMetrics.enabled, clusterMetrics.kubelet.enabled and telemetryServices.kube-state-metrics.deploy

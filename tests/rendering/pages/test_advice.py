@@ -111,6 +111,10 @@ def test_a_deletion_policy_that_was_not_read_may_be_set_already():
     assert "wasn't read" in read_advice(without(cluster(NODES, STORED), "longhorn_settings", cause="forbidden"))
 
 
+def test_an_autoscaler_that_was_not_read_may_undo_a_second_replica():
+    assert "Autoscalers weren't read" in read_advice(without(cluster(ONE_SERVER, PROXY), "autoscalers"))
+
+
 def backup(phase):
     """Return a backup of Velero without volumes, and a restore that hasn't begun."""
     status = {"phase": phase, "completionTimestamp": YESTERDAY}

@@ -69,7 +69,7 @@ def _advise_api_server(facts: FactSet, scrapes: Scrapes) -> str:
             query = f'max(up{{job="{plain(target.job)}"}})'
             return f"To read it from your job, add to measures.yml:\navailability: [{{id: api, query: '{query}'}}]"
     for monitor in seen(facts.service_monitors):
-        if monitor.name.endswith("-apiserver"):
+        if ("component", "apiserver") in monitor.selector.match_labels:
             return f"ServiceMonitor {monitor.namespace}/{monitor.name} exists. Check that Prometheus has its target"
     return "\n".join(name_values(facts, ["apiserver"], is_scraped=False))
 

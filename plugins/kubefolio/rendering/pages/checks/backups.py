@@ -33,11 +33,12 @@ def find_backups(world: World) -> Proof | None:
     if copied.lacking:
         title = counted("Back up {count} more volume", "Back up {count} more volumes", copied.lacking)
         reason = counted("No backup of it was found.", "No backup of them was found.", copied.lacking)
-        if all(world.storage.backups.failure_of(volume.claim) for volume in volumes if volume.lacks_backup):
+        failures = (world.storage.backups.failure_of(volume.claim) for volume in volumes if volume.lacks_backup)
+        if world.site.shows_gaps and all(failures):
             title = counted(
                 "Repair the backup of {count} volume", "Repair the backups of {count} volumes", copied.lacking
             )
-            reason = sentence("The last run had errors.")
+            reason = sentence("The last run had errors. Also check that it includes the volume data.")
         elif world.storage.backups.schedules:
             reason += " " + sentence("Before adding a schedule, check that yours has run and includes the volume data.")
         step = Note(title, reason)

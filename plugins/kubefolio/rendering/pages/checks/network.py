@@ -41,14 +41,13 @@ def find_ways_in(world: World) -> Proof | None:
         share = sentence("{share} exposed applications", share=link_coverage(coverage))
     doubts = [sentence(text, count=tls.doubts[doubt]) for doubt, text in _DOUBTS.items() if doubt in tls.doubts]
     how = Markup("; ").join([share, *doubts])
-    step = Note(
-        sentence("Use routes with TLS"),
-        counted(
-            "{count} application has a port of its own, or a route without TLS.",
-            "{count} applications have a port of their own, or a route without TLS.",
-            coverage.lacking,
-        ),
+    reason = counted(
+        "{count} application has a port of its own, or a route without TLS.",
+        "{count} applications have a port of their own, or a route without TLS.",
+        coverage.lacking,
     )
+    reason += " " + sentence("Exempt what doesn't serve HTTP, such as DNS or a game server.")
+    step = Note(sentence("Use routes with TLS"), reason)
     return Proof.of(coverage, how, step if coverage.lacking else None)
 
 
@@ -107,8 +106,8 @@ def _suggest_isolation(world: World, still_open: int) -> Note | None:
         "except on the host network.",
         still_open,
     )
-    if any(policy.allows("Ingress") for policy in list_policies(world.facts)):
-        reason += " " + sentence("Also narrow the policies that allow all traffic.")
+    if world.site.shows_gaps and any(policy.allows("Ingress") for policy in list_policies(world.facts)):
+        reason += " " + sentence("It has no effect on pods for which other policies allow all traffic.")
     if cluster.enforces_policies is None:
         reason += " " + sentence("First check that your network plugin enforces policies.")
     return Note(sentence("Deny traffic by default"), reason)

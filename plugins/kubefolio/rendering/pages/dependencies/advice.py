@@ -181,6 +181,8 @@ def _explain_change(facts: FactSet, remedy: Remedy, keys: set[Key]) -> tuple[str
             if (autoscaler.target_kind, autoscaler.namespace, autoscaler.target_name) in keys:
                 setting = "minReplicas: 2"
                 makers.add(judge_maker(facts, autoscaler))
+        if any(facts.autoscalers.gap(workload.namespace) for workload in workloads):
+            sentences.append(tr("Autoscalers weren't read. If it has one, set minReplicas instead."))
         if any(workload.runs("traefik") for workload in workloads):
             sentences.append(tr("Traefik can't get its own ACME certificates then."))
     if remedy.kind in ("replica", "spread") and makers & {"operator", "distribution"}:
