@@ -238,3 +238,11 @@ def test_a_route_of_openshift_has_to_name_a_port_of_its_service(port, health):
     manifest = thing("route.openshift.io/v1", "Route", "shop/shop", spec)
     backend = service("shop/shop", ports=[{"name": "8080-tcp", "port": 80, "targetPort": 8080}])
     assert shop(read_objects([*SHOP, manifest, backend])).health == health
+
+
+def test_a_path_that_is_split_between_two_dead_ends_is_not_served():
+    with_port, manifest = route_to(80)
+    backends = [{"name": "web", "port": 81}, {"name": "gone", "port": 80}]
+    manifest["spec"]["rules"].append({"matches": [{"path": {"value": "/split"}}], "backendRefs": backends})
+    (located,) = locate(read_objects([*SHOP, gateway(), with_port, manifest])).http_routes.known
+    assert {path.path for served in located.served_rules for path in served.rule.paths} == {""}

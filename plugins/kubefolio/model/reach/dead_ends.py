@@ -60,7 +60,9 @@ def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend
     partly = {backend for backend, end in dead.items() if end.reason == _SOME_PORTS}
 
     def is_dead(target: Target) -> bool:
-        return target.backend in partly and bool(check_service(facts, target.backend, target.port, route.kind))
+        if target.backend not in partly:
+            return target.backend in dead
+        return bool(check_service(facts, target.backend, target.port, route.kind))
 
     if partly:
         paths = (path for path in rule.paths or route.paths if not (path.targets and all(map(is_dead, path.targets))))
