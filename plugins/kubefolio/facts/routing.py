@@ -27,6 +27,8 @@ class Target(msgspec.Struct, frozen=True, omit_defaults=True):
     backend: Public[Backend]
     port: Private[Untrusted] = Untrusted("")
     """Its number or name."""
+    is_idle: Public[bool] = False
+    """Whether its weight is 0, so that it gets no requests."""
 
 
 class Branch(msgspec.Struct, frozen=True):
@@ -119,6 +121,8 @@ class TraefikService(Namespaced, frozen=True):
     """Spreads requests over Services."""
 
     backends: Public[tuple[Backend, ...]]
+    idle_backends: Private[tuple[Backend, ...]] = ()
+    """The backends whose weight is 0."""
 
 
 class Middleware(msgspec.Struct, frozen=True):

@@ -177,7 +177,7 @@ def _read_rules(
     for key, references in joined.items():
         matched, middlewares = key
         own = tuple(backend for backend in backends(namespace, [*references]) if backend in permitted)
-        targets = read_targets(namespace, (reference for reference in references if reference.weight != 0))
+        targets = read_targets(namespace, references)
         read.append(
             RouteRule(
                 matched, own, middlewares, targets=targets, branches=tuple(branches[key]), paths=tuple(paths[key])

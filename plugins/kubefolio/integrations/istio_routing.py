@@ -63,6 +63,7 @@ class _DestinationWire(Wire):
 
 class _TargetWire(Wire):
     destination: _DestinationWire | None = msgspec.field(default_factory=_DestinationWire)
+    weight: int | str | None = None
 
 
 class _HttpWire(Wire):
@@ -90,11 +91,13 @@ def _read_uri(uri: _UriWire) -> tuple[str, PathMatch]:
 
 
 def _list_targets(namespace: str | None, rule: _HttpWire) -> Iterator[Target]:
+    """Yield the ports that a rule names. Beside a destination with a weight, one without gets no requests."""
+    is_weighted = any(target.weight for target in rule.route or ())
     for target in rule.route or ():
         destination = target.destination or _DestinationWire()
         port = (destination.port or _NumberWire()).number
         for service in _read_destinations(namespace, [destination.host] if destination.host else []):
-            yield Target(service, Text(str(port or "")))
+            yield Target(service, Text(str(port or "")), is_idle=is_weighted and not target.weight)
 
 
 def _read_certificates(servers: list[_ServerWire] | None) -> tuple[ConfigUse, ...]:

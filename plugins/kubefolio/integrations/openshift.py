@@ -18,7 +18,17 @@ from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import ConditionWire, Kind
 from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance
-from kubefolio.integrations.shared.routes import NAMESPACE, ROUTE, either, is_there, read_status, services, use_for_tls
+from kubefolio.integrations.shared.routes import (
+    NAMESPACE,
+    ROUTE,
+    TargetWire,
+    backends,
+    either,
+    is_there,
+    read_status,
+    services,
+    use_for_tls,
+)
 
 ROUTERS = "openshift-ingress"
 """The namespace of the routers."""
@@ -48,12 +58,14 @@ def _read_clients(ranges: str | None, older_name: str | None) -> Clients:
 
 
 def _read_paths(
-    namespace: str | None, path: str | None, others: list[str], main: str | None, port: int | str | None
+    namespace: str | None, path: str | None, others: list[TargetWire], main: TargetWire | None, port: int | str | None
 ) -> tuple[RoutePath, ...]:
     """Return the path of a Route. A port's name is that of the Service's port, while a number is that of the pods."""
     port_name = Text(port if isinstance(port, str) and not port.isdigit() else "")
-    targets = tuple(Target(backend, port_name) for backend in services(namespace, others, main))
-    return (RoutePath(Text(path or ""), targets=targets),)
+    named = [reference for reference in (*others, main) if reference and reference.name]
+    used = backends(namespace, [reference for reference in named if reference.weight != 0])
+    targets = (Target(backend, port_name, is_idle=backend not in used) for backend in backends(namespace, [*named]))
+    return (RoutePath(Text(path or ""), targets=tuple(targets)),)
 
 
 def _read_certificate(tls: dict[str, msgspec.Raw] | None) -> tuple[ConfigUse, ...]:
@@ -96,7 +108,7 @@ _OPENSHIFT_ROUTE = ROUTE | {
     "tls": convert(is_there, "spec.tls"),
     "uses": convert(_read_certificate, "spec.tls"),
     "paths": convert(
-        _read_paths, NAMESPACE, "spec.path", "spec.alternateBackends[].name", "spec.to.name", "spec.port.targetPort"
+        _read_paths, NAMESPACE, "spec.path", "spec.alternateBackends[]", "spec.to", "spec.port.targetPort"
     ),
     "clients": convert(_read_clients, _ALLOW_LIST.format("allow"), _ALLOW_LIST.format("white")),
 }

@@ -1,5 +1,6 @@
 """A route only reaches an application if its Service is there and selects pods, whichever controller serves it."""
 
+from copy import deepcopy
 from html import unescape
 
 import pytest
@@ -15,7 +16,7 @@ from kubefolio.rendering.pages.applications.view import build_pages
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.sources.prometheus.probes import PublicServices
-from tests.model.manifests import deployment, service, thing
+from tests.model.manifests import deployment, labels, service, thing
 from tests.model.reach import (
     HOST,
     NODE,
@@ -112,6 +113,34 @@ def test_a_second_backend_that_is_missing_leaves_the_way_open(more, remarks):
     split["spec"]["rules"][0]["backendRefs"].append({"name": "canary", **more})
     record = record_of([*SHOP, service("shop/shop"), gateway(), split])
     assert (record.exposure, record.remarks) == ("internet", remarks)
+
+
+def split_with_canary(controller, weight):
+    """Return a controller's objects, with a second Service beside `shop`."""
+    *others, last = deepcopy(WAYS_IN[controller])
+    spec = last["spec"]
+    canary = {"name": "canary", "weight": weight}
+    if controller == "Istio":
+        spec["http"][0]["route"][0]["weight"] = 90
+        spec["http"][0]["route"].append({"destination": {"host": "canary"}} | ({"weight": weight} if weight else {}))
+    elif controller == "OpenShift":
+        spec["alternateBackends"] = [canary]
+    elif controller == "Traefik":
+        spec["routes"][0]["services"].append(canary)
+    elif controller == "TraefikService":
+        spec["weighted"]["services"].append(canary)
+    else:
+        spec["rules"][0]["backendRefs"].append(canary)
+    return [*others, last]
+
+
+@pytest.mark.parametrize("controller", ["HTTPRoute", "TCPRoute", "Traefik", "TraefikService", "Istio", "OpenShift"])
+@pytest.mark.parametrize(("weight", "health"), [(0, "Healthy"), (10, "Degraded")])
+def test_a_canary_without_pods_only_counts_if_it_gets_requests(controller, weight, health):
+    own = [deployment("shop/shop"), service("shop/shop"), service("shop/canary", "shop-v2")]
+    for manifest in own:
+        manifest["metadata"]["labels"] = labels(instance="shop", managed_by="Helm")
+    assert shop(read_objects([NODE, *own, *split_with_canary(controller, weight)])).health == health
 
 
 def test_another_host_of_a_shared_ingress_is_no_trouble():

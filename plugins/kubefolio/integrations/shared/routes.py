@@ -63,7 +63,7 @@ def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tup
     for reference in references:
         if reference.kind == "Service" and "@" not in reference.name:
             backend = Backend(Text(reference.namespace or namespace or ""), Text(reference.name))
-            targets.append(Target(backend, Text(str(reference.port or ""))))
+            targets.append(Target(backend, Text(str(reference.port or "")), is_idle=reference.weight == 0))
     return tuple(dict.fromkeys(targets))
 
 

@@ -68,6 +68,7 @@ class _RuleWire(Wire):
 
 class _TcpServiceWire(NamedWire):
     port: int | str | None = None
+    weight: int | str | None = None
 
 
 class _TcpRuleWire(Wire):
@@ -195,17 +196,21 @@ class _FailoverWire(Wire):
 
 def _read_spread(
     namespace: str | None,
-    weighted: list[NamedWire],
+    weighted: list[TargetWire],
     hashed: list[NamedWire],
     mirroring: _MirroringWire | None,
     failover: _FailoverWire | None,
 ) -> tuple[Backend, ...]:
-    services = [*weighted, *hashed]
+    services: list[NamedWire] = [*weighted, *hashed]
     if mirroring:
         services += [mirroring, *(mirroring.mirrors or ())]
     if failover:
         services += filter(None, (failover.service, failover.fallback))
     return backends(namespace, services)
+
+
+def _read_idle(namespace: str | None, weighted: list[TargetWire]) -> tuple[Backend, ...]:
+    return backends(namespace, [service for service in weighted if service.weight == 0])
 
 
 def list_guards(facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
@@ -268,6 +273,7 @@ INTEGRATION = Integration(
                 "spec.mirroring",
                 "spec.failover",
             ),
+            idle_backends=convert(_read_idle, NAMESPACE, "spec.weighted.services[]"),
         ),
         Kind(
             "middlewares",

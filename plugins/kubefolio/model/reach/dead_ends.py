@@ -36,7 +36,7 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
     ports = _index_ports(facts, attachment)
     named = [backend for backend in attachment.rule.backends if backend in ports or backend in wiring.relays]
     dead: dict[Backend, Detachment] = {}
-    for backend in reversed(wiring.follow(named)):
+    for backend in reversed(_follow_requests(facts, named, wiring)):
         subject = str(backend.service)
         if targets := wiring.relays.get(backend):
             reason = dead[targets[0]].reason if dead.keys() >= set(targets) else None
@@ -51,6 +51,14 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
         if reason:
             dead[backend] = Detachment(route, reason, (backend,), subject)
     return dead
+
+
+def _follow_requests(facts: FactSet, named: Sequence[Backend], wiring: Wiring) -> list[Backend]:
+    """Return the named backends and those that they forward to, except any with a weight of 0."""
+    reached = wiring.follow(named)
+    relays = (relay for relay in seen(facts.traefik_services) if Backend(relay.namespace, relay.name) in reached)
+    idle = {backend for relay in relays for backend in relay.idle_backends}
+    return [backend for backend in reached if backend in named or backend not in idle]
 
 
 def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend, Detachment]) -> RouteRule:
@@ -78,7 +86,7 @@ def _index_ports(facts: FactSet, attachment: Attachment) -> dict[Backend, list[s
     ports: dict[Backend, list[str]] = {}
     of_paths = (target for path in attachment.route.paths for target in path.targets)
     for target in (*attachment.rule.targets, *of_paths):
-        if target.port != "use-annotation":  # an action of AWS' controller
+        if target.port != "use-annotation" and not target.is_idle:  # the first is an action of AWS' controller
             ports.setdefault(target.backend, []).append(target.port)
     return ports
 
