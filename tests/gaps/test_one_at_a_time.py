@@ -11,7 +11,7 @@ import yaml
 from click.testing import CliRunner
 from msgspec.structs import replace
 
-from benchmarks.facts import CORE
+from benchmarks.facts import CORE, read_objects
 from kubefolio.cli import main
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
@@ -28,7 +28,8 @@ from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.dump import read_dump
 from tests.gaps.lab import NEW, OLD, URL, argo_application, draw_cluster, draw_repository
 from tests.model.manifests import deployment, labels, service, thing
-from tests.model.reach import HOST, ingress
+from tests.model.reach import HOST, ingress, ingress_route
+from tests.model.reach.test_controllers import running
 from tests.rendering.pages.test_troubles import pod
 from tests.rendering.single_cluster import render
 from tests.scenarios import without
@@ -247,6 +248,31 @@ def test_a_new_public_host_is_told_beside_a_new_gap(tmp_path):
 def test_a_gap_does_not_mend_a_broken_service(field, tmp_path):
     facts = read_cluster(tmp_path, [deployment("shop/shop"), service("shop/shop", "typo"), ingress()], 0)
     assert "Better" not in diff_facts(tmp_path, facts, without(facts, field, cause="forbidden"))
+
+
+def test_a_gap_does_not_open_a_route_that_traefik_drops(tmp_path):
+    dropped = ingress_route()
+    dropped["spec"]["routes"][0]["middlewares"] = [{"name": "headers", "namespace": "traefik"}]
+    workload = deployment("shop/shop") | {"kind": "StatefulSet"}
+    facts = read_objects([workload, service("shop/shop"), *running(), dropped])
+    partial = without(facts, "deployments", cause="forbidden")
+    (tmp_path / "mkdocs.yml").write_text(f"site_name: Lab\nplugins: [kubefolio: {{exposure: {{internet: [{HOST}]}}}}]")
+    for sides in ((facts, partial), (partial, facts)):
+        assert "| shop |" not in diff_facts(tmp_path, *sides)
+
+
+@pytest.mark.parametrize("way", ["not-dumped", "forbidden", "failed"])
+def test_unread_pods_of_an_operator_improve_no_share_of_checks(way, tmp_path):
+    spec = {"containers": [{"name": "postgres", "image": "postgres:17.2"}]}
+    owner = {"kind": "Cluster", "name": "postgres", "controller": True}
+    database = thing("v1", "Pod", "data/postgres-1", spec, ownerReferences=[owner], status={"phase": "Running"})
+    objects = [*draw_cluster(2, OLD, "Deployment"), database]
+    whole = read_cluster(tmp_path, objects, 0)
+    partial = read_cluster(tmp_path, objects, 1, "pods", way)
+    taken = measure_all(partial)["scorecard.non_root"]
+    assert taken.value > measure_all(whole)["scorecard.non_root"].value
+    assert taken.gap == partial.pods.gap()
+    assert "Better" not in diff_facts(tmp_path, whole, partial)
 
 
 def test_the_corrected_version_of_flux_is_no_upgrade(tmp_path):

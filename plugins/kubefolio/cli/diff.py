@@ -294,14 +294,20 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
         if (better.state.gaps or {}).items() - (worse.state.gaps or {}).items():
             return  # the gap may hide the failure
         failing = worse.applications.get(name)
-        if failing and any(way.is_rejected for way in failing.ways) and set(better.unread) - set(worse.unread):
-            return  # the gap may hide the broken route
+        if _may_hide_rejection(better, worse, failing):
+            return
         own_gaps = set(worse.state.gaps or ()) - set(better.state.gaps or ())
         if failing and "nodes" in own_gaps and _is_between_crashes(failing):
             return  # without the nodes' heartbeats, a dump's date may be that of an old restart
         old_word = _word_health(old, before.applications.get(name))
         new_word = _word_health(new, after.applications.get(name))
         yield Row(area, name, old_word, new_word)
+
+
+def _may_hide_rejection(side: Side, other: Side, application: Application | None) -> bool:
+    """Return whether a gap that only `side` has may hide that a route of the other side's application is broken."""
+    is_rejected = application is not None and any(way.is_rejected for way in application.ways)
+    return is_rejected and not set(side.unread) <= set(other.unread)
 
 
 def _is_between_crashes(application: Application) -> bool:
@@ -326,6 +332,10 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
         return  # the gap may have split it from another application
     if old != new and (_may_hide(before, old, after, new) or _may_hide(after, new, before, old)):
         return
+    if _may_hide_rejection(after, before, earlier) and _only_adds_named_hosts(earlier, old, new):
+        return
+    if _may_hide_rejection(before, after, later) and _only_adds_named_hosts(later, new, old):
+        return
     if is_opened(old, new):
         yield Row("Opened", name, _word_access(old, network), _word_access(new, network))
     elif old and old != new:
@@ -334,6 +344,14 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
         was, now = (application.declared and application.declared.history for application in (earlier, later))
         if was != now and bool(earlier.declared) == bool(later.declared):
             yield Row("Changed", name)
+
+
+def _only_adds_named_hosts(application: Application | None, access: Access | None, other: Access | None) -> bool:
+    """Return whether `other` has more hosts than an application's `access`, and its routes name them all."""
+    if not (application and access and other):
+        return False
+    added = set(other.hosts) - set(access.hosts)
+    return bool(added) and added <= {host for route in application.routes for host in route.hosts}
 
 
 def _has_new_host(access: Access, before: Side) -> bool:

@@ -9,9 +9,9 @@ import msgspec
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import Message, current_language
-from kubefolio.facts.base import UNREAD, Missing, NotReadError, Origins, collect_origins, note_origins
+from kubefolio.facts.base import UNREAD, Missing, NotReadError, Origins, Partial, collect_origins, note_origins
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.gaps import pick
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import WORKLOAD_FIELDS, known_workloads, seen
 from kubefolio.measures.base import Measure, Value, share
 from kubefolio.measures.standard.rules import RULES, Context, Finding, Outcome, Rule, Subject
@@ -177,6 +177,8 @@ def _measure_rule(scorer: Scorer, rule: Rule) -> Measure:
 def _list_all_scores(scorer: Scorer, facts: FactSet) -> tuple[Score, ...]:
     """Return the scores for a total, or raise NotReadError: an unread kind may hide the applications that fail."""
     known_workloads(facts)
+    if gap := find_gap(facts.pods, tolerate=NEWER_KINDS):  # an operator's pods have no workload
+        note_origins(msgspec.structs.replace(facts.pods.origin, partial=Partial(gap)))
     return scorer(facts).scores
 
 
