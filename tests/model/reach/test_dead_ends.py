@@ -75,6 +75,11 @@ def test_a_route_to_nothing_is_unhealthy_and_no_less_exposed(controller, service
     assert shop(read_objects([*SHOP, *WAYS_IN[controller], *services])).health == "Degraded"
 
 
+def test_the_next_step_at_a_dead_end_shows_the_selector_and_the_endpoints():
+    page = show_application(read_objects([*SHOP, ingress(), TYPO]), "shop", PRIVATE)
+    assert "kubectl describe service -n shop shop" in unescape(page)
+
+
 def test_a_load_balancer_without_pods_is_a_warning():
     record = record_of([*SHOP, balancer("shop/shop", PUBLIC, to="shop-v1")])
     assert (record.exposure, record.remarks) == ("internet", WARNING)

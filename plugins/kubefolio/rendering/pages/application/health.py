@@ -100,10 +100,13 @@ def _list_workload_clues(application: Application, condition: Condition) -> Iter
     lacking = list_lacking(application)
     for text in lacking[:MAX_CLUES]:
         yield Clue(tr("Pods"), text)
-    if not lacking and not isinstance(application.health_verdict, NotKnown):
-        subject = application.health_verdict.value.parts[0].subject
-        yield Clue(subject.kind, f"{subject.name}: {condition.word}")
     command = format_command("kubectl get events -n {}", application.namespace or "default")
+    if not lacking and not isinstance(application.health_verdict, NotKnown):
+        worst = application.health_verdict.value.parts[0]
+        subject = worst.subject
+        yield Clue(subject.kind, f"{subject.name}: {condition.word}")
+        if worst.state == "dead-end":  # no event tells of a wrong selector or port
+            command = format_command("kubectl describe service -n {} {}", subject.namespace, subject.name)
     yield Clue(tr("What to check next"), command, is_command=True)
 
 
