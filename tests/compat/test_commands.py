@@ -58,6 +58,14 @@ def test_gate_and_find_report_as_json():
     assert json.loads(run("find", "built", "--format", "json").stdout)["found"][0]["measure"] == "nodes.total"
 
 
+@pytest.mark.slow
+def test_gate_accepts_a_built_site_until_it_lacks_a_page():
+    assert run("build").exit_code == 0
+    assert run("gate", "site").exit_code == 0
+    Path("site/applications/index.html").unlink()
+    assert "applications/index.html: missing-page" in run("gate", "site").stdout
+
+
 def test_init_takes_the_old_answers():
     run("init", "new", "--role", 'SRE: "on call"', "--summary", "Hi", "--site-url", "https://example.net/me/", "-y")
     assert read_options(Path("new/mkdocs.yml"))["portfolio"]["role"] == 'SRE: "on call"'

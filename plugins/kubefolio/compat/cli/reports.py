@@ -26,6 +26,7 @@ from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.pipeline.own_pages.written import read_claims, read_pages
 from kubefolio.privacy.gate import SHOWN, summarise
+from kubefolio.rendering.components.icons import is_icon
 
 LEVELS: dict[str, Level] = {"holds": "ok", "fails": "warning", "cannot-tell": "unverified", "stated": "skipped"}
 """Outcome of a claim → its level, unless it fails the check."""
@@ -158,7 +159,8 @@ def gate_command(folder: Path, form: str, *, pages: bool | None, allow_private: 
     show(site.problems, err=True)
     if pages is None:
         pages = PLUGIN in list_plugins(read_config(CONFIG))
-    expected = [re.sub(r"\.md$", ".html", file.path) for file in site.render()] if pages else []
+    paths = [re.sub(r"\.md$", ".html", file.path) for file in site.render()] if pages else []
+    expected = [path for path in paths if not is_icon(path) or (folder / path).is_file()]  # a build skips unused icons
     report = site.scan(folder, expected)
     if form == "json":
         size = sum(file.stat().st_size for file in folder.rglob("*") if file.is_file())
