@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 
 from tests.engines.mkdocs.test_plugins import write_site
 from tests.real.servers.preview import serve
+from tests.real.servers.process import wait_until
 from tests.real.test_serve_saves import HOOK, LEAK, PAGES, holding_builds, save, write_owners_site
 from tests.scenarios.small_example import SMALL
 
@@ -20,7 +21,7 @@ def served(tmp_path_factory):
     """Return the preview of a strict site, where MkDocs alone would stop at each warning."""
     folder = tmp_path_factory.mktemp("site")
     ours = {"kubefolio": {**SMALL, "only": ["applications", "evidence", "data"]}}
-    plugins = ["include-markdown", ours, {"macros": {"on_error_fail": True}}, "kubefolio/gate"]
+    plugins = ["autorefs", "include-markdown", ours, {"macros": {"on_error_fail": True}}, "kubefolio/gate"]
     pages = dict.fromkeys(["rack.md", "shelf.md", "apps/immich.md", "año nuevo.md", "what's-new.md"], GOOD)
     snippets = {"pymdownx.snippets": {"check_paths": True}}
     write_site(folder, pages, plugins, hooks=["hold.py"], strict=True, markdown_extensions=[snippets])
@@ -73,6 +74,16 @@ def test_a_build_that_stops_leaves_the_last_site_and_the_browser_recovers(served
         with holding_builds(served):
             (served.folder / "claims.yml").unlink()
         expect(page.locator(".kf-mistakes")).to_have_count(0)
+
+
+def test_every_stopped_build_names_the_error_of_a_plugin(tmp_path):
+    pages = {"rack.md": GOOD, "blog/index.md": "# Blog\n"}
+    write_site(tmp_path, pages, ["blog", {"kubefolio": {**SMALL, "only": ["data"]}}])
+    with serve(tmp_path, "mkdocs", "serve") as preview:
+        for builds, text in enumerate(("# Draft\n", "# Draft\n\nWithout a date.\n"), 1):
+            save(preview, "blog/posts/draft.md", text)
+            wait_until(lambda n=builds: preview.log.read_text().count("the build stopped") >= n, "the build stops")
+            assert "blog/posts/draft.md" in read_box(preview, "rack/")
 
 
 def test_a_warning_is_printed_when_it_appears_and_when_it_returns(served):

@@ -15,6 +15,7 @@ from markupsafe import Markup
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
+from mkdocs.structure.toc import TableOfContents
 
 from kubefolio.core.errors import KubefolioError
 from kubefolio.engines.mkdocs import internals
@@ -76,6 +77,7 @@ def _guard_rendering(page: Page, **_: object) -> None:
             log.error("docs/%s: %s", source.src_uri, error)  # noqa: TRY400
             page.markdown = ""  # the blog would render it again for an excerpt
             page.content = ""
+            page.toc = TableOfContents([])  # plugins such as autorefs read it
             if isinstance(page, GeneratedPage):
                 page.note = None
                 GeneratedPage.render(page, config, files)

@@ -9,7 +9,7 @@ from contextvars import ContextVar
 from typing import NamedTuple
 
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.utils import CountHandler
+from mkdocs.utils import CountHandler, DuplicateFilter
 
 from kubefolio.engines.mkdocs import internals
 
@@ -83,6 +83,9 @@ class PreviewLog(logging.Filter):
         self._records = {}
         self._logged = []
         self._is_rebuilding = True
+        for filter_ in logging.getLogger(f"{_ENGINE}.commands.build").filters:
+            if isinstance(filter_, DuplicateFilter):  # it would drop an error that stops a second build too
+                filter_.msgs.clear()
         try:
             yield
             self._printed.clear()
