@@ -163,11 +163,29 @@ def ingress_route(name, *entry_points, **spec):
     return thing("traefik.io/v1alpha1", "IngressRoute", f"apps/{name}", spec)
 
 
-def test_an_ingress_keeps_the_redirect_of_its_neighbour_but_not_its_login(read):
+def ingress(annotations):
     spec = {"rules": [{"host": "wiki.example.net", "http": {"paths": [{"backend": {"service": {"name": "wiki"}}}]}}]}
-    annotations = {MIDDLEWARES: "apps-login@kubernetescrd,apps-secure@kubernetescrd"}
-    routing = plan(read(TO_HTTPS, thing("networking.k8s.io/v1", "Ingress", "apps/wiki", spec, annotations=annotations)))
+    return thing("networking.k8s.io/v1", "Ingress", "apps/wiki", spec, annotations=annotations)
+
+
+def test_an_ingress_keeps_the_redirect_of_its_neighbour_but_not_its_login(read):
+    routing = plan(read(TO_HTTPS, ingress({MIDDLEWARES: "apps-login@kubernetescrd,apps-secure@kubernetescrd"})))
     assert routing.values["ingress"]["annotations"] == {MIDDLEWARES: "apps-secure@kubernetescrd"}
+
+
+def test_without_its_neighbours_annotations_an_ingress_keeps_their_entry_point_and_says_so(read):
+    annotations = {"traefik.ingress.kubernetes.io/router.entrypoints": "websecure"}
+    routing = plan(TargetCluster(read(ingress(annotations)).facts))
+    assert routing.values["ingress"]["annotations"] == annotations
+    assert "Ingress apps/wiki weren't read" in routing.warning
+
+
+def test_an_ingress_joins_the_load_balancer_of_its_neighbours_on_aws(read):
+    shared = {"group.name": "public", "listen-ports": '[{"HTTP": 80}, {"HTTPS": 443}]', "ssl-redirect": "443"}
+    shared = {f"alb.ingress.kubernetes.io/{key}": value for key, value in shared.items()}
+    with_account = {"alb.ingress.kubernetes.io/certificate-arn": "arn:aws:acm:eu-west-1:111122223333:certificate/a"}
+    routing = plan(read(ingress(shared | with_account)))
+    assert (routing.values["ingress"]["annotations"], routing.warning) == (shared, "")
 
 
 def test_an_ingress_route_on_both_entry_points_gets_a_copy_of_the_redirect(read):

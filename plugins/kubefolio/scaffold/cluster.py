@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from pathlib import Path
 from statistics import mode
 from typing import Any
@@ -26,18 +27,20 @@ _RESOURCES = {
 
 
 def read_object(cluster: KubernetesSettings | None, kind: str, namespace: str, name: str) -> dict[str, Any]:
-    """Return an object of the cluster; empty if it can't be read."""
+    """Return an object of the cluster; empty if it can't be read. It's taken from a list, as our role may only list."""
     if cluster is None:
         return {}
     group, version, resource = _RESOURCES[kind]
-    try:
-        if cluster.dump:
-            return find_dumped(Path(cluster.dump).expanduser(), group, kind, namespace, name)
-        scope = f"namespaces/{namespace}/" if namespace else ""
-        path = f"/apis/{group}/{version}/{scope}{resource}?fieldSelector=metadata.name={name}"  # our role only lists
-        return dict(json.loads(connect(cluster).get(path))["items"][0])
-    except (FetchError, SourceError, LookupError, ValueError):
-        return {}
+    scopes = ("", f"namespaces/{namespace}/") if namespace else ("",)  # as for the facts: rights may end at namespaces
+    for scope in scopes:
+        with suppress(FetchError, SourceError, LookupError, ValueError):
+            if cluster.dump:
+                return find_dumped(Path(cluster.dump).expanduser(), group, kind, namespace, name)
+            path = f"/apis/{group}/{version}/{scope}{resource}?fieldSelector=metadata.name={name}"
+            for item in json.loads(connect(cluster).get(path))["items"]:
+                if (item["metadata"].get("namespace", ""), item["metadata"]["name"]) == (namespace, name):
+                    return dict(item)
+    return {}
 
 
 def find_prometheus_url(facts: FactSet) -> str:

@@ -18,9 +18,12 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 CLUSTER_ISSUER = "cert-manager.io/cluster-issuer"
 MIDDLEWARES = "traefik.ingress.kubernetes.io/router.middlewares"
 _CERT_RESOLVER = "traefik.ingress.kubernetes.io/router.tls.certresolver"
+_ENTRY_POINTS = "traefik.ingress.kubernetes.io/router.entrypoints"
+_ALB_PORTS = "alb.ingress.kubernetes.io/listen-ports"
 SHARED_ANNOTATIONS = (
     CLUSTER_ISSUER,
-    "alb.ingress.kubernetes.io/listen-ports",
+    "alb.ingress.kubernetes.io/group.name",
+    _ALB_PORTS,
     "alb.ingress.kubernetes.io/scheme",
     "alb.ingress.kubernetes.io/ssl-redirect",
     "alb.ingress.kubernetes.io/target-type",
@@ -29,7 +32,7 @@ SHARED_ANNOTATIONS = (
     "kubernetes.io/ingress.class",
     "nginx.ingress.kubernetes.io/force-ssl-redirect",
     "nginx.ingress.kubernetes.io/ssl-redirect",
-    "traefik.ingress.kubernetes.io/router.entrypoints",
+    _ENTRY_POINTS,
     "traefik.ingress.kubernetes.io/router.tls",
     _CERT_RESOLVER,
 )
@@ -202,13 +205,21 @@ def _copy_annotations(manifest: dict[str, Any]) -> dict[str, str]:
 
 def _plan_ingress(model: Route, manifest: dict[str, Any], release: str, redirect: Middleware | None) -> Routing:
     annotations = _copy_annotations(manifest)
+    if model.entry_points:
+        annotations.setdefault(_ENTRY_POINTS, ",".join(model.entry_points))
     if redirect and len(model.entry_points) != 1:  # on a single entry point, it would redirect all requests or none
         annotations[MIDDLEWARES] = f"{redirect.namespace}-{redirect.name}@kubernetescrd"
     ingress: dict[str, Any] = {"enabled": True, "tls": model.tls, "annotations": annotations}
     if model.parents and "kubernetes.io/ingress.class" not in annotations:  # older servers refuse both
         ingress["className"] = model.parents[0]
     warning = ""
-    if model.tls and CLUSTER_ISSUER not in annotations and _CERT_RESOLVER not in annotations:
+    has_certificate = annotations.keys() & {CLUSTER_ISSUER, _CERT_RESOLVER, _ALB_PORTS}  # ALB finds one by the host
+    if not manifest:
+        warning = (
+            f"The annotations of Ingress {model.namespace}/{model.name} weren't read.\n"
+            "Copy those for its certificate and its redirect to ingress.annotations"
+        )
+    elif model.tls and not has_certificate:
         warning = (
             f"Nothing issues the certificate {release}-tls.\n"
             "Unless your default certificate covers the site, create that Secret.\n"
