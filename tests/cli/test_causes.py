@@ -29,6 +29,15 @@ OTHER = UP._replace(namespace="watch", service="operator", pod="operator-1")
 PROBE = Target(is_up=False, drops_series=False, job="web", instance="https://blog.example.net")
 STOPPED_GATUS = deployment("up/gatus", "ghcr.io/twin/gatus:v5") | {"status": {"readyReplicas": 0}}
 POLICY = thing("networking.k8s.io/v1", "NetworkPolicy", "tools/closed", {"podSelector": {}, "policyTypes": ["Ingress"]})
+DATABASE = thing(
+    "v1",
+    "Pod",
+    "data/main-1",
+    {"containers": [{"name": "postgres"}]},
+    status={"phase": "Running"},
+    labels={"cnpg.io/instanceRole": "primary"},
+    ownerReferences=[{"kind": "Cluster", "name": "main", "controller": True}],
+)
 PRIVILEGED = thing("v1", "Namespace", "/tools", labels={"pod-security.kubernetes.io/enforce": "privileged"})
 
 
@@ -80,6 +89,8 @@ def diagnose(exporter, *parts):
         ("longhorn", [tool(), monitor(), DOWN, POLICY], "These apply: closed", "add release"),
         ("longhorn", [tool(), monitor(), UP], "is up", "enabled"),
         ("cloudnative-pg", [tool("ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0"), UP], "no pods", "PodMonitor"),
+        ("cloudnative-pg", [tool("ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0"), DATABASE], "PodMonitor", "no pods"),
+        ("kubelet", [Target(is_up=False, drops_series=False, job="kubelet", node="one")], "down: one", "enabled"),
         ("probes", [tool("ghcr.io/twin/gatus:v5")], "metrics: true", "blackbox"),
         ("probes", [tool("louislam/uptime-kuma:2")], "API keys", "blackbox"),
         ("probes", [tool(BLACKBOX), PROBE], "is down: https://blog", "No ServiceMonitor"),
@@ -102,6 +113,12 @@ def test_advice_follows_the_evidence(exporter, parts, right, wrong):
 def test_an_exporter_that_may_not_be_listed_is_not_called_absent():
     facts = without(read_objects([OPERATOR]), "daemon_sets")
     assert "not installed" not in str(Diagnosis(facts, BY_ID["node-exporter"], []).explain())
+
+
+def test_the_release_label_is_taken_from_the_monitors_beside_an_unlabelled_operator():
+    operator = deployment("watch/operator", "quay.io/prometheus-operator/prometheus-operator:v0.90.0")
+    facts = read_objects([operator, monitor("watch/kubelet", release="kps"), tool()])
+    assert "add release: kps" in Diagnosis(facts, BY_ID["longhorn"], []).explain()[-1]
 
 
 def test_no_monitor_is_advised_without_an_operator():

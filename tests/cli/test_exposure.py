@@ -101,13 +101,14 @@ def test_doctor_first_offers_to_ask_the_tunnel(can_ask):
     [
         ingress("tailscale", "", hosts={"": "shop"}),
         ingress("traefik", "", hosts={"shop.home.arpa": "shop"}),
+        ingress("traefik", "", hosts={"shop.local.example.com": "shop"}),
         ingress("internal", HOME),
         balancer("shop/direct", HOME, to="shop"),
         ingress_route(match="Host(`shop.tail1234.ts.net`)"),
         ingress_route("lan"),
         ingress("nginx", "10.0.0.9", {"nginx.ingress.kubernetes.io/whitelist-source-range": "10.0.0.0/8"}),
     ],
-    ids=["tailnet", "local host", "internal class", "load balancer", "tailnet host", "middleware", "annotation"],
+    ids=["tailnet", "local host", "subdomain", "class", "load balancer", "tailnet host", "middleware", "annotation"],
 )
 def test_no_suggested_line_makes_public_what_looks_private(private):
     objects = (TUNNEL, TRAEFIK, LAN_ONLY, *BLOG, private)

@@ -15,6 +15,12 @@ from tests.scaffold.conftest import site  # noqa: F401  # a fixture
 LOGS = "kubectl -n me logs -l app.kubernetes.io/instance=me -c builder --tail=50"
 
 
+def write_deployment(folder, way):
+    (folder / "deploy").mkdir()
+    for path, text in render_settings(Target("", FactSet()), "me", "https://example.net/me", way=way).items():
+        (folder / path).write_text(text)
+
+
 @pytest.mark.parametrize(
     ("way", "status", "level", "step"),
     [
@@ -29,13 +35,19 @@ LOGS = "kubectl -n me logs -l app.kubernetes.io/instance=me -c builder --tail=50
     ],
 )
 def test_a_problem_comes_with_the_command_that_shows_why(site, way, status, level, step):  # noqa: F811
-    (site / "deploy").mkdir()
-    for path, text in render_settings(Target("", FactSet()), "me", "https://example.net/me", way=way).items():
-        (site / path).write_text(text)
+    write_deployment(site, way)
     body = json.dumps({"latest": datetime.now(UTC).isoformat()} | status).encode()
     with serving(lambda _: Answer(body=body), Faults()) as url:
         _, finding = check_online(f"{url}/", "", FactSet())
     assert (finding.level, finding.next.partition("  #")[0]) == (level, step)
+
+
+@pytest.mark.parametrize("way", ["argocd", "image"])
+def test_a_bad_gateway_comes_with_the_command_that_shows_the_pods(site, way):  # noqa: F811
+    write_deployment(site, way)
+    with serving(lambda _: Answer(status=502), Faults()) as url:
+        _, finding = check_online(f"{url}/", "", FactSet())
+    assert (finding.level, finding.next.partition("  #")[0]) == ("error", "kubectl -n me get pods,endpointslices")
 
 
 @pytest.mark.parametrize(("days", "level"), [(2, "ok"), (8, "warning")])

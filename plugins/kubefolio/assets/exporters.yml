@@ -158,7 +158,7 @@
   name: CloudNativePG
   images: [cloudnative-pg/cloudnative-pg]
   job: cnpg
-  pod_labels: {cnpg.io/podRole: instance}
+  pod_labels: {cnpg.io/instanceRole: "?*"}
   series: cnpg_pg_replication_in_recovery
   gives: the uptime and replication lag of databases
   queries: [databases.*]

@@ -47,7 +47,7 @@ class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     pod_images: tuple[str, ...] = ()
     """The images of an exporter that every cluster should have."""
     pod_labels: dict[str, str] = {}
-    """The labels of the pods with the metrics, if `images` are those of their controller."""
+    """Patterns for the labels of the pods with the metrics, if `images` are those of their controller."""
     is_daemon_set: bool = False
     """Whether only its DaemonSet has the metrics, although other workloads have its image."""
     if_up: str = "The series may be switched off or filtered out, or there was nothing to count yet"

@@ -1,7 +1,8 @@
 """Why an exporter's series are missing: it isn't installed, has no pods or no monitor, is down, or they're dropped."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
 from functools import partial
 
 from msgspec.structs import replace
@@ -90,7 +91,9 @@ class Diagnosis:
             down = [each for each in down if {each.node, each.pod, each.instance.rsplit(":", 1)[0]} & set(places)]
         if not down:
             return
-        names = sorted({target.pod or target.instance + target.metrics_path or target.job for target in down})
+        names = sorted(
+            {target.pod or (target.node or target.instance) + target.metrics_path or target.job for target in down}
+        )
         yield f"Its target is down: {shorten(names, _MAX_NAMED)}. Your scraper's Targets page shows the error"
         for workload in self._workloads[:1]:
             isolation = attempt(partial(Protection(self._facts).isolation, workload, "Ingress"))
@@ -195,10 +198,15 @@ def _list_workloads(facts: FactSet, exporter: Exporter) -> list[Workload]:
     loose_pods = (pod for pod in seen(facts.pods) if pod.spec)
     workloads = list_pod_groups(facts, seen(facts.deployments, facts.stateful_sets, facts.daemon_sets), loose_pods)
     if exporter.pod_labels:
-        return [workload for workload in workloads if exporter.pod_labels.items() <= set(workload.labels)]
+        return [workload for workload in workloads if _has_labels(workload, exporter.pod_labels)]
     own = [workload for workload in workloads if workload.runs(*exporter.images, *exporter.pod_images)]
     daemon_sets = [workload for workload in own if workload.kind == "DaemonSet"]
     return daemon_sets if exporter.is_daemon_set and daemon_sets else own
+
+
+def _has_labels(workload: Workload, patterns: Mapping[str, str]) -> bool:
+    labels = dict[str, str](workload.labels)
+    return all(fnmatchcase(labels.get(key, ""), pattern) for key, pattern in patterns.items())
 
 
 def _list_services(facts: FactSet, workload: Workload) -> list[Service]:
@@ -254,8 +262,11 @@ def _lacks_operator(facts: FactSet) -> bool:
 
 
 def _find_release(facts: FactSet) -> str:
-    """Return the name of kube-prometheus-stack's release, which its operator has as a label; empty without one."""
+    """Return the name of kube-prometheus-stack's release, a label of its operator and monitors; empty without one."""
     for operator in _list_operators(facts):
         is_of_stack = operator.tracking.chart.startswith("kube-prometheus-stack")
-        return dict[str, str](operator.labels).get("release") or (operator.tracking.instance if is_of_stack else "")
+        names = [dict[str, str](operator.labels).get("release"), operator.tracking.instance if is_of_stack else ""]
+        beside = (monitor for monitor in seen(facts.service_monitors) if monitor.namespace == operator.namespace)
+        names += (monitor.release for monitor in beside if not isinstance(monitor.release, Missing))
+        return next(filter(None, names), "")
     return ""

@@ -72,18 +72,20 @@ def check_online(url: str, remote: str, facts: FactSet) -> Iterator[Finding]:
         return
     yield Finding("ok", f"{host} is in DNS", "Address")
     # Beside a private release, the public site is on Pages.
-    is_live = read_mode() == "live" and find_edition(read_effective_values()) != "private"
-    yield _check_data(url, remote, is_live=is_live)
+    is_in_cluster = bool(read_mode()) and find_edition(read_effective_values()) != "private"
+    yield _check_data(url, remote, is_in_cluster=is_in_cluster)
 
 
-def _check_data(url: str, remote: str, *, is_live: bool) -> Finding:
+def _check_data(url: str, remote: str, *, is_in_cluster: bool) -> Finding:
     settings = load_settings(CONFIG)
+    is_live = is_in_cluster and read_mode() == "live"
     status_url = f"{url}{settings.prefix}data/status.json"
     try:
         answer = Connection(status_url, create_pool(url), {}, Limits(total_s=15)).get("")
         status = msgspec.json.decode(answer, type=_Status)
     except FetchError as error:
-        return Finding("error", f"{url} can't be read: {error.reason}", "Site", next=_explain_pages(error, remote))
+        step = _name_parts(settings) if is_in_cluster else _explain_pages(error, remote)
+        return Finding("error", f"{url} can't be read: {error.reason}", "Site", next=step)
     except (msgspec.MsgspecError, ValueError):
         return Finding("error", f"{url} shows another site", "Site")
     if status.edition == "private":
@@ -113,6 +115,13 @@ def _name_log(settings: Settings) -> str:
     site = read_application()
     kubectl = format_kubectl(settings.sources.kubernetes or KubernetesSettings())
     return f"{kubectl} -n {site.namespace} logs -l app.kubernetes.io/instance={site.name} -c builder --tail=50"
+
+
+def _name_parts(settings: Settings) -> str:
+    """Return the command that shows whether the site's pods are ready, and whether its Service has them."""
+    kubectl = format_kubectl(settings.sources.kubernetes or KubernetesSettings())
+    command = f"{kubectl} -n {read_application().namespace} get pods,endpointslices"
+    return f"{command}  # if they're ready, check the route and your gateway or tunnel"
 
 
 def _explain_pages(error: FetchError, remote: str) -> str:

@@ -20,6 +20,7 @@ from kubefolio.model.zones import survey_of
 
 _MAX_HOSTS = 8
 _ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, MAY_BE_FORWARDED)
+_LOCAL_SUBDOMAINS = (".local", ".lan", ".internal")
 _INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
 
 
@@ -73,7 +74,9 @@ def list_tailnet_entrances(facts: FactSet) -> set[str]:
 
 
 def _is_local(host: str) -> bool:
-    return host.endswith((*LOCAL_DOMAINS, ".ts.net"))
+    """Return whether a host is in a private domain, or in a subdomain named like one: `nas.lan.example.com`."""
+    below_domain = host.rsplit(".", 2)[0]
+    return host.endswith((*LOCAL_DOMAINS, ".ts.net")) or below_domain.endswith(_LOCAL_SUBDOMAINS)
 
 
 def looks_private(way: Way) -> bool:
