@@ -23,6 +23,7 @@ from kubefolio.facts.snapshot import PRIVATE_MODE
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.suggestions import (
+    is_local_host,
     list_tailnet_entrances,
     looks_private,
     name_exactly,
@@ -60,10 +61,19 @@ def examine_exposure(facts: FactSet, area: str, *, can_ask_tunnels: bool = False
     elif reason := _find_blind_spot(facts):
         yield Finding("skipped", f"not known for every application: {reason.missing}", area)
     elif forwardable := _list_forwardable(facts):
-        step = "name its entrance in exposure.internet"
-        if entrances := _list_likeliest_entrances(facts, forwardable):
-            step = f"put this line {place_line(format_option(entrances))}"
-        yield Finding("ok", f"nothing leads in from the internet. If your router forwards a port, {step}", area)
+        yield Finding("ok", f"nothing leads in from the internet. {_advise_forwarding(facts, forwardable)}", area)
+
+
+def _advise_forwarding(facts: FactSet, ways: list[Way]) -> str:
+    """Return how to state a forwarded port. Anyone can send a local host's name to such a port, so it names those."""
+    entrances = _list_likeliest_entrances(facts, ways)
+    if not entrances:
+        return "If your router forwards a port, name its entrance in exposure.internet"
+    advice = f"If your router forwards a port, put this line {place_line(format_option(entrances))}"
+    hosts = {host for way in ways if name_entry(way) in entrances for host in way.hosts}
+    if local := sorted(filter(is_local_host, hosts)):
+        return f"A forwarded port would also open {shorten(local, MAX_NAMED)}.\n{advice}"
+    return advice
 
 
 def _find_blind_spot(facts: FactSet) -> Missing | None:

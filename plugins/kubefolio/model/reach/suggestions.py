@@ -36,7 +36,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
             network.append(entrance)
         elif way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):
             network += (host for host in exact.hosts if is_entry(host) and host not in _list_public_hosts(located))
-        elif way.reason == NO_ADDRESS and way.hosts and all(map(_is_local, way.hosts)):
+        elif way.reason == NO_ADDRESS and way.hosts and all(map(is_local_host, way.hosts)):
             network += filter(is_entry, way.hosts)
         elif way.reason in _ABOUT_ENTRANCE and way.entrance != UNKNOWN_CLASS:
             internet.append(entrance)
@@ -73,7 +73,7 @@ def list_tailnet_entrances(facts: FactSet) -> set[str]:
     return {name for name, own in addresses.items() if own and all(map(is_tailnet_address, own))}
 
 
-def _is_local(host: str) -> bool:
+def is_local_host(host: str) -> bool:
     """Return whether a host is in a private domain, or in a subdomain named like one: `nas.lan.example.com`."""
     below_domain = host.rsplit(".", 2)[0]
     return host.endswith((*LOCAL_DOMAINS, ".ts.net")) or below_domain.endswith(_LOCAL_SUBDOMAINS)
@@ -82,7 +82,7 @@ def _is_local(host: str) -> bool:
 def looks_private(way: Way) -> bool:
     """Return whether a path that only a tunnel's unread rules put in doubt is on a tailnet, or has only local hosts."""
     is_on_tailnet = way.through == "tailnet" or way.entrance == tailscale.CLASS
-    has_local_hosts = bool(way.hosts) and all(map(_is_local, way.hosts))
+    has_local_hosts = bool(way.hosts) and all(map(is_local_host, way.hosts))
     return _is_behind_tunnel(way) and (is_on_tailnet or has_local_hosts)
 
 
@@ -110,7 +110,7 @@ def _list_closed_by_omission(located: FactSet) -> list[str]:
     outward = [way for way in tunnelled if rate_entrance(located, way.entrance) >= 0]
     if outward or _list_public_hosts(located):  # the tunnel has a likelier target than an internal gateway
         tunnelled = outward
-    private_hosts: set[str] = {host for way in ways for host in way.hosts if _is_local(host)}
+    private_hosts: set[str] = {host for way in ways for host in way.hosts if is_local_host(host)}
     if tunnelled and located.edition != "public":
         private_hosts |= survey_of(located).list_restricted_hosts()
     entries = set(chain.from_iterable(map(name_exactly, tunnelled))) - private_hosts
