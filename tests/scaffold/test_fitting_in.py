@@ -180,12 +180,20 @@ def test_without_its_neighbours_annotations_an_ingress_keeps_their_entry_point_a
     assert "Ingress apps/wiki weren't read" in routing.warning
 
 
-def test_an_ingress_joins_the_load_balancer_of_its_neighbours_on_aws(read):
-    shared = {"group.name": "public", "listen-ports": '[{"HTTP": 80}, {"HTTPS": 443}]', "ssl-redirect": "443"}
-    shared = {f"alb.ingress.kubernetes.io/{key}": value for key, value in shared.items()}
-    with_account = {"alb.ingress.kubernetes.io/certificate-arn": "arn:aws:acm:eu-west-1:111122223333:certificate/a"}
-    routing = plan(read(ingress(shared | with_account)))
-    assert (routing.values["ingress"]["annotations"], routing.warning) == (shared, "")
+@pytest.mark.parametrize(
+    ("theirs", "ours"),
+    [
+        ({"listen-ports": '[{"HTTP": 80}, {"HTTPS": 443}]', "ssl-redirect": "443"}, None),
+        ({"group.name": "public", "certificate-arn": "arn:aws:acm:::a"}, {"listen-ports": '[{"HTTPS": 443}]'}),
+    ],
+)
+def test_on_aws_an_ingress_has_its_neighbours_ports_but_not_their_group_or_certificate(read, theirs, ours):
+    def prefix(annotations):
+        return {f"alb.ingress.kubernetes.io/{key}": value for key, value in annotations.items()}
+
+    routing = plan(read(ingress(prefix(theirs))))
+    assert routing.values["ingress"]["annotations"] == prefix(ours or theirs)
+    assert "ACM" in routing.warning
 
 
 def test_an_ingress_route_on_both_entry_points_gets_a_copy_of_the_redirect(read):

@@ -22,7 +22,6 @@ _ENTRY_POINTS = "traefik.ingress.kubernetes.io/router.entrypoints"
 _ALB_PORTS = "alb.ingress.kubernetes.io/listen-ports"
 SHARED_ANNOTATIONS = (
     CLUSTER_ISSUER,
-    "alb.ingress.kubernetes.io/group.name",
     _ALB_PORTS,
     "alb.ingress.kubernetes.io/scheme",
     "alb.ingress.kubernetes.io/ssl-redirect",
@@ -207,19 +206,23 @@ def _plan_ingress(model: Route, manifest: dict[str, Any], release: str, redirect
     annotations = _copy_annotations(manifest)
     if model.entry_points:
         annotations.setdefault(_ENTRY_POINTS, ",".join(model.entry_points))
+    is_at_aws = any(key.startswith("alb.ingress.") for key in manifest.get("metadata", {}).get("annotations") or ())
+    if is_at_aws and model.tls:  # the neighbour's certificate implies this port, but its name has the account's ID
+        annotations.setdefault(_ALB_PORTS, '[{"HTTPS": 443}]')
     if redirect and len(model.entry_points) != 1:  # on a single entry point, it would redirect all requests or none
         annotations[MIDDLEWARES] = f"{redirect.namespace}-{redirect.name}@kubernetescrd"
     ingress: dict[str, Any] = {"enabled": True, "tls": model.tls, "annotations": annotations}
     if model.parents and "kubernetes.io/ingress.class" not in annotations:  # older servers refuse both
         ingress["className"] = model.parents[0]
     warning = ""
-    has_certificate = annotations.keys() & {CLUSTER_ISSUER, _CERT_RESOLVER, _ALB_PORTS}  # ALB finds one by the host
     if not manifest:
         warning = (
             f"The annotations of Ingress {model.namespace}/{model.name} weren't read.\n"
             "Copy those for its certificate and its redirect to ingress.annotations"
         )
-    elif model.tls and not has_certificate:
+    elif is_at_aws and model.tls:  # in its neighbours' group, a missing certificate would stop their updates too
+        warning = "The site gets a load balancer of its own. Check that ACM has a certificate for its host"
+    elif model.tls and CLUSTER_ISSUER not in annotations and _CERT_RESOLVER not in annotations:
         warning = (
             f"Nothing issues the certificate {release}-tls.\n"
             "Unless your default certificate covers the site, create that Secret.\n"
