@@ -259,6 +259,8 @@ def test_a_gap_does_not_open_a_route_that_traefik_drops(tmp_path):
     (tmp_path / "mkdocs.yml").write_text(f"site_name: Lab\nplugins: [kubefolio: {{exposure: {{internet: [{HOST}]}}}}]")
     for sides in ((facts, partial), (partial, facts)):
         assert "| shop |" not in diff_facts(tmp_path, *sides)
+    mended = read_objects([workload, service("shop/shop"), *running(), ingress_route()])
+    assert "This opens shop" in diff_facts(tmp_path, facts, without(mended, "volume_claims", cause="forbidden"))
 
 
 @pytest.mark.parametrize("way", ["not-dumped", "forbidden", "failed"])

@@ -294,8 +294,8 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
         if (better.state.gaps or {}).items() - (worse.state.gaps or {}).items():
             return  # the gap may hide the failure
         failing = worse.applications.get(name)
-        if _may_hide_rejection(better, worse, failing):
-            return
+        if _has_broken_route(failing) and set(better.unread) - set(worse.unread):
+            return  # the gap may hide the broken route
         own_gaps = set(worse.state.gaps or ()) - set(better.state.gaps or ())
         if failing and "nodes" in own_gaps and _is_between_crashes(failing):
             return  # without the nodes' heartbeats, a dump's date may be that of an old restart
@@ -304,10 +304,14 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
         yield Row(area, name, old_word, new_word)
 
 
+def _has_broken_route(application: Application | None) -> bool:
+    return application is not None and any(way.is_rejected for way in application.ways)
+
+
 def _may_hide_rejection(side: Side, other: Side, application: Application | None) -> bool:
-    """Return whether a gap that only `side` has may hide that a route of the other side's application is broken."""
-    is_rejected = application is not None and any(way.is_rejected for way in application.ways)
-    return is_rejected and not set(side.unread) <= set(other.unread)
+    """Return whether only `side` lacks the controller's settings, by which the other side's route may be broken."""
+    own_gaps = set(side.state.gaps or ()) - set(other.state.gaps or ())
+    return _has_broken_route(application) and not own_gaps.isdisjoint(("deployments", "daemon_sets", "services"))
 
 
 def _is_between_crashes(application: Application) -> bool:
