@@ -37,6 +37,7 @@ class Provider(msgspec.Struct, frozen=True, omit_defaults=True):
     reads_classes: Public[bool] = True
     crosses_namespaces: Public[bool] = False
     allows_external_names: Public[bool] = False
+    allows_empty_services: Public[bool] = False
 
 
 class Traefik(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):

@@ -24,6 +24,7 @@ from kubefolio.integrations.shared.routes import (
     TargetWire,
     backends,
     either,
+    find_idle,
     is_there,
     read_status,
     services,
@@ -63,8 +64,8 @@ def _read_paths(
     """Return the path of a Route. A port's name is that of the Service's port, while a number is that of the pods."""
     port_name = Text(port if isinstance(port, str) and not port.isdigit() else "")
     named = [reference for reference in (*others, main) if reference and reference.name]
-    used = backends(namespace, [reference for reference in named if reference.weight != 0])
-    targets = (Target(backend, port_name, is_idle=backend not in used) for backend in backends(namespace, [*named]))
+    idle = find_idle(namespace, named)
+    targets = (Target(backend, port_name, is_idle=backend in idle) for backend in backends(namespace, [*named]))
     return (RoutePath(Text(path or ""), targets=tuple(targets)),)
 
 

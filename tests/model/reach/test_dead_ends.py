@@ -120,6 +120,14 @@ def test_a_second_backend_that_is_missing_leaves_the_way_open(more, remarks):
     assert (record.exposure, record.remarks) == ("internet", remarks)
 
 
+def judge_with_empty_canary(*objects):
+    """Return the health of an application whose Service `canary` selects no pod."""
+    own = [deployment("shop/shop"), service("shop/shop"), service("shop/canary", "shop-v2")]
+    for manifest in own:
+        manifest["metadata"]["labels"] = labels(instance="shop", managed_by="Helm")
+    return shop(read_objects([NODE, *own, *objects])).health
+
+
 def split_with_canary(controller, weight):
     """Return a controller's objects, with a second Service beside `shop`."""
     *others, last = deepcopy(WAYS_IN[controller])
@@ -142,10 +150,29 @@ def split_with_canary(controller, weight):
 @pytest.mark.parametrize("controller", ["HTTPRoute", "TCPRoute", "Traefik", "TraefikService", "Istio", "OpenShift"])
 @pytest.mark.parametrize(("weight", "health"), [(0, "Healthy"), (10, "Degraded")])
 def test_a_canary_without_pods_only_counts_if_it_gets_requests(controller, weight, health):
-    own = [deployment("shop/shop"), service("shop/shop"), service("shop/canary", "shop-v2")]
-    for manifest in own:
-        manifest["metadata"]["labels"] = labels(instance="shop", managed_by="Helm")
-    assert shop(read_objects([NODE, *own, *split_with_canary(controller, weight)])).health == health
+    assert judge_with_empty_canary(*split_with_canary(controller, weight)) == health
+
+
+@pytest.mark.parametrize(("is_allowed", "health"), [("true", "Healthy"), ("false", "Degraded")])
+def test_traefik_only_serves_a_route_with_an_empty_canary_if_it_allows_empty_services(is_allowed, health):
+    _, split = split_with_canary("Traefik", 0)
+    traefik_objects = running(f"--providers.kubernetescrd.allowEmptyServices={is_allowed}")
+    assert judge_with_empty_canary(*traefik_objects, split) == health
+
+
+@pytest.mark.parametrize(
+    ("services", "health"),
+    [
+        ([{"name": "canary", "weight": 0}], "Degraded"),
+        ([{"name": "canary", "port": 80}, {"name": "canary", "port": 81, "weight": 0}], "Degraded"),
+        ([{"name": "canary", "weight": 0}, {"name": "inner", "kind": "TraefikService"}], "Degraded"),
+        ([{"name": "shop"}, {"name": "inner", "kind": "TraefikService", "weight": 0}], "Healthy"),
+    ],
+)
+def test_a_service_is_only_idle_if_all_requests_go_elsewhere(services, health):
+    outer = traefik("TraefikService", "spread", {"weighted": {"services": services}})
+    inner = traefik("TraefikService", "inner", {"weighted": {"services": [{"name": "canary"}]}})
+    assert judge_with_empty_canary(PUBLIC_TRAEFIK, _SPREAD, outer, inner) == health
 
 
 def test_another_host_of_a_shared_ingress_is_no_trouble():

@@ -1,7 +1,7 @@
 """What the routes of several tools have in common."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 import msgspec
 
@@ -57,13 +57,21 @@ class TargetWire(NamedWire):
     weight: int | str | None = None
 
 
+def find_idle(namespace: str | None, references: Sequence[TargetWire]) -> tuple[Backend, ...]:
+    """Return the backends whose weight is 0, so that the others get all requests; none if there are no others."""
+    used = backends(namespace, [reference for reference in references if reference.weight != 0])
+    return tuple(backend for backend in backends(namespace, [*references]) if used and backend not in used)
+
+
 def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tuple[Target, ...]:
     """Return the ports of Services among references."""
+    references = list(references)
+    idle = find_idle(namespace, references)
     targets = []
     for reference in references:
         if reference.kind == "Service" and "@" not in reference.name:
             backend = Backend(Text(reference.namespace or namespace or ""), Text(reference.name))
-            targets.append(Target(backend, Text(str(reference.port or "")), is_idle=reference.weight == 0))
+            targets.append(Target(backend, Text(str(reference.port or "")), is_idle=backend in idle))
     return tuple(dict.fromkeys(targets))
 
 

@@ -35,6 +35,7 @@ from kubefolio.integrations.shared.routes import (
     NamedWire,
     TargetWire,
     backends,
+    find_idle,
     is_there,
     name_external_auth,
     read_targets,
@@ -209,10 +210,6 @@ def _read_spread(
     return backends(namespace, services)
 
 
-def _read_idle(namespace: str | None, weighted: list[TargetWire]) -> tuple[Backend, ...]:
-    return backends(namespace, [service for service in weighted if service.weight == 0])
-
-
 def list_guards(facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield what Traefik puts in front of a rule, or may."""
     yield from middlewares.list_guards(facts, attachment)
@@ -273,7 +270,7 @@ INTEGRATION = Integration(
                 "spec.mirroring",
                 "spec.failover",
             ),
-            idle_backends=convert(_read_idle, NAMESPACE, "spec.weighted.services[]"),
+            idle_backends=convert(find_idle, NAMESPACE, "spec.weighted.services[]", types=[str, list[TargetWire]]),
         ),
         Kind(
             "middlewares",

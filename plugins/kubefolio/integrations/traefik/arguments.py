@@ -99,6 +99,7 @@ def _read_provider(name: str, options: _Options) -> Provider:
         reads_classes=not ignores_classes,
         crosses_namespaces=_is_on(options, "allowcrossnamespace"),
         allows_external_names=_is_on(options, "allowexternalnameservices"),
+        allows_empty_services=_is_on(options, "allowemptyservices"),
     )
 
 

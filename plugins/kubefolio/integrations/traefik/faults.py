@@ -46,9 +46,10 @@ def list_faults(facts: FactSet, instance: Instance, route: Route, rule: RouteRul
         yield Fault(_INVALID_RULE)
     elif "v3" in rule.invalid_in and not syntax:
         yield Fault(_BY_VERSION)
+    used = [target.backend for target in rule.targets if not target.is_idle]
     if route.kind.startswith("Ingress"):
         yield from _check_references(facts, instance, route, rule)
-    elif rule.targets and all(_is_external_name(facts, target.backend) for target in rule.targets):
+    elif used and all(_is_external_name(facts, backend) for backend in used):
         yield Fault(_GATEWAY_EXTERNAL_NAME)
     if not route.kind.startswith("IngressRoute"):  # only there does Traefik turn the dots of a reference into dashes
         yield from (Fault(_NO_MIDDLEWARE, name) for name in rule.middlewares if "." in name and "@" not in name)

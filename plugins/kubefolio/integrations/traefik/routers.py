@@ -17,6 +17,7 @@ from kubefolio.integrations.traefik.assumed import MAY_REDIRECT, NOT_EXPOSED, at
 from kubefolio.integrations.traefik.faults import list_faults
 from kubefolio.integrations.traefik.instances import (
     ADMIN_ENTRY_POINTS,
+    CRD,
     GATEWAY,
     GATEWAY_CONTROLLER,
     INGRESS_CONTROLLER,
@@ -138,6 +139,9 @@ def _build_routers(
 ) -> Iterator[_Outcome]:
     if not points:
         yield Detachment(route, _NO_ENTRY_POINT, rule.backends)
+    if route.kind.startswith("IngressRoute") and not instance.providers[CRD].allows_empty_services:
+        needed = tuple(structs.replace(target, is_idle=False) for target in rule.targets)  # any empty one drops it
+        rule = structs.replace(rule, targets=needed)
     is_http = route.kind in _HTTP_KINDS
     for point in points:
         router = rule

@@ -55,10 +55,16 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
 
 def _follow_requests(facts: FactSet, named: Sequence[Backend], wiring: Wiring) -> list[Backend]:
     """Return the named backends and those that they forward to, except any with a weight of 0."""
-    reached = wiring.follow(named)
-    relays = (relay for relay in seen(facts.traefik_services) if Backend(relay.namespace, relay.name) in reached)
-    idle = {backend for relay in relays for backend in relay.idle_backends}
-    return [backend for backend in reached if backend in named or backend not in idle]
+    reached = list(named)
+    for backend in reached:  # grows by the relays
+        idle = _index_idle_backends(facts).get(backend, ())
+        reached.extend(target for target in wiring.relays.get(backend, ()) if target not in (*reached, *idle))
+    return reached
+
+
+@once
+def _index_idle_backends(facts: FactSet) -> Mapping[Backend, Sequence[Backend]]:
+    return {Backend(relay.namespace, relay.name): relay.idle_backends for relay in seen(facts.traefik_services)}
 
 
 def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend, Detachment]) -> RouteRule:

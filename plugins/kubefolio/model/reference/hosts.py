@@ -129,7 +129,8 @@ def _list_of_route(scope: Scope, route: Route) -> Iterator[_Entry]:
             subject = scope.describe(
                 (route.kind, route.namespace, route.name), services, "public" if served[place] else "audit"
             )
-            yield _Entry(subject, route.kind, place, served[place], list(dict.fromkeys(named)), is_guess, is_web)
+            ports = dict.fromkeys(Target(target.backend, target.port) for target in named)  # whatever their weights
+            yield _Entry(subject, route.kind, place, served[place], list(ports), is_guess, is_web)
 
 
 def _assume_rules(route: Route) -> list[ServedRule]:

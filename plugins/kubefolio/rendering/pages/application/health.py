@@ -105,7 +105,8 @@ def _list_workload_clues(application: Application, condition: Condition) -> Iter
         worst = application.health_verdict.value.parts[0]
         subject = worst.subject
         yield Clue(subject.kind, f"{subject.name}: {condition.word}")
-        if worst.state == "dead-end":  # no event tells of a wrong selector or port
+        is_there = any(service.name == subject.name for service in application.services)
+        if worst.state == "dead-end" and is_there:  # no event tells of a wrong selector or port
             command = format_command("kubectl describe service -n {} {}", subject.namespace, subject.name)
     yield Clue(tr("What to check next"), command, is_command=True)
 
