@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 import msgspec
 
 from kubefolio.facts.details import ConfigUse
-from kubefolio.facts.exposure import Clients
+from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
@@ -27,13 +27,13 @@ from kubefolio.integrations.shared.routes import (
     find_idle,
     is_there,
     read_status,
-    services,
     use_for_tls,
 )
 
 ROUTERS = "openshift-ingress"
 """The namespace of the routers."""
 _ROUTER_SERVICE = re.compile(r"router-(internal-|nodeport-)?(?P<router>.+)")
+_REFERENCES = (NAMESPACE, "spec.alternateBackends[]", "spec.to")
 _ALLOW_LIST = "metadata.annotations[haproxy.router.openshift.io/ip_{}list]"
 
 
@@ -58,14 +58,17 @@ def _read_clients(ranges: str | None, older_name: str | None) -> Clients:
     return classify_clients((ranges or older_name or "").split())
 
 
+def _read_backends(namespace: str | None, others: list[TargetWire], main: TargetWire | None) -> tuple[Backend, ...]:
+    return backends(namespace, [reference for reference in (*others, main) if reference])
+
+
 def _read_paths(
-    namespace: str | None, path: str | None, others: list[TargetWire], main: TargetWire | None, port: int | str | None
+    namespace: str | None, others: list[TargetWire], main: TargetWire | None, path: str | None, port: int | str | None
 ) -> tuple[RoutePath, ...]:
     """Return the path of a Route. A port's name is that of the Service's port, while a number is that of the pods."""
     port_name = Text(port if isinstance(port, str) and not port.isdigit() else "")
-    named = [reference for reference in (*others, main) if reference and reference.name]
-    idle = find_idle(namespace, named)
-    targets = (Target(backend, port_name, is_idle=backend in idle) for backend in backends(namespace, [*named]))
+    idle = find_idle(namespace, [reference for reference in (*others, main) if reference])
+    targets = (Target(each, port_name, is_idle=each in idle) for each in _read_backends(namespace, others, main))
     return (RoutePath(Text(path or ""), targets=tuple(targets)),)
 
 
@@ -105,12 +108,10 @@ _OPENSHIFT_ROUTE = ROUTE | {
     "hosts": convert(either, "spec.host"),
     "parents": convert(_name_routers, "status.ingress[]"),
     "parent_refs": convert(_read_admissions, "status.ingress[]"),
-    "backends": convert(services, NAMESPACE, "spec.alternateBackends[].name", "spec.to.name"),
+    "backends": convert(_read_backends, *_REFERENCES),
     "tls": convert(is_there, "spec.tls"),
     "uses": convert(_read_certificate, "spec.tls"),
-    "paths": convert(
-        _read_paths, NAMESPACE, "spec.path", "spec.alternateBackends[]", "spec.to", "spec.port.targetPort"
-    ),
+    "paths": convert(_read_paths, *_REFERENCES, "spec.path", "spec.port.targetPort"),
     "clients": convert(_read_clients, _ALLOW_LIST.format("allow"), _ALLOW_LIST.format("white")),
 }
 
