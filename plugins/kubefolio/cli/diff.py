@@ -309,7 +309,7 @@ def _has_broken_route(application: Application | None) -> bool:
 
 
 def _may_hide_rejection(side: Side, other: Side, application: Application | None) -> bool:
-    """Return whether only `side` lacks the controller's settings, by which the other side's route may be broken."""
+    """Return whether `application` has a broken route in `other`, and only `side` lacks the controller's settings."""
     own_gaps = set(side.state.gaps or ()) - set(other.state.gaps or ())
     return _has_broken_route(application) and not own_gaps.isdisjoint(("deployments", "daemon_sets", "services"))
 

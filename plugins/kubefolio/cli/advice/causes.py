@@ -91,9 +91,7 @@ class Diagnosis:
             down = [each for each in down if {each.node, each.pod, each.instance.rsplit(":", 1)[0]} & set(places)]
         if not down:
             return
-        names = sorted(
-            {target.pod or (target.node or target.instance) + target.metrics_path or target.job for target in down}
-        )
+        names = sorted(set(map(_name_target, down)))
         yield f"Its target is down: {shorten(names, _MAX_NAMED)}. Your scraper's Targets page shows the error"
         for workload in self._workloads[:1]:
             isolation = attempt(partial(Protection(self._facts).isolation, workload, "Ingress"))
@@ -246,6 +244,12 @@ def _list_monitors(facts: FactSet, workload: Workload) -> Iterator[Monitor]:
 
 def _name(subject: Workload | Monitor) -> str:
     return f"{subject.kind} {subject.namespace}/{subject.name}"
+
+
+def _name_target(target: Target) -> str:
+    """Return a scrape target's pod; without one, its node or address with the path, or else its job."""
+    place = target.node or target.instance
+    return target.pod or place + target.metrics_path or target.job
 
 
 def _format_describe(kubectl: str, workload: Workload) -> str:

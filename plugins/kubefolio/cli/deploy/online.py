@@ -84,7 +84,7 @@ def _check_data(url: str, remote: str, *, is_in_cluster: bool) -> Finding:
         answer = Connection(status_url, create_pool(url), {}, Limits(total_s=15)).get("")
         status = msgspec.json.decode(answer, type=_Status)
     except FetchError as error:
-        step = _name_parts(settings) if is_in_cluster else _explain_pages(error, remote)
+        step = _name_pod_listing(settings) if is_in_cluster else _explain_pages(error, remote)
         return Finding("error", f"{url} can't be read: {error.reason}", "Site", next=step)
     except (msgspec.MsgspecError, ValueError):
         return Finding("error", f"{url} shows another site", "Site")
@@ -117,7 +117,7 @@ def _name_log(settings: Settings) -> str:
     return f"{kubectl} -n {site.namespace} logs -l app.kubernetes.io/instance={site.name} -c builder --tail=50"
 
 
-def _name_parts(settings: Settings) -> str:
+def _name_pod_listing(settings: Settings) -> str:
     """Return the command that shows whether the site's pods are ready, and whether its Service has them."""
     kubectl = format_kubectl(settings.sources.kubernetes or KubernetesSettings())
     command = f"{kubectl} -n {read_application().namespace} get pods,endpointslices"

@@ -140,7 +140,8 @@ def _build_routers(
     if not points:
         yield Detachment(route, _NO_ENTRY_POINT, rule.backends)
     if route.kind.startswith("IngressRoute") and not instance.providers[CRD].allows_empty_services:
-        needed = tuple(structs.replace(target, is_idle=False) for target in rule.targets)  # any empty one drops it
+        # Traefik drops the router for any Service without endpoints, whatever its weight.
+        needed = tuple(structs.replace(target, is_idle=False) for target in rule.targets)
         rule = structs.replace(rule, targets=needed)
     is_http = route.kind in _HTTP_KINDS
     for point in points:

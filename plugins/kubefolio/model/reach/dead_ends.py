@@ -92,7 +92,8 @@ def _index_ports(facts: FactSet, attachment: Attachment) -> dict[Backend, list[s
     ports: dict[Backend, list[str]] = {}
     of_paths = (target for path in attachment.route.paths for target in path.targets)
     for target in (*attachment.rule.targets, *of_paths):
-        if target.port != "use-annotation" and not target.is_idle:  # the first is an action of AWS' controller
+        is_aws_action = target.port == "use-annotation"
+        if not (is_aws_action or target.is_idle):
             ports.setdefault(target.backend, []).append(target.port)
     return ports
 
