@@ -68,6 +68,8 @@ class Way(msgspec.Struct, frozen=True, omit_defaults=True):
     """Whether one of its hops is only known from the values of a chart that wasn't rendered."""
     unlinked_hosts: AliasedHost[tuple[Untrusted, ...]] = ()
     """The hosts whose name alone is no URL, for the port of their listener or the rule of their tunnel."""
+    is_dead_end: Public[bool] = False
+    """Whether it's open, but none of its requests reaches a pod."""
 
 
 class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):

@@ -10,6 +10,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
+from kubefolio.model.reach.dead_ends import is_cut_off
 from kubefolio.model.zones import locate, survey_of
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.rendering.pages.applications.view import build_pages
@@ -120,12 +121,17 @@ def test_a_second_backend_that_is_missing_leaves_the_way_open(more, remarks):
     assert (record.exposure, record.remarks) == ("internet", remarks)
 
 
-def judge_with_empty_canary(*objects):
-    """Return the health of an application whose Service `canary` selects no pod."""
-    own = [deployment("shop/shop"), service("shop/shop"), service("shop/canary", "shop-v2")]
+def read_with_canary(objects, main="shop", canary="shop-v2"):
+    """Return the facts of an application with two Services, which select these labels. Its pods have `shop`."""
+    own = [deployment("shop/shop"), service("shop/shop", main), service("shop/canary", canary)]
     for manifest in own:
         manifest["metadata"]["labels"] = labels(instance="shop", managed_by="Helm")
-    return shop(read_objects([NODE, *own, *objects])).health
+    return read_objects([NODE, *own, *objects])
+
+
+def judge_with_empty_canary(*objects):
+    """Return the health of an application whose Service `canary` selects no pod."""
+    return shop(read_with_canary(objects)).health
 
 
 def split_with_canary(controller, weight):
@@ -153,11 +159,33 @@ def test_a_canary_without_pods_only_counts_if_it_gets_requests(controller, weigh
     assert judge_with_empty_canary(*split_with_canary(controller, weight)) == health
 
 
+@pytest.mark.parametrize("controller", ["HTTPRoute", "Traefik", "TraefikService", "Istio", "OpenShift"])
+@pytest.mark.parametrize(
+    ("weight", "canary", "is_dead"), [(0, "shop", True), (0, "typo", True), (10, "typo", True), (10, "shop", False)]
+)
+def test_a_canary_needs_pods_and_weight_to_stand_in_for_a_dead_service(controller, weight, canary, is_dead):
+    facts = read_with_canary(split_with_canary(controller, weight), "typo", canary)
+    assert is_cut_off(shop(facts).ways) is is_dead
+
+
+def test_a_traefik_service_needs_its_idle_service_to_exist():
+    facts = read_objects([*SHOP, service("shop/shop"), *split_with_canary("TraefikService", 0)])
+    assert [rejection.subject for rejection in survey_of(facts).rejections] == ["canary"]
+    assert "A route isn't served" in unescape(show_application(facts, "shop", PRIVATE))
+
+
+def test_an_idle_port_of_a_working_service_is_no_fault():
+    with_port, manifest = route_to(80)
+    manifest["spec"]["rules"][0]["backendRefs"].append({"name": "web", "port": 81, "weight": 0})
+    assert shop(read_objects([*SHOP, gateway(), with_port, manifest])).health == "Healthy"
+
+
+@pytest.mark.parametrize("controller", ["Traefik", "TraefikService"])
 @pytest.mark.parametrize(("is_allowed", "health"), [("true", "Healthy"), ("false", "Degraded")])
-def test_traefik_only_serves_a_route_with_an_empty_canary_if_it_allows_empty_services(is_allowed, health):
-    _, split = split_with_canary("Traefik", 0)
+def test_traefik_only_serves_a_route_with_an_empty_canary_if_it_allows_empty_services(controller, is_allowed, health):
+    _, *split = split_with_canary(controller, 0)
     traefik_objects = running(f"--providers.kubernetescrd.allowEmptyServices={is_allowed}")
-    assert judge_with_empty_canary(*traefik_objects, split) == health
+    assert judge_with_empty_canary(*traefik_objects, *split) == health
 
 
 @pytest.mark.parametrize(
@@ -307,3 +335,13 @@ def test_a_path_that_is_split_between_two_dead_ends_is_not_served():
     manifest["spec"]["rules"].append({"matches": [{"path": {"value": "/split"}}], "backendRefs": backends})
     (located,) = locate(read_objects([*SHOP, gateway(), with_port, manifest])).http_routes.known
     assert {path.path for served in located.served_rules for path in served.rule.paths} == {""}
+
+
+def test_traefik_serves_the_working_path_beside_one_to_a_dead_port():
+    backend = service("shop/web", "shop", ports=[{"port": 80}, {"port": 81, "targetPort": "typo"}])
+    _, manifest = ingress_to(80, "traefik")
+    (wrong,) = ingress_to(81)[1]["spec"]["rules"][0]["http"]["paths"]
+    manifest["spec"]["rules"][0]["http"]["paths"].append({**wrong, "path": "/console"})
+    facts = read_objects([*SHOP, *running(), _labelled_pod("shop/shop"), backend, manifest])
+    assert shop(facts).health == "Degraded"
+    assert "<small>Open to</small>" in show_application(facts, "shop", PRIVATE)

@@ -69,6 +69,8 @@ class Attachment:
     """What has its listeners, if the Gateway doesn't."""
     listener_ports: tuple[int, ...] = ()
     """The numbers of a Gateway's ports that serve it: those with TLS, if any has that."""
+    needs_idle_backends: bool = False
+    """Whether the controller drops the rule for any Service without endpoints, whatever its weight."""
 
 
 @frozen

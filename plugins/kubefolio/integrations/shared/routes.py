@@ -66,12 +66,13 @@ def find_idle(namespace: str | None, references: Sequence[TargetWire]) -> tuple[
 def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tuple[Target, ...]:
     """Return the ports of Services among references."""
     references = list(references)
-    idle = find_idle(namespace, references)
+    has_weight = any(reference.weight != 0 for reference in references)
     targets = []
     for reference in references:
         if reference.kind == "Service" and "@" not in reference.name:
             backend = Backend(Text(reference.namespace or namespace or ""), Text(reference.name))
-            targets.append(Target(backend, Text(str(reference.port or "")), is_idle=backend in idle))
+            is_idle = has_weight and reference.weight == 0
+            targets.append(Target(backend, Text(str(reference.port or "")), is_idle=is_idle))
     return tuple(dict.fromkeys(targets))
 
 

@@ -139,10 +139,6 @@ def _build_routers(
 ) -> Iterator[_Outcome]:
     if not points:
         yield Detachment(route, _NO_ENTRY_POINT, rule.backends)
-    if route.kind.startswith("IngressRoute") and not instance.providers[CRD].allows_empty_services:
-        # Traefik drops the router for any Service without endpoints, whatever its weight.
-        needed = tuple(structs.replace(target, is_idle=False) for target in rule.targets)
-        rule = structs.replace(rule, targets=needed)
     is_http = route.kind in _HTTP_KINDS
     for point in points:
         router = rule
@@ -177,12 +173,23 @@ def _redirects(point: EntryPoint, router: RouteRule, chain: Chain) -> bool | Non
 def _attach(
     instance: Instance, point: EntryPoint, route: Route, router: RouteRule, doubt: Missing | None
 ) -> Iterator[Attachment]:
+    needs_idle = route.kind.startswith("IngressRoute") and not instance.providers[CRD].allows_empty_services
     for entrance in instance.entrances[point.name]:
         other_ports: set[int] = set()
         for service in entrance.services:
             other_ports = {port.port for port in service.ports} - find_ports(service, point)
         ports = frozenset({point.name})
-        yield Attachment(route, router, entrance, router.has_tls, (), frozenset(other_ports), ports, doubt)
+        yield Attachment(
+            route,
+            router,
+            entrance,
+            router.has_tls,
+            (),
+            frozenset(other_ports),
+            ports,
+            doubt,
+            needs_idle_backends=needs_idle,
+        )
 
 
 def _rename(facts: FactSet, outcome: _Outcome, named: Entrance) -> _Outcome:

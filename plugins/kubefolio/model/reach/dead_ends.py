@@ -36,9 +36,10 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
     ports = _index_ports(facts, attachment)
     named = [backend for backend in attachment.rule.backends if backend in ports or backend in wiring.relays]
     dead: dict[Backend, Detachment] = {}
-    for backend in reversed(_follow_requests(facts, named, wiring)):
+    relays = _follow_requests(facts, attachment, named, wiring)
+    for backend, targets in reversed(relays.items()):
         subject = str(backend.service)
-        if targets := wiring.relays.get(backend):
+        if targets:
             reason = dead[targets[0]].reason if dead.keys() >= set(targets) else None
         else:
             reasons = {port: check_service(facts, backend, port, route.kind) for port in ports.get(backend, [""])}
@@ -53,13 +54,18 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
     return dead
 
 
-def _follow_requests(facts: FactSet, named: Sequence[Backend], wiring: Wiring) -> list[Backend]:
-    """Return the named backends and those that they forward to, except any with a weight of 0."""
+def _follow_requests(
+    facts: FactSet, attachment: Attachment, named: Sequence[Backend], wiring: Wiring
+) -> dict[Backend, list[Backend]]:
+    """Return each backend that a rule needs, with those that it forwards to. One with a weight of 0 must only exist."""
     reached = list(named)
+    relays: dict[Backend, list[Backend]] = {}
     for backend in reached:  # grows by the relays
-        idle = _index_idle_backends(facts).get(backend, ())
-        reached.extend(target for target in wiring.relays.get(backend, ()) if target not in (*reached, *idle))
-    return reached
+        idle = () if attachment.needs_idle_backends else _index_idle_backends(facts).get(backend, ())
+        spared = [target for target in idle if target in wiring.relays or target in index_services(facts)]
+        relays[backend] = [target for target in wiring.relays.get(backend, ()) if target not in spared]
+        reached.extend(target for target in relays[backend] if target not in reached)
+    return relays
 
 
 @once
@@ -70,6 +76,8 @@ def _index_idle_backends(facts: FactSet) -> Mapping[Backend, Sequence[Backend]]:
 def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend, Detachment]) -> RouteRule:
     """Return a rule without the Services that are dead ends, and without the paths to a dead port of the others."""
     rule = attachment.rule
+    if not dead:
+        return rule
     route = attachment.route
     partly = {backend for backend, end in dead.items() if end.reason == _SOME_PORTS}
 
@@ -81,8 +89,17 @@ def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend
     if partly:
         paths = (path for path in rule.paths or route.paths if not (path.targets and all(map(is_dead, path.targets))))
         rule = replace(rule, paths=tuple(paths))
-    working = (backend for backend in rule.backends if backend not in dead or backend in partly)
+    working = [backend for backend in rule.backends if backend not in dead or backend in partly]
+    targets = _list_targets(attachment)
+    idle = {target.backend for target in targets} - {target.backend for target in targets if not target.is_idle}
+    if idle.issuperset(working):
+        working = []
     return replace(rule, backends=tuple(working))
+
+
+def _list_targets(attachment: Attachment) -> list[Target]:
+    of_paths = (target for path in attachment.route.paths for target in path.targets)
+    return [*attachment.rule.targets, *of_paths]
 
 
 def _index_ports(facts: FactSet, attachment: Attachment) -> dict[Backend, list[str]]:
@@ -90,10 +107,10 @@ def _index_ports(facts: FactSet, attachment: Attachment) -> dict[Backend, list[s
     if not (attachment.route.rules or attachment.route.paths):  # the kinds of its backends weren't read
         return {backend: [""] for backend in attachment.rule.backends if backend in index_services(facts)}
     ports: dict[Backend, list[str]] = {}
-    of_paths = (target for path in attachment.route.paths for target in path.targets)
-    for target in (*attachment.rule.targets, *of_paths):
+    for target in _list_targets(attachment):
         is_aws_action = target.port == "use-annotation"
-        if not (is_aws_action or target.is_idle):
+        is_needed = attachment.needs_idle_backends or not target.is_idle
+        if is_needed and not is_aws_action:
             ports.setdefault(target.backend, []).append(target.port)
     return ports
 
@@ -196,13 +213,8 @@ def _may_select(service: Service, pod: Pod) -> bool:
 
 def is_cut_off(ways: Sequence[Way]) -> bool:
     """Return whether there are ways in, and each is a dead end for all of its Services."""
-    dead = [way for way in ways if way.reason in DEAD_ENDS and way.reason != _SOME_PORTS]
-    for way in ways:
-        own_ends = (end for end in dead if (end.hops, end.hosts) == (way.hops[-1:], way.hosts))
-        ended = {backend for end in own_ends for backend in end.backends}
-        if way.through and not (ended and ended.issuperset(way.backends)):
-            return False
-    return bool(dead)
+    has_fault = any(way.reason in DEAD_ENDS for way in ways)
+    return has_fault and all(way.is_dead_end for way in ways if way.through)
 
 
 def lacks_service(way: Way) -> bool:

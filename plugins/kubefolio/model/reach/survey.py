@@ -79,6 +79,8 @@ class Survey:
             rule = drop_dead_ends(self._facts, attachment, dead_ends)
             for judged in self._judge.list_ways(attachment):
                 way = replace(judged, unlinked_hosts=judged.hosts) if find_port(judged, ports) else judged
+                if dead_ends and not rule.backends:
+                    way = replace(way, is_dead_end=True)
                 self._route_ways[attachment.route].append(way)
                 for backend, end in dead_ends.items():
                     self._route_ways[attachment.route].append(_close(way, backend, end.reason))
@@ -116,7 +118,8 @@ class Survey:
             ways = [*ways, replace(CLOSED, is_stated=True) if is_settled else by_action]
         ways = list(map(self._settle, ways))
         if ways and (reason := check_service(self._facts, place_of(service))):
-            ways += [_close(way, place_of(service), reason) for way in ways if way.through and not way.is_entrance]
+            ways = [replace(way, is_dead_end=bool(way.through) and not way.is_entrance) for way in ways]
+            ways += [_close(way, place_of(service), reason) for way in ways if way.is_dead_end]
         return replace(service, zone=zone, ways=tuple(ways))
 
     def locate_gateway(self, gateway: Gateway) -> Gateway:
