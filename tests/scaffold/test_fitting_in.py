@@ -290,15 +290,21 @@ def test_a_stuck_pod_has_a_remedy_that_keeps_the_site_online(read, mode, new_nod
     assert bool(remedy) is bool(advice)
 
 
+@pytest.mark.parametrize("busiest", ["main", "external"])
 @pytest.mark.parametrize(("address", "chosen"), [(ADDRESS, "external"), ("me.main.org", "main")])
-def test_a_public_name_only_loses_to_a_gateway_that_listens_for_the_address(read, address, chosen):
+def test_a_public_name_only_loses_to_a_gateway_that_listens_for_the_address(read, address, chosen, busiest):
     gateways = [
         thing(API, "Gateway", f"edge/{name}", {"listeners": [listener("secure", 443, f"*.{name}.org")]})
         for name in ("external", "main")
     ]
     attached = route("wiki", "secure")
-    attached["spec"]["parentRefs"][0]["name"] = "main"
+    attached["spec"]["parentRefs"][0]["name"] = busiest
     assert list_entrances(read(*gateways, attached).facts, address)[0].name == f"edge/{chosen}"
+
+
+def test_without_an_address_no_listener_counts_against_a_gateway(read):
+    external = thing(API, "Gateway", "edge/external", {"listeners": [listener("secure", 443, "*.example.org")]})
+    assert list_entrances(read(external, ingress({})).facts, "")[0].name == "edge/external"
 
 
 @pytest.mark.parametrize(

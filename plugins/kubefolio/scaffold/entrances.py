@@ -71,23 +71,24 @@ def _domain_of(host: str) -> str:
 
 
 def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
-    """Return the cluster's entrances, the likeliest for an address first."""
+    """Return the cluster's entrances, the likeliest for an address first. The address may be empty."""
     located = locate(facts)
     entrances = [
         *_list_gateways(located),
         *_group_routes(located, "Ingress", seen(located.ingresses)),
         *_group_routes(located, "IngressRoute", seen(located.ingress_routes)),
     ]
-    is_address_served = any(_may_serve(entrance, address) for entrance in entrances)  # an example's address isn't
+    is_address_served = any(_may_serve(entrance, address) for entrance in entrances)
 
-    def rank(entrance: Entrance) -> tuple[bool, int, int, int, bool]:
+    def rank(entrance: Entrance) -> tuple[bool, int, bool, int, int, bool]:
         neighbours = sum(map(_serves_application, entrance.list_neighbours(address)))
         serving = sum(map(_serves_application, entrance.routes))
         has_tls = any(route.tls for route in entrance.routes)  # their twins without TLS usually redirect
         rating = rate_entrance(facts, entrance.name)
-        if is_address_served and not _may_serve(entrance, address):
+        may_serve = not address or _may_serve(entrance, address)
+        if is_address_served and not may_serve:
             rating = min(rating, 0)  # it may be public, but for other hosts
-        return entrance.is_public, rating, neighbours, serving, has_tls
+        return entrance.is_public, rating, may_serve, neighbours, serving, has_tls
 
     return sorted(entrances, key=rank, reverse=True)
 

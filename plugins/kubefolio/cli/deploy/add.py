@@ -163,10 +163,10 @@ def _choose_routing(address: str, cluster: TargetCluster, *, asks: bool) -> tupl
     """Return how to expose the site, and what the owner has to check."""
     doubts = []
     question = f"How do visitors reach {address or 'your site'}?"
+    entrances = list_entrances(cluster.facts, address)
     if not address:
         address = PLACEHOLDER_ADDRESS
         doubts.append(f"{address} is only an example. Replace it everywhere in this file")
-    entrances = list_entrances(cluster.facts, address)
     if not entrances:
         return Routing(), doubts
     chosen = entrances[0]
