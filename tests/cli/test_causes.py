@@ -117,7 +117,9 @@ def test_an_exporter_that_may_not_be_listed_is_not_called_absent():
 
 def test_the_release_label_is_taken_from_the_monitors_beside_an_unlabelled_operator():
     operator = deployment("watch/operator", "quay.io/prometheus-operator/prometheus-operator:v0.90.0")
-    facts = read_objects([operator, monitor("watch/kubelet", release="kps"), tool()])
+    facts = read_objects(
+        [operator, monitor("watch/alloy", release="alloy"), monitor("watch/kubelet", release="kps"), tool()]
+    )
     assert "add release: kps" in Diagnosis(facts, BY_ID["longhorn"], []).explain()[-1]
 
 

@@ -155,8 +155,9 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
     assert load_settings(tmp_path / "portfolio/mkdocs.yml").exposure.internet == (HOST,)
 
 
-def test_the_line_for_a_forwarded_port_names_the_local_hosts_that_it_opens():
-    (finding,) = examine_exposure(cluster(ingress("nginx", HOME, hosts={HOST: "shop", "shop.lan": "shop"})), "")
+@pytest.mark.parametrize("address", [HOME, ""])
+def test_the_line_for_a_forwarded_port_names_the_local_hosts_that_it_opens(address):
+    (finding,) = examine_exposure(cluster(ingress("nginx", address, hosts={HOST: "shop", "shop.lan": "shop"})), "")
     assert "A forwarded port would also open shop.lan." in finding.text
     assert "class/nginx" in finding.text.splitlines()[-1]
 

@@ -271,6 +271,7 @@ def _find_release(facts: FactSet) -> str:
         is_of_stack = operator.tracking.chart.startswith("kube-prometheus-stack")
         names = [dict[str, str](operator.labels).get("release"), operator.tracking.instance if is_of_stack else ""]
         beside = (monitor for monitor in seen(facts.service_monitors) if monitor.namespace == operator.namespace)
-        names += (monitor.release for monitor in beside if not isinstance(monitor.release, Missing))
+        own = (monitor for monitor in beside if monitor.name.endswith(("kubelet", "apiserver")))
+        names += (monitor.release for monitor in own if not isinstance(monitor.release, Missing))
         return next(filter(None, names), "")
     return ""

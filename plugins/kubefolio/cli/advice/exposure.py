@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 
 import click
@@ -51,11 +51,15 @@ def examine_exposure(facts: FactSet, area: str, *, can_ask_tunnels: bool = False
     if unmatched := survey_of(facts).statements.unmatched:
         yield Finding("warning", f"no route or entrance matches {shorten(unmatched, MAX_NAMED)}.\n{_STRAIGHT}", area)
     if _list_unsettled(facts):
-        place = place_line(suggest_option(locate(facts), _list_unknown_ways(facts)))
+        unknown = _list_unknown_ways(facts)
+        place = place_line(suggest_option(locate(facts), unknown))
         lines = [_summarise(facts)]
         if survey_of(facts).tunnels.hidden:
             lines += _advise_asking(facts) if can_ask_tunnels else ()
             lines.append(_STRAIGHT)
+        else:
+            public = {name_entry(way) for way in unknown if not all(map(is_local_host, way.hosts))}
+            lines += _warn_of_local_hosts(unknown, public)
         lines.append(f"Move what's private to 'network', and put this line {place}")
         yield Finding("warning", "\n".join(lines), area)
     elif reason := _find_blind_spot(facts):
@@ -65,15 +69,19 @@ def examine_exposure(facts: FactSet, area: str, *, can_ask_tunnels: bool = False
 
 
 def _advise_forwarding(facts: FactSet, ways: list[Way]) -> str:
-    """Return how to state a forwarded port. Anyone can send a local host's name to such a port, so it names those."""
+    """Return how to state a forwarded port."""
     entrances = _list_likeliest_entrances(facts, ways)
     if not entrances:
         return "If your router forwards a port, name its entrance in exposure.internet"
     advice = f"If your router forwards a port, put this line {place_line(format_option(entrances))}"
+    return "\n".join([*_warn_of_local_hosts(ways, entrances), advice])
+
+
+def _warn_of_local_hosts(ways: list[Way], entrances: Collection[str]) -> Iterator[str]:
+    """Yield a line with the local hosts behind some entrances: anyone can send their names to a forwarded port."""
     hosts = {host for way in ways if name_entry(way) in entrances for host in way.hosts}
     if local := sorted(filter(is_local_host, hosts)):
-        return f"A forwarded port would also open {shorten(local, MAX_NAMED)}.\n{advice}"
-    return advice
+        yield f"A forwarded port would also open {shorten(local, MAX_NAMED)}."
 
 
 def _find_blind_spot(facts: FactSet) -> Missing | None:
