@@ -4,6 +4,7 @@ import json
 import sys
 from contextlib import contextmanager
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 
@@ -70,7 +71,8 @@ def find_serving_nodes(plane):
 
 
 def roll_out(plane):
-    kubectl(plane, f"rollout restart deployment/{NAME} --warnings-as-errors")
+    """Replace the pods. `rollout restart` would refuse to do that twice in a second."""
+    kubectl(plane, f"set env deployment/{NAME} ROLLOUT={uuid4()} --warnings-as-errors")
     plane.wait_for_rollout(NAME, f"deployment/{NAME}")
 
 
