@@ -97,6 +97,40 @@ def test_values_that_would_change_a_claim_are_reported_and_new_ones_keep_it(read
     assert read_config(VALUES)["persistence"] == kept
 
 
+def edit_values(changes):
+    VALUES.write_text(yaml.safe_dump(read_config(VALUES) | changes))
+
+
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize("is_enabled", [False, True])
+@pytest.mark.parametrize(
+    ("provisioner", "mode", "replicas"),
+    [("driver.longhorn.io", "ReadWriteMany", 2), ("rancher.io/local-path", "ReadWriteOnce", 1)],
+)
+def test_storage_that_comes_later_gets_the_values_of_a_new_site(read, is_enabled, provisioner, mode, replicas):
+    assert "These values" not in deploy(read(*NODES))
+    edit_values({"persistence": {"enabled": is_enabled}})
+    cluster = read(*NODES, storage("late", provisioner))
+    _, _, advice = deploy(cluster).partition("These values suit the cluster:\n")
+    advised = yaml.safe_load("\n".join(advice.splitlines()[:2]))
+    assert advised["persistence"] == {"enabled": True, "storageClass": "late", "accessMode": mode}
+    assert advised["replicaCount"] == replicas
+    edit_values(advised)
+    assert "volume" not in deploy(cluster)
+
+
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize(
+    ("mode", "replicas", "warns"),
+    [("ReadWriteOnce", 2, True), ("ReadWriteOnce", 1, False), ("ReadWriteMany", 2, False)],
+)
+def test_several_replicas_need_a_claim_that_they_can_share(read, mode, replicas, warns):
+    deploy(read(*NODES))
+    edit_values({"history": "mine", "replicaCount": replicas})
+    claim = thing("v1", "PersistentVolumeClaim", "portfolio/mine", {"accessModes": [mode]})
+    assert ("only one node can mount the claim mine" in deploy(read(*NODES, claim))) is warns
+
+
 def listener(name, port, hostname="*.example.net", scope="All"):
     protocol = "HTTP" if port == 80 else "HTTPS"
     allowed = {"namespaces": {"from": scope}}

@@ -79,8 +79,9 @@ def check_history(settings: Settings) -> Iterator[Finding]:
     values = read_config(Path(find_values()))
     if read_mode() == "live":
         if not values.get("history") and not read_section(values, "persistence").get("enabled"):
-            text = f"won't survive a restart of the pod. Set persistence.enabled in {find_values()}.\n"
-            text += "Without a StorageClass, set history to a claim of your own instead"
+            text = f"won't survive a restart of the pod, since {find_values()} has no volume.\n"
+            text += "If the cluster has a StorageClass, `kubefolio doctor --deploy` prints the values for one.\n"
+            text += "Without a StorageClass, set history to a claim of your own"
             yield Finding("warning", text, "History")
     elif find_way() in ("image", "pages"):
         yield from _check_committed_history(Path(settings.history))

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from kubefolio.cli.deploy.argocd import SiteApplication
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
+from kubefolio.cli.deploy.volume import check_volume
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.environment import ONE_URL_ONLY
 from kubefolio.config.overrides import read_overrides
@@ -19,13 +19,11 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route
-from kubefolio.facts.quantity import parse_quantity
 from kubefolio.integrations.traefik.middlewares import name_middleware, split_middlewares
 from kubefolio.scaffold.cluster import find_argocd_namespace, is_ambient
 from kubefolio.scaffold.entrances import Entrance, list_entrances
 from kubefolio.scaffold.layout import find_application, find_values
 from kubefolio.scaffold.pipelines import keeps_cache, needs_history
-from kubefolio.scaffold.placement import describe_claim, find_claim
 from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
 from kubefolio.scaffold.values import (
     can_pod_read,
@@ -57,7 +55,7 @@ def check_values(
         yield from _check_host(values, site, facts)
     if values.get("mode", "live") == "live":
         yield from _check_repository(values)
-        yield from _check_claim(values, site, facts)
+        yield from check_volume(values, site, facts, cluster)
         yield from _check_builder(values, sources.kubernetes or KubernetesSettings())
         yield from _check_gitops(values, sources)
         yield from _check_prometheus(values, sources, facts)
@@ -111,22 +109,6 @@ def _judge_listener(
     if protocols.get(usual) == "HTTPS" and is_http_open and entrance.has_http_redirect and not routing.warning:
         return f"the route names no listener, so it can skip a redirect to HTTPS. Set gateway.sectionName to {usual}"
     return routing.warning
-
-
-def _check_claim(values: dict[str, Any], site: SiteApplication, facts: FactSet) -> Iterator[Finding]:
-    persistence = read_section(values, "persistence")
-    claim = find_claim(facts, site.name, site.namespace)
-    if not claim or values.get("history") or not persistence.get("enabled"):
-        return
-    existing = describe_claim(claim)
-    defaults = {"accessMode": "ReadWriteOnce", "storageClass": claim.storage_class}
-    changed = [key for key, default in defaults.items() if (persistence.get(key) or default) != existing[key]]
-    with suppress(ValueError):  # Kubernetes names a size that's no quantity
-        if parse_quantity(str(persistence.get("size", "1Gi"))) < parse_quantity(existing.get("size", "0")):
-            changed.append("size")
-    for key in changed:
-        step = f"Set persistence.{key} to '{existing[key]}'" if claim.has_volume else "It has no volume, so delete it"
-        yield Finding("error", f"the claim {claim.name} exists, and can't change. {step}", file=find_values())
 
 
 def _check_rollout(site: SiteApplication, facts: FactSet, kubectl: str) -> Iterator[Finding]:
