@@ -19,6 +19,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service
 from tests.model.reach import HOME, HOST, LAN_ONLY, TRAEFIK, TUNNEL, balancer, cluster, ingress, ingress_route, shop
+from tests.model.reach.test_controllers import ingress_class
 from tests.real.servers.ports import free_port
 from tests.real.servers.process import wait_until
 
@@ -160,6 +161,16 @@ def test_the_line_for_a_forwarded_port_names_the_local_hosts_that_it_opens(addre
     (finding,) = examine_exposure(cluster(ingress("nginx", address, hosts={HOST: "shop", "shop.lan": "shop"})), "")
     assert "A forwarded port would also open shop.lan." in finding.text
     assert "class/nginx" in finding.text.splitlines()[-1]
+
+
+def test_a_public_host_that_two_classes_may_serve_does_not_make_the_internal_one_public():
+    controller = balancer("nginx/ingress-nginx", HOME, ports={"http": 80})
+    blog = ingress("nginx", HOME, place="blog/blog", hosts={"blog.example.org": "blog"})
+    objects = (ingress_class("nginx"), ingress_class("internal"), controller, blog, ingress("internal", ""))
+    (finding,) = examine_exposure(
+        cluster(*objects, service("blog/blog", selector={}), internet=("blog.example.org",)), ""
+    )
+    assert finding.text.endswith('{internet: ["blog.example.org"], network: ["class/internal"]}')
 
 
 def test_a_host_with_an_allow_list_on_only_one_path_may_be_public():
