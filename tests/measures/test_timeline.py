@@ -35,7 +35,10 @@ def spans(*rows):
 
 def observed(*rows, hosts=(), **fields):
     probed = tuple(HostUptime(host, "", spans(*own)) for host, own in dict(hosts).items())
-    uptime = Uptime(NOON, spans(*rows), hosts=probed, **fields)
+    return with_uptime(Uptime(NOON, spans(*rows), hosts=probed, **fields))
+
+
+def with_uptime(uptime):
     result = QueryResult(PROBES.uptime.id, PROBES.promql, (Series((), ()),), 0, 0, (), uptime=uptime)
     return replace(FactSet(), queries=found(result, source="prometheus"))
 

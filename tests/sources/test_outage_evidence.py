@@ -6,12 +6,14 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.past.uptime_history import Memory
-from kubefolio.facts.uptime import DAY_MIN, Span, count_observed, time_of
+from kubefolio.facts.uptime import DAY_MIN, Span, Uptime, count_observed, time_of
+from kubefolio.measures.availability import list_outages
 from kubefolio.model.zones import locate, state_exposure
 from kubefolio.sources.prometheus.catch_up import Growth, close_gaps
 from kubefolio.sources.prometheus.left_out import LeftOut
 from kubefolio.sources.prometheus.probes import PublicServices
 from kubefolio.sources.prometheus.services import Roster
+from tests.measures.test_timeline import PROBES, with_uptime
 from tests.model.manifests import deployment, thing
 
 START = 20_000 * DAY_MIN
@@ -30,7 +32,8 @@ def list_application(name, created=START):
 
 def find_services(*applications, patterns=()):
     cluster = read_objects([manifest for application in applications for manifest in application])
-    return PublicServices(locate(state_exposure(cluster, StatedExposure(internet=("*.example.org",)))), patterns)
+    stated = StatedExposure(internet=("*.example.org",), network=("admin.example.org",))
+    return PublicServices(locate(state_exposure(cluster, stated)), patterns)
 
 
 @pytest.mark.parametrize(
@@ -102,3 +105,12 @@ def test_an_outage_that_the_probe_missed_stays_when_its_minutes_are_read_again()
         Span(START + 100, START + 160, 0),
         replace(up, start=START + 160),
     )
+
+
+def test_an_outage_of_public_services_does_not_name_a_private_host_that_was_down_too():
+    services = find_services(*map(list_application, ("admin", "shop")))
+    roster = Roster(services, Memory(), "probes", MONTH, is_unchanged=True)
+    timeline = (Span(START, GAP.start, 1), Span(GAP.start, GAP.stop, 0), Span(GAP.stop, MONTH.stop, 1))
+    roster.observe({(("instance", f"https://{host}"),): timeline for host in services.hosts})
+    uptime = Uptime(time_of(MONTH.stop), roster.average(), hosts=tuple(roster.list_hosts()))
+    assert [outage.places for outage in list_outages(with_uptime(uptime), PROBES)] == [("shop.example.org",)]

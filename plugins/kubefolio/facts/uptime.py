@@ -59,6 +59,8 @@ class HostUptime(msgspec.Struct, frozen=True, omit_defaults=True):
     spans: Public[Timeline]
     is_probed: Public[bool] = True
     """Without a probe, a host only has the minutes in which it was seen to be down."""
+    private_until: Public[int] = 0
+    """The minute up to which it was private, so that its failures were no outage of the public services."""
 
 
 Role = Literal["internet", "unknown", "private", "chosen", "website", "removed", "unprobed"]

@@ -150,7 +150,7 @@ def _add_details(uptime: Uptime, outage: Outage) -> Outage:
     places = []
     timelines = [uptime.spans]
     for probed in uptime.hosts:
-        spans = clip(probed.spans, start, end)
+        spans = clip(probed.spans, max(start, probed.private_until), end)
         if probed.host and any(span.share < 1 for span in spans):
             places.append(probed.host)
             if probed.is_probed:

@@ -188,11 +188,14 @@ class Roster:
 
     def list_hosts(self) -> Iterable[HostUptime]:
         """Return each service's uptime. One without a route has no name: nobody could approve it."""
+        private_until = {role.service: self._period.stop for role in self._roles.values() if role.role == "private"}
+        private_until |= {role.service: role.since for role in self._list_counted()}
         hosts = []
         for service in {*self._hosts, *(role.service for role in self.list_roles())}:
             host = self._hosts.get(service, "")
             if spans := clip(self._find_timeline(service), self._period.start, self._period.stop):
-                hosts.append(HostUptime(Untrusted(host), self._fingerprint(host) if host else service, spans))
+                probed = HostUptime(Untrusted(host), self._fingerprint(host) if host else service, spans)
+                hosts.append(replace(probed, private_until=private_until.get(service, 0)))
         return sorted(hosts, key=lambda probed: (probed.host, probed.fingerprint))
 
     def list_roles(self) -> tuple[ProbeRole, ...]:
