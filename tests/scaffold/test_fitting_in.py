@@ -102,33 +102,55 @@ def edit_values(changes):
 
 
 @pytest.mark.usefixtures("site")
-@pytest.mark.parametrize("is_enabled", [False, True])
 @pytest.mark.parametrize(
-    ("provisioner", "mode", "replicas"),
-    [("driver.longhorn.io", "ReadWriteMany", 2), ("rancher.io/local-path", "ReadWriteOnce", 1)],
+    ("is_enabled", "provisioner", "mode", "replicas"),
+    [
+        (False, "driver.longhorn.io", "ReadWriteMany", 2),
+        (True, "driver.longhorn.io", "ReadWriteMany", 2),
+        (False, "rancher.io/local-path", "ReadWriteOnce", 1),
+    ],
 )
 def test_storage_that_comes_later_gets_the_values_of_a_new_site(read, is_enabled, provisioner, mode, replicas):
     assert "These values" not in deploy(read(*NODES))
-    edit_values({"persistence": {"enabled": is_enabled}})
+    edit_values({"persistence": {"enabled": is_enabled, "size": "5Gi"}})
     cluster = read(*NODES, storage("late", provisioner))
     _, _, advice = deploy(cluster).partition("These values suit the cluster:\n")
-    advised = yaml.safe_load("\n".join(advice.splitlines()[:2]))
-    assert advised["persistence"] == {"enabled": True, "storageClass": "late", "accessMode": mode}
-    assert advised["replicaCount"] == replicas
+    advised = yaml.safe_load("\n".join(advice.splitlines()[:3]))
+    assert advised["persistence"] == {"enabled": True, "storageClass": "late", "accessMode": mode, "size": "5Gi"}
+    assert (advised["replicaCount"], advised["separateNodes"]) == (replicas, replicas == 2)
+    assert ("In a drain" in advice) is (replicas == 1)
     edit_values(advised)
     assert "volume" not in deploy(cluster)
 
 
 @pytest.mark.usefixtures("site")
+@pytest.mark.parametrize(("replicas", "warns"), [(2, True), (1, False), ("1", False)])
+def test_the_owners_class_is_kept_if_none_can_be_shared(read, replicas, warns):
+    cluster = read(*NODES, storage("local", "rancher.io/local-path"))
+    deploy(cluster)
+    edit_values({"persistence": {"enabled": True, "storageClass": "encrypted"}, "replicaCount": replicas})
+    said = deploy(cluster)
+    assert ("Set replicaCount to 1" in said) is warns
+    assert "storageClass" not in said
+
+
+@pytest.mark.usefixtures("site")
 @pytest.mark.parametrize(
-    ("mode", "replicas", "warns"),
-    [("ReadWriteOnce", 2, True), ("ReadWriteOnce", 1, False), ("ReadWriteMany", 2, False)],
+    ("mode", "stated", "replicas", "advice"),
+    [
+        ("ReadWriteOnce", "", 2, "Set replicaCount to 1"),
+        ("ReadWriteOnce", "", 1, ""),
+        ("ReadWriteMany", "", 2, ""),
+        ("ReadWriteMany", "ReadWriteOnce", 2, "Set persistence.accessMode to ReadWriteMany"),
+        ("ReadWriteOnce", "ReadWriteMany", 1, "Set persistence.accessMode to ReadWriteOnce"),
+    ],
 )
-def test_several_replicas_need_a_claim_that_they_can_share(read, mode, replicas, warns):
+def test_the_values_have_to_suit_the_owners_claim(read, mode, stated, replicas, advice):
     deploy(read(*NODES))
-    edit_values({"history": "mine", "replicaCount": replicas})
-    claim = thing("v1", "PersistentVolumeClaim", "portfolio/mine", {"accessModes": [mode]})
-    assert ("only one node can mount the claim mine" in deploy(read(*NODES, claim))) is warns
+    edit_values({"history": "mine", "replicaCount": replicas, "persistence": {"accessMode": stated}})
+    said = deploy(read(*NODES, thing("v1", "PersistentVolumeClaim", "portfolio/mine", {"accessModes": [mode]})))
+    assert advice in said
+    assert ("the claim mine" in said) is bool(advice)
 
 
 def listener(name, port, hostname="*.example.net", scope="All"):

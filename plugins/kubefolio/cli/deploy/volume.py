@@ -2,7 +2,10 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
+from math import inf
 from typing import Any
+
+import yaml
 
 from kubefolio.cli.deploy.argocd import SiteApplication
 from kubefolio.cli.deploy.edition import find_edition
@@ -13,7 +16,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.scaffold.layout import find_values
-from kubefolio.scaffold.placement import describe_claim, find_claim, plan_placement
+from kubefolio.scaffold.placement import Placement, describe_claim, find_claim, plan_placement
 from kubefolio.scaffold.values import read_section
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
@@ -24,31 +27,49 @@ def check_volume(
     """Yield what's wrong with the volume of a site that's built in its pods, or the values that would add one."""
     persistence = read_section(values, "persistence")
     claim = find_claim(facts, site.name, site.namespace)
-    may_spread = values.get("replicaCount") not in (0, 1) and len(seen(facts.nodes)) > 1
+    has_replicas = str(values.get("replicaCount")) not in ("0", "1")  # Argo CD's parameters are strings
+    may_spread = has_replicas and len(seen(facts.nodes)) > 1
     if values.get("history"):
-        if may_spread:
-            yield from _check_own_claim(str(values["history"]), site.namespace, facts)
+        for own in seen(facts.volume_claims):
+            if (own.namespace, own.name) == (site.namespace, values["history"]):
+                yield from _check_own_claim(persistence, own, may_spread=may_spread)
         return
     if claim and persistence.get("enabled"):
         yield from _check_unchanged(persistence, claim)
     is_tied = may_spread and persistence.get("accessMode") != "ReadWriteMany"
-    if persistence.get("enabled") and not is_tied:
-        return
-    placement = plan_placement(facts, claim, cluster, is_private=find_edition(values) == "private")
-    if placement.persistence:
-        problem = "the volume ties all replicas to one node" if persistence.get("enabled") else "has no volume"
-        options = ", ".join(f"{key}: '{value}'" for key, value in placement.persistence.items())
-        lines = f"persistence: {{enabled: true, {options}}}\nreplicaCount: {placement.replicas}"
+    if is_tied or not persistence.get("enabled"):
+        placement = plan_placement(facts, claim, cluster, is_private=find_edition(values) == "private")
+        yield from _advise_placement(persistence, placement)
+
+
+def _advise_placement(persistence: dict[str, Any], placement: Placement) -> Iterator[Finding]:
+    """Yield the values that a new site would get. The owner's class only gives way to one that nodes can share."""
+    problem = "the volume ties all replicas to one node" if persistence.get("enabled") else "has no volume"
+    if persistence.get("enabled") and placement.persistence.get("accessMode") != "ReadWriteMany":
+        yield Finding("warning", f"{problem}. Set replicaCount to 1, so that the pod can move", file=find_values())
+    elif placement.persistence:
+        advised = {
+            "persistence": persistence | placement.persistence | {"enabled": True},
+            "replicaCount": placement.replicas,
+            "separateNodes": placement.has_separate_nodes,
+        }
+        lines = yaml.safe_dump(advised, default_flow_style=None, width=inf).rstrip()
         yield Finding("warning", f"{problem}. These values suit the cluster:\n{lines}", file=find_values())
+        if placement.warning:
+            yield Finding("warning", f"with those values, {placement.warning}", file=find_values())
 
 
-def _check_own_claim(name: str, namespace: str, facts: FactSet) -> Iterator[Finding]:
-    """Yield a warning if replicas on several nodes can't share the owner's claim."""
-    for claim in seen(facts.volume_claims):
-        is_exclusive = not isinstance(claim.access_modes, Missing) and "ReadWriteMany" not in claim.access_modes
-        if (claim.namespace, claim.name) == (namespace, name) and is_exclusive:
-            text = f"only one node can mount the claim {name}. Set replicaCount to 1, or use a ReadWriteMany claim"
-            yield Finding("warning", text, file=find_values())
+def _check_own_claim(persistence: dict[str, Any], claim: VolumeClaim, *, may_spread: bool) -> Iterator[Finding]:
+    """Yield a warning for each value that doesn't suit the access mode of the owner's claim."""
+    if isinstance(claim.access_modes, Missing):
+        return
+    mode = describe_claim(claim)["accessMode"]
+    if may_spread and mode != "ReadWriteMany":
+        text = f"only one node can mount the claim {claim.name}. Set replicaCount to 1, or use a ReadWriteMany claim"
+        yield Finding("warning", text, file=find_values())
+    if (persistence.get("accessMode") or mode) != mode:
+        text = f"the claim {claim.name} has another access mode. Set persistence.accessMode to {mode}"
+        yield Finding("warning", text, file=find_values())
 
 
 def _check_unchanged(persistence: dict[str, Any], claim: VolumeClaim) -> Iterator[Finding]:
