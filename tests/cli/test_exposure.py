@@ -163,14 +163,20 @@ def test_the_line_for_a_forwarded_port_names_the_local_hosts_that_it_opens(addre
     assert "class/nginx" in finding.text.splitlines()[-1]
 
 
-def test_a_public_host_that_two_classes_may_serve_does_not_make_the_internal_one_public():
-    controller = balancer("nginx/ingress-nginx", HOME, ports={"http": 80})
-    blog = ingress("nginx", HOME, place="blog/blog", hosts={"blog.example.org": "blog"})
-    objects = (ingress_class("nginx"), ingress_class("internal"), controller, blog, ingress("internal", ""))
-    (finding,) = examine_exposure(
-        cluster(*objects, service("blog/blog", selector={}), internet=("blog.example.org",)), ""
+@pytest.mark.parametrize(("public_host", "zone"), [("blog.example.org", "network"), ("wiki.example.org", "internet")])
+def test_only_its_own_public_host_makes_an_internal_class_seem_public(public_host, zone):
+    objects = (
+        ingress_class("nginx"),
+        ingress_class("internal"),
+        balancer("nginx/ingress-nginx", HOME, ports={"http": 80}),
+        ingress("nginx", HOME, place="shop/blog", hosts={"blog.example.org": "shop"}),
+        ingress("internal", "", hosts={"wiki.example.org": "shop"}),
+        deployment("vault/vault"),
+        service("vault/vault"),
+        ingress("internal", "", place="vault/vault", hosts={"vault.example.org": "vault"}),
     )
-    assert finding.text.endswith('{internet: ["blog.example.org"], network: ["class/internal"]}')
+    (finding,) = examine_exposure(cluster(*objects, internet=(public_host,)), "")
+    assert "class/internal" in yaml.safe_load(finding.text.splitlines()[-1])["exposure"][zone]
 
 
 def test_a_host_with_an_allow_list_on_only_one_path_may_be_public():

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from kubefolio.facts.exposure import StatedExposure, Way, is_entry
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
+from kubefolio.facts.network import Route
 from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.integrations import tailscale
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, is_tailnet_address
@@ -90,11 +91,15 @@ def _is_behind_tunnel(way: Way) -> bool:
     return way.reason is not None and way.reason.code == HIDDEN_RULES
 
 
-def _list_route_ways(located: FactSet) -> list[Way]:
+def _list_routes(located: FactSet) -> list[Route]:
     routes = list(seen(*(getattr(located, field) for field in ROUTE_FIELDS)))
     for application in seen(located.declared_applications):
         routes += application.routes
-    return list(chain.from_iterable(route.ways for route in routes))
+    return routes
+
+
+def _list_route_ways(located: FactSet) -> list[Way]:
+    return list(chain.from_iterable(route.ways for route in _list_routes(located)))
 
 
 @once
@@ -126,17 +131,15 @@ def _list_inward_entrances(located: FactSet) -> set[str]:
     """Return `exposure` entries for gateways named `internal`, `private` or `lan`, unless evidence contradicts that."""
     if list_tunnels(located).hidden:
         return set()
-    ways = _list_route_ways(located)
-    inward = [way for way in ways if _INWARD_NAME.search(way.entrance)]
-    outward = (way for way in ways if way.zone == "internet" and not _INWARD_NAME.search(way.entrance))
-    public_elsewhere = {host for way in outward for host in way.hosts}
-    entries = set(map(name_entry, inward))
-    for way in inward:
-        # A host's entry in `exposure` opens all of its ways, so it says nothing about this one.
-        is_explained = way.is_stated and way.hosts and public_elsewhere.issuperset(way.hosts)
-        if way.zone != "network" and way.reason != NO_ADDRESS and not is_explained:
-            entries.discard(name_entry(way))
-    return entries
+    own_ways = (way for route in _list_routes(located) for way in route.ways if not _is_of_other_class(route, way))
+    ways = [way for way in own_ways if _INWARD_NAME.search(way.entrance)]
+    others = (way for way in ways if way.zone != "network" and way.reason != NO_ADDRESS)
+    return set(map(name_entry, ways)) - set(map(name_entry, others))
+
+
+def _is_of_other_class(route: Route, way: Way) -> bool:
+    """Return whether a way leads through a class that merely has the same controller as its Ingress's own."""
+    return route.kind == "Ingress" and way.through == "class" and way.entrance != "".join(route.parents)
 
 
 @once
