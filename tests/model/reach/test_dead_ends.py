@@ -170,7 +170,8 @@ def test_a_canary_needs_pods_and_weight_to_stand_in_for_a_dead_service(controlle
 
 def test_a_traefik_service_needs_its_idle_service_to_exist():
     facts = read_objects([*SHOP, service("shop/shop"), *split_with_canary("TraefikService", 0)])
-    assert [rejection.subject for rejection in survey_of(facts).rejections] == ["canary"]
+    assert [rejection.subject for rejection in survey_of(facts).rejections] == ["canary", "spread"]
+    assert not any(rule.rule.backends for route in shop(facts).routes for rule in route.served_rules)
     assert "A route isn't served" in unescape(show_application(facts, "shop", PRIVATE))
 
 
@@ -185,7 +186,8 @@ def test_an_idle_port_of_a_working_service_is_no_fault():
 def test_traefik_only_serves_a_route_with_an_empty_canary_if_it_allows_empty_services(controller, is_allowed, health):
     _, *split = split_with_canary(controller, 0)
     traefik_objects = running(f"--providers.kubernetescrd.allowEmptyServices={is_allowed}")
-    assert judge_with_empty_canary(*traefik_objects, *split) == health
+    application = shop(read_with_canary([*traefik_objects, *split]))
+    assert (application.health, is_cut_off(application.ways)) == (health, is_allowed == "false")
 
 
 @pytest.mark.parametrize(

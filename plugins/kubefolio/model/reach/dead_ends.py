@@ -40,7 +40,7 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
     for backend, targets in reversed(relays.items()):
         subject = str(backend.service)
         if targets:
-            reason = dead[targets[0]].reason if dead.keys() >= set(targets) else None
+            reason = _judge_relay(targets, dead)
         else:
             reasons = {port: check_service(facts, backend, port, route.kind) for port in ports.get(backend, [""])}
             failing = [port for port in reasons if reasons[port]]
@@ -52,6 +52,14 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
         if reason:
             dead[backend] = Detachment(route, reason, (backend,), subject)
     return dead
+
+
+def _judge_relay(targets: Sequence[Backend], dead: Mapping[Backend, Detachment]) -> Missing | None:
+    """Return why a backend that only forwards is a dead end: all of its targets are, or one of them doesn't exist."""
+    reasons = [dead[target].reason for target in targets if target in dead]
+    if NO_SERVICE in reasons:
+        return NO_SERVICE
+    return reasons[0] if len(reasons) == len(targets) else None
 
 
 def _follow_requests(
@@ -92,7 +100,7 @@ def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend
     working = [backend for backend in rule.backends if backend not in dead or backend in partly]
     targets = _list_targets(attachment)
     idle = {target.backend for target in targets} - {target.backend for target in targets if not target.is_idle}
-    if idle.issuperset(working):
+    if attachment.needs_idle_backends or idle.issuperset(working):
         working = []
     return replace(rule, backends=tuple(working))
 
