@@ -46,7 +46,7 @@ def _advise_placement(persistence: dict[str, Any], placement: Placement) -> Iter
     """Yield the values that a new site would get. The owner's class only gives way to one that nodes can share."""
     problem = "the volume ties all replicas to one node" if persistence.get("enabled") else "has no volume"
     if persistence.get("enabled") and placement.persistence.get("accessMode") != "ReadWriteMany":
-        yield Finding("warning", f"{problem}. Set replicaCount to 1, so that the pod can move", file=find_values())
+        yield Finding("warning", f"{problem}. Set replicaCount to 1", file=find_values())
     elif placement.persistence:
         advised = {
             "persistence": persistence | placement.persistence | {"enabled": True},
@@ -55,8 +55,8 @@ def _advise_placement(persistence: dict[str, Any], placement: Placement) -> Iter
         }
         lines = yaml.safe_dump(advised, default_flow_style=None, width=inf).rstrip()
         yield Finding("warning", f"{problem}. These values suit the cluster:\n{lines}", file=find_values())
-        if placement.warning:
-            yield Finding("warning", f"with those values, {placement.warning}", file=find_values())
+    if placement.warning:
+        yield Finding("warning", f"after that change, {placement.warning}", file=find_values())
 
 
 def _check_own_claim(persistence: dict[str, Any], claim: VolumeClaim, *, may_spread: bool) -> Iterator[Finding]:
