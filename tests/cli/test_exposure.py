@@ -170,7 +170,7 @@ def test_only_its_own_public_host_makes_an_internal_class_seem_public(public_hos
         ingress_class("internal"),
         balancer("nginx/ingress-nginx", HOME, ports={"http": 80}),
         ingress("nginx", HOME, place="shop/blog", hosts={"blog.example.org": "shop"}),
-        ingress("internal", "", hosts={"wiki.example.org": "shop"}),
+        ingress("internal", "", hosts={"wiki.example.org": "shop", "blog.example.org": "shop"}),
         deployment("vault/vault"),
         service("vault/vault"),
         ingress("internal", "", place="vault/vault", hosts={"vault.example.org": "vault"}),

@@ -131,10 +131,17 @@ def _list_inward_entrances(located: FactSet) -> set[str]:
     """Return `exposure` entries for gateways named `internal`, `private` or `lan`, unless evidence contradicts that."""
     if list_tunnels(located).hidden:
         return set()
-    own_ways = (way for route in _list_routes(located) for way in route.ways if not _is_of_other_class(route, way))
-    ways = [way for way in own_ways if _INWARD_NAME.search(way.entrance)]
-    others = (way for way in ways if way.zone != "network" and way.reason != NO_ADDRESS)
-    return set(map(name_entry, ways)) - set(map(name_entry, others))
+    ways = [way for route in _list_routes(located) for way in route.ways if not _is_of_other_class(route, way)]
+    inward = [way for way in ways if _INWARD_NAME.search(way.entrance)]
+    outward = (way for way in ways if way.zone == "internet" and not _INWARD_NAME.search(way.entrance))
+    public_elsewhere = {host for way in outward for host in way.hosts}
+    entries = set(map(name_entry, inward))
+    for way in inward:
+        # A host's entry in `exposure` opens all of its ways, so it says nothing about this one.
+        is_explained = way.is_stated and way.hosts and public_elsewhere.issuperset(way.hosts)
+        if way.zone != "network" and way.reason != NO_ADDRESS and not is_explained:
+            entries.discard(name_entry(way))
+    return entries
 
 
 def _is_of_other_class(route: Route, way: Way) -> bool:
