@@ -170,9 +170,16 @@ def test_a_canary_needs_pods_and_weight_to_stand_in_for_a_dead_service(controlle
 
 def test_a_traefik_service_needs_its_idle_service_to_exist():
     facts = read_objects([*SHOP, service("shop/shop"), *split_with_canary("TraefikService", 0)])
-    assert [rejection.subject for rejection in survey_of(facts).rejections] == ["canary", "spread"]
+    assert {rejection.subject for rejection in survey_of(facts).rejections} == {"canary"}
     assert not any(rule.rule.backends for route in shop(facts).routes for rule in route.served_rules)
     assert "A route isn't served" in unescape(show_application(facts, "shop", PRIVATE))
+
+
+def test_traefik_only_skips_the_empty_service_of_a_tcp_route():
+    rule = {"match": "HostSNI(`*`)", "services": [{"name": "shop"}, {"name": "canary"}]}
+    tcp_route = traefik("IngressRouteTCP", "shop", {"routes": [rule]})
+    application = shop(read_with_canary([*running("--providers.kubernetescrd.allowEmptyServices=false"), tcp_route]))
+    assert (application.health, is_cut_off(application.ways)) == ("Degraded", False)
 
 
 def test_an_idle_port_of_a_working_service_is_no_fault():

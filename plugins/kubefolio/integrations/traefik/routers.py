@@ -173,7 +173,7 @@ def _redirects(point: EntryPoint, router: RouteRule, chain: Chain) -> bool | Non
 def _attach(
     instance: Instance, point: EntryPoint, route: Route, router: RouteRule, doubt: Missing | None
 ) -> Iterator[Attachment]:
-    needs_idle = route.kind.startswith("IngressRoute") and not instance.providers[CRD].allows_empty_services
+    needs_idle = route.kind == "IngressRoute" and not instance.providers[CRD].allows_empty_services
     for entrance in instance.entrances[point.name]:
         other_ports: set[int] = set()
         for service in entrance.services:

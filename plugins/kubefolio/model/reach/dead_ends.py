@@ -11,7 +11,7 @@ from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, NOT_IN_DUMP, find_gap, pick
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
-from kubefolio.facts.network import Service
+from kubefolio.facts.network import Route, Service
 from kubefolio.facts.routing import RouteRule, Target
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
@@ -38,28 +38,32 @@ def find_dead_backends(facts: FactSet, attachment: Attachment, wiring: Wiring) -
     dead: dict[Backend, Detachment] = {}
     relays = _follow_requests(facts, attachment, named, wiring)
     for backend, targets in reversed(relays.items()):
-        subject = str(backend.service)
         if targets:
-            reason = _judge_relay(targets, dead)
+            end = _judge_relay(targets, dead)
         else:
-            reasons = {port: check_service(facts, backend, port, route.kind) for port in ports.get(backend, [""])}
-            failing = [port for port in reasons if reasons[port]]
-            if not failing:
-                continue
-            reason = reasons[failing[0]] if len(failing) == len(reasons) else _SOME_PORTS
-            if reason in (NO_PORT, _SOME_PORTS):
-                subject += f":{failing[0]}"
-        if reason:
-            dead[backend] = Detachment(route, reason, (backend,), subject)
+            end = _judge_service(facts, route, backend, ports.get(backend, [""]))
+        if end:
+            dead[backend] = Detachment(route, end.reason, (backend,), end.subject)
     return dead
 
 
-def _judge_relay(targets: Sequence[Backend], dead: Mapping[Backend, Detachment]) -> Missing | None:
-    """Return why a backend that only forwards is a dead end: all of its targets are, or one of them doesn't exist."""
-    reasons = [dead[target].reason for target in targets if target in dead]
-    if NO_SERVICE in reasons:
-        return NO_SERVICE
-    return reasons[0] if len(reasons) == len(targets) else None
+def _judge_service(facts: FactSet, route: Route, backend: Backend, ports: Sequence[str]) -> Detachment | None:
+    """Return the fault of a Service, if any of these ports leads to no pod."""
+    faults = {port: reason for port in ports if (reason := check_service(facts, backend, port, route.kind))}
+    if not faults:
+        return None
+    port = next(iter(faults))
+    reason = faults[port] if faults.keys() == set(ports) else _SOME_PORTS
+    subject = f"{backend.service}:{port}" if reason in (NO_PORT, _SOME_PORTS) else str(backend.service)
+    return Detachment(route, reason, (backend,), subject)
+
+
+def _judge_relay(targets: Sequence[Backend], dead: Mapping[Backend, Detachment]) -> Detachment | None:
+    """Return the fault that stops a backend that only forwards: all of its targets are dead, or one doesn't exist."""
+    ends = [dead[target] for target in targets if target in dead]
+    if len(ends) == len(targets):
+        return ends[0]
+    return next((end for end in ends if end.reason == NO_SERVICE), None)
 
 
 def _follow_requests(
