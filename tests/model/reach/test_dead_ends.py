@@ -175,6 +175,13 @@ def test_a_traefik_service_needs_its_idle_service_to_exist():
     assert "A route isn't served" in unescape(show_application(facts, "shop", PRIVATE))
 
 
+def test_an_empty_service_does_not_hide_a_missing_one_in_a_nested_traefik_service():
+    services = [{"name": "shop"}, {"name": "inner", "kind": "TraefikService"}]
+    outer = traefik("TraefikService", "spread", {"weighted": {"services": services}})
+    inner = traefik("TraefikService", "inner", {"weighted": {"services": [{"name": "canary"}, {"name": "gone"}]}})
+    assert is_cut_off(shop(read_with_canary([PUBLIC_TRAEFIK, _SPREAD, outer, inner])).ways)
+
+
 def test_traefik_only_skips_the_empty_service_of_a_tcp_route():
     rule = {"match": "HostSNI(`*`)", "services": [{"name": "shop"}, {"name": "canary"}]}
     tcp_route = traefik("IngressRouteTCP", "shop", {"routes": [rule]})

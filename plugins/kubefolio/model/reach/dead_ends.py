@@ -61,9 +61,9 @@ def _judge_service(facts: FactSet, route: Route, backend: Backend, ports: Sequen
 def _judge_relay(targets: Sequence[Backend], dead: Mapping[Backend, Detachment]) -> Detachment | None:
     """Return the fault that stops a backend that only forwards: all of its targets are dead, or one doesn't exist."""
     ends = [dead[target] for target in targets if target in dead]
-    if len(ends) == len(targets):
-        return ends[0]
-    return next((end for end in ends if end.reason == NO_SERVICE), None)
+    if missing := [end for end in ends if end.reason == NO_SERVICE]:
+        return missing[0]
+    return ends[0] if len(ends) == len(targets) else None
 
 
 def _follow_requests(
