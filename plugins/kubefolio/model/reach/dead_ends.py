@@ -224,7 +224,7 @@ def _may_select(service: Service, pod: Pod) -> bool:
 
 
 def is_cut_off(ways: Sequence[Way]) -> bool:
-    """Return whether there are ways in, and each is a dead end for all of its Services."""
+    """Return whether there are ways in, and none of them reaches a pod."""
     has_fault = any(way.reason in DEAD_ENDS for way in ways)
     return has_fault and all(way.is_dead_end for way in ways if way.through)
 
