@@ -11,6 +11,8 @@ STAGES = (
 )
 """In the order of promotion."""
 PRODUCTION = len(STAGES) - 1
+HOMES = frozenset({"clusters", "environments", "envs", "env", "overlays", "stages"})
+"""Names of folders whose subfolders are environments, whatever those are called, as in `clusters/home`."""
 
 
 def stage(name: str) -> int | None:

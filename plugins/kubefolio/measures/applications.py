@@ -44,7 +44,7 @@ VERSION = Measure(
 def _find_application(facts: FactSet, name: str) -> Application:
     """Return the application that has this name, or had it before a regrouping; or raise NotReadError."""
     listed = [known for known in applications(facts) if not known.is_hidden]
-    named = [application for application in listed if application.name == name]
+    named = [application for application in listed if name in application.names]
     named = named or [application for application in listed if name in application.former_names]
     if len(named) != 1:
         raise NotReadError(NAMESAKES if named else NOT_LISTED)
@@ -70,7 +70,7 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
     if isinstance(application, Missing):
         return replace(measure, id=f"{measure.id}@{_NAMELESS}", compute=compute)
     subject = _as_message(measure.application_title or measure.title)
-    title = Message("{title} ({application})", title=subject, application=application.name)
+    title = Message("{title} ({application})", title=subject, application=application.short_name)
     definition = Message(
         "Only for {application}. {definition}", application=application.name, definition=_as_message(measure.definition)
     )

@@ -4,7 +4,7 @@
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kubefolio.facts.base import NOT_RECORDED
 from kubefolio.facts.delivery import GitopsApplication
@@ -23,6 +23,7 @@ from kubefolio.model.declared import Declared
 from kubefolio.model.draft import Deployer, Draft
 from kubefolio.model.exposure import judge_ways, list_ways
 from kubefolio.model.grouping.drafts import list_drafts
+from kubefolio.model.grouping.short_names import shorten_names
 from kubefolio.model.ownership import Key, identify
 from kubefolio.model.reach.dead_ends import find_route_gap
 from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
@@ -99,6 +100,18 @@ class Application:
     """The environments that deploy the application, such as `prod`, if a site built from Git alone shows several."""
     manifests: Declared | None = None
     """The plain manifests in Git of an application that runs without a GitOps controller."""
+    shortened: str = ""
+    """The name without the words that repeat the application's place; empty if it has none to leave out."""
+
+    @property
+    def short_name(self) -> str:
+        """Return what pages call the application. Addresses, files and the history have `name`."""
+        return self.shortened or self.name
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """Return the names by which the owner may refer to the application: the full one, and any short one."""
+        return (self.name, self.shortened) if self.shortened else (self.name,)
 
     @property
     def is_hidden(self) -> bool:
@@ -137,7 +150,7 @@ class Application:
     @property
     def product(self) -> str:
         """Return the name under which to look up the application's icon."""
-        return (self.software.icon or self.software.name if self.software else "") or str(self.name)
+        return (self.software.icon or self.software.name if self.software else "") or str(self.short_name)
 
     @property
     def is_local(self) -> bool:
@@ -169,7 +182,8 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
         identity = identities.get((draft.namespace, draft.stated_name or draft.name, draft.environments))
         finished.append(_finish(draft, facts, software, team, None if is_stated else identity))
     finished.sort(key=lambda application: (application.name, application.namespace, application.key))
-    return tuple(finished)
+    short_names = shorten_names(finished, renamed={draft.stated_name for draft in drafts})
+    return tuple(replace(each, shortened=short_names[each]) if each in short_names else each for each in finished)
 
 
 def list_copies(known: Iterable[Application]) -> Iterator[tuple[Application, str]]:

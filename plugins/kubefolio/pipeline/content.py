@@ -60,7 +60,7 @@ from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.pipeline.scan import find_leaks, judge_hidden_software, judge_leaks, render_in_each_language
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
-from kubefolio.privacy.aliases import key_path
+from kubefolio.privacy.aliases import if_public, key_path
 from kubefolio.privacy.findings import Leak, conceal_paths
 from kubefolio.privacy.gate import Exempt, Report
 from kubefolio.privacy.photos import strip_positions
@@ -582,6 +582,7 @@ class Content:
         names = (
             applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
         )
+        names = [if_public(self.refer(name)) or name for name in names]
         for problem in list_unknown_names(portfolio.world, names):
             self.prose.warnings.append(describe_macro_mistake(self.config_file, portfolio.current_file, problem))
         return portfolio.diagram(view, names, page)

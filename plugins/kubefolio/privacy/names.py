@@ -181,6 +181,8 @@ class Names:
         self.key = aliases.code("the key of these aliases").replace("name", "key")
         """The fingerprint of the alias key."""
         self.show = remember_recent(self._show)
+        self.full_names: dict[str, set[str]] = {}
+        """The real names of the applications that the private site calls by a name. Each cluster may have another."""
         self._aliases = aliases
         self._code = cache(aliases.code)
         self._suffixes = _list_suffixes(found["objects"])
@@ -223,11 +225,14 @@ class Names:
 
         spelled_out = [name for name in self._patterns if "*" not in name and not self.is_kept_private(name)]
         self._spelled_out = frozenset(map(key_of, spelled_out))
-        self._in_public_names: set[str] = set()
-        for name in (*spelled_out, *decisions.domains.publish, *WELL_KNOWN):
-            self._in_public_names.update(list_key_runs(name))
-        for key in public:
-            self._in_public_names.update(run for run in list_key_runs(key) if not self.is_kept_private(run))
+        self._in_public_names = set(self._list_public_runs(spelled_out, public))
+
+    def _list_public_runs(self, spelled_out: Iterable[str], public_keys: Iterable[str]) -> Iterator[str]:
+        """Yield each run of words in the names and domains that are published."""
+        for name in (*spelled_out, *self.decisions.domains.publish, *WELL_KNOWN):
+            yield from list_key_runs(name)
+        for key in public_keys:
+            yield from filterfalse(self.is_kept_private, list_key_runs(key))
 
     def _resolve(self, entries: Iterable[str]) -> frozenset[str]:
         """Return the aliases for entries of `alias` or `hide`. A name or a pattern there counts too."""
@@ -355,7 +360,12 @@ class Names:
         return [name for name, parts in self.own.items() if not ("/" in name and any(map(ALIAS.fullmatch, parts)))]
 
     def refer(self, name: str) -> str:
-        """Return the public name of an application that the owner mentions."""
+        """Return the public name of an application that the owner mentions, by its full or its short name."""
+        full_name, *others = self.full_names.get(name, [name])
+        return self.refer_exactly(name if others else full_name)
+
+    def refer_exactly(self, name: str) -> str:
+        """Return the public name of a namespace that the owner mentions, or of an application by its full name."""
         is_known = any(name in self.found[group] for group in ("names", "applications", "workloads"))
         return self.show(name) if is_known else name
 

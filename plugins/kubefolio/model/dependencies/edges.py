@@ -23,6 +23,11 @@ class Resource:
     namespace: str
     name: str
 
+    @property
+    def short_name(self) -> str:
+        """Return what pages call the resource. Only the names of applications are shortened."""
+        return self.name
+
 
 Target: TypeAlias = Application | Resource
 

@@ -52,7 +52,7 @@ class ApplicationNames:
         return dict(pages)
 
     def refer(self, name: str) -> str:
-        """Return the name or alias of an application or a namespace in this edition."""
+        """Return the name or alias of an application in this edition."""
         return self._names.refer(name) if self._names else name
 
     def find_all(self, written: str) -> list[NamedPage]:
@@ -60,7 +60,8 @@ class ApplicationNames:
         *places, name = written.split("/")
         pages = self._pages.get(self.refer(name), [])
         for place in places:
-            pages = [page for page in pages if place == page.cluster or self.refer(place) == page.application.namespace]
+            namespace = self._names.refer_exactly(place) if self._names else place
+            pages = [page for page in pages if place == page.cluster or namespace == page.application.namespace]
         return pages
 
     def find(self, written: str) -> list[NamedPage]:

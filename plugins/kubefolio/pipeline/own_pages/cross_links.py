@@ -20,6 +20,7 @@ from kubefolio.pipeline.own_pages.page_macros import list_shown_applications
 from kubefolio.pipeline.own_pages.stories import SiteFile
 from kubefolio.pipeline.own_pages.written import read_title, split_front
 from kubefolio.pipeline.steps import MeasuredSite
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, NOTES, relative
 from kubefolio.rendering.components.masking import unmask
 from kubefolio.rendering.markdown_extension import Prose, folder_of
@@ -82,7 +83,7 @@ class CrossLinks:
         for name in list_shown_applications(text):
             yield from self.names.find(name)
         name = name_note(path)
-        if path.startswith(NOTES) and self.names.refer(name) == name:  # else the link would give an alias away
+        if path.startswith(NOTES) and if_public(self.names.refer(name)):  # else the link would give an alias away
             yield from self.names.find_all(name)
 
     def _locate(self, path: str, pattern: str) -> list[str]:

@@ -89,7 +89,9 @@ class ReferenceBlocks:
 
     def _resolve(self, kind: str, written: Sequence[str], known: Collection[str], warn: _Warn) -> list[str]:
         """Return names as this edition has them, and warn of each that's neither known nor hidden."""
-        names = [refer(self._measured.edition, name) for name in written]
+        names = list(written)
+        if public := self._measured.edition.names:
+            names = list(map(public.refer if kind == "application" else public.refer_exactly, written))
         for as_written, name in zip(written, names, strict=True):
             if known and name not in known and not is_hidden(name):
                 problem = suggest(kind, as_written, filter(if_public, known))

@@ -83,6 +83,7 @@ class _Names:
         for target in targets:
             place = (Untrusted(target.namespace), Untrusted(target.name))
             self._places[target.name].add(place)
+            self._places[target.short_name].add(place)
             self._places["/".join(place)].add(place)
             for namespace, name in target.former if isinstance(target, Application) else ():
                 self._successors[name].add(place)

@@ -189,10 +189,10 @@ def _is_drawn(edge: Dependency, chosen: Collection[Application]) -> bool:
 def _assign_boxes(targets: Sequence[Target], detail: int, style: str, stores: Collection[Target]) -> dict[Target, Box]:
     """Give the first few with a public name a box each, and the others one together."""
     boxes = {}
-    namesakes = Counter(target.name for target in targets)
+    namesakes = Counter(target.short_name for target in targets)
     for target in [target for target in targets if if_public(target.name)][:detail]:
-        namespace = if_public(target.namespace) if namesakes[target.name] > 1 else ""
-        name = f"{namespace}/{target.name}" if namespace else target.name
+        namespace = if_public(target.namespace) if namesakes[target.short_name] > 1 else ""
+        name = f"{namespace}/{target.short_name}" if namespace else target.short_name
         boxes[target] = replace(_box_one(target, name, style), shape="store" if target in stores else "plain")
     rest = [target for target in targets if target not in boxes]
     return boxes | dict.fromkeys(rest, _box_some(rest, style))
@@ -251,7 +251,7 @@ def _box_one(target: Target, name: str, style: str) -> Box:
 def _box_some(targets: Iterable[Target], style: str = "") -> Box:
     """Return one box that names a few, and counts the others."""
     distinct = dict.fromkeys(targets)
-    by_name = {target.name: target for target in distinct if if_public(target.name)}
+    by_name = {target.short_name: target for target in distinct if if_public(target.short_name)}
     names = sorted(by_name)[:_MAX_NAMES]
     if not names:
         return Box((trn("{count} application", "{count} applications", len(distinct)),), style)

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from functools import cache, cached_property, partial
+from operator import attrgetter
 from typing import Any, NamedTuple
 
 import msgspec
@@ -170,19 +171,21 @@ class World:
 
     @cached_property
     def conditions(self) -> Mapping[Application, Condition]:
-        """The state of each application that isn't hidden."""
+        """The state of each application that isn't hidden, in the order in which pages list them."""
         has_git = any(application.gitops for application in self._visible)
         return {
             application: describe_condition(application, self.observed_at, has_git=has_git)
-            for application in self._visible
+            for application in sorted(self._visible, key=attrgetter("short_name"))
         }
 
     @cached_property
     def by_name(self) -> Mapping[str, list[Application]]:
-        """Applications by name, which several may share. A former name stands for its successors."""
+        """Applications by full and short name, which several may share. A former name stands for its successors."""
         named = dict(self.successors)
         for application in self._visible:
             named.setdefault(application.name, []).append(application)
+        for application in self._visible:
+            named.setdefault(application.short_name, named[application.name])
         return named
 
     @cached_property

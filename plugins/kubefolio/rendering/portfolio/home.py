@@ -236,10 +236,10 @@ def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
 
 def _running(world: World, application: Application, words: str) -> Running:
     state = world.conditions[application].state
-    name = application.name
+    name = application.short_name
     if application.software and application.software.name:
         name = application.software.name
-    return Running(words or application.name, name, state if state.tone == "bad" else None)
+    return Running(words or application.short_name, name, state if state.tone == "bad" else None)
 
 
 def list_platform(world: World) -> tuple[Running, ...]:

@@ -126,7 +126,7 @@ def _list_deliveries(world: World, outages: Outages, day: date) -> Iterator[Even
     for application in world.conditions:
         for at, revision, source in _list_steps(application):
             if start - BEFORE <= at < end:
-                applications_by_step[at, shorten(revision), source].append(application.name)
+                applications_by_step[at, shorten(revision), source].append(application.short_name)
     for (at, revision, source), names in sorted(applications_by_step.items())[-MOST_DELIVERIES:]:
         if source == "Git":
             text = tr("Committed {revision}: {names}.", revision=revision, names=join_names(names))

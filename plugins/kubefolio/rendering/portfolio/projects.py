@@ -164,7 +164,7 @@ def read_status(world: World, project: Project, page: str) -> Status:
         for application in world.by_name.get(name, ()):
             link = relative(page, world.application_pages[application])
             state = world.conditions[application].state
-            parts.append(Part(application.name, link, state, label_version(application)))
+            parts.append(Part(application.short_name, link, state, label_version(application)))
     return Status(tuple(parts))
 
 

@@ -110,7 +110,7 @@ def _find_technology(world: World, name: str, page: str) -> Evidence:
     versions = {plain(part.name): part.version for part in world.stack}
     for application, address in world.application_pages.items():
         software = application.software
-        if wanted == plain(application.name) or (software and wanted == plain(software.name)):
+        if wanted in map(plain, application.names) or (software and wanted == plain(software.name)):
             return Evidence(name, versions.get(wanted) or application.version, relative(page, address))
     return Evidence(name, versions.get(wanted, ""))
 

@@ -180,7 +180,7 @@ def _list_wanted(world: World, request: Request) -> list[Application]:
     _check_applications(world)
     wanted = []
     for application in need(world.all_applications):
-        names = [application.name, application.namespace, *application.former_names]
+        names = [*application.names, application.namespace, *application.former_names]
         if software := application.software:
             names += [software.name, f"group:{software.group}"]
         if not request.excludes(*names):

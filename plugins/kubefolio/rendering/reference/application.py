@@ -30,7 +30,9 @@ def render_place(world: World, application: Application, *, linked_from: str | N
     entries = []
     if linked_from is not None:
         link = relative(linked_from, world.application_pages[application])
-        entries.append(_render_entry(tr("Application"), fill('<a href="{}">{}</a>', link, encode(application.name))))
+        entries.append(
+            _render_entry(tr("Application"), fill('<a href="{}">{}</a>', link, encode(application.short_name)))
+        )
     if links := _list_links(world, application):
         entries.append(_render_entry(tr("URL"), *links, is_guess=has_guessed_exposure(application)))
     namespaces = [name for name in list_namespaces(application) if world.site.is_private or if_public(name)]

@@ -83,13 +83,15 @@ class HtmlTable:
         return f'<span title="{encode(row.file)}">{name}</span>'
 
     def _render_applications(self, row: Row) -> str:
-        applications = sorted(self._lists.find_applications(row.applications), key=lambda application: application.name)
+        applications = sorted(
+            self._lists.find_applications(row.applications), key=lambda application: application.short_name
+        )
         links = []
         for application in applications:
             link = relative(self._page, self._lists.pages[application])
-            links.append(f'<a href="{link}">{encode(application.name)}</a>')
+            links.append(f'<a href="{link}">{encode(application.short_name)}</a>')
         html = _fold(links, _MAX_APPLICATIONS)
-        repeats_name = [application.name for application in applications] == [row.namespace]
+        repeats_name = [application.short_name for application in applications] == [row.namespace]
         if self._has_small_print and row.namespace and not repeats_name:
             namespace = tr("namespace {name}", name=row.namespace)
             return f"{html} <small>{encode(namespace)}</small>"

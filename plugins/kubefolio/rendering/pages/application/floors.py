@@ -116,10 +116,10 @@ def _list_declared_parts(application: Application) -> list[Part]:
     parts = list(dict.fromkeys(Part(image.name, image.tag) for image in images))
     if len(parts) == 1 and not application.charts:
         return parts
-    mains = [part for part in parts if part.name.removesuffix("-server") == application.name]
+    mains = [part for part in parts if part.name.removesuffix("-server") in application.names]
     mains += [part for part in parts if application.version and part.note == application.version]
     mains += [part for part in parts if part.name in application.name.split("-")]
-    main = mains[0] if mains else Part(application.name, application.version)
+    main = mains[0] if mains else Part(application.short_name, application.version)
     return [main, *(part for part in parts if part != main)]
 
 

@@ -141,7 +141,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
     key_facts = (fact for fact in _list_key_facts(world, application) if fact not in at_top)
     counts_objects = world.site.shows_gaps and not has_lists(world)
     view = ApplicationView(
-        name=application.name,
+        name=application.short_name,
         product=application.product,
         what=describe(application.software),
         team=_link_team(world, application.team, address),
@@ -172,12 +172,12 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         place=render_place(world, application),
         rows=render_own_rows(world, application, address) if has_lists(world) else "",
     )
-    headline = f"{application.name} {condition.says}".strip()
+    headline = f"{application.short_name} {condition.says}".strip()
     description = f"{headline}. {view.what}." if view.what else f"{headline}."
     keywords = (*list_keywords(world, application), *(link.striptags() for link in view.links))
     if world.site.is_private:
         keywords += tuple(dict.fromkeys(detail.value.replace(",", "") for detail in view.parts))
-    return Page(address, "application/page.md.j2", application.name, description, view, NEEDS, keywords=keywords)
+    return Page(address, "application/page.md.j2", application.short_name, description, view, NEEDS, keywords=keywords)
 
 
 def _list_parts(world: World, application: Application) -> Iterator[Detail]:

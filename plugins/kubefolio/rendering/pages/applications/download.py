@@ -45,7 +45,7 @@ def _write_table(world: World) -> str:
 def _describe(world: World, row: Row, record: Record) -> dict[str, str]:
     """Return an application's cells by the titles of their columns."""
     cells = {
-        tr("Application"): row.name,
+        tr("Application"): record.name,
         tr("Namespace"): row.keys["namespace"],
         tr("Health"): row.state.words if world.has_cluster else "",
         tr("Version"): row.version,

@@ -71,6 +71,8 @@ class Row:
     remarks: Sequence[str] = ()
     """What's worth knowing about its running."""
     addresses: Sequence[str] = ()
+    full_name: str = ""
+    """For the filter, if `name` is shorter."""
 
 
 class Filter(NamedTuple):
@@ -94,7 +96,7 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
     shows_zone = world.has_cluster or record.exposure != "unknown"
     state = "noted" if list_known(record.remarks) else condition.tone
     return Row(
-        name=record.name,
+        name=application.short_name,
         product=application.product,
         link=relative(page, world.application_pages[application]),
         what=condition.why or describe(application.software),
@@ -129,6 +131,7 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
         namespaces=[*record.namespaces],
         remarks=list_known(record.remarks),
         addresses=list_known(record.addresses),
+        full_name=application.name if application.shortened else "",
     )
 
 

@@ -37,7 +37,7 @@ def list_address_rows(world: World) -> list[AddressRow]:
         return []
     owners = {}
     for application, address in world.application_pages.items():
-        link = Link(application.name, relative(f"{world.root}{ARCHITECTURE}", address))
+        link = Link(application.short_name, relative(f"{world.root}{ARCHITECTURE}", address))
         owners.update({(service.namespace, service.name): link for service in application.services})
     rows = []
     for service in filter(has_own_address, seen(world.facts.services)):

@@ -173,7 +173,7 @@ def _list_unprotected(world: World, claims: Sequence[VolumeClaim]) -> Iterator[U
     owners = {}
     for application in world.application_pages:
         for claim in application.claims:
-            owners[claim.namespace, claim.name] = application.name
+            owners[claim.namespace, claim.name] = application.short_name
     hidden = {claim for application in world.hidden for claim in application.claims}
     unprotected = [claim for claim in claims if claim.holds_own_data and world.storage.of(claim).stays_in_cluster]
     if unnamed := hidden.intersection(unprotected):

@@ -85,7 +85,7 @@ def find_restores(world: World) -> Proof | None:
 
 def _suggest_restore(world: World) -> Markup:
     """Name the application with the most data in Velero's backups, if gaps are published."""
-    sizes = {application.name: _backed_up_bytes(world, application) for application in world.application_pages}
+    sizes = {application.short_name: _backed_up_bytes(world, application) for application in world.application_pages}
     if not world.site.shows_gaps or not any(sizes.values()):
         return sentence("No restore is recorded")
     name = max(sizes, key=lambda name: (sizes[name], name))

@@ -83,7 +83,7 @@ def _list_check_gaps(world: World, scorecard: Scorecard, outcome: Outcome) -> It
         for score in visible[:MAX_NAMES]:
             link = relative(CHECKS, world.application_pages[score.application])
             exemption = tr_known(score.findings[rule.id].detail) if outcome == "exempt" else ""
-            named.append(NamedApplication(score.application.name, link, exemption))
+            named.append(NamedApplication(score.application.short_name, link, exemption))
         if named:
             yield CheckGap(tr_known(rule.title), named, more=len(scores) - len(named))
 

@@ -122,7 +122,7 @@ def _list_attention(cluster: str, world: World) -> Iterator[AttentionRow]:
         record = find_record(world, application)
         if record.needs_attention:
             yield AttentionRow(
-                name=application.name,
+                name=application.short_name,
                 link=relative(CLUSTERS, f"{CLUSTERS}{cluster}/{world.application_pages[application]}"),
                 product=application.product,
                 condition=replace(condition, why=condition.why or "; ".join(list_known(record.remarks))),

@@ -87,7 +87,7 @@ def _list_deployments(world: World) -> Iterator[_Event]:
                 note = shorten(last.revision)
                 if note and application.gitops.has_chart_revisions:
                     note = tr("chart {version}", version=note)
-                yield _Event(last.at, application.name, note)
+                yield _Event(last.at, application.short_name, note)
 
 
 def _list_workload_changes(world: World) -> Iterator[_Event]:
@@ -102,7 +102,7 @@ def _list_commits(world: World) -> Iterator[_Event]:
         history = application.declared.history if application.declared else None
         if history and history.last:
             commit = history.last[0]
-            yield _Event(commit.committed_at, history.name, shorten(commit.id))
+            yield _Event(commit.committed_at, application.short_name, shorten(commit.id))
 
 
 def _format_when(time: datetime, world: World) -> Markup:

@@ -86,7 +86,7 @@ def _describe_drifted(world: World, application: Application) -> Drifted:
     main_version = world.conditions[application].wanted
     main_first = sorted(list_differences(application), key=lambda difference: difference.declared != main_version)
     return Drifted(
-        name=application.name,
+        name=application.short_name,
         link=relative(DELIVERY, world.application_pages[application]),
         by=application.deployed_by,
         version=main_first[0] if main_first else None,

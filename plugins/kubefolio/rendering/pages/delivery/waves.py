@@ -104,7 +104,9 @@ def _build_chip(world: World, application: Application) -> Chip:
         state = condition.state
     elif condition.git == "other":
         state = State(tr("Differs"), "warn")
-    return Chip(application.name, application.product, relative(DELIVERY, world.application_pages[application]), state)
+    return Chip(
+        application.short_name, application.product, relative(DELIVERY, world.application_pages[application]), state
+    )
 
 
 def _describe_cluster(world: World) -> str:

@@ -121,7 +121,7 @@ class _Subjects:
             owner = self._owners.get(key)
             hidden = is_hidden(namespace, workload, owner.name if owner else "")
             if by_application and owner:
-                names[owner] = (owner.name, hidden)
+                names[owner] = (owner.short_name, hidden)
             else:
                 names[key] = (workload, hidden)
         shown = sorted(name for name, hidden in names.values() if not hidden)[:_MAX_NAMES]

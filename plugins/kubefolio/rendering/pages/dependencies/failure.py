@@ -248,14 +248,14 @@ class _Writer:
             if isinstance(needed, Provider):
                 return tr(_NEEDS[needed.kind])
             if needed in self._pages:
-                return tr("uses {name}", name=needed.name)
+                return tr("uses {name}", name=needed.short_name)
         return ""
 
     def _name(self, title: str, explanation: str, details: Mapping[Application, str], limit: int) -> Cause:
         """Return a cause with its first applications. Hidden ones are only counted."""
         visible = [application for application in details if application in self._pages]
         mentions = [
-            Mention(application.name, relative(self._address, self._pages[application]), details[application])
+            Mention(application.short_name, relative(self._address, self._pages[application]), details[application])
             for application in visible[:limit]
         ]
         return Cause(title, explanation, mentions, _count_rest(len(details), len(mentions)))

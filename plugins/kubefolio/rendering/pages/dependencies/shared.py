@@ -32,7 +32,7 @@ class SharedRow:
 def list_shared(world: World) -> list[SharedRow]:
     """Return what has the most users."""
     groups = [edges for edges in map(world.dependencies.used_by, world.dependencies.targets) if len(edges) > 1]
-    groups.sort(key=lambda edges: (-len(edges), edges[0].used.name))
+    groups.sort(key=lambda edges: (-len(edges), edges[0].used.short_name))
     rows = []
     for edges in groups[:MAX_ROWS]:
         role, _count = Counter(map(name_role, edges)).most_common(1)[0]

@@ -85,6 +85,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
 
 def _build_view(world: World, applications: Sequence[ApplicationVersions], columns: Columns) -> EnvironmentsView:
     links = {name: relative(ENVIRONMENTS, world.application_pages[named[-1]]) for name, named in world.by_name.items()}
+    short_names = {each.name: each.short_name for each in world.application_pages}
     differing: dict[Progress, list[Row]] = {"waiting": [], "ahead": [], "unordered": [], "tried": [], "absent": []}
     same = []
     unnamed = []
@@ -94,13 +95,14 @@ def _build_view(world: World, applications: Sequence[ApplicationVersions], colum
             continue
         comparison = Comparison(application, columns)
         link = links.get(application.name, "")
+        name = short_names.get(application.name, application.name)
         if comparison.progress != "same":
-            row = Row(application.name, link, list(comparison.list_cells()), comparison.explain(world.observed_at))
+            row = Row(name, link, list(comparison.list_cells()), comparison.explain(world.observed_at))
             differing[comparison.progress].append(row)
         elif _has_version(application):
-            same.append(Uniform(application.name, link, comparison.texts[0]))
+            same.append(Uniform(name, link, comparison.texts[0]))
         else:
-            unnamed.append(Uniform(application.name, link, ""))
+            unnamed.append(Uniform(name, link, ""))
     return EnvironmentsView(
         heading=_summarise(applications, differing, columns),
         committed_at=seen(world.facts.repository)[0].committed_at,

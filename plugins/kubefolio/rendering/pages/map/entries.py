@@ -108,7 +108,7 @@ class EntryBuilder:
     def _list_applications(self) -> Iterator[Entry]:
         for application in self._world.conditions:
             link = self._link(application).address
-            yield self._build_entry(self._identify(application), application.name, [application], link)
+            yield self._build_entry(self._identify(application), application.short_name, [application], link)
 
     def _list_namespaces(self) -> Iterator[Entry]:
         by_place = defaultdict(list)
@@ -129,7 +129,7 @@ class EntryBuilder:
             yield self._build_group(fill("others-{}", zone), format_more(len(members)), members)
 
     def _build_group(self, id_: str, name: str, members: Iterable[Application]) -> Entry:
-        failing_first = sorted(members, key=lambda member: (not self._fails(member), member.name))
+        failing_first = sorted(members, key=lambda member: (not self._fails(member), member.short_name))
         return self._build_entry(id_, name, failing_first, link="")
 
     def _fails(self, application: Application) -> bool:
@@ -194,7 +194,7 @@ class EntryBuilder:
         return Markup(" ").join(self._identify(target) for target in targets if isinstance(target, Application))
 
     def _link(self, application: Application) -> Link:
-        return Link(application.name, relative(self._page, self._world.application_pages[application]))
+        return Link(application.short_name, relative(self._page, self._world.application_pages[application]))
 
     def _number_door(self, way: Access) -> int:
         doors = list(self._doors[way.zone])

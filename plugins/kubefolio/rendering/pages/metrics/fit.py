@@ -67,7 +67,7 @@ def _describe(world: World, misfit: Misfit) -> FitRow:
     else:
         request = container.memory_request
         setting = tr("request {size}", size=format_size(request)) if request else tr("no request")
-    has_own_name = misfit.workload not in (misfit.application.name, container.name)
+    has_own_name = misfit.workload not in (*misfit.application.names, container.name)
     names = (misfit.workload, container.name) if has_own_name else (container.name,)
     name = ": ".join(filter(if_public, names))
     link = link_application(world, misfit.application)

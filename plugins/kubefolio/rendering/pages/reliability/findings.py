@@ -112,7 +112,7 @@ def _find_restarts(world: World) -> Iterator[Note]:
     worst = max(counts, key=lambda application: counts[application])
     most = counts[worst]
     if most / total >= NEARLY_ALL:
-        link = fill('<a href="{}">{}</a>', relative(RELIABILITY, world.application_pages[worst]), worst.name)
+        link = fill('<a href="{}">{}</a>', relative(RELIABILITY, world.application_pages[worst]), worst.short_name)
         yield Note(
             tr("One application keeps restarting"),
             sentence("Most restarts in the last 24 hours were {name}.", name=link),

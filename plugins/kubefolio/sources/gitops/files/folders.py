@@ -5,6 +5,7 @@ import re
 from functools import lru_cache
 
 from kubefolio.facts.kinship import is_collection, is_component, is_layout, name_folder
+from kubefolio.facts.stages import HOMES
 
 RETIRED = re.compile(
     r"(^|[-_.])(archived?|archives|disabled|depr[ae]ci?ated|retired|obsolete|unused|graveyard|attic|old)_*$"
@@ -14,8 +15,6 @@ RETIRED = re.compile(
     r"|^_*(decommissioned|deferred|inactive|parked|trash)$",
     re.IGNORECASE,
 )
-HOMES = frozenset({"clusters", "environments", "envs", "env", "overlays", "stages"})
-"""Names of folders whose subfolders are environments, whatever those are called, as in `clusters/home`."""
 _TRIAL = re.compile(r"(^|/)(demos|experiments|[^/]*(stress|e2e)-tests?)/")
 
 

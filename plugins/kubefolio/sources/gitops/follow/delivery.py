@@ -12,10 +12,11 @@ import msgspec
 
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.delivery import IN_CLUSTER
+from kubefolio.facts.stages import HOMES
 from kubefolio.facts.values import Body, dotted, mapping, string, text
 from kubefolio.integrations.argocd import cluster
 from kubefolio.sources.gitops.files.checkout import OwnRepository, join
-from kubefolio.sources.gitops.files.folders import HOMES, is_retired_path
+from kubefolio.sources.gitops.files.folders import is_retired_path
 from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, HOLDERS, Build, Obj, Repo
 from kubefolio.sources.gitops.follow import applicationset, flux
 from kubefolio.sources.gitops.follow.argocd import ArgoCD

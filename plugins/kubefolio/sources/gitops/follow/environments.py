@@ -14,11 +14,10 @@ import msgspec
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.rendered import OBJECT_FIELDS, Rendered
 from kubefolio.facts.repository import ApplicationVersions, Chart, DeclaredApplication, EnvironmentVersion
-from kubefolio.facts.stages import production, promotion, stage
+from kubefolio.facts.stages import HOMES, production, promotion, stage
 from kubefolio.facts.values import Body, dotted, mapping, string, strings
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.checkout import join
-from kubefolio.sources.gitops.files.folders import HOMES
 from kubefolio.sources.gitops.files.repository import Build, Obj, Repo
 from kubefolio.sources.gitops.follow.argocd import set_values, sources_of
 from kubefolio.sources.gitops.render.images import split_image

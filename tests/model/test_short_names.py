@@ -1,0 +1,117 @@
+"""Pages leave out the words of a name that only repeat the application's place."""
+
+import json
+
+import pytest
+
+from benchmarks.facts import read_objects
+from kubefolio.model.applications import applications
+from tests.engines.sites import SmallSite
+from tests.model.manifests import deployment, thing
+from tests.real.lopsided.site import write_dump
+
+
+def deploy(place, path, image="runner", project="default"):
+    """Return an Application at `namespace/name`, and its Deployment."""
+    namespace, name = place.split("/")
+    spec = {
+        "project": project,
+        "destination": {"name": "in-cluster", "namespace": namespace},
+        "source": {"repoURL": "https://git.example.org/lab.git", "path": path},
+    }
+    status = {"resources": [{"group": "apps", "kind": "Deployment", "namespace": namespace, "name": name}]}
+    application = thing("argoproj.io/v1alpha1", "Application", f"argocd/{name}", spec, status=status)
+    return [application, deployment(place, f"example/{image}:1.0")]
+
+
+def shorten(*deployed):
+    facts = read_objects([item for objects in deployed for item in objects])
+    return [application.short_name for application in applications(facts)]
+
+
+@pytest.mark.parametrize(
+    ("place", "path", "image", "expected"),
+    [
+        ("media/attic-media-jellyfin", "apps/attic/media/jellyfin", "jellyfin", "jellyfin"),
+        ("media/media-jellyfin", "", "jellyfin", "jellyfin"),
+        ("arr/arr-vpn-downloads", "apps/arr/downloads", "runner", "vpn-downloads"),
+        ("books/ledger-attic", "ledger/overlays/attic", "runner", "ledger"),
+        ("books/tenant-ledger-prod", "ledger/prod", "runner", "ledger"),
+        ("books/attic.ledger", "clusters/attic/10-ledger/app", "runner", "ledger"),
+        ("kube-system/metrics-server-in-cluster", "", "metrics-server", "metrics-server"),
+        ("cert-manager/cert-manager-cert-manager", "cert-manager/cert-manager", "runner", "cert-manager"),
+        ("rook-ceph/attic-rook-ceph-operator", "attic/rook-ceph/operator", "runner", "rook-ceph-operator"),
+        ("database/loft-database-clusters", "loft/database/clusters", "runner", "database-clusters"),
+        ("home/home-assistant", "home/assistant", "runner", "home-assistant"),
+        ("network/external-dns", "network/external/dns", "runner", "external-dns"),
+        ("media/media-browser", "media/media-browser", "runner", "media-browser"),
+        ("shop/shop-api", "shop/api", "api", "shop-api"),
+        ("keycloak/keycloak-themes", "keycloak/themes", "runner", "keycloak-themes"),
+        ("books/ledger-config", "ledger/config", "runner", "ledger-config"),
+        ("books/old-ledger", "apps/ledger", "ledger", "old-ledger"),
+    ],
+)
+def test_the_rest_of_a_name_still_identifies_the_application(place, path, image, expected):
+    assert shorten(deploy(place, path, image, project="tenant")) == [expected]
+
+
+def test_a_word_that_begins_most_names_is_the_cluster():
+    names = ["ledger", "pantry", "quiz"]
+    assert shorten(*(deploy(f"tools/talos-{name}", f"apps/{name}") for name in names)) == names
+
+
+def test_copies_of_one_product_keep_its_name():
+    copies = [deploy(f"{region}/ledger-{region}", f"ledger/{region}", "ledger") for region in ("ap", "eu", "us")]
+    assert shorten(*copies) == ["ledger-ap", "ledger-eu", "ledger-us"]
+
+
+def test_two_applications_keep_the_words_that_tell_them_apart():
+    both = [deploy(f"{team}/attic-{team}-quiz", f"attic/{team}/quiz") for team in ("blue", "red")]
+    assert shorten(*both) == ["blue-quiz", "red-quiz"]
+
+
+def test_no_application_takes_the_name_of_another():
+    assert shorten(deploy("blue/quiz", "blue/quiz"), deploy("red/red-quiz", "red/quiz")) == ["quiz", "red-quiz"]
+
+
+def make_site(folder, names, *more, **options):
+    site = SmallSite(folder)
+    objects = [*deploy("media/attic-media-quizzard", "attic/media/quizzard"), *deploy("web/blog", "blog"), *more]
+    write_dump(objects, folder / "dump")
+    site.configure(sources={"kubernetes": {"dump": "dump"}}, only=["applications", "architecture"], **options)
+    site.write("public.yml", json.dumps({"software": "publish", "names": {"others": "publish", **names}}))
+    return site
+
+
+def test_pages_have_the_short_name_and_addresses_and_files_the_full_one(tmp_path):
+    site = make_site(tmp_path, {})
+    site.write("docs/index.md", "# Home\n\n[One](app:quizzard), [two](app:media/attic-media-quizzard)\n")
+    site.write("docs/apps/quizzard.md", "Restart it on Sundays.\n")
+    site.succeed("build")
+    assert site.read("site/index.html").count('href="applications/attic-media-quizzard/"') == 2
+    assert "<b>quizzard</b>" in site.read("site/architecture/index.html")
+    assert ">quizzard</a>" in site.read("site/applications/index.html")
+    assert "Restart it on Sundays." in site.read("site/applications/attic-media-quizzard/index.html")
+    assert '"attic-media-quizzard"' in site.read("site/applications/inventory.csv")
+
+
+@pytest.mark.parametrize("choice", ["hide", "alias"])
+@pytest.mark.parametrize("name", ["quizzard", "attic-media-quizzard"])
+def test_a_link_by_the_short_name_neither_breaks_nor_reveals_a_private_application(tmp_path, choice, name):
+    site = make_site(tmp_path, {choice: [name]})
+    site.write("docs/index.md", "# Home\n\n[My game](app:quizzard)\n")
+    site.succeed("build")
+    for page in ("", "applications/", "architecture/"):
+        assert "quizzard" not in site.read(f"site/{page}index.html")
+
+
+def test_a_hidden_application_changes_no_short_name(tmp_path):
+    site = make_site(tmp_path, {"hide": ["cellar"]}, *deploy("cellar/tools-quizzard", "tools/quizzard"))
+    site.succeed("build")
+    assert "<b>quizzard</b>" in site.read("site/architecture/index.html")
+
+
+def test_a_name_that_the_owner_gives_stays_whole(tmp_path):
+    site = make_site(tmp_path, {}, applications={"rename": {"quizzard": "media-quizzard"}})
+    site.succeed("build")
+    assert ">media-quizzard</a>" in site.read("site/applications/index.html").replace("&#45;", "-")
