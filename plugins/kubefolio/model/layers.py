@@ -33,9 +33,9 @@ PLATFORM_LAYERS = {
         mark("Security scans"): "kubescape trivy-operator",
     },
     mark("Data"): {
-        mark("Storage"): "longhorn rook-ceph ceph-csi openebs piraeus portworx topolvm democratic-csi csi-driver-nfs "
-        "nfs-subdir-external-provisioner local-path-provisioner aws-ebs-csi-driver aws-efs-csi-driver azure-disk-csi "
-        "hcloud-csi proxmox-csi synology-csi truenas-csi vsphere-csi",
+        mark("Storage"): "longhorn rook-ceph ceph ceph-csi openebs piraeus portworx topolvm democratic-csi "
+        "csi-driver-nfs nfs-subdir-external-provisioner local-path-provisioner aws-ebs-csi-driver aws-efs-csi-driver "
+        "azure-disk-csi hcloud-csi proxmox-csi synology-csi truenas-csi vsphere-csi",
         mark("Databases"): "cloudnative-pg crunchy-postgres-operator postgres-operator stackgres mariadb-operator "
         "mongodb-operator pxc-operator clickhouse-operator cockroachdb eck-operator",
         mark("Backups"): "velero volsync k8up kasten kopiur",
@@ -43,7 +43,7 @@ PLATFORM_LAYERS = {
         mark("Messaging"): "kafka nats rabbitmq redpanda strimzi",
     },
     mark("Network"): {
-        mark("Service mesh"): "istio linkerd consul",
+        mark("Service mesh"): "istio sail-operator linkerd consul",
         mark("Pod network"): "cilium calico flannel antrea kube-ovn amazon-vpc-cni",
         GATEWAY: "traefik envoy-gateway ingress-nginx nginx-ingress-controller nginx-gateway-fabric contour kong "
         "apisix kgateway",
