@@ -1,4 +1,5 @@
-/* The texts of a page's article that leave the page, are squeezed into a column, or are broken inside a word. */
+/* The texts of a page's article that leave the page, are squeezed into a column, or are broken inside a word,
+   and the map's passages that don't join a zone's heading to its room. */
 () => {
   const flaws = [];
   const page = document.documentElement;
@@ -37,6 +38,12 @@
         if (countLines(text, start, start + word[0].length) > 1) report(`broken ${word[0]}`);
       }
     }
+  }
+  for (const doors of article.querySelectorAll(".kf-map .doors")) {
+    const [sky, passage, room] = [...doors.parentElement.children].map((part) => part.getBoundingClientRect());
+    const gap = Math.abs(passage.top - sky.bottom) + Math.abs(room.top - passage.bottom);
+    const isWithin = passage.left > sky.left && passage.right < sky.right;
+    if (gap > 1 || !isWithin) flaws.push(`a passage is out of place: ${doors.parentElement.className}`);
   }
   return flaws;
 }

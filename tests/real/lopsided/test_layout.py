@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.real.conftest import skip_or_fail_without_server
+from tests.real.lopsided import repositories
 from tests.real.lopsided.site import build_sites
 
 OVERLAPS = Path(__file__).parents[1].joinpath("overlaps.js").read_text("utf-8")
@@ -17,6 +18,11 @@ UNFOLD = """() => {
 WIDTHS = (390, 1440)
 SEEDS = (*range(4), *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(4, 28)))
 MAX_APPLICATION_PAGES = 8
+REPOSITORIES = (
+    *((1, 4), (4, 30), (8, 150)),
+    *(pytest.param(*shape, marks=pytest.mark.nightly) for shape in ((2, 150), (3, 70), (5, 12), (6, 58), (7, 110))),
+)
+"""Numbers of ways in and of applications."""
 
 
 def list_pages(site):
@@ -54,3 +60,14 @@ def test_nothing_overlaps_leaves_the_page_is_squeezed_or_is_broken(seed, tmp_pat
             broken += [f"{look}, {width} px, {address}: {flaw}" for flaw in flaws[:5]]
     if broken:
         pytest.fail("\n".join(broken), pytrace=False)
+
+
+@pytest.mark.parametrize(("ways_in", "applications"), REPOSITORIES)
+def test_a_site_from_git_alone_keeps_its_shape(ways_in, applications, tmp_path, browser, serve_site):
+    for look, site in repositories.build_sites(tmp_path, ways_in, applications).items():
+        html = next(site.rglob("architecture/index.html")).read_text("utf-8")
+        assert html.count('class="door"') == 3 * min(ways_in, 4)
+        addresses = [address for address in list_pages(site) if "/lists/" not in address]
+        del addresses[3:-1]  # the pages of these applications are alike
+        for address, width, flaws in inspect(browser, serve_site(site).url, addresses):
+            assert flaws == [], f"{look}, {width} px, {address}"

@@ -39,8 +39,8 @@
       const door = zone.querySelectorAll(".door")[app.dataset.d ?? 0], kept = map.querySelector(".vol.me");
       let d = "";
       if (door) {
-        const { x, b } = box(door), top = room.t + 8, side = tile.l - 8;
-        d += draw([[x, b], [x, top], [side, top], [side, tile.y], [tile.l, tile.y]]);
+        const { x } = box(door), top = room.t + 8, side = tile.l - 8;
+        d += draw([[x, room.t], [x, top], [side, top], [side, tile.y], [tile.l, tile.y]]);
       }
       if (kept) {
         const to = box(kept), top = box(kept.closest(".tree")).t - 6, low = room.b + 6, side = tile.r + 8;

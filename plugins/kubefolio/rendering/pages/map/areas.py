@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import chain
 
 from kubefolio.core.frozen import frozen
@@ -25,7 +25,7 @@ _LINE_HEIGHT = 32
 
 @frozen
 class Group:
-    """The entries of a zone that have the same purpose, or the same entrance."""
+    """The entries of a zone that have the same purpose, entrance or environments."""
 
     name: str
     entries: list[Entry]
@@ -58,9 +58,15 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
     places = place_applications(applications, has_cluster=world.has_cluster)
     by_zone = _place(entries, places)
     groups: dict[Zone, list[Group]] = {}
+    listed = [entry.members[0] for entry in entries if entry.link]
+    has_copies = len({(each.name, each.environments) for each in listed}) > len({each.name for each in listed})
     for zone, members in by_zone.items():
-        group = _group_by_entrance if zone == "unknown" and doors[zone] else _group_by_purpose
-        groups[zone] = list(group(members, has_cards=has_cards))
+        if has_copies:
+            groups[zone] = list(_group_by(_name_environments, members, has_cards=has_cards and zone != "inside"))
+        elif zone == "unknown" and doors[zone]:
+            groups[zone] = list(_group_by(_name_entrances, members, has_cards=has_cards))
+        else:
+            groups[zone] = list(_group_by_purpose(members, has_cards=has_cards))
     first_column = 1
     for zone, columns in _share_columns(groups).items():
         placed = [member for entry in by_zone[zone] for member in entry.members]
@@ -96,12 +102,20 @@ def _name_area(world: World, zone: Zone, place: Place | None, doors: Doors) -> s
     return name_zone(world.site, zone)
 
 
-def _group_by_entrance(entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:
-    by_entrance = defaultdict[str, list[Entry]](list)
+def _group_by(name_group: Callable[[Entry], str], entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:
+    by_name = defaultdict[str, list[Entry]](list)
     for entry in entries:
-        by_entrance[_name_entrances(entry)].append(entry)
-    for name in sorted(by_entrance, key=lambda name: (not name, -len(by_entrance[name]), name)):
-        yield Group(name or tr("No exposure found"), by_entrance[name], has_cards=has_cards and bool(name))
+        by_name[name_group(entry)].append(entry)
+    for name in sorted(by_name, key=lambda name: (not name, -len(by_name[name]), name)):
+        yield Group(name or tr("No exposure found"), by_name[name], has_cards=has_cards and bool(name))
+
+
+def _name_environments(entry: Entry) -> str:
+    names = entry.members[0].environments if entry.link else ()  # hidden applications are only counted
+    if not names:
+        return tr("Others")
+    label = tr("Environment") if len(names) == 1 else tr("Environments")
+    return f"{label}: {', '.join(names)}"
 
 
 def _name_entrances(entry: Entry) -> str:

@@ -13,7 +13,7 @@ from kubefolio.privacy.hosts import Publisher
 from kubefolio.rendering.pages.exposure import list_access
 from kubefolio.rendering.pages.parts import format_more
 
-MAX_DOORS = 3
+MAX_DOORS = 4
 Doors = Mapping[Zone, Mapping[str, set[str]]]
 """Zone → name of a door → its hosts."""
 
