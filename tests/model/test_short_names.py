@@ -49,6 +49,11 @@ def shorten(*deployed):
         ("keycloak/keycloak-themes", "keycloak/themes", "runner", "keycloak-themes"),
         ("books/ledger-config", "ledger/config", "runner", "ledger-config"),
         ("books/old-ledger", "apps/ledger", "ledger", "old-ledger"),
+        ("media/plex-tidy", "apps/media/plex/tools/tidy", "runner", "plex-tidy"),
+        ("database/immich-database", "database/immich", "postgres", "immich-database"),
+        ("blog/blog-nginx", "blog", "nginx", "blog-nginx"),
+        ("staging/ledger-staging", "ledger/staging", "runner", "ledger-staging"),
+        ("network/network-policies", "network/policies", "runner", "network-policies"),
     ],
 )
 def test_the_rest_of_a_name_still_identifies_the_application(place, path, image, expected):
@@ -112,6 +117,18 @@ def test_a_hidden_application_changes_no_short_name(tmp_path):
 
 
 def test_a_name_that_the_owner_gives_stays_whole(tmp_path):
-    site = make_site(tmp_path, {}, applications={"rename": {"quizzard": "media-quizzard"}})
+    site = make_site(tmp_path, {}, applications={"rename": {"media/quizzard": "media-quizzard"}})
     site.succeed("build")
     assert ">media-quizzard</a>" in site.read("site/applications/index.html").replace("&#45;", "-")
+
+
+@pytest.mark.parametrize(("place", "entry"), [("cellar/quizzard", "cellar"), ("tools/blue-quizzard", "tools/quizzard")])
+def test_a_shared_short_name_publishes_neither_a_hidden_application_nor_its_note(tmp_path, place, entry):
+    site = make_site(tmp_path, {"hide": [entry]}, *deploy(place, "blue/quizzard"))
+    site.write("docs/apps/quizzard.md", "Restart it on Sundays.\n")
+    site.succeed("build")
+    assert {page.parent.name for page in tmp_path.glob("site/applications/*/index.html")} == {
+        "attic-media-quizzard",
+        "blog",
+    }
+    assert "Sundays" not in site.read("site/applications/attic-media-quizzard/index.html")

@@ -69,6 +69,8 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
     application = attempt(lambda: _find_application(facts, name))
     if isinstance(application, Missing):
         return replace(measure, id=f"{measure.id}@{_NAMELESS}", compute=compute)
+    if name == application.shortened:
+        name = application.name
     subject = _as_message(measure.application_title or measure.title)
     title = Message("{title} ({application})", title=subject, application=application.short_name)
     definition = Message(

@@ -4,7 +4,7 @@
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from kubefolio.facts.base import NOT_RECORDED
 from kubefolio.facts.delivery import GitopsApplication
@@ -23,7 +23,7 @@ from kubefolio.model.declared import Declared
 from kubefolio.model.draft import Deployer, Draft
 from kubefolio.model.exposure import judge_ways, list_ways
 from kubefolio.model.grouping.drafts import list_drafts
-from kubefolio.model.grouping.short_names import shorten_names
+from kubefolio.model.grouping.short_names import add_short_names
 from kubefolio.model.ownership import Key, identify
 from kubefolio.model.reach.dead_ends import find_route_gap
 from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
@@ -102,6 +102,8 @@ class Application:
     """The plain manifests in Git of an application that runs without a GitOps controller."""
     shortened: str = ""
     """The name without the words that repeat the application's place; empty if it has none to leave out."""
+    abbreviations: tuple[str, ...] = ()
+    """Each name that `shortened` could be, depending on which other applications there are."""
 
     @property
     def short_name(self) -> str:
@@ -182,8 +184,7 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
         identity = identities.get((draft.namespace, draft.stated_name or draft.name, draft.environments))
         finished.append(_finish(draft, facts, software, team, None if is_stated else identity))
     finished.sort(key=lambda application: (application.name, application.namespace, application.key))
-    short_names = shorten_names(finished, renamed={draft.stated_name for draft in drafts})
-    return tuple(replace(each, shortened=short_names[each]) if each in short_names else each for each in finished)
+    return tuple(add_short_names(finished, renamed={draft.stated_name for draft in drafts}))
 
 
 def list_copies(known: Iterable[Application]) -> Iterator[tuple[Application, str]]:

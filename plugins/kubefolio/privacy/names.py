@@ -183,6 +183,8 @@ class Names:
         self.show = remember_recent(self._show)
         self.full_names: dict[str, set[str]] = {}
         """The real names of the applications that the private site calls by a name. Each cluster may have another."""
+        self.of_unpublished: set[str] = set()
+        """All full and short names of the applications that are hidden or have an alias."""
         self._aliases = aliases
         self._code = cache(aliases.code)
         self._suffixes = _list_suffixes(found["objects"])
@@ -209,9 +211,7 @@ class Names:
         releases = self._index_releases()
         self.named_by_workloads = {name for name, own in releases.items() if own and all(map(self.is_approved, own))}
         """Releases that are published with all their workloads, as `blog` is with `blog-wordpress`."""
-        self.approved |= self.named_by_workloads
-        if decisions.objects == "publish":  # releases count among those, until a review has asked about them
-            self.approved |= {name for name, own in releases.items() if not any(map(self.is_kept_private, own))}
+        self._approve_releases(releases)
         self.own = self._find_own()
         """The owner's names, with those parts that nobody else has."""
         public = self._list_public_keys()
@@ -226,6 +226,11 @@ class Names:
         spelled_out = [name for name in self._patterns if "*" not in name and not self.is_kept_private(name)]
         self._spelled_out = frozenset(map(key_of, spelled_out))
         self._in_public_names = set(self._list_public_runs(spelled_out, public))
+
+    def _approve_releases(self, releases: Mapping[str, list[str]]) -> None:
+        self.approved |= self.named_by_workloads
+        if self.decisions.objects == "publish":  # releases count among those, until a review has asked about them
+            self.approved |= {name for name, own in releases.items() if not any(map(self.is_kept_private, own))}
 
     def _list_public_runs(self, spelled_out: Iterable[str], public_keys: Iterable[str]) -> Iterator[str]:
         """Yield each run of words in the names and domains that are published."""

@@ -8,31 +8,42 @@ The rest has to identify the application:
 
 - It contains the name of the application's own folder, software, chart, image or workload. So `home-assistant` in
   the namespace `home` stays whole.
-- It keeps the product's name, as in `rook-ceph-operator`, and is more than a general word such as `api`.
+- It keeps the product's name, as in `rook-ceph-operator`, and is neither a word like `api` nor another product's name.
 - No other application could be called the same. Hidden and unpublished applications have no say in that.
 """
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
 from itertools import filterfalse, pairwise
 from typing import TYPE_CHECKING
 
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.kinship import ALIASED, is_collection, is_component, is_layout, name_folder
+from kubefolio.facts.kinship import (
+    ALIASED,
+    is_accessory,
+    is_collection,
+    is_component,
+    is_layout,
+    is_similar_name,
+    name_folder,
+)
 from kubefolio.facts.software import find_known
-from kubefolio.facts.stages import HOMES, STAGES
+from kubefolio.facts.stages import HOMES, PRODUCTION, STAGES
 
 if TYPE_CHECKING:
     from kubefolio.model.applications import Application
 
 _MIN_SHARING = 3
 """Fewer names that begin with one word are no convention."""
+_BEFORE_PRODUCTION = frozenset[str]().union(*STAGES[:PRODUCTION])
+"""Without its last word, `wiki-staging` would pass for the real wiki."""
 
 
-def shorten_names(every: Iterable[Application], renamed: Collection[str]) -> dict[Application, str]:
-    """Return the short name of each application that has one. The names in `renamed` are the owner's, and stay."""
+def add_short_names(every: Sequence[Application], renamed: Collection[str]) -> Iterator[Application]:
+    """Yield the applications with their short names. The names in `renamed` are the owner's, and stay whole."""
     named = [each for each in every if not (each.is_hidden or ALIASED.search(each.name))]
     cluster_words = _find_cluster_words({each.name for each in named if each.gitops or each.declared})
     candidates = {each: _list_candidates(each, cluster_words) for each in named if each.name not in renamed}
@@ -40,11 +51,10 @@ def shorten_names(every: Iterable[Application], renamed: Collection[str]) -> dic
     for application in named:
         for name in (application.name, *application.former_names, *candidates.get(application, ())):
             claimants[name].add(application.name)
-    short_names = {}
-    for application, names in candidates.items():
-        if unique := [name for name in names if len(claimants[name]) == 1]:
-            short_names[application] = min(unique, key=lambda name: (len(name), name))
-    return short_names
+    for application in every:
+        names = tuple(sorted(candidates.get(application, ()), key=lambda name: (len(name), name)))
+        shortest = next((name for name in names if len(claimants[name]) == 1), "")
+        yield replace(application, shortened=shortest, abbreviations=names) if names else application
 
 
 def _find_cluster_words(names: Collection[str]) -> set[str]:
@@ -67,25 +77,36 @@ def _list_candidates(application: Application, cluster_words: set[str]) -> set[s
     """Return each shorter name that would identify an application, if there were no others."""
     (*upper_folders, own_folder), environments = _split_path(application)
     places = {*cluster_words, *upper_folders, *environments, *_list_places(application)}
+    places -= (_BEFORE_PRODUCTION & {application.name.rpartition("-")[2]}) - cluster_words
     rests = _strip_places(application.name, places)
     if not rests:
         return rests
-    parts = _list_part_names(application)
-    nearest = {application.namespace, *set(upper_folders[-1:]) - cluster_words}  # a cluster may be named like software
+    own_names = _list_own_names(application, own_folder)
+    # Only the nearest places can be products by their names alone: a cluster may be named like software too.
+    start = upper_folders.index(application.namespace) if application.namespace in upper_folders else -1
+    nearest = {application.namespace, *set(upper_folders[start:]) - cluster_words}
     products = set()
     for place in filterfalse(is_collection, places):
         product = place.removesuffix("-system")
-        is_product = any(_contains(part, product) for part in parts) or (place in nearest and find_known(product))
+        is_product = any(_contains(part, product) for part in own_names) or (place in nearest and find_known(product))
         if is_product and _contains(application.name, product):
             products.add(product)
-    own_names = {own_folder, *parts, *products}
     candidates = set()
-    for rest in rests:
-        is_general = rest in cluster_words or is_component(rest) or (rest.isalnum() and is_collection(rest))
+    for rest in rests - cluster_words:
         keeps_products = all(_contains(rest, product) for product in products)
-        if keeps_products and not is_general and any(_contains(rest, name) for name in own_names):
+        has_own_name = any(_contains(rest, name) for name in own_names | products)
+        if keeps_products and has_own_name and not _would_mislead(rest, application):
             candidates.add(rest)
     return candidates
+
+
+def _would_mislead(name: str, application: Application) -> bool:
+    """Return whether a name is only a general word, or is that of software which the application doesn't run."""
+    if name.isalnum() and (is_component(name) or is_collection(name) or is_accessory(name)):
+        return True
+    named = find_known(name)
+    runs = application.software
+    return bool(named and runs and named.id != runs.id and not is_similar_name(name, runs.id))
 
 
 def _strip_places(name: str, places: Collection[str]) -> set[str]:
@@ -128,9 +149,9 @@ def _split_path(application: Application) -> tuple[list[str], list[str]]:
     return nested, environments
 
 
-def _list_part_names(application: Application) -> set[str]:
-    """Return the names of an application's software, charts, images and workloads, unless they repeat its own."""
-    names = {parse_image(image).name for image in application.images}
+def _list_own_names(application: Application, folder: str) -> set[str]:
+    """Return the names of an application's folder, software, charts, images and workloads, without its full name."""
+    names = {folder, *(parse_image(image).name for image in application.images)}
     names.update(chart.name for chart in application.charts)
     names.update(workload.name for workload in application.workloads)
     if application.software:

@@ -64,6 +64,13 @@ class ApplicationNames:
             pages = [page for page in pages if place == page.cluster or namespace == page.application.namespace]
         return pages
 
+    def find_for_note(self, name: str) -> list[NamedPage]:
+        """Return the pages that show a note. A short name doesn't count if it may mean an unpublished application."""
+        pages = self.find_all(name)
+        if self._names and name in self._names.of_unpublished:
+            return [page for page in pages if page.application.shortened != self.refer(name)]
+        return pages
+
     def find(self, written: str) -> list[NamedPage]:
         """Return the pages with a name in the portfolio's cluster, or else in the others."""
         pages = self.find_all(written)

@@ -40,7 +40,7 @@ class Notes:
         name = name_note(path)
         if not names.find_all(name):
             name = name_note(name_original(path))
-        pages = [page.path for page in names.find_all(name)]
+        pages = [page.path for page in names.find_for_note(name)]
         pages += moved.get(f"{places.folder}{APPLICATIONS}{names.refer(name)}/index.md", ())
         for page in pages:
             if page not in self.by_page or page.endswith(f"/{names.refer(name_note(path))}/index.md"):

@@ -185,7 +185,7 @@ def _list_versions(world: World, last: State | None) -> tuple[Values | None, Val
     for server in seen(world.facts.version):
         versions["Kubernetes"] = str(server.git_version)
     versions |= {software.name: software.version for software in world.stack if software.layer == SYSTEM}
-    copies = list(list_copies(world.conditions))
+    copies = list(list_copies(world.application_pages))
     users = defaultdict[str, list[str]](list)
     for application, suffix in copies:
         users[f"{_name_software(application)}{suffix}"].append(f"{application.name}{suffix}")

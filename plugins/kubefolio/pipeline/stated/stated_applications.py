@@ -66,7 +66,9 @@ class _Corrector:
             if not is_copy:
                 self._named[application.name].append(application)
                 self._named["/".join(_place(application))].append(application)
-            for name in (*application.former_names, *application.names[1:]):
+            placed = [f"{application.namespace}/{name}" for name in application.abbreviations]
+            short_names = (*application.names[1:], *placed)
+            for name in (*application.former_names, *short_names):
                 if first not in self._successors[name]:
                     self._successors[name].append(first)
 

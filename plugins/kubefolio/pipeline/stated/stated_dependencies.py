@@ -83,9 +83,9 @@ class _Names:
         for target in targets:
             place = (Untrusted(target.namespace), Untrusted(target.name))
             self._places[target.name].add(place)
-            self._places[target.short_name].add(place)
             self._places["/".join(place)].add(place)
-            for namespace, name in target.former if isinstance(target, Application) else ():
+            former = target.former if isinstance(target, Application) else ()
+            for namespace, name in (*former, (target.namespace, target.short_name)):
                 self._successors[name].add(place)
                 self._successors[f"{namespace}/{name}"].add(place)
 

@@ -27,8 +27,8 @@ def list_applications(shown: Iterable[FactSet]) -> Iterator[Application]:
 def list_other_names(application: Application) -> Iterator[str]:
     """Yield what else an owner may call an application: its place, software, main image and main workload."""
     yield f"{application.namespace}/{application.name}"
-    if application.shortened:
-        yield from (application.shortened, f"{application.namespace}/{application.shortened}")
+    for name in application.abbreviations:
+        yield from (name, f"{application.namespace}/{name}")
     if application.software:
         yield application.software.id
     main = [image for image in application.images if parse_image(image).tag == application.version]
