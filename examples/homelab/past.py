@@ -54,7 +54,7 @@ FIRST_SEEN = {"forgejo": "2026-07-24", "authentik": "2026-08-12", "cloudflared":
 """Application → the day it was added."""
 GONE = {"miniflux": ("2026-08-20", "Healthy network")}
 """Removed application → its last day and state."""
-SWAYING = {"cpu.usage": 0.03, "memory.usage": 0.02, "disk.usage": 0.004}
+SWAYING = {"cpu.usage": 0.015, "memory.usage": 0.02, "disk.usage": 0.004}
 """Measures with daily noise, and its size."""
 RESULTS = {
     "backups.recovery_point@vaultwarden": (420, 540),

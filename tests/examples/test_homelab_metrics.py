@@ -19,8 +19,22 @@ from examples.homelab.world.service_series import reach_families, service_famili
 @pytest.fixture(scope="module", name="families")
 def _families() -> dict[str, Family]:
     grid, cluster = build_grid(30), load_cluster()
-    services = service_families(grid, load_apps(), build_world(""))
-    return {each.name: each for each in (*machine_families(grid, cluster), *reach_families(grid, cluster), *services)}
+    world = build_world("")
+    services = list(service_families(grid, load_apps(), world))
+    machines = machine_families(grid, cluster, world, services)
+    return {each.name: each for each in (*machines, *reach_families(grid, cluster), *services)}
+
+
+def test_pods_use_most_of_what_the_nodes_use(families: dict[str, Family]) -> None:
+    def add(name: str, place: int = -1) -> float:
+        return sum(float(each.values[place]) for each in families[name].series if each.labels.get("mode") != "idle")
+
+    pod_seconds = add("container_cpu_usage_seconds_total") - add("container_cpu_usage_seconds_total", -2)
+    node_seconds = add("node_cpu_seconds_total") - add("node_cpu_seconds_total", -2)
+    node_bytes = add("node_memory_MemTotal_bytes") - add("node_memory_MemAvailable_bytes")
+
+    assert 0.85 < pod_seconds / node_seconds < 0.95
+    assert 0.85 < add("container_memory_working_set_bytes") / node_bytes < 0.95
 
 
 def test_two_outages_leave_99_8_percent_of_thirty_days(families: dict[str, Family]) -> None:
@@ -38,7 +52,7 @@ def test_cpu_seconds_add_up_to_the_number_of_cores(families: dict[str, Family]) 
     totals = [float(each.values[-1]) - float(each.values[-2]) for each in families["node_cpu_seconds_total"].series]
 
     assert len(totals) == 3 * 12 * 3
-    assert sum(totals) == pytest.approx(3 * 12 * 300)
+    assert sum(totals) == pytest.approx(3 * 12 * 300, abs=1)
     assert min(totals) >= 0
 
 

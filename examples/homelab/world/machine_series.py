@@ -2,33 +2,37 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
+from itertools import pairwise
 
-from examples.homelab.world.curves import Grid, at_night, constant, counter, hundredths, switch, wave
+from examples.homelab.world.curves import STEP_S, Grid, at_night, constant, counter, hundredths, switch, wave
 from examples.homelab.world.inventory import Cluster, Node
-from examples.homelab.world.names import number, parse_time
+from examples.homelab.world.names import Obj, identity, number, parse_time
 from examples.homelab.world.series import Family, Series
 
-_MIB, _GIB = 2**20, 2**30
-_BUSY = {"control-plane": (50, 90), "worker": (110, 340)}
-"""Minimum and maximum CPU usage of a node, in thousandths."""
-_USED = {"control-plane": (5 * _GIB, 6 * _GIB), "worker": (13 * _GIB, 18 * _GIB)}
-"""Lowest and highest memory in use, in bytes."""
+_MIB = 2**20
+_SYSTEM_MILLICORES = {"control-plane": (90, 120), "worker": (70, 130)}
+"""Lowest and highest CPU usage outside pods: the kernel, the kubelet, containerd and etcd."""
+_SYSTEM_BYTES = {"control-plane": (850 * _MIB, 900 * _MIB), "worker": (700 * _MIB, 800 * _MIB)}
+"""Lowest and highest memory usage outside pods."""
 _TRAFFIC = {"control-plane": (40_000, 180_000), "worker": (150_000, 3_600_000)}
 """Lowest and highest traffic in one direction, in bytes per second."""
 _MODES = {"user": 68, "system": 32}
 """CPU modes and their share, in per cent."""
 
 
-def machine_families(grid: Grid, cluster: Cluster) -> Iterator[Family]:
-    """Yield the metrics of the nodes, and of etcd's only member."""
+def machine_families(
+    grid: Grid, cluster: Cluster, world: Sequence[Obj], services: Sequence[Family]
+) -> Iterator[Family]:
+    """Yield the metrics of the nodes, and of etcd's only member. A node uses a little more than its pods."""
     booted = parse_time(cluster.rebooted)
     nodes = cluster.nodes
-    yield Family(
-        "node_cpu_seconds_total", "counter", tuple(each for node in nodes for each in _cpu(grid, node, cluster))
-    )
-    yield from _memory(grid, cluster)
+    by_name = {family.name: family for family in services}
+    seconds = _add_by_node(by_name["container_cpu_usage_seconds_total"], world)
+    cpus = (each for node in nodes for each in _cpu(grid, node, cluster, seconds[node.name]))
+    yield Family("node_cpu_seconds_total", "counter", tuple(cpus))
+    yield from _memory(grid, cluster, _add_by_node(by_name["container_memory_working_set_bytes"], world))
     yield from _disk(grid, cluster)
     for direction in ("receive", "transmit"):
         series = tuple(_network(grid, node, direction, booted) for node in nodes)
@@ -42,21 +46,36 @@ def _labels(node: Node) -> dict[str, str]:
     return {"job": "node-exporter", "instance": f"{node.address}:9100", "node": node.name}
 
 
-def _cpu(grid: Grid, node: Node, cluster: Cluster) -> Iterator[Series]:
+def _add_by_node(containers: Family, world: Sequence[Obj]) -> dict[str, list[float]]:
+    """Return the sum of the containers' samples on each node."""
+    nodes = {identity(pod): pod["spec"]["nodeName"] for pod in world if pod["kind"] == "Pod"}
+    sums: dict[str, list[float]] = {}
+    for series in containers.series:
+        node = nodes["Pod", series.labels["namespace"], series.labels["pod"]]
+        totals = sums.setdefault(node, [0] * len(series.values))
+        for place, value in enumerate(series.values):
+            totals[place] += float(value or 0)
+    return sums
+
+
+def _cpu(grid: Grid, node: Node, cluster: Cluster, pod_seconds: Sequence[float]) -> Iterator[Series]:
     booted = parse_time(cluster.rebooted)
-    for cpu in range(int(cluster.hardware.cpu)):
-        busy = at_night(grid, wave(grid, f"cpu/{node.name}/{cpu}", *_BUSY[node.role]), 180 * (node.role == "worker"))
-        rates = {mode: [value * share // 1000 for value in busy] for mode, share in _MODES.items()}
-        rates["idle"] = [100 - sum(parts) for parts in zip(*rates.values(), strict=True)]
-        for mode, hundredths_per_second in rates.items():
-            total = hundredths(counter(grid, hundredths_per_second, booted))
-            yield Series(_labels(node) | {"cpu": str(cpu), "mode": mode}, total)
+    cores = int(cluster.hardware.cpu)
+    of_pods = [round(1000 * (after - before) / STEP_S) for before, after in pairwise(pod_seconds)]
+    of_system = wave(grid, f"cpu/{node.name}", *_SYSTEM_MILLICORES[node.role])
+    busy = [pods + system for pods, system in zip([of_pods[0], *of_pods], of_system, strict=True)]
+    millicores = {mode: [value * share // 100 for value in busy] for mode, share in _MODES.items()}
+    millicores["idle"] = [1000 * cores - sum(parts) for parts in zip(*millicores.values(), strict=True)]
+    for mode, rates in millicores.items():
+        of_one_core = hundredths([total // (10 * cores) for total in counter(grid, rates, booted)])
+        for cpu in range(cores):
+            yield Series(_labels(node) | {"cpu": str(cpu), "mode": mode}, of_one_core)
 
 
-def _memory(grid: Grid, cluster: Cluster) -> Iterator[Family]:
+def _memory(grid: Grid, cluster: Cluster, pod_bytes: Mapping[str, Sequence[float]]) -> Iterator[Family]:
     size = int(cluster.hardware.memory.removesuffix("Ki")) * 1024
     nodes = cluster.nodes
-    free = [[size - used for used in _used_memory(grid, node)] for node in nodes]
+    free = [[size - used for used in _used_memory(grid, node, pod_bytes[node.name])] for node in nodes]
     yield Family(
         "node_memory_MemTotal_bytes", "gauge", tuple(Series(_labels(node), constant(grid, size)) for node in nodes)
     )
@@ -66,10 +85,9 @@ def _memory(grid: Grid, cluster: Cluster) -> Iterator[Family]:
     )
 
 
-def _used_memory(grid: Grid, node: Node) -> list[int]:
-    """Return the memory in use, which differs by up to 2 GiB between nodes of a role."""
-    more = number(f"memory/{node.name}", 2048) * _MIB
-    return [used + more for used in wave(grid, f"memory/{node.name}", *_USED[node.role])]
+def _used_memory(grid: Grid, node: Node, of_pods: Sequence[float]) -> list[int]:
+    of_system = wave(grid, f"memory/{node.name}", *_SYSTEM_BYTES[node.role])
+    return [round(pods) + system for pods, system in zip(of_pods, of_system, strict=True)]
 
 
 def _disk(grid: Grid, cluster: Cluster) -> Iterator[Family]:
@@ -83,10 +101,11 @@ def _disk(grid: Grid, cluster: Cluster) -> Iterator[Family]:
 
 
 def _filling(grid: Grid, node: Node, size: int) -> list[int]:
-    """Return the free space of a disk that fills by 60 kB per sample."""
-    now = size * (910 if node.role == "control-plane" else 520 + number(f"disk/{node.name}", 50)) // 1000
+    """Return the free space of a disk. Each worker has a replica of the photos, which grow by 2 GiB a day."""
+    now = size * (985 if node.role == "control-plane" else 520 + number(f"disk/{node.name}", 50)) // 1000
     last = len(grid.times) - 1
-    return [now + (last - place) * 60_000 for place in range(len(grid.times))]
+    growth = 7 * _MIB if node.role == "worker" else 60_000
+    return [now + (last - place) * growth for place in range(len(grid.times))]
 
 
 def _network(grid: Grid, node: Node, direction: str, booted: datetime) -> Series:

@@ -28,11 +28,8 @@ def write_metrics(file: Path, days: int = 90) -> int:
     """
     cluster, world = load_cluster(), build_world("")
     whole, week = build_grid(days), build_grid(min(days, _DAYS_OF_DETAIL))
-    detail = (
-        *machine_families(week, cluster),
-        *service_families(week, load_apps(), world),
-        *result_families(week, world),
-    )
+    services = list(service_families(week, load_apps(), world))
+    detail = (*machine_families(week, cluster, world, services), *services, *result_families(week, world))
     written = [*((one, whole) for one in reach_families(whole, cluster)), *((one, week) for one in detail)]
     month = build_grid(min(days, _DAYS_OF_TRAFFIC))
     written += [(family, month) for family in traffic_families(month, world)]

@@ -89,10 +89,10 @@ def _container_status(container: Obj, plan: PodPlan, started: datetime, key: str
         "imageID": f"{image.rpartition(':')[0]}@sha256:{digest(image)}",
         "containerID": f"containerd://{digest(where)}",
     }
-    return made | _state(plan, started, where)
+    return made | _state(container, plan, started, where)
 
 
-def _state(plan: PodPlan, started: datetime, where: str) -> Obj:
+def _state(container: Obj, plan: PodPlan, started: datetime, where: str) -> Obj:
     if plan.finished:
         ended = _terminated(started, plan.finished, 0, "Completed")
         return {"ready": False, "started": False, "restartCount": 0, "state": ended}
@@ -106,7 +106,9 @@ def _state(plan: PodPlan, started: datetime, where: str) -> Obj:
     made: Obj = {"ready": True, "started": True, "restartCount": plan.restarts}
     made["state"] = {"running": {"startedAt": stamp(running)}}
     if plan.restarts:
-        made["lastState"] = _terminated(started, running - timedelta(seconds=2), 137, "OOMKilled")
+        has_limit = "memory" in container.get("resources", {}).get("limits", {})
+        code, reason = (137, "OOMKilled") if has_limit else (1, "Error")
+        made["lastState"] = _terminated(started, running - timedelta(seconds=2), code, reason)
     return made
 
 

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from examples.homelab.world.curves import (
     STEP_S,
     Grid,
+    at_night,
     clock_text,
     constant,
     counter,
@@ -52,8 +53,18 @@ _WATTS = (58, 96)
 """Power of the three nodes at night and in the evening, in watts."""
 _DAYS_OF_PHOTOS = 100
 """The time in which the photos would have grown to their size."""
-_OVERSIZED = "istiod"
-"""The workload that requests far more memory than it uses."""
+_USUAL_MIB = {
+    "csi-attacher": 16,
+    "csi-provisioner": 19,
+    "csi-resizer": 15,
+    "csi-snapshotter": 13,
+    "instance-manager": 780,
+    "istiod": 68,
+    "kube-apiserver": 1350,
+    "longhorn-csi-plugin": 27,
+    "longhorn-manager": 190,
+}
+"""The memory of a pod whose request says little about it, by its first container."""
 _WATCHED = 6
 """Number of volumes with a metric."""
 
@@ -281,16 +292,27 @@ def _cpu(grid: Grid, group: _Group) -> list[int]:
     if group.labels["namespace"] in _HOUSEHOLD:
         day = wave(grid, key, least, most)
         millicores = [(2 * one + own) // 3 for one, own in zip(day, millicores, strict=True)]
+    if group.labels["container"] == "instance-manager":  # it makes Longhorn's backups
+        millicores = at_night(grid, millicores, 900)
+    millicores = [max(1, value) for value in _fall_when_crashing(grid, group, millicores)]
     return [value // 10 for value in counter(grid, millicores)]
 
 
 def _memory(grid: Grid, group: _Group) -> list[int]:
     low = group.memory_bytes * (55 + number(group.labels["pod"], 25)) // 100
-    low //= 6 if group.workload[1] == _OVERSIZED else 1
+    if usual := _USUAL_MIB.get(group.labels["container"]):
+        low = usual * _MIB * len(group.pods)
     values = wave(grid, f"memory/{group.labels['pod']}", low, low + max(4 * _MIB, low // 6))
+    values = _fall_when_crashing(grid, group, values)
     name, since = _NEW_VERSION
     raised = grid.index(since) if group.labels["namespace"] == name else len(values)
     return [value * 7 // 5 if place >= raised else value for place, value in enumerate(values)]
+
+
+def _fall_when_crashing(grid: Grid, group: _Group, values: list[int]) -> list[int]:
+    """Return the usage of a workload. In a crash loop, it only runs for seconds at a time."""
+    broken = grid.index(group.broken_since) if group.broken_since and group.restarts else len(values)
+    return [value // 25 if place >= broken else value for place, value in enumerate(values)]
 
 
 def _restarts(grid: Grid, group: _Group) -> list[int]:

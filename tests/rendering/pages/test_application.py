@@ -140,7 +140,7 @@ def test_unread_resources_are_never_shown_as_none() -> None:
 def test_restarts_missing_in_prometheus_are_not_zero() -> None:
     assert "None in its current pods" in dict(views(lacking="queries")["immich"].short).values()
     longhorn = views()["longhorn"]
-    assert "20 Nov" in dict(longhorn.notes)["It ran out of memory"]
+    assert "restarted 6 times" in dict(views()["kyverno"].notes)["It ran out of memory"]
     (restarts,) = (value for label, value in longhorn.short if label.startswith("Restarts"))
     assert "None" not in restarts
 
