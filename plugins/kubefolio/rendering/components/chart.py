@@ -40,8 +40,6 @@ _FARTHEST_MARK = 20
 """A mark above this multiple of the highest value would flatten the line, so it's only given in words."""
 _OVERSHOOT = 1.02
 """The axis ends at the capacity unless a value exceeds this multiple of it."""
-_MOST_ROOM = 8
-"""The axis has the unit of the values, unless the capacity would then have five digits."""
 _STEADY = 1e-5
 _LEAST_TOP = 1e-6
 _THOUSAND = 1000
@@ -101,9 +99,11 @@ def draw_chart(
     top: float = 0,
     marks: Sequence[Mark] = (),
     peaks: Peaks | None = None,
+    headline: float = 0,
 ) -> Markup:
     """Return a chart of points in order of time; nothing if none is in the window. `top` is the capacity, if any.
 
+    The axis has the unit of the capacity, or else of `headline`, the amount that stands above the chart.
     Without `peaks`, nothing is known about the time between two points, and the words only describe the points.
     """
     shown = points[bisect_left(points, window.start, key=_TIME) :]
@@ -113,13 +113,16 @@ def draw_chart(
     lowest = min(map(_VALUE, shown))
     drawn = [mark for mark in marks if mark.value <= max(top, _FARTHEST_MARK * peak.value)]
     highest = max((peak.value, *map(_VALUE, drawn)))
-    divisor, symbol = _choose_scale(unit, max(highest, top / _MOST_ROOM, -lowest))
+    divisor, symbol = _choose_scale(unit, top or headline or max(highest, -lowest))
     is_whole = unit == "count" and all(float(point.value).is_integer() for point in shown)
     axis_bottom = -_round_up(-lowest / divisor, is_whole=is_whole) if lowest < 0 else 0
     if top and highest <= _OVERSHOOT * top:
         axis_top = top / divisor
+    elif axis_bottom and highest <= 0:
+        axis_top = 0
     else:
-        axis_top = 0 if axis_bottom and highest <= 0 else _round_up(highest / divisor, is_whole=is_whole)
+        step = max(divisor, _choose_scale(unit, highest)[0])  # a limit of 2 GiB ends the axis at 2,048 MiB
+        axis_top = _round_up(highest / step, is_whole=is_whole) * (step / divisor)
     frame = _lay_out(window, current_language().code)
     lines = [fill(_MARK, mark.kind, _write_number(-mark.value / divisor), frame.steps) for mark in drawn]
     line = _trace(shown, frame, divisor)

@@ -55,7 +55,8 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
             elif now and all(now.value > point.value for point in points):
                 peaks = Peaks([Point(window.end, now.value)], is_partial=True)
             marks = list(_list_marks(resource, running))
-            if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks):
+            headline = now.value if now else 0
+            if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks, headline=headline):
                 yield UsageChart(title, amount, "", drawing)
     if world.volume_weeks and application.claims:
         yield from _chart_fullest_volume(world, application, window)

@@ -51,6 +51,7 @@ def list_charts(world: World) -> Iterator[OwnChart]:
         for series in result.known:
             if series.points and not is_hidden(*(value for _label, value in series.labels)):
                 name = ", ".join(value for _label, value in series.labels)
-                drawing = draw_chart(chart.title, series.points, chart.unit, window)
-                lines.append(ChartLine(name, drawing, format_amount(series.points[-1].value, chart.unit)))
+                latest = series.points[-1].value
+                drawing = draw_chart(chart.title, series.points, chart.unit, window, headline=abs(latest))
+                lines.append(ChartLine(name, drawing, format_amount(latest, chart.unit)))
         yield OwnChart(chart.title, chart.definition, lines or tell(NO_SERIES))
