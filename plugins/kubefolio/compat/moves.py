@@ -614,5 +614,6 @@ OLD_METHODS = {
     "engines.mkdocs.plugin": {"KubefolioPlugin": "compat.content.PluginMethods"},
     "engines.zensical.language": {"Language": "compat.content.ContentMethods"},
     "measures.availability.objective": {"Objective": "measures.availability.summaries.SummaryQueries"},
+    "rendering.pages.base": {"World": "compat.world.WorldMethods"},
 }
 """A module → one of its classes → the class with the released methods that it no longer has itself."""

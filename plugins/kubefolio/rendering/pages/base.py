@@ -209,11 +209,6 @@ class World:
         return waves
 
     @cached_property
-    def wave_sentences(self) -> dict[int, Markup]:
-        """What the pages of all applications in a sync wave say about their start; filled as they're built."""
-        return {}
-
-    @cached_property
     def records(self) -> dict[Application, Any]:
         """The inventory's record of each application; filled as they're asked for."""
         return {}

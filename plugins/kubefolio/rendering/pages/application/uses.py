@@ -12,7 +12,6 @@ from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency
 from kubefolio.model.dependencies.edges import Reason
 from kubefolio.model.dependencies.start import index_awaited
-from kubefolio.model.dependencies.waves import NO_PARENT, find_main_parent, index_main_waves
 from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.components.links import DEPENDENCIES, relative
 from kubefolio.rendering.pages.base import World
@@ -90,20 +89,7 @@ def _describe_start(world: World, application: Application, page: str) -> Markup
     awaited = [other for other in index_awaited(world.facts)[application] if other not in world.hidden]
     if awaited:
         return sentence("Starts after {names}.", names=link_some(world, awaited, page, MAX_AWAITED))
-    wave = index_main_waves(world.facts).get(application)
-    if wave is None or find_main_parent(world.facts) == NO_PARENT:
-        return Markup()
-    if wave not in world.wave_sentences:  # links are the same from the page of any application
-        world.wave_sentences[wave] = _describe_wave(world, wave, page)
-    return world.wave_sentences[wave]
-
-
-def _describe_wave(world: World, wave: int, page: str) -> Markup:
-    earlier = [other for other in world.by_wave if other < wave]
-    if not earlier:
-        return Markup()
-    names = link_some(world, world.by_wave[max(earlier)], page, MAX_AWAITED)
-    return sentence("By its sync wave, it should start after {names}.", names=names)
+    return Markup()
 
 
 def _name_sources(edges: Sequence[Dependency]) -> str:
