@@ -1,6 +1,7 @@
 """What Chromium prints of pages that have a notice about old data."""
 
 import re
+from datetime import datetime, timedelta
 
 import pytest
 from msgspec.structs import replace
@@ -21,7 +22,12 @@ PAGES = {
 def old_site(tmp_path_factory):
     site = SmallSite(tmp_path_factory.mktemp("printed"))
     (site.folder / "old.json").write_bytes(encode_snapshot(replace(read_example(), example=False)))
-    site.configure(snapshot="old.json", max_age="1h", only=["architecture"], portfolio={"name": "Ana", "cv": "cv.md"})
+    site.configure(
+        snapshot="old.json",
+        max_age="1h",
+        only=["architecture", "applications"],
+        portfolio={"name": "Ana", "cv": "cv.md"},
+    )
     for path, text in PAGES.items():
         site.write(f"docs/{path}", text)
     site.succeed("build", "--no-strict")
@@ -52,3 +58,12 @@ def test_what_stands_above_the_map_gets_no_sheet_of_its_own(old_site, serve_site
             }
         }""")
         assert count_sheets(page) == 1
+
+
+def test_a_page_says_its_age_once_and_by_the_readers_clock(old_site, serve_site, browser):
+    with browser.page() as page:
+        page.goto(f"{serve_site(old_site).url}/applications/")
+        since = datetime.fromisoformat(page.locator("[data-since]").get_attribute("data-since"))
+        page.clock.set_fixed_time(since + timedelta(days=900, hours=12))
+        page.reload()
+        assert re.findall(r"\d+ days (?:old|ago)", page.inner_text("main")) == ["900 days old"]

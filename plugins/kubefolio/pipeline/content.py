@@ -47,6 +47,7 @@ from kubefolio.pipeline.own_pages.application_measures import find_unknown_appli
 from kubefolio.pipeline.own_pages.cross_links import CrossLinks
 from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
 from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake, list_macro_mistakes
+from kubefolio.pipeline.own_pages.page_macros import may_own_macros_read_facts
 from kubefolio.pipeline.own_pages.private import PrivateFiles
 from kubefolio.pipeline.own_pages.reference_blocks import BLOCKS, ReferenceBlocks
 from kubefolio.pipeline.own_pages.stories import FindFile, OwnPages, SiteFile
@@ -314,7 +315,8 @@ class Content:
         self.links = CrossLinks(self.measured, written, {file.path for file in self.made}, self.moved, self.prose)
         self.prose.relink = self._relink
         self.prose.private = self.links.find_read_from(self._private.paths)
-        self.prose.without_data = pages.list_without_data(self.portfolio)
+        has_data_macros = may_own_macros_read_facts(self.config_file)
+        self.prose.without_data = pages.list_without_data(self.portfolio, has_data_macros=has_data_macros)
         if self.policy.stays_online:
             self._give_way([page for page in written if page.src_uri not in self.links.notes.by_page.values()])
         self._add_redirects(written)

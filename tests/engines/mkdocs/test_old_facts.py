@@ -57,3 +57,20 @@ def test_recent_facts_give_no_warning(tmp_path: Path, caplog, hours: int, max_ag
     build_site(write_old_site(tmp_path, hours, max_age=max_age, old_facts="fail"))
     assert caplog.messages
     assert [message for message in caplog.messages if "old" in message] == []
+
+
+@pytest.mark.parametrize(
+    ("code", "macro", "says_age"),
+    [
+        ("import os.path, re\n", "own()", False),
+        ("", "facts.nodes | length", True),
+        ("def count(env): return len(env.variables.facts.nodes)\n", "own()", True),
+        ("import os, yaml\n", "own()", True),
+    ],
+)
+def test_own_macros_only_date_a_page_if_they_can_reach_the_data(tmp_path: Path, code, macro, says_age) -> None:
+    write_old_site(tmp_path, 72)
+    plugins = [{"kubefolio": {"snapshot": "facts.json", "look": True}}, "macros"]
+    config = write_site(tmp_path, {"own.md": f"# Own\n\n{{{{ {macro} }}}}\n"}, plugins, theme={"name": "material"})
+    (tmp_path / "main.py").write_text(f"{code}def define_env(env): env.macro(lambda: 1, 'own')\n")
+    assert ("This data is" in (build_site(config) / "own/index.html").read_text()) == says_age

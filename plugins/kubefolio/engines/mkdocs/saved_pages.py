@@ -18,7 +18,7 @@ from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.generated import find_source
 from kubefolio.engines.mkdocs.internals import Built
 from kubefolio.pipeline.inputs import read_if_there, stamp
-from kubefolio.pipeline.own_pages.page_macros import list_shown_applications, may_print_facts
+from kubefolio.pipeline.own_pages.page_macros import list_shown_applications, may_name_facts, may_print_facts
 from kubefolio.pipeline.own_pages.written import PAGE_SUFFIXES, read_title, split_front
 from kubefolio.rendering.portfolio.written import is_blank
 
@@ -102,7 +102,13 @@ def _outline(text: str, name: str) -> object:
     """Return what a build takes from a page before it renders any, and whether the page needs Mermaid."""
     front = FRONT_MATTER.match(text)
     results = [(claim.says, claim.measure, claim.typed) for claim in parse_results(blank_todos(text), name).claims]
-    shown = (results, may_have_diagram(text), list_shown_applications(text), may_print_facts(text))
+    shown = (
+        results,
+        may_have_diagram(text),
+        list_shown_applications(text),
+        may_print_facts(text),
+        may_name_facts(text),
+    )
     return front and front[0], read_title(text, name), is_blank(split_front(text)[1]), shown
 
 

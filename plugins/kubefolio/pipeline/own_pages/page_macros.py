@@ -1,14 +1,21 @@
 """What the macros of a page show, read from its Markdown before any page is rendered."""
 
 import re
+import sys
 from itertools import product
+from pathlib import Path
 
+from kubefolio.config.mkdocs_yml import list_plugins, read_config
 from kubefolio.core.page_text import blank_code, blank_todos, list_macros
 
 _BLOCK = re.compile(r"""\bportfolio\(\s*["'](?P<kind>\w+)["'](?P<arguments>[^()]*)\)""")
 _ARGUMENT = re.compile(r"""(\w+)\s*=\s*(["'][^"']+["']|\[[^]]*\])""")
 _WITHOUT_DATA = re.compile(r"\{\{-?\s*(?:config|page)?\.[\w.]+\s*-?\}\}")
 """A setting, or a Go template in a command."""
+_WAY_TO_DATA = re.compile(r"\b(?:facts|clusters|measure|claim|portfolio|kubefolio|render|context|macros_info)\b")
+"""One of our names, or a function of the macros plugin that reaches all variables."""
+_OTHER_TEMPLATE = re.compile(r"\b(?:include|import|extends)\b")
+_IMPORT = re.compile(r"^\s*(?:from\s+(\S+)\s+import\b|import\s+(.+))", re.MULTILINE)
 
 
 def list_shown_applications(markdown: str) -> list[str]:
@@ -27,3 +34,23 @@ def list_shown_applications(markdown: str) -> list[str]:
 def may_print_facts(markdown: str) -> bool:
     """Return whether a page has a macro that can print cluster data as plain text."""
     return "{" in markdown and not all(map(_WITHOUT_DATA.fullmatch, list_macros(blank_todos(markdown))))
+
+
+def may_name_facts(markdown: str) -> bool:
+    """Return whether a page's macros can reach cluster data without the help of the owner's Python."""
+    macros = " ".join(list_macros(blank_todos(markdown))) if "{" in markdown else ""
+    return bool(_WAY_TO_DATA.search(macros) or _OTHER_TEMPLATE.search(macros))
+
+
+def may_own_macros_read_facts(config_file: Path) -> bool:
+    """Return whether the owner's macros may read cluster data. They may if some of their code is in other files."""
+    plugins = list_plugins(read_config(config_file))
+    options = plugins.get("macros") or {}
+    module = config_file.parent / str(options.get("module_name") or "main")
+    if "macros" not in plugins or options.get("modules") or module.is_dir():
+        return True
+    file = Path(f"{module}.py")
+    code = file.read_text("utf-8", errors="replace") if file.is_file() else ""
+    imported = (name for match in _IMPORT.finditer(code) for name in (match[1] or match[2]).split(","))
+    packages = {re.split(r"[.\s]", name.strip())[0] for name in imported}
+    return bool(_WAY_TO_DATA.search(code) or packages - sys.stdlib_module_names)

@@ -10,7 +10,7 @@ from typing import Any, Protocol, TypeVar
 from kubefolio.core.errors import PageError
 from kubefolio.core.front_matter import find_front_mistakes, parse_front_matter
 from kubefolio.pipeline.own_pages.named_measures import find_measures
-from kubefolio.pipeline.own_pages.page_macros import may_print_facts
+from kubefolio.pipeline.own_pages.page_macros import may_name_facts, may_print_facts
 from kubefolio.pipeline.own_pages.todos import drop_todos
 from kubefolio.pipeline.own_pages.written import find_post_day as find_post_day  # noqa: PLC0414  # released here
 from kubefolio.pipeline.own_pages.written import read_title, split_front
@@ -75,9 +75,10 @@ class OwnPages:
                 names += find_measures(page.content_string, config, engine)
         return tuple(dict.fromkeys(names))
 
-    def list_without_data(self, portfolio: Portfolio) -> frozenset[str]:
+    def list_without_data(self, portfolio: Portfolio, *, has_data_macros: bool = True) -> frozenset[str]:
         """Return the pages that get no cluster data from a macro, from their layout, or from the posts they list."""
-        with_data = {page.src_uri for page in self._pages if may_print_facts(page.content_string)}
+        may_show_data = may_print_facts if has_data_macros else may_name_facts
+        with_data = {page.src_uri for page in self._pages if may_show_data(page.content_string)}
         with_data.update(each.file for each in portfolio.projects if each.front.applications or each.front.nodes)
         with_data.update(incident.file for incident in portfolio.incidents)
         return frozenset(self._fronts.keys() - with_data - {portfolio.profile.cv, "blog/index.md"})

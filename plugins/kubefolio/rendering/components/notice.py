@@ -119,7 +119,9 @@ def build_notices(facts: FactSet, site: Site, needs: tuple[str, ...] | None = No
         notices.append(sentence("Some queries failed; their results are from the last snapshot."))
     notices += _describe_gaps(facts, needs)
     if not facts.example and (age := _age(facts, site, needs)) is not None:
-        notices.append(sentence("This data is {age} old.", age=age))
+        since = observation_times(facts, needs)[0].isoformat()
+        words = sentence("This data is {age} old.", age=age)
+        notices.append(Markup('<span data-since="{}" data-span="{}">{}</span>').format(since, age, words))
     return tuple(notices)
 
 
