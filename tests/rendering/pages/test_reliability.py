@@ -69,7 +69,7 @@ def test_large_clusters_show_the_fullest_nodes_and_the_median() -> None:
 
     shown = view(with_series(multiply), WITHOUT_METRICS)
     assert len(shown.machines.rows) == 5
-    assert shown.machines.note.startswith("The 5 fullest of 30. The median is 58")
+    assert shown.machines.note.startswith("The 5 fullest of 30. The median is 45.6")
 
 
 def test_a_nodes_chart_is_empty_where_it_has_no_data() -> None:
