@@ -35,6 +35,7 @@ from tests.model.reach import (
 from tests.model.reach.test_controllers import ingress_to, route_to, running
 from tests.privacy import public
 from tests.rendering.pages.measured import show_application
+from tests.rendering.pages.rendered import read_texts
 from tests.rendering.pages.test_troubles import PRIVATE, pod, record_of
 from tests.scenarios import without
 
@@ -361,3 +362,10 @@ def test_traefik_serves_the_working_path_beside_one_to_a_dead_port():
     facts = read_objects([*SHOP, *running(), _labelled_pod("shop/shop"), backend, manifest])
     assert shop(facts).health == "Degraded"
     assert "<small>Open to</small>" in show_application(facts, "shop", PRIVATE)
+
+
+def test_a_dead_route_is_drawn_on_its_service_and_has_its_cause():
+    page = show_application(read_objects([*SHOP, ingress(), TYPO]), "shop", PRIVATE)
+    assert read_texts(page, ".kf-door p:first-child") == ["Not served to the internet"]
+    assert read_texts(page, ".kf-door + .kf-pod em") == ["Reaches no pod"]
+    assert read_texts(page, ".kf-clues dd")[0] == "To shop: its Service selects no pod in this cluster"

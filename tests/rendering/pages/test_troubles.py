@@ -154,8 +154,10 @@ def test_the_counts_in_the_heading_add_up(seed):
 def test_a_lost_node_says_how_many_pods_are_left():
     shop = deployment("shop/shop")
     shop["spec"]["replicas"] = 2
-    page = show(read_objects([shop, node("two", "Unknown"), pod("shop/shop", "two")]))["applications"]
-    assert read_texts(page, ".kf-app__why") == ["two is down; 1 of 2 pods ready"]
+    left = pod("shop/shop")
+    left["metadata"]["name"] = "shop-5b6c7-other"
+    page = show(read_objects([shop, node("two", "Unknown"), pod("shop/shop", "two"), left]))["applications"]
+    assert read_texts(page, ".kf-app__why") == ["two is down; shop: 1 of 2 pods ready"]
 
 
 @pytest.mark.parametrize("reason", ["Unschedulable", "SchedulingGated", "SchedulerError"])

@@ -60,6 +60,13 @@ class Health:
     """Why some of the application's objects may be missing from the verdict."""
     route_gap: Missing | None = None
     """Why the routes of an otherwise healthy application weren't followed to its pods."""
+    is_serving: bool = False
+    """Whether every workload has a pod that serves, and nothing but replicas has failed. It changes no status."""
+
+    @property
+    def cause(self) -> PartHealth:
+        """Return the part to name first: one that has failed altogether comes before one that has replicas left."""
+        return next(filter(_has_failed, self.parts), self.parts[0])
 
     @property
     def state(self) -> HealthState:
@@ -70,6 +77,16 @@ class Health:
     def status(self) -> str:
         """Return the health status in Argo CD's terms, such as `Degraded`."""
         return _STATUSES.get(self.state, "Degraded")
+
+
+def _has_failed(part: PartHealth) -> bool:
+    return not part.serving and (part.state not in _STATUSES or part.state == "missing")
+
+
+def _is_down(part: PartHealth) -> bool:
+    """Return whether a part has failed altogether, or has no pod that serves yet."""
+    needs_pod = part.desired > 0 or (part.subject.kind == "Pod" and part.state == "starting")
+    return _has_failed(part) or (needs_pod and not part.serving)
 
 
 def name_status(verdict: Shown[Health] | NotKnown) -> str:
@@ -99,10 +116,17 @@ def judge_health(draft: Draft, facts: FactSet) -> Shown[Health] | NotKnown:
         return doubt or _NOTHING_RUNS
     parts.sort(key=lambda part: part.rank)
     gap = find_gap(*_list_incomplete_inputs(facts), namespace=draft.namespace, tolerate=NEWER_KINDS)
-    health = Health(tuple(parts), gap)
+    health = Health(tuple(parts), gap, is_serving=not doubt and not any(map(_is_down, parts)))
     if doubt and health.status != "Degraded":
         return doubt
     return Shown(health, tuple(part.subject for part in parts if part.state == health.state))
+
+
+def deny_serving(verdict: Shown[Health] | NotKnown) -> Shown[Health] | NotKnown:
+    """Return the verdict of an application whose ready pods don't show that it serves."""
+    if isinstance(verdict, NotKnown):
+        return verdict
+    return Shown(replace(verdict.value, is_serving=False), verdict.evidence)
 
 
 def add_dead_ends(
@@ -110,6 +134,8 @@ def add_dead_ends(
 ) -> Shown[Health] | NotKnown:
     """Return a verdict that's no longer healthy if a way into the application ends before its pods."""
     backends = [backend for way in ways if way.reason in DEAD_ENDS for backend in way.backends]
+    if backends:
+        verdict = deny_serving(verdict)
     if isinstance(verdict, NotKnown) or verdict.value.status != "Healthy":
         return verdict
     if not backends:

@@ -53,6 +53,8 @@ class PartHealth:
     """The pod that explains a failure."""
     ready: int = 0
     desired: int = 0
+    serving: int = 0
+    """The ready pods that can be relied on: not on a node that's down, between two crashes, or being deleted."""
 
     @property
     def rank(self) -> tuple[int, int]:
@@ -74,7 +76,17 @@ def judge_replicas(owner: Workload | PodOwner, facts: FactSet) -> PartHealth:
     state = _choose_state(owner, ready, worst.state if worst else None, facts)
     if keeps_being_evicted and _RANKS["evicted"] < _RANKS[state]:
         state = "evicted"
-    return PartHealth(state, Reference.to(owner.kind, owner), worst.pod if worst else None, ready, owner.desired)
+    subject = Reference.to(owner.kind, owner)
+    serving = _count_serving(owner, pods, facts)
+    return PartHealth(state, subject, worst.pod if worst else None, ready, owner.desired, serving)
+
+
+def _count_serving(owner: Workload | PodOwner, pods: Sequence[Pod], facts: FactSet) -> int:
+    if isinstance(owner, PodOwner) and owner.is_failing:
+        return 0
+    if not pods:
+        return owner.ready
+    return sum(pod.is_terminating is not True and _find_pod_state(pod, facts) == "healthy" for pod in pods)
 
 
 def _choose_state(owner: Workload | PodOwner, ready: int, of_pods: HealthState | None, facts: FactSet) -> HealthState:

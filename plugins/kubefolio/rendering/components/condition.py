@@ -18,6 +18,7 @@ from kubefolio.rendering.components.tone import State, Tone
 
 PULLING = (mark("Can't pull its image"), mark("can't pull its image"))
 STARTING = (mark("Can't start"), mark("can't start"))
+_PARTLY_READY = (mark("Partly ready"), mark("is partly ready"))
 _WORDS: Mapping[str, tuple[str, str]] = {
     "node-down": (mark("Node down"), mark("has lost a node")),
     "crashing": (mark("Crashing"), mark("is crashing")),
@@ -35,7 +36,7 @@ _WORDS: Mapping[str, tuple[str, str]] = {
 }
 """States with more exact words than those in `HEALTH`."""
 _EXPLANATIONS: Mapping[str, str] = {
-    "run-failed": mark("The last run of {name} failed"),
+    "run-failed": mark("Job: {name}"),
     "dead-end": mark("Requests for the Service {name} reach no pod"),
     "overdue": mark("{name} hasn't succeeded for several of its schedules"),
 }
@@ -74,7 +75,7 @@ class Condition:
 
     @property
     def needs_attention(self) -> bool:
-        return self.tone in ("bad", "warn") or self.git == "other"
+        return self.state.is_trouble or self.git == "other"
 
 
 @frozen
@@ -90,11 +91,16 @@ def describe_condition(one: Application, now: datetime | None, *, has_git: bool)
     if isinstance(one.health_verdict, NotKnown):
         word = tr("Not known") if one.health else ""
         return Condition(word, "", "quiet", git.difference, None, git.state, git.wanted)
-    part = one.health_verdict.value.parts[0]
+    health = one.health_verdict.value
+    part = health.cause
     tone, words = HEALTH[one.health]
     word, says = _WORDS.get(part.state, words)
     if part.state == "running":
         tone = "quiet"
+    elif tone == "bad" and health.is_serving:
+        tone = "warn"
+        if part.serving < part.desired:
+            word, says = _PARTLY_READY
     why = _explain(one, part, now) or git.difference
     says = qualify_health(tr_known(says), [one])
     return Condition(tr_known(word), says, tone, why, part.pod, git.state, git.wanted)
@@ -110,9 +116,11 @@ def qualify_health(words: str, applications: Iterable[Application]) -> str:
 def _explain(application: Application, part: PartHealth, now: datetime | None) -> str:
     pod = part.pod
     if pod and part.state == "node-down":
-        if not part.desired:
-            return tr("{node} is down", node=pod.node)
-        return tr("{node} is down; {count} of {whole} pods ready", node=pod.node, count=part.ready, whole=part.desired)
+        node = tr("{node} is down", node=pod.node)
+        pods = tr(
+            "{name}: {count} of {whole} pods ready", name=part.subject.name, count=part.serving, whole=part.desired
+        )
+        return f"{node}; {pods}" if part.desired else node
     if pod and pod.restarts and pod.started_at and part.state in POD_FAILURES.values():
         since = format_day(pod.started_at, now)
         return trn("{count} restart since {day}", "{count} restarts since {day}", pod.restarts, day=since)
@@ -126,12 +134,12 @@ def _explain(application: Application, part: PartHealth, now: datetime | None) -
 
 
 def list_lacking(one: Application) -> list[str]:
-    """Return how many pods are ready of each workload that lacks some."""
+    """Return how many pods are ready of each workload that lacks some, those without any first."""
     if isinstance(one.health_verdict, NotKnown):
         return []
     return [
         tr("{name}: {count} of {whole} pods ready", name=part.subject.name, count=part.ready, whole=part.desired)
-        for part in one.health_verdict.value.parts
+        for part in sorted(one.health_verdict.value.parts, key=lambda part: part.serving > 0)
         if part.ready < part.desired
     ]
 

@@ -25,6 +25,11 @@ class State:
         """Return the word in the current language; API states without a translation stay as they are."""
         return tr_state(self.text or "Unknown")
 
+    @property
+    def is_trouble(self) -> bool:
+        """Return whether the state is shown even where good ones are left out."""
+        return self.tone in ("bad", "warn")
+
     def __html__(self) -> str:
         return str(fill('<span class="kf-state kf-state--{}">{}</span>', self.tone, encode(self.words)))
 

@@ -239,7 +239,7 @@ def _running(world: World, application: Application, words: str) -> Running:
     name = application.short_name
     if application.software and application.software.name:
         name = application.software.name
-    return Running(words or application.short_name, name, state if state.tone == "bad" else None)
+    return Running(words or application.short_name, name, state if state.is_trouble else None)
 
 
 def list_platform(world: World) -> tuple[Running, ...]:

@@ -151,7 +151,7 @@ class Status:
     @property
     def trouble(self) -> State | None:
         """Return the state if something is wrong, else None."""
-        return self.state if isinstance(self.state, State) and self.state.tone == "bad" else None
+        return self.state if isinstance(self.state, State) and self.state.is_trouble else None
 
 
 def read_status(world: World, project: Project, page: str) -> Status:

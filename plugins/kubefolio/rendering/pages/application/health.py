@@ -7,7 +7,7 @@ from datetime import datetime
 from itertools import islice
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
+from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.core.terminal import format_command
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.merge import seen
@@ -16,7 +16,8 @@ from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.model.applications import Application
 from kubefolio.model.failure.losses import forecast_failures, judge_fate
 from kubefolio.model.ownership import key_of
-from kubefolio.model.status.workload_health import POD_FAILURES, list_nodes_down
+from kubefolio.model.reach.dead_ends import DEAD_ENDS
+from kubefolio.model.status.workload_health import POD_FAILURES, PartHealth, list_nodes_down
 from kubefolio.model.usage.restarts import Restarts
 from kubefolio.model.usage.workloads import list_workload_keys
 from kubefolio.model.verdict import NotKnown
@@ -74,9 +75,10 @@ def list_clues(world: World, application: Application) -> tuple[Clue, ...]:
     """Return hints about a failure."""
     condition = world.conditions[application]
     clues = list(_list_scheduler_clues(application))
-    if condition.tone == "bad" and condition.pod:
+    is_failing = application.health in ("Degraded", "Missing")
+    if is_failing and condition.pod:
         clues += _list_pod_clues(world, application, condition.pod)
-    elif condition.tone == "bad":
+    elif is_failing:
         clues += _list_workload_clues(application, condition)
     return tuple(clue for clue in clues if clue.text and _may_show(world, clue))
 
@@ -102,13 +104,24 @@ def _list_workload_clues(application: Application, condition: Condition) -> Iter
         yield Clue(tr("Pods"), text)
     command = format_command("kubectl get events -n {}", application.namespace or "default")
     if not lacking and not isinstance(application.health_verdict, NotKnown):
-        worst = application.health_verdict.value.parts[0]
+        worst = application.health_verdict.value.cause
         subject = worst.subject
-        yield Clue(subject.kind, f"{subject.name}: {condition.word}")
+        yield _describe_cause(application, worst, condition)
         is_there = any(service.name == subject.name for service in application.services)
         if worst.state == "dead-end" and is_there:  # no event tells of a wrong selector or port
             command = format_command("kubectl describe service -n {} {}", subject.namespace, subject.name)
     yield Clue(tr("What to check next"), command, is_command=True)
+
+
+def _describe_cause(application: Application, part: PartHealth, condition: Condition) -> Clue:
+    """Return what's wrong with an application that lacks no pod."""
+    for way in application.ways:
+        if part.state == "dead-end" and way.reason and way.reason in DEAD_ENDS:
+            return Clue(
+                tr("Route"), tr("To {name}: {reason}", name=part.subject.name, reason=tr_known(way.reason.missing))
+            )
+    words = tr("its controller reports a failure") if part.state == "degraded" else condition.word
+    return Clue(part.subject.kind, f"{part.subject.name}: {words}")
 
 
 def _list_pod_clues(world: World, application: Application, pod: Pod) -> Iterator[Clue]:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from kubefolio.core.frozen import frozen
+from kubefolio.core.language import tr
 from kubefolio.facts.network import Zone
 from kubefolio.model.applications import Application
 from kubefolio.model.reach.dead_ends import is_cut_off
-from kubefolio.rendering.pages.application.floors import Floor, list_floors
+from kubefolio.rendering.pages.application.floors import Floor, Part, list_floors
 from kubefolio.rendering.pages.application.storage import Backup, describe_backup
 from kubefolio.rendering.pages.application.whereabouts import list_addresses
 from kubefolio.rendering.pages.base import World
@@ -57,6 +58,9 @@ def draw_slice(world: World, one: Application) -> Slice | None:
     addresses = list_addresses(world, one) if ways else []
     shows_gaps = one.is_local and world.site.shows_gaps
     guards = list_guards(world, one) if shows_gaps else None
+    is_dead = is_cut_off([way for way in one.ways if way.is_rejected or way.zone == one.zone])
+    if ways and is_dead and not floors[0].is_open:
+        floors = (_draw_dead_end(one), *floors)
     return Slice(
         zone=one.zone,
         door=name_zone(world.site, one.zone) if ways else "",
@@ -64,8 +68,14 @@ def draw_slice(world: World, one: Application) -> Slice | None:
         wall=", ".join(guards or ()),
         floors=floors,
         copy=describe_backup(world, one),
-        is_cut_off=is_cut_off([way for way in one.ways if way.is_rejected or way.zone == one.zone]),
+        is_cut_off=is_dead,
     )
+
+
+def _draw_dead_end(application: Application) -> Floor:
+    """Return a floor with the Services at which requests end, so that the door stands on no workload."""
+    names = {backend.service for way in application.ways if way.is_dead_end for backend in way.backends}
+    return Floor("Service", (Part(", ".join(sorted(names)), "", tr("Reaches no pod"), is_open=True),))
 
 
 def _list_ways_in(application: Application) -> list[Access]:

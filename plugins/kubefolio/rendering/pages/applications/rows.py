@@ -74,6 +74,12 @@ class Row:
     full_name: str = ""
     """For the filter, if `name` is shorter."""
 
+    @property
+    def further_remarks(self) -> list[str]:
+        """The remarks that don't repeat its health."""
+        repeated = tr("A job failed") if self.state.text == tr("Last run failed") else ""
+        return [remark for remark in self.remarks if remark != repeated]
+
 
 class Filter(NamedTuple):
     """A choice that narrows the list."""

@@ -100,7 +100,7 @@ def _build_wave(world: World, number: int, chips: list[Chip], room: int) -> Wave
 def _build_chip(world: World, application: Application) -> Chip:
     condition = world.conditions[application]
     state = None
-    if condition.tone == "bad":
+    if condition.state.is_trouble:
         state = condition.state
     elif condition.git == "other":
         state = State(tr("Differs"), "warn")

@@ -1,0 +1,67 @@
+"""An application that serves from another replica doesn't look like one that's down."""
+
+import pytest
+
+from benchmarks.facts import read_objects
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.portfolio.home import list_apps
+from kubefolio.rendering.portfolio.profile import Profile
+from tests.model.manifests import service
+from tests.model.reach import ingress
+from tests.model.running import JUST_NOW, conditions, pod, release, workload
+from tests.rendering.pages.rendered import read_texts
+from tests.rendering.pages.test_troubles import PRIVATE, node, show
+
+
+def replicas(name, *nodes):
+    """Return a Deployment with a pod on each node. All are still reported as ready."""
+    pods = [pod(name=f"{name}-{place}", owner=f"ReplicaSet/{name}-5d8", labels={"app": name}) for place in nodes]
+    for each, place in zip(pods, nodes, strict=True):
+        each["spec"]["nodeName"] = place
+    counts = {"replicas": len(nodes), "updatedReplicas": len(nodes)}
+    return [workload(name=name, ready=len(nodes), spec={"replicas": len(nodes)}, status=counts), *pods]
+
+
+CLUSTER = [node("attic"), node("cellar", "Unknown"), release()]
+WEB = replicas("shop", "attic", "cellar")
+FAILED_JOB = workload("Job", "migrate", ready=0, status=conditions("Failed", "True"))
+CASES = {
+    "a replica is left": (WEB, "warn", "Partly ready"),
+    "its database is elsewhere": ([*WEB, *replicas("store", "attic")], "warn", "Partly ready"),
+    "its only pod is lost": (replicas("shop", "cellar"), "bad", "Node down"),
+    "its database is lost": ([*WEB, *replicas("store", "cellar")], "bad", "Node down"),
+    "its database is starting": (
+        [*WEB, workload(name="store", ready=0, creationTimestamp=JUST_NOW)],
+        "bad",
+        "Node down",
+    ),
+    "the other replica crashes": ([*replicas("shop", "cellar"), pod("CrashLoopBackOff")], "bad", "Node down"),
+    "its route is dead": ([*WEB, ingress(), service("shop/shop", selector={"app": "typo"})], "bad", "Node down"),
+    "its job had failed": ([*WEB, FAILED_JOB], "bad", "Last run failed"),
+}
+
+
+@pytest.mark.parametrize(("objects", "tone", "word"), CASES.values(), ids=CASES)
+def test_all_pages_agree_and_no_measure_improves(objects, tone, word):
+    facts = read_objects([*CLUSTER, *objects])
+    pages = show(facts)
+    assert read_texts(pages["applications"], f".kf-app__state .kf-state--{tone}") == [word]
+    assert read_texts(pages["architecture"], f".app.{tone} em") == [word]
+    assert read_texts(pages["applications/shop"], f"h1 .kf-is{tone}")
+    assert read_texts(pages["applications/shop"], ".kf-clues dd")
+    world = World(facts, PRIVATE)
+    (at_home,) = list_apps(world, Profile(everyday={"shop": "My shop"}))
+    assert (at_home.state.tone, at_home.state.words) == (tone, word)
+    measured = world.measured
+    assert (measured["applications.healthy"].value, measured["applications.degraded"].value) == (0, 1)
+
+
+def test_the_reason_is_about_the_workload_that_is_down():
+    pages = show(read_objects([*CLUSTER, *WEB, *replicas("store", "cellar")]))
+    assert read_texts(pages["applications"], ".kf-app__why") == ["cellar is down; store: 0 of 1 pods ready"]
+
+
+def test_a_row_says_once_that_a_job_failed():
+    pages = show(read_objects([*CLUSTER, workload(), FAILED_JOB]))
+    (row,) = read_texts(pages["applications"], "tr:has(.kf-app__why)")
+    assert (row.count("failed"), row.count("migrate")) == (1, 1)
