@@ -1,10 +1,11 @@
-"""What was deployed last, and the upgrades of the last year."""
+"""What was deployed last, and the upgrades, additions and removals of the last year."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime, timedelta
+from itertools import groupby
 from typing import NamedTuple
 
 from markupsafe import Markup
@@ -12,8 +13,10 @@ from markupsafe import Markup
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
-from kubefolio.facts.past.history import Change
+from kubefolio.facts.past.history import YEAR, Change
+from kubefolio.measures.availability.beginning import find_creation
 from kubefolio.measures.upgrades import list_upgrades
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import fill, format_day
 from kubefolio.rendering.components.sparkline import join_runs
 from kubefolio.rendering.pages.base import World
@@ -165,5 +168,48 @@ def _draw_marks(upgrades: Sequence[Change], begin: datetime) -> Iterator[Upgrade
 
 
 def _describe_upgrade(upgrade: Change, now: datetime) -> Line:
-    when = fill('<time datetime="{}">{}</time>', f"{upgrade.at:%Y-%m-%d}", format_day(upgrade.at, now))
-    return Line(when, upgrade.name, f"{upgrade.before} → {upgrade.after}")
+    return Line(_format_date(upgrade.at, now), upgrade.name, f"{upgrade.before} → {upgrade.after}")
+
+
+def _format_date(time: datetime, now: datetime) -> Markup:
+    return fill('<time datetime="{}">{}</time>', f"{time:%Y-%m-%d}", format_day(time, now))
+
+
+def list_added_and_removed(world: World) -> tuple[Line, ...]:
+    """Return the applications that came or went in the last year, newest first."""
+    past = world.site.past
+    changes = [change for change in past.changes if change.kind != "upgraded" and past[-1].at - change.at < YEAR]
+    lines = []
+    for at, group in groupby(changes, key=lambda change: change.at):
+        real = _drop_disclosures(world, list(group))
+        may_be_renamed = len({change.kind for change in real}) > 1  # the history has only names
+        for change in real:
+            name = change.name if change.name in world.by_name else if_public(change.name)
+            word = tr("added") if change.kind == "added" else tr("removed")
+            note = tr("{change} or renamed", change=word) if may_be_renamed else word
+            lines.append(Line(_format_date(at, past[-1].at), name or tr("A private application"), note))
+    return tuple(lines)
+
+
+def _drop_disclosures(world: World, changes: Sequence[Change]) -> list[Change]:
+    """Return the changes of one record, without those that may only mean that the owner published a name."""
+    is_new = {change: _is_new(world, change) for change in changes if change.kind == "added"}
+    removed = [change for change in changes if change.kind == "removed"]
+    named = [change for change in removed if if_public(change.name)]
+    may_be_approval = named != removed and not all(is_new.values())  # an alias went, and a name came
+    if named:  # an old application may be one of these under a new name
+        added = list(is_new)
+    elif may_be_approval:
+        added = [change for change in is_new if is_new[change]]
+    else:
+        added = [change for change in is_new if is_new[change] is not False]
+    return added + (named if may_be_approval else removed)
+
+
+def _is_new(world: World, addition: Change) -> bool | None:
+    """Return whether an application was created after the last complete record that lacks it; None if unknown."""
+    past = world.site.past
+    complete = (state.at for state in reversed(past) if state.at < addition.at and not state.gaps)
+    creations = map(find_creation, world.by_name.get(addition.name, ()))
+    created_at = max(filter(None, creations), default=None)
+    return created_at >= next(complete, past[0].at) if created_at else None

@@ -18,9 +18,15 @@ from kubefolio.measures import Measurement
 from kubefolio.model.platform import platform
 from kubefolio.rendering.components.encode import counted, fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, DEPENDENCIES, relative
-from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.base import Page, World
-from kubefolio.rendering.pages.delivery.changes import Latest, Upgrades, describe_latest, draw_upgrades
+from kubefolio.rendering.pages.delivery.changes import (
+    Latest,
+    Line,
+    Upgrades,
+    describe_latest,
+    draw_upgrades,
+    list_added_and_removed,
+)
 from kubefolio.rendering.pages.delivery.differences import (
     Drift,
     NameList,
@@ -56,6 +62,10 @@ class DeliveryView:
     faults: tuple[NameList, ...] = ()
     rebuild: str = ""
     """Link to the Dependencies page; empty if the site has none."""
+    unmeasured: tuple[Measurement, ...] = ()
+    """The metrics without a value. Only the owner is told, who can connect a source."""
+    turnover: tuple[Line, ...] = ()
+    """The applications that were added and removed."""
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -75,8 +85,7 @@ def _build_view(world: World) -> DeliveryView:
     metrics = []
     if has_git and world.has_cluster:
         metrics = [taken for taken in world.measured.values() if taken.measure.id.startswith("delivery.")]
-    if not world.site.is_private:  # only the owner can connect a source
-        metrics = [taken for taken in metrics if not is_unavailable(taken.value)]
+    unmeasured = [taken for taken in metrics if isinstance(taken.value, Missing)]
     return DeliveryView(
         summary=_summarise(world, has_git=has_git),
         as_of=None if isinstance(world.applications, Missing) else world.applications_checked_at,
@@ -85,7 +94,9 @@ def _build_view(world: World) -> DeliveryView:
         latest=describe_latest(world),
         unmanaged=describe_unmanaged(world.facts) if has_git and world.site.shows_audit else None,
         upgrades=draw_upgrades(world),
-        metrics=metrics,
+        metrics=[taken for taken in metrics if taken not in unmeasured],
+        unmeasured=tuple(unmeasured) if world.site.is_private else (),
+        turnover=list_added_and_removed(world),
         order=describe_start_order(world),
         others=tuple(list_other_differences(world.facts, has_git=has_git)) if world.site.shows_audit else (),
         faults=tuple(list_faults(world.facts)),
