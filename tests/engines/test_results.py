@@ -4,16 +4,21 @@ from __future__ import annotations
 
 import html
 import json
+from dataclasses import replace
 from datetime import timedelta
 
+import markdown
 import pytest
 from bs4 import BeautifulSoup
 
 from kubefolio.claims import Claim, Ledger, Place, check_claims
+from kubefolio.claims.results import parse_results
 from kubefolio.facts.past.history import State
 from kubefolio.measures import measure_all
+from kubefolio.measures.traffic import describe_probe_share
 from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.result_days import read_days
+from kubefolio.rendering.results import Results
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment
 
@@ -174,3 +179,29 @@ def test_only_days_with_a_value_are_drawn_and_the_others_are_not_known():
     assert days.summary == "reached on 3 of 5 days checked, 1 not known"
     assert days.path == "M0 2h0L1 11M27 2h0M29 2h0"
     assert read_days(verdict, past[:1]) is None
+
+
+HEADINGS = "| What | Target | Value |\n|--|--|--|\n"
+
+
+def test_good_days_are_only_counted_on_the_evidence_page(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure()
+    site.write("docs/index.md", f"# Home\n\n{HEADINGS}| Nodes | >= 1 | [3](result:nodes.total) |\n")
+    site.succeed("build")
+    days = BeautifulSoup(site.read("site/index.html"), "html.parser").select(".kf-results td")[-1]
+    assert days.svg
+    assert not days.text.strip()
+    assert "Target reached on" in site.read("site/evidence/index.html")
+
+
+@pytest.mark.parametrize(("share", "mentions"), [(0.5, 1), (0, 0)])
+def test_probes_are_mentioned_once_below_the_table(share, mentions):
+    page = HEADINGS + "| Requests | > 1 | [2](result:traffic.requests) |\n" * 2
+    requests = measure_all(read_example())["traffic.requests"]
+    requests = replace(requests, probe_share=share, qualifier=describe_probe_share(share) if share else "")
+    verdicts = check_claims(parse_results(page, "docs/index.md"), {"traffic.requests": requests})
+    results = Results(verdicts, {}, lambda text, _page: text, "", "index.md")
+    shown = BeautifulSoup(results.replace_tables(markdown.markdown(page, extensions=["tables"])), "html.parser")
+    assert "automated" not in shown.table.text
+    assert shown.text.count("Up to 50% of the requests are automated checks") == mentions

@@ -27,8 +27,8 @@ GOOD = measure()
 UNREAD = measure(Missing("no answer", "failed"))
 
 
-def summarise(days, today=GOOD):
-    """Return the summary after these days' collections. The first is so old that one line of it is kept."""
+def read(days, today=GOOD):
+    """Return the chart after these days' collections. The first is so old that one line of it is kept."""
     lines: list[State] = []
     for age, collections in zip(range(len(days), 0, -1), days, strict=True):
         for hour, taken in enumerate(collections):
@@ -38,7 +38,7 @@ def summarise(days, today=GOOD):
             state = State(at, measures=values, ranges=record_ranges({"up": taken}, values, at, last))
             lines = add_state(lines, last or State(at), state)
     (verdict,) = check_claims(Ledger((CLAIM,)), {"up": today})
-    return read_days(verdict, unfold(decode_lines(encode_lines(lines), "history"))).summary
+    return read_days(verdict, unfold(decode_lines(encode_lines(lines), "history")))
 
 
 @pytest.mark.parametrize(
@@ -55,11 +55,11 @@ def summarise(days, today=GOOD):
     ],
 )
 def test_a_day_is_reached_only_if_each_collection_met_the_target(day, summary):
-    assert summarise([[GOOD], day, *[[GOOD]] * 17]) == summary
+    assert read([[GOOD], day, *[[GOOD]] * 17]).summary == summary
 
 
 def test_a_bad_day_stays_when_today_cannot_be_measured():
-    assert summarise([[measure(0.5)]], today=UNREAD) == "reached on 0 of 2 days checked, 1 not known"
+    assert read([[measure(0.5)]], today=UNREAD).summary == "reached on 0 of 2 days checked, 1 not known"
 
 
 def test_an_older_history_does_not_say_whether_a_window_had_data():
@@ -82,3 +82,22 @@ def test_recorded_days_count_without_any_earlier_build(shares, fields, summary):
     days = {day: Windowed(share, None, "") for day, share in dated.items() if share}
     (verdict,) = check_claims(Ledger((CLAIM,)), {"up": measure(list_days=lambda: days, **fields)})
     assert read_days(verdict, ()).summary == summary
+
+
+BAD = measure(0.5)
+DOUBTFUL = measure(0.5, bounds=Bounds(0.5, 1))
+
+
+@pytest.mark.parametrize(
+    ("days", "today", "misses"),
+    [
+        ([GOOD, UNREAD], GOOD, ""),
+        ([GOOD, BAD], GOOD, "met now, but missed on 1 of the 3 days with a record"),
+        ([BAD], UNREAD, "missed on 1 of the 2 days with a record"),
+        ([BAD, *[GOOD] * 28], BAD, "missed on 2 days"),
+        ([DOUBTFUL], GOOD, "met now, but perhaps missed on 1 day"),
+        ([DOUBTFUL], BAD, "missed on 1 of the 2 days with a record, and perhaps on 1 more"),
+    ],
+)
+def test_a_row_only_counts_the_days_that_were_off_target(days, today, misses):
+    assert read([[day] for day in days], today).misses == misses

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 import pytest
 import yaml
+from bs4 import BeautifulSoup
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
@@ -18,6 +20,7 @@ from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment
 from tests.model.reach import cluster
 from tests.scaffold.test_starter import init
+from tests.scenarios.small_example import SMALL, write_small_example
 
 CONFIG = build_starter(Answers("Ann"))["mkdocs.yml"]
 
@@ -26,6 +29,11 @@ def read_targets(config):
     plugins = yaml.safe_load(config.replace("!ENV", ""))["plugins"]
     [options] = (plugin["kubefolio"] for plugin in plugins if isinstance(plugin, dict) and "kubefolio" in plugin)
     return {target["measure"]: target["target"] for target in options["portfolio"].get("targets", ())}
+
+
+def uncomment(config):
+    """Choose the offered targets that are met."""
+    return re.sub(r"# (targets:|  - .*met today)", r"\1", config)
 
 
 def make_site(folder, other):
@@ -39,6 +47,7 @@ def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
     idle = deployment("idle/idle", ready=0)
     idle["spec"]["replicas"] = 0
     site = make_site(tmp_path, idle)
+    site.write("mkdocs.yml", uncomment(site.read("mkdocs.yml")))
     site.succeed("build", "--private")
     home = site.read("site/index.html")
     assert "One target&#46; Met&#46;" in home
@@ -55,25 +64,27 @@ def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
 def test_a_target_that_is_missed_today_is_only_a_comment(tmp_path):
     config = make_site(tmp_path, deployment("broken/broken", ready=0)).read("mkdocs.yml")
     assert read_targets(config) == {}
-    assert "# - {measure: applications.healthy/applications.active, target: all}" in config
+    assert "#   - {measure: applications.healthy/applications.active, target: all}\n" in config
 
 
 def test_a_share_gets_the_highest_target_that_it_meets_and_none_publishes_the_audit():
     measured = measure_all(read_example())
-    targets = read_targets(propose_targets(CONFIG, read_example()))
+    targets = read_targets(uncomment(propose_targets(CONFIG, read_example())))
     assert 0.995 <= measured["probes.availability.30d"].value < 0.999
     assert targets["probes.availability.30d"] == "99.5 %"
     public = PublicMeasurements(measured, CATALOGUE, ())
     assert all(name in public for measure in targets for name in measure.split("/"))
 
 
-def test_without_a_cluster_the_usual_targets_stay():
+def test_without_a_cluster_the_usual_targets_are_only_offered():
+    assert read_targets(CONFIG) == {}
     assert propose_targets(CONFIG, FactSet()) == CONFIG
 
 
 @pytest.mark.slow
-def test_the_first_project_has_a_result_that_is_missed_and_none_without_a_verdict(tmp_path):
+def test_the_first_project_publishes_its_results_once_the_owner_deletes_the_note(tmp_path):
     site = make_site(tmp_path, deployment("broken/broken", ready=0))
+    site.write(PROJECT, re.sub(r"TODO: Keep the rows.*\n", "", site.read(PROJECT)))
     site.succeed("build")
     project = site.read("site/projects/cluster/index.html")
     assert "Missed" in project
@@ -87,3 +98,40 @@ def test_the_proposed_results_are_no_part_of_the_audit_and_need_a_cluster():
     assert len(names) >= 3
     assert {*names} <= {*PublicMeasurements(measure_all(read_example()), CATALOGUE, ())}
     assert propose_results(page, FactSet()) == page
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["person", "team", "existing"])
+def test_a_new_site_has_no_verdict(tmp_path, kind):
+    write_small_example(tmp_path)
+    site = SmallSite(tmp_path / "mine")
+    options = {"person": ["--name", "Ann"], "team": ["--team", "--name", "Lab"], "existing": ["--yes"]}[kind]
+    if kind == "existing":
+        site.write("mkdocs.yml", "site_name: Mine\ntheme: {name: material, font: false}\n")
+        site.write("docs/index.md", "# Home\n")
+    init(site.folder, *options, "--from", str(tmp_path / SMALL["snapshot"]))
+    site.succeed("build")
+    for page in site.folder.glob("site/**/index.html"):
+        assert not re.search(r">(Met|Missed)\b|, target |minutes allowed|result:", page.read_text("utf-8")), page
+    (badge,) = site.folder.glob("site/**/badges/probes.availability.30d.json")
+    assert json.loads(badge.read_text("utf-8"))["color"] == "blue"
+
+
+@pytest.mark.parametrize(
+    ("options", "targets"),
+    [
+        ({}, ["99.9%", "99.9%"]),
+        ({"default_target": False}, []),
+        ({"default_target": False, "portfolio": {"targets": [{"measure": "api.availability.30d"}]}}, ["99.9%"]),
+        ({"default_target": False, "measures": "measures.yml"}, ["99%"]),
+    ],
+)
+def test_reliability_has_the_chosen_targets_and_an_older_site_keeps_the_default(tmp_path, options, targets):
+    site = SmallSite(tmp_path)
+    site.configure_small(only=["reliability"], **options)
+    if "measures" in options:
+        site.write("measures.yml", "availability: [{id: api, objective: 99}]")
+    site.succeed("build")
+    text = BeautifulSoup(site.read("site/reliability/index.html"), "html.parser").text
+    assert re.findall(r", target ([\d.]+%)", text) == targets
+    assert "minutes down" in text or "Missed by" in text

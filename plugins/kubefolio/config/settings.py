@@ -169,6 +169,8 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The options of the `track_record` block. If they're set, Git's past is read even if no page has the block."""
     private_docs: str = ""
     """Files in docs/ that only the private site has: a pattern on each line, as in MkDocs' `exclude_docs`."""
+    default_target: bool = True
+    """Whether an availability that has no target in `portfolio.targets` is judged against 99.9%."""
 
     @property
     def hardware_by_cluster(self) -> Hardware:

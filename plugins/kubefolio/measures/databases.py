@@ -310,7 +310,7 @@ MEASURES = (
     ),
     Measure(
         "databases.recovery_point",
-        "Longest wait for WAL archiving",
+        "Longest wait until database changes are archived",
         "How long a change in a database of CloudNativePG may wait to be archived: its setting archive_timeout, plus "
         "the time for which archiving has been failing. Of several databases, the longest. After a failure, a "
         "target isn't met for a week.",

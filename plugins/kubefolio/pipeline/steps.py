@@ -41,7 +41,13 @@ from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import world_of
 from kubefolio.rendering.portfolio.blocks import Portfolio
-from kubefolio.rendering.portfolio.profile import Profile, claim_targets, parse_profile, read_objectives
+from kubefolio.rendering.portfolio.profile import (
+    Profile,
+    claim_targets,
+    list_untargeted,
+    parse_profile,
+    read_objectives,
+)
 
 
 @frozen
@@ -118,6 +124,7 @@ def set_up(
         max_age=read_duration(settings.max_age),
         catalogue=catalogue,
         badges=settings.badges,
+        untargeted=() if settings.default_target else list_untargeted(profile, catalogue),
         language=language,
         look=settings.look and look,
         exceptions=exceptions,

@@ -9,7 +9,7 @@ from kubefolio.claims.check import decide, list_targets
 from kubefolio.claims.expectation import Answer, build_test, parse_terms
 from kubefolio.claims.ledger import Claim
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
+from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.day_ranges import DayRange, has_ranges, recall_range
 from kubefolio.facts.past.history import State
@@ -30,6 +30,8 @@ class Days:
     description: str
     summary: str
     """On how many days the target was met, of those on record."""
+    misses: str = ""
+    """On how many days it was missed; empty if no day's value was off target."""
 
 
 def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
@@ -62,14 +64,23 @@ def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
     summary = _summarise(len(met), days, days - len(met) - len(bad), is_of_builds=not taken.list_days)
     if taken.list_days and taken.age and len(met) == days:  # its first day and today are only parts of a day
         summary = tr("reached on every day so far")
+    missed = {day for day in bad if answers[day] is False}
+    if verdict.outcome == "fails" and not taken.list_days:
+        missed.add(_TODAY)
+    misses = _describe_misses(len(missed), len(bad - missed), days, is_of_builds=not taken.list_days)
+    if misses and verdict.outcome == "holds":
+        form = mark("met overall, but {missed}") if taken.list_days else mark("met now, but {missed}")
+        misses = tr(form, missed=misses)
     if taken.list_days and verdict.outcome == "fails" and bad:  # one day can be enough to miss a month
         worst = most if parse_terms(claim.expect)[0].operator in ("<", "<=") else least
         summary = tr("{reached}; worst day {value}", reached=summary, value=worst)
+        misses = tr("{reached}; worst day {value}", reached=misses, value=worst)
     return Days(
         path=_draw({day: heights[value] for day, value in sorted(values.items())}),
         target_heights=[heights[target] for target in targets],
         description=tr("From {least} to {most}", least=least, most=most),
         summary=summary,
+        misses=misses,
     )
 
 
@@ -118,6 +129,16 @@ def _summarise(met: int, days: int, unknown: int, *, is_of_builds: bool) -> str:
     if not unknown:
         return reached
     return trn("{reached}, {count} not known", "{reached}, {count} not known", unknown, reached=reached)
+
+
+def _describe_misses(missed: int, doubtful: int, days: int, *, is_of_builds: bool) -> str:
+    """Return words like `missed on 2 days`. A doubtful day's value was off target, but too inexact for a verdict."""
+    if not missed:
+        return trn("perhaps missed on {count} day", "perhaps missed on {count} days", doubtful) if doubtful else ""
+    words = trn("missed on {count} day", "missed on {count} days", missed)
+    if is_of_builds and days < DAYS:
+        words = tr("missed on {count} of the {days} days with a record", count=missed, days=days)
+    return tr("{missed}, and perhaps on {count} more", missed=words, count=doubtful) if doubtful else words
 
 
 def _scale(values: list[float], bottom: float) -> dict[float, int]:

@@ -21,10 +21,12 @@ from kubefolio.claims.results import (
 from kubefolio.core.errors import PageError
 from kubefolio.core.files import package_path
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import localise, tr_known
+from kubefolio.core.language import format_percent, localise, tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history import History
+from kubefolio.measures import Measurement
+from kubefolio.measures.traffic import describe_probe_share
 from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.encode import encode, fill, render_measurement
 from kubefolio.rendering.components.tone import State
@@ -57,6 +59,7 @@ class Row:
     """Why we can't tell, unless the value's qualifier says so."""
     days: Days | None = None
     observed_at: datetime | None = None
+    probe_share: float = 0
 
 
 @frozen
@@ -85,8 +88,14 @@ class Results:
         template = environment(package_path("rendering")).get_template("results.html.j2")
         has_days = any(row.days for row in read)
         measured_at = min((row.observed_at for row in read if row.observed_at), default=None)
+        probe_share = max((row.probe_share for row in read), default=0)
         return template.render(
-            what=headings[0], value=headings[columns.value], rows=read, has_days=has_days, measured_at=measured_at
+            what=headings[0],
+            value=headings[columns.value],
+            rows=read,
+            has_days=has_days,
+            measured_at=measured_at,
+            probe_share=format_percent(probe_share, 0) if probe_share else "",
         )
 
     def _read_row(self, headings: Sequence[Markup], cells: Sequence[Markup], columns: Columns) -> Row:
@@ -109,9 +118,10 @@ class Results:
             title = ""
         if subject := ", ".join(filter(None, (title, taken.scope))):
             notes.insert(0, encode(subject))
-        qualifier = fill(" <small>{}</small>", encode(taken.qualifier)) if taken.qualifier else Markup()
+        words = _qualify(taken)
+        qualifier = fill(" <small>{}</small>", encode(words)) if words else Markup()
         number = render_measurement(taken, encode(taken.amount) + qualifier)
-        is_explained = taken.qualifier or taken.form == "range" or verdict.reason == NO_DATA
+        is_explained = words or taken.form == "range" or verdict.reason == NO_DATA
         link = fill('<a class="kf-fact" href="{}">{}</a>', evidence_of(verdict.claim.id, self.page), number)
         cluster = parse_measure_name(taken.measure.id).cluster
         return Row(
@@ -123,6 +133,7 @@ class Results:
             reason="" if is_explained else tr_known(verdict.reason),
             observed_at=None if isinstance(taken.value, Missing) else taken.observed_at,
             days=read_days(verdict, self.pasts.get(cluster, ())),
+            probe_share=taken.probe_share,
         )
 
     def _find_verdict(self, measure: str, target: str, units: Sequence[str]) -> Verdict:
@@ -135,6 +146,13 @@ class Results:
         # A footnote or a macro in a title can hide its unit from either the Markdown or the HTML.
         with_units = (verdict for verdict in same if verdict.claim.typed and verdict.claim.typed.units == units)
         return next(with_units, same[0])
+
+
+def _qualify(taken: Measurement) -> str:
+    """Return the words below a value. The note below the table tells of probes, but a range needs its reason."""
+    if taken.qualifier != describe_probe_share(taken.probe_share):
+        return taken.qualifier
+    return tr("depending on whether automated checks count") if taken.form == "range" else ""
 
 
 def _has_target(claim: Claim, target: str) -> bool:

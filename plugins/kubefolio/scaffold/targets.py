@@ -1,4 +1,4 @@
-"""The targets on a new site's home page, and the results of its first project."""
+"""The targets and results that a new site offers. None is published until the owner chooses it."""
 
 from __future__ import annotations
 
@@ -28,24 +28,26 @@ _RESULTS = {
     "cpu.requested_share": "< 80 %",
 }
 """Measure → its target, which is the same for every cluster. None is about the audit, or among the candidates."""
-_LIST = re.compile(r"^( +)targets:\n(?:\1 +- .*\n)+", re.MULTILINE)
+_LIST = re.compile(r"^( +)(?:# )?targets:\n(?:\1#? +- .*\n)+", re.MULTILINE)
+_OFFER = "TODO: Keep the rows that you want, and check their targets. To publish the table, delete this line."
+"""Without an empty line between them, the table is a part of this note."""
 
 
 def propose_targets(config: str, facts: FactSet) -> str:
-    """Return the starter's `mkdocs.yml` with the targets that are met; unchanged if the cluster wasn't read."""
+    """Return the starter's `mkdocs.yml` with targets in comments; unchanged if the cluster wasn't read."""
     measured = measure_all(facts)
     if facts.observed_at is None or isinstance(measured["applications.active"].value, Missing):
         return config
     met = {target.measure: target.target for target in _list_met(measured)}
-    lines = ["targets:" if met else "# targets:"]
+    lines = ["# targets:"]
     for measure, targets in _CANDIDATES.items():
-        comment = "" if measure in met else "# "
-        lines.append(f"  {comment}- {{measure: {measure}, target: {met.get(measure, targets[0])}}}")
+        remark = "  # met today" if measure in met else ""
+        lines.append(f"#   - {{measure: {measure}, target: {met.get(measure, targets[0])}}}{remark}")
     return _LIST.sub(lambda listed: "".join(f"{listed[1]}{line}\n" for line in lines), config, count=1)
 
 
 def propose_results(page: str, facts: FactSet) -> str:
-    """Return the starter's project with a table of the results that have an exact value today, met or missed."""
+    """Return the starter's project with an unpublished table of the results that have an exact value today."""
     measured = measure_all(facts)
     names = [name for name in _RESULTS if _is_exact(measured[name])]
     if not names:
@@ -53,7 +55,7 @@ def propose_results(page: str, facts: FactSet) -> str:
     rows = "".join(
         f"| {measured[name].measure.title} | {_RESULTS[name]} | [today](result:{name}) |\n" for name in names
     )
-    return page.replace("## Results\n\n", f"## Results\n\n| What | Target | Value |\n|---|---|---|\n{rows}\n")
+    return page.replace("## Results\n\n", f"## Results\n\n{_OFFER}\n| What | Target | Value |\n|---|---|---|\n{rows}\n")
 
 
 def _is_exact(taken: Measurement) -> bool:

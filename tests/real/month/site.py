@@ -22,6 +22,7 @@ from kubefolio.measures import CATALOGUE, Measurement, measure_on_demand
 from kubefolio.measures.base import format_value
 from kubefolio.pipeline import read_site
 from kubefolio.pipeline.own_pages.application_measures import record_mentioned
+from kubefolio.rendering.result_days import read_days
 from kubefolio.rendering.results import Results
 from tests.real.month.cluster import list_objects
 from tests.real.month.events import COLLECTIONS, GOOD_MONTH, QUIET_COLLECTIONS, Event
@@ -56,6 +57,8 @@ class Shown:
     text: str
     cell: str
     """The value with its qualifiers, which are in brackets."""
+    days: str = ""
+    """What the evidence page says about its days."""
 
     def has_caveat(self, other: Shown) -> bool:
         """Return whether the value comes with words that it lacks in another build."""
@@ -161,18 +164,21 @@ class Site:
         table = BeautifulSoup(results.replace_tables(self._html), "html.parser")
         rows = {}
         for row, html, verdict in zip(ROWS, table.select("tbody tr"), verdicts, strict=True):
-            rows[row.measure] = _read_row(html, verdict.taken)
+            days = read_days(verdict, cluster.past)
+            rows[row.measure] = _read_row(html, verdict.taken, days.summary if days else "")
         return Build(now, rows, self._history.read_bytes(), earlier)
 
 
-def _read_row(html: Tag, measurement: Measurement) -> Shown:
+def _read_row(html: Tag, measurement: Measurement, summary: str) -> Shown:
     state = html.select(".kf-state")[0].get_text()
     (verdict,) = (verdict for verdict in VERDICTS if state.startswith(verdict))  # it may go on: "so far"
     number = html.select_one("data")
     text = " ".join(" ".join(cell.get_text(" ") for cell in html.select("td")).split())
-    days = re.search(r"(\d+) of \d+ days?", html.select("td")[-1].get_text())
+    days = re.search(r"(\d+) of (\d+) days?(?: checked)?(?:, (\d+) not known)?", summary)
+    if days and int(days[1]) + int(days[3] or 0) < int(days[2]):
+        assert "missed on" in text, "a bad day is only on the evidence page"
     good_days = int(days[1]) if days else None
-    if "every day" in text:
+    if "every day" in summary:
         good_days = len(measurement.list_days())
     is_exact = measurement.amount == format_value(measurement.value, measurement.measure.unit)
     return Shown(
@@ -182,6 +188,7 @@ def _read_row(html: Tag, measurement: Measurement) -> Shown:
         bounds=measurement.bounds,
         good_days=good_days,
         text=text,
+        days=summary,
         cell=re.sub(r"<[^>]+>", "", str(html.select("td")[1]).replace("<small>", "[").replace("</small>", "]")),
     )
 

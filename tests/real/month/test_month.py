@@ -102,7 +102,7 @@ def test_ordinary_month_has_the_true_verdict_unless_the_data_cannot_decide(site,
     usual = site.build(GOOD_MONTH, now).rows[row.measure]
     assert not [*rules.check_truth(row, event.month, build, usual), *rules.check_good_days(row, event.month, build)]
     if row.truth_in and shown.verdict == "Met":
-        unknown = re.search(r"(\d+) not known", shown.text)
+        unknown = re.search(r"(\d+) not known", shown.days)
         assert not (unknown and "availability" in row.measure and not event.month.power_cuts), shown.text
         unknown_days = int(unknown[1]) if unknown else 0
         assert shown.good_days + unknown_days >= rules.count_good_days(row, event.month, now), shown.text

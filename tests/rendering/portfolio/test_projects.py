@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from msgspec import structs
@@ -12,6 +13,7 @@ from kubefolio.claims import check_claims
 from kubefolio.config.settings import choose_texts
 from kubefolio.core.errors import KubefolioError, PageError
 from kubefolio.facts.base import Missing
+from kubefolio.facts.past import history
 from kubefolio.measures import CATALOGUE
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.base import World
@@ -19,11 +21,13 @@ from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.home import count_goals, list_apps, list_goals
 from kubefolio.rendering.portfolio.profile import (
     Profile,
+    Target,
     claim_targets,
     parse_profile,
     read_objectives,
 )
 from kubefolio.rendering.portfolio.projects import Part, Project, Status, parse_project, read_status
+from tests.model.reach import cluster
 from tests.scenarios import SITE, scenario
 from tests.scenarios.objects import found, workload
 
@@ -197,3 +201,33 @@ def test_expired_availability_is_hidden_and_reported() -> None:
 def test_a_project_whose_health_is_unknown_is_not_called_unhealthy() -> None:
     unknown = State("Not known", "quiet")
     assert Status((Part("web", "", unknown, ""), Part("db", "", unknown, ""))).state == unknown
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        {},
+        {"lead": "I run three machines."},
+        {"lead": "An sre in Valencia."},
+        {"says": "SRE in Valencia"},
+        {"lead": "I live in Valencia."},
+        {"lead": "I never misread a graph."},
+    ],
+)
+def test_the_home_page_names_the_role_and_the_town_once(words) -> None:
+    profile = Profile(role="SRE", location="Valencia, Spain", **words)
+    shown = re.findall(r"\w+", Portfolio(world(), profile, (), "My site").block("hero", "").lower())
+    assert shown.count("sre") == shown.count("valencia") == 1
+
+
+@pytest.mark.parametrize(("recorded", "unmeasured"), [({}, 0), ({"api.availability.30d": 0.5}, 1)])
+def test_a_tile_has_no_trend_and_only_says_not_measured_if_it_once_had_a_value(recorded, unmeasured) -> None:
+    facts = cluster()
+    profile = Profile(targets=(Target("nodes.total", "1"), Target("api.availability.30d")))
+    past = history.History(
+        [history.State(facts.observed_at - timedelta(days=1), measures={"nodes.total": 2, **recorded})]
+    )
+    here = World(facts, replace(SITE, past=past), claim_targets(profile, World(facts).measured, CATALOGUE))
+    tiles = Portfolio(here, profile, (), "My site").block("targets", "")
+    assert tiles.count(">not measured<") == unmeasured
+    assert "down from" not in tiles

@@ -51,6 +51,8 @@ class Objective:
     target: float = 0.999
     places: str = ""
     """In older snapshots: one series for each address that's down, by `instance`."""
+    has_own_target: bool = False
+    """Whether `measures.yml` sets the target."""
 
     @cached_property
     def uptime(self) -> Query:
@@ -181,7 +183,7 @@ def _build_measures(objective: Objective, days: int) -> tuple[Measure, Measure]:
     )
     budget = Measure(
         f"{objective.id}.error_budget.{days}d",
-        Message("{title}: error budget left, {days} days", title=title, days=days),
+        Message("{title}: allowed downtime left, {days} days", title=title, days=days),
         Message(
             "Error budget: the minutes of downtime left in {days} days before the target of {target}% is "
             "missed. Below zero, it's missed. If some time is unobserved, this is an upper bound.",

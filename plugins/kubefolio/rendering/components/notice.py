@@ -77,6 +77,8 @@ class Site:
     publisher: Publisher | None = None
     """Says which domains a page may name; None if it may name all."""
     labels: Labels = field(default_factory=Labels, compare=False)
+    untargeted: tuple[str, ...] = ()
+    """IDs of the objectives whose availability is shown without a target or a verdict."""
 
     @property
     def shows_audit(self) -> bool:

@@ -68,6 +68,11 @@ class Trends:
     def __init__(self, past: Iterable[State]) -> None:
         self._days = {datetime.combine(state.at, time(), UTC): state.measures or {} for state in past}
 
+    def has_record(self, taken: Measurement) -> bool:
+        """Return whether a measure had a value on any recorded day."""
+        id_ = parse_measure_name(taken.measure.id).in_cluster
+        return any(id_ in measures for measures in self._days.values())
+
     def find(self, taken: Measurement) -> tuple[str, Markup] | None:
         """Return the trend of a measure, like `up from 93.10% since 16 Aug`, and a sparkline of 90 days.
 

@@ -98,7 +98,8 @@ def render_overview(
     """Yield the files about several clusters: the overview, the evidence, and JSON files."""
     world = World(FactSet(), site, ledger, taken=measured)
     sums = {name: world.measured[name] for name in SUMS if name in world.measured}
-    pages = (build_overview(fleet, worlds, world.measured), *evidence(world, CLUSTERS))
+    pasts = {cluster.name: cluster.past for cluster in fleet}
+    pages = (build_overview(fleet, worlds, world.measured), *evidence(world, CLUSTERS, pasts))
     for page in pages:
         if site.places.has(page.address):
             notices, as_of = frame_page(fleet, site, page.address)

@@ -123,6 +123,7 @@ class Portfolio:
             "hero",
             profile=profile,
             name=self.name,
+            role=profile.describe_role(),
             available=profile.availability(self.today),
             photo=self.link(profile.photo.file if profile.photo else "", page),
             cv=self.link_cv(page),

@@ -68,7 +68,7 @@ class Goal:
     target: str
     evidence: str
     trend: str
-    """Like `up from 93.10% since 16 Aug`; empty if it never changed."""
+    """Like `up from 93.10% since 16 Aug`; empty if it never changed. Our own tile doesn't show it."""
     why: str
     """Text of the link to an explanation; empty if there is none."""
     link: str
@@ -80,7 +80,7 @@ class Goal:
 
 
 def list_goals(world: World, profile: Profile, page: str, find: FindPage) -> tuple[Goal, ...]:
-    """Return the first targets that this cluster can measure."""
+    """Return the first targets that this cluster can measure, or once could."""
     verdicts = {verdict.claim.measure: verdict for verdict in world.verdicts if verdict.claim.is_target}
     goals = []
     for target in profile.targets:
@@ -89,7 +89,7 @@ def list_goals(world: World, profile: Profile, page: str, find: FindPage) -> tup
         if verdict is None:
             continue
         goal = _goal(world, target, verdict, page, find)
-        if not is_unavailable(goal.taken.value):
+        if not is_unavailable(goal.taken.value) or world.trends.has_record(goal.taken):
             goals.append(goal)
     return tuple(goals[:MAX_TARGETS])
 

@@ -206,6 +206,8 @@ def say_day(day: date, *, weekday: bool = True) -> str:
 
 def _format_budget(world: World, objective: Objective, day: date) -> str:
     """Return the downtime and the error budget of the last 30 days; empty if the incident is older."""
+    if objective.id in world.site.untargeted:
+        return ""
     window = attempt(lambda: read_window(world.facts, objective, 30))
     if isinstance(window, Missing) or day < (window.end - timedelta(days=window.days)).date():
         return ""

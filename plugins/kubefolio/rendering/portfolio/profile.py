@@ -144,6 +144,16 @@ class Profile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         if self.available and not self.availability(today):
             yield f"{PLUGIN}: available: ended on {self.available.until}. Set a new date, or remove it"
 
+    def describe_role(self) -> str:
+        """Return the role and the location for the home page; empty if the headline or the lead names the role."""
+        if not self.role or self._mentions(self.role):
+            return ""
+        town = self.location.partition(",")[0]
+        return f"{self.role}, {self.location}" if town and not self._mentions(town) else self.role
+
+    def _mentions(self, words: str) -> bool:
+        return bool(re.search(rf"(?<!\w){re.escape(words)}(?!\w)", f"{self.says} {self.lead}", re.IGNORECASE))
+
     def availability(self, today: date) -> Available | None:
         """Return what the owner is available for, or None after its last day."""
         available = self.available
@@ -165,6 +175,14 @@ def read_objectives(profile: Profile) -> dict[str, float]:
         if is_availability and target.target and not application:
             objectives[name] = float(parse_amount(target.target.removeprefix(">=").strip(), "ratio"))
     return objectives
+
+
+def list_untargeted(profile: Profile, catalogue: Catalogue) -> tuple[str, ...]:
+    """Return the IDs of the objectives for which the owner chose no target."""
+    names = (parse_measure_name(target.measure) for target in profile.targets)
+    chosen = {name.id.partition(".")[0] for name in names if not name.application}
+    chosen.update(objective.id for objective in catalogue.objectives if objective.has_own_target)
+    return tuple(objective.id for objective in catalogue.objectives if objective.id not in chosen)
 
 
 def _qualify(measure: str, cluster: str, measured: Mapping[str, Measurement]) -> str:

@@ -155,7 +155,8 @@ def _colour(world: World, taken: Measurement) -> str:
     if isinstance(taken.value, Missing):
         return "lightgrey"
     for objective in world.site.catalogue.objectives:
-        if parse_measure_name(taken.measure.id).id.startswith(f"{objective.id}.availability."):
+        has_target = objective.id not in world.site.untargeted
+        if has_target and parse_measure_name(taken.measure.id).id.startswith(f"{objective.id}.availability."):
             return {True: "brightgreen", False: "red", None: "lightgrey"}[objective.is_met(taken)]
     return "blue"
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 from itertools import chain
@@ -14,6 +14,8 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.past.history import History
 from kubefolio.measures import Measurement
 from kubefolio.privacy.gate import SIGNATURE
 from kubefolio.rendering.components.diagnosis import hide_diagnosis
@@ -23,6 +25,7 @@ from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import anchor, format_target, is_unavailable, list_sources, word_verdict
 from kubefolio.rendering.pages.base import File, Page, World, list_as_json
 from kubefolio.rendering.pages.parts import Link
+from kubefolio.rendering.result_days import read_days
 
 
 @frozen
@@ -45,6 +48,8 @@ class Proof:
     """What the value counts, unless the title says so."""
     reason: str = ""
     """Why its value doesn't decide the verdict."""
+    days: str = ""
+    """On how many days a result reached its target."""
 
 
 @frozen
@@ -59,10 +64,10 @@ class EvidenceView:
     """Whether the site has only the results that the owner chose."""
 
 
-def build_pages(world: World, overview: str = "") -> tuple[Page, ...]:
-    """Return the page; with several clusters, the one about all of them links to their `overview`."""
+def build_pages(world: World, overview: str = "", pasts: Mapping[str, History] | None = None) -> tuple[Page, ...]:
+    """Return the page; with several clusters, the one about all of them has their `overview` and their `pasts`."""
     view = EvidenceView(
-        proofs=tuple(_list_proofs(world)),
+        proofs=tuple(_list_proofs(world, pasts or {})),
         read_at=world.checked_at,
         further=_list_further_pages(overview),
         signed=SIGNATURE in (world.site.exceptions or ()),
@@ -82,23 +87,26 @@ def _list_further_pages(overview: str) -> list[Link]:
     ]
 
 
-def _list_proofs(world: World) -> Iterator[Proof]:
+def _list_proofs(world: World, pasts: Mapping[str, History]) -> Iterator[Proof]:
     """Yield targets, then claims and results as the owner ordered them, then the other measures on their pages."""
-    verdicts = [verdict for verdict in world.verdicts if not _is_unavailable_target(verdict)]
+    verdicts = [verdict for verdict in world.verdicts if not _is_unavailable_target(world, verdict)]
     verdicts.sort(key=lambda verdict: not verdict.claim.is_target)
     for verdict in verdicts:
-        yield _prove_claim(world, verdict)
+        yield _prove_claim(world, verdict, pasts)
     judged = {verdict.claim.id for verdict in verdicts}
     for name in world.site.shown:
         if name in world.measured and name not in judged:
             yield _prove_measure(world, world.measured[name])
 
 
-def _is_unavailable_target(verdict: Verdict) -> bool:
-    return verdict.claim.is_target and verdict.taken is not None and is_unavailable(verdict.taken.value)
+def _is_unavailable_target(world: World, verdict: Verdict) -> bool:
+    taken = verdict.taken
+    if not (verdict.claim.is_target and taken):
+        return False
+    return is_unavailable(taken.value) and not world.trends.has_record(taken)
 
 
-def _prove_claim(world: World, verdict: Verdict) -> Proof:
+def _prove_claim(world: World, verdict: Verdict, pasts: Mapping[str, History]) -> Proof:
     claim = verdict.claim
     state = word_verdict(verdict)
     if verdict.taken is None:
@@ -106,6 +114,8 @@ def _prove_claim(world: World, verdict: Verdict) -> Proof:
     measured = _prove_measure(world, verdict.taken)
     reason = tr_known(verdict.reason)
     is_missing = isinstance(verdict.taken.value, Missing)
+    past = pasts.get(parse_measure_name(verdict.taken.measure.id).cluster, world.site.past)
+    days = read_days(verdict, past) if claim.is_result else None
     return replace(
         measured,
         id=anchor(claim.id),
@@ -115,6 +125,7 @@ def _prove_claim(world: World, verdict: Verdict) -> Proof:
         target=format_target(verdict),
         how=(reason or measured.how) if is_missing else measured.how,
         reason="" if is_missing else reason,
+        days=days.summary if days else "",
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import timedelta
 from typing import NamedTuple
 
@@ -45,6 +45,7 @@ class Budget:
     bar: Markup | Missing
     share: str = ""
     target: str = ""
+    """Empty if there's none. `bar` then has the downtime in words."""
     verdict: Tone = "quiet"
     left: str = ""
     """The least that is left of the budget, or by which it was missed."""
@@ -61,11 +62,15 @@ class _Span(NamedTuple):
     label: str
 
 
-def summarise_budgets(windows: Windows, availabilities: Availabilities) -> str:
+def summarise_budgets(windows: Windows, availabilities: Availabilities, untargeted: Collection[str] = ()) -> str:
     """Return the page's heading: a missed target, else one that's in doubt, else the most used error budget."""
     measured = {objective: window for objective, window in windows.items() if isinstance(window, Window)}
     if not measured or any(availability.is_incomplete for availability in availabilities.values()):
         return tr("Reliability")
+    if all(objective.id in untargeted for objective in measured):
+        lowest = min(measured, key=lambda objective: measured[objective].share)
+        return tr("{title}: uptime {share}", title=tr_known(lowest.title), share=availabilities[lowest].text)
+    measured = {objective: window for objective, window in measured.items() if objective.id not in untargeted}
 
     def rank(objective: Objective) -> tuple[int, float]:
         window = measured[objective]
@@ -97,7 +102,10 @@ def _summarise_window(objective: Objective, window: Window, availability: Measur
 
 
 def list_budgets(
-    windows: Windows, outages: Mapping[Objective, Sequence[Outage]], availabilities: Availabilities
+    windows: Windows,
+    outages: Mapping[Objective, Sequence[Outage]],
+    availabilities: Availabilities,
+    untargeted: Collection[str] = (),
 ) -> Iterator[Budget]:
     """Yield the downtime and the error budget of each objective, drawn to one scale."""
     scale = _choose_scale(windows)
@@ -107,6 +115,10 @@ def list_budgets(
             yield Budget(title, window)
             continue
         availability = availabilities[objective]
+        if objective.id in untargeted:
+            down = trn("{count} minute down", "{count} minutes down", window.shown_down_min)
+            yield Budget(title, encode(down), share=availability.text, note=availability.note)
+            continue
         is_met = objective.is_met(availability)
         left_min = window.shown_budget_min - window.shown_down_min
         yield Budget(

@@ -88,10 +88,10 @@ def _build_view(world: World) -> ReliabilityView:
     unread = queries if isinstance(queries, Missing) else None
     has_metrics = world.site.places.has(METRICS)
     return ReliabilityView(
-        title=summarise_budgets(windows, availabilities),
+        title=summarise_budgets(windows, availabilities, world.site.untargeted),
         observed_at=world.facts.queries.origin.observed_at or world.observed_at,
         unread=unread,
-        budgets=() if unread else tuple(list_budgets(windows, outages, availabilities)),
+        budgets=() if unread else tuple(list_budgets(windows, outages, availabilities, world.site.untargeted)),
         days_title=f"{watched}: {summarise_days(all_days)}",
         months=[draw_months(objective, days[objective], outages[objective]) for objective in days if days[objective]],
         incidents=incidents[:MAX_INCIDENTS],
