@@ -188,6 +188,10 @@ class World:
             named.setdefault(application.short_name, named[application.name])
         return named
 
+    def shorten(self, name: str) -> str:
+        """Return what pages call the application with this full name. Any other name stays as it is."""
+        return next((each.short_name for each in self.by_name.get(name, ()) if each.name == name), name)
+
     @cached_property
     def successors(self) -> Mapping[str, list[Application]]:
         """Applications by those former names that none has any more."""

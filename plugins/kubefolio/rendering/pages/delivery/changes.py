@@ -133,13 +133,15 @@ def draw_upgrades(world: World) -> Upgrades | None:
     hit = [upgrade for upgrade in upgrades if upgrade.is_hit][:MAX_UPGRADES]
     return Upgrades(
         heading=join_known(heading, _count_outages(world)),
-        with_outage="; ".join(f"{upgrade.name} {upgrade.after}, {format_day(upgrade.at, now)}" for upgrade in hit),
+        with_outage="; ".join(
+            f"{world.shorten(upgrade.name)} {upgrade.after}, {format_day(upgrade.at, now)}" for upgrade in hit
+        ),
         days=(now - begin).days + 1,
         recorded_path=_draw_days({(state.at - begin).days for state in past}),
         marks=tuple(_draw_marks(upgrades, begin)),
         first_day=first_day,
         last_day=format_day(now, now),
-        lines=[_describe_upgrade(upgrade, now) for upgrade in upgrades[:MAX_UPGRADES]],
+        lines=[_describe_upgrade(world, upgrade, now) for upgrade in upgrades[:MAX_UPGRADES]],
     )
 
 
@@ -167,8 +169,8 @@ def _draw_marks(upgrades: Sequence[Change], begin: datetime) -> Iterator[Upgrade
             yield UpgradeMarks(bool(outcome), path)
 
 
-def _describe_upgrade(upgrade: Change, now: datetime) -> Line:
-    return Line(_format_date(upgrade.at, now), upgrade.name, f"{upgrade.before} → {upgrade.after}")
+def _describe_upgrade(world: World, upgrade: Change, now: datetime) -> Line:
+    return Line(_format_date(upgrade.at, now), world.shorten(upgrade.name), f"{upgrade.before} → {upgrade.after}")
 
 
 def _format_date(time: datetime, now: datetime) -> Markup:
@@ -184,7 +186,7 @@ def list_added_and_removed(world: World) -> tuple[Line, ...]:
         real = _drop_disclosures(world, list(group))
         may_be_renamed = len({change.kind for change in real}) > 1  # the history has only names
         for change in real:
-            name = change.name if change.name in world.by_name else if_public(change.name)
+            name = world.shorten(change.name) if change.name in world.by_name else if_public(change.name)
             word = tr("added") if change.kind == "added" else tr("removed")
             note = tr("{change} or renamed", change=word) if may_be_renamed else word
             lines.append(Line(_format_date(at, past[-1].at), name or tr("A private application"), note))

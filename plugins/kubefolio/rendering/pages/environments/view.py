@@ -85,7 +85,6 @@ def build_pages(world: World) -> tuple[Page, ...]:
 
 def _build_view(world: World, applications: Sequence[ApplicationVersions], columns: Columns) -> EnvironmentsView:
     links = {name: relative(ENVIRONMENTS, world.application_pages[named[-1]]) for name, named in world.by_name.items()}
-    short_names = {each.name: each.short_name for each in world.application_pages}
     differing: dict[Progress, list[Row]] = {"waiting": [], "ahead": [], "unordered": [], "tried": [], "absent": []}
     same = []
     unnamed = []
@@ -95,7 +94,7 @@ def _build_view(world: World, applications: Sequence[ApplicationVersions], colum
             continue
         comparison = Comparison(application, columns)
         link = links.get(application.name, "")
-        name = short_names.get(application.name, application.name)
+        name = world.shorten(application.name)
         if comparison.progress != "same":
             row = Row(name, link, list(comparison.list_cells()), comparison.explain(world.observed_at))
             differing[comparison.progress].append(row)
