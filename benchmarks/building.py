@@ -105,11 +105,13 @@ def hold_building(report: Report, built: dict[int, Built]) -> None:
     if HUGE in built:
         huge = built[HUGE].costs[OURS]
         what = f"Build {HUGE:,} applications"
-        report.compare(
-            Comparison(f"{what}: CPU", f"our {LARGE:,}", 1000, huge.cpu_s, ours.cpu_s),
-            Comparison(f"{what}: memory", f"our {LARGE:,}", 1000, huge.memory_mb, ours.memory_mb, "MB"),
+        report.add_cost(f"{what}: CPU", huge.cpu_s, "s")
+        report.add_cost(f"{what}: memory", huge.memory_mb, "MB")
+        report.hold(
+            share(f"{what}: CPU, against our {LARGE:,}", 1000, huge.cpu_s, ours.cpu_s),
+            share(f"{what}: memory, against our {LARGE:,}", 1000, huge.memory_mb, ours.memory_mb),
+            Line(f"{what}: memory", 900, huge.memory_mb, "MB"),
         )
-        report.hold(Line(f"{what}: memory", 900, huge.memory_mb, "MB"))
 
 
 def _compare_times(built: Built) -> Iterator[Comparison]:

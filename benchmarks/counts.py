@@ -87,7 +87,7 @@ def main() -> None:
     """Record new counts, and print how each has changed."""
     record = json.loads(RECORD.read_text("utf-8"))
     if differences := list_differences(record["python"]):  # CI would skip counts from another environment
-        sys.exit(f"Nothing was recorded: {'; '.join(differences)}. See 'The cost of a build' in CONTRIBUTING.md")
+        sys.exit(f"Nothing was recorded: {'; '.join(differences)}. See 'The cost of a build' in the manual")
     counts = count_costs()
     for name, count in counts.items():
         before = record["counts"].get(name, count)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import platform
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
@@ -14,11 +14,11 @@ from benchmarks.figures import Figure
 
 HEAD = "| | Rounds | CPU, s | Wall, s | Memory, MB | CPU compared |\n|---|---:|---:|---:|---:|---:|"
 TARGETS = "| | Target | Measured | Verdict |\n|---|---:|---:|---|"
-COMPARISONS = "| Task | kubefolio | Compared with | Its cost | Ratio |\n|---|---:|---|---:|---:|"
 PAGE = Path(__file__).parents[1] / "guide/docs/benchmarks.md"
 TARGETS_PAGE = PAGE.parent / "contributing/measuring-speed.md"
 BEGIN = "<!-- measured: begin -->"
 END = "<!-- measured: end -->"
+_LINK = "see [Benchmarks](../benchmarks.md)"
 
 
 @dataclass(frozen=True)
@@ -57,10 +57,9 @@ class Line:
         is_noise_unknown = isinstance(self.measured, Figure) and len(self.measured.values) == 1
         return f"{word} in a single run" if is_noise_unknown else word
 
-    @property
-    def row(self) -> str:
-        """Return the row of the table."""
-        measured = self.figure.show(self.unit, 0 if self.unit in ("MB", "queries") else 1)
+    def format_row(self, link: str = "") -> str:
+        """Return the row of the table. A link takes the place of a figure that another page has."""
+        measured = link or self.figure.show(self.unit, 0 if self.unit in ("MB", "queries") else 1)
         if self.aim is None:
             return f"| {self.what} | | {measured} | |"
         return f"| {self.what} | {self.aim:,g} {self.unit} | {measured} | {self.verdict} |"
@@ -78,7 +77,7 @@ class Comparison:
     what: str
     instead: str
     aim: float | None
-    """In percent. None for a ratio that's published without a target."""
+    """In percent. None if the ratio has no target."""
     ours: Figure
     theirs: Figure
     unit: str = "s"
@@ -88,21 +87,14 @@ class Comparison:
         """Return the target."""
         return share(f"{self.what}, against {self.instead}", self.aim, self.ours, self.theirs)
 
-    @property
-    def row(self) -> str:
-        """Return the row of the guide's table."""
-        digits = 1 if self.unit == "s" else 0
-        ours, theirs = (cost.show(self.unit, digits) for cost in (self.ours, self.theirs))
-        ratio = self.line.figure.show("%", 0)
-        return f"| {self.what} | {ours} | {self.instead} | {theirs} | {ratio} |"
-
 
 @dataclass
 class Report:
     """The results, printed as they come."""
 
     lines: list[Line] = field(default_factory=list)
-    comparisons: list[Comparison] = field(default_factory=list)
+    costs: dict[str, dict[str, str]] = field(default_factory=dict)
+    """The cells of the users' tables, by task and tool."""
     loads: list[float] = field(default_factory=lambda: [os.getloadavg()[0]])
     """The machine's load at the start, and after each table."""
 
@@ -124,25 +116,45 @@ class Report:
     def hold(self, *lines: Line) -> None:
         """Add and print targets."""
         self.lines.extend(lines)
-        print(*(line.row for line in lines), sep="\n", end="\n\n", flush=True)
+        print(*(line.format_row() for line in lines), sep="\n", end="\n\n", flush=True)
+
+    def add_cost(self, task: str, cost: Figure, unit: str, tool: str = "kubefolio") -> None:
+        """Add a cell to the users' tables."""
+        self.costs.setdefault(task, {})[tool] = cost.show(unit, 1 if unit == "s" else 0)
 
     def compare(self, *comparisons: Comparison) -> None:
         """Add rows to the users' table, and their targets. Comparisons with earlier releases don't belong there."""
-        self.comparisons.extend(comparisons)
+        for comparison in comparisons:
+            self.add_cost(comparison.what, comparison.ours, comparison.unit)
+            self.add_cost(comparison.what, comparison.theirs, comparison.unit, comparison.instead)
         self.hold(*(comparison.line for comparison in comparisons))
 
     def sum_up(self) -> None:
         """Print the comparisons with their costs, and all targets again."""
-        if rows := [comparison.row for comparison in self.comparisons]:
-            self.say("\n".join(["### Comparisons\n", COMPARISONS, *rows, ""]))
-        self.say("\n".join(["### Targets\n", TARGETS, *(line.row for line in self.lines), "", self._describe()]))
+        for table in self._list_tables():
+            self.say(f"{table}\n")
+        rows = [line.format_row() for line in self.lines]
+        self.say("\n".join(["### Targets\n", TARGETS, *rows, "", self._describe()]))
 
     def write(self, page: Path = PAGE, targets_page: Path = TARGETS_PAGE) -> None:
-        """Write the comparisons into the users' page, and the targets into the contributors' page."""
-        comparisons = [comparison.row for comparison in self.comparisons]
-        targets = [line.row for line in self.lines if line.aim is not None]
-        _fill(page, "\n".join([COMPARISONS, *comparisons, "", self._describe()]))
-        _fill(targets_page, "\n".join([TARGETS, *targets]))
+        """Write the costs into the users' page, and the targets into the contributors' page."""
+        targets = [line for line in self.lines if line.aim is not None]
+        rows = [line.format_row(_LINK if line.what in self.costs else "") for line in targets]
+        _fill(page, "\n\n".join([*self._list_tables(), self._describe()]))
+        _fill(targets_page, "\n".join([TARGETS, *rows]))
+
+    def _list_tables(self) -> Iterator[str]:
+        """Yield a table for each verb, such as "Build", with a row for each task and a column for each tool."""
+        by_verb: dict[str, list[str]] = {}
+        for task in self.costs:
+            by_verb.setdefault(task.split()[0], []).append(task)
+        for tasks in by_verb.values():
+            tools = dict.fromkeys(tool for task in tasks for tool in self.costs[task])
+            rows = [f"| Task | {' | '.join(tools)} |", "|---|" + "---:|" * len(tools)]
+            for task in tasks:
+                cells = [self.costs[task].get(tool, "") for tool in tools]
+                rows.append(f"| {task} | {' | '.join(cells)} |")
+            yield "\n".join(rows)
 
     def _describe(self) -> str:
         """Return the machine and the day in a sentence."""

@@ -93,12 +93,35 @@ def test_users_get_costs_with_spreads_and_contributors_get_the_targets(tmp_path)
     report.hold(Line("Large page", 10, 12, "kB"))
     report.write(*pages)
     users, contributors = (page.read_text() for page in pages)
-    assert "| Build | 3.0 s (2.8 to 3.2) | MkDocs | 2.0 s (2.0 to 2.0) | 150 % (140 to 160) |\n" in users
+    assert "| Build | 3.0 s (2.8 to 3.2) | 2.0 s (2.0 to 2.0) | 3.0 s (2.8 to 3.2) |\n" in users
     assert "| Build, against MkDocs | 120 % | 150.0 % (140.0 to 160.0) | **missed** |" in contributors
     assert "| Large page | 10 kB | 12.0 kB | **missed** |" in contributors
     words = ("Before", "stale", "Zensical", "missed", "After")
     assert [word for word in words if word in users] == ["Before", "Zensical", "After"]
     assert [word for word in words if word in contributors] == ["Before", "missed", "After"]
+
+
+def test_each_cost_is_published_once_in_its_tools_column(tmp_path):
+    pages = [tmp_path / "users.md", tmp_path / "contributors.md"]
+    for page in pages:
+        page.write_text(BEGIN + END)
+    report = Report()
+    report.compare(
+        Comparison("Build 30", "MkDocs", None, Figure((1,)), Figure((2,))),
+        Comparison("Read 30", "kubectl", None, Figure((3,)), Figure((4,))),
+        Comparison("Build 100", "Zensical", None, Figure((5,)), Figure((6,))),
+    )
+    report.hold(Line("Build 100", 4, 5, "s"))
+    report.write(*pages)
+    users, contributors = (page.read_text() for page in pages)
+    assert [line for line in users.splitlines() if line.startswith("| ")] == [
+        "| Task | kubefolio | MkDocs | Zensical |",
+        "| Build 30 | 1.0 s | 2.0 s |  |",
+        "| Build 100 | 5.0 s |  | 6.0 s |",
+        "| Task | kubefolio | kubectl |",
+        "| Read 30 | 3.0 s | 4.0 s |",
+    ]
+    assert "| Build 100 | 4 s | see [Benchmarks](../benchmarks.md) | **missed** |" in contributors
 
 
 def test_a_failed_command_stops_the_benchmark_with_its_message():
