@@ -89,9 +89,10 @@ def _list_options(context: click.Context) -> Iterator[str]:
 def list_rules() -> Iterator[str]:
     """Yield the page of the checks."""
     text = (
-        "Every application gets these checks, unless you [change them](../how-to/change-the-checks.md). A check"
-        " that doesn't apply to an application, or whose data couldn't be read, counts as neither passed nor "
-        "failed. [Protections](protections.md#pods) covers special cases, such as pods that operators create, "
+        "Every application gets these checks, unless you "
+        "[change them](../how-to/add-your-own-measures.md#change-the-checks). "
+        "A check that doesn't apply to an application, or whose data couldn't be read, counts as neither passed nor "
+        "failed. [Protections](backups.md#pods) covers special cases, such as pods that operators create, "
         "Calico and Istio."
     )
     yield from head("Checks", "What each check looks at, why it matters, and how to pass it.", text)
@@ -116,8 +117,8 @@ def list_statements() -> Iterator[str]:
     text = (
         "The Checks page lists protections for the whole cluster, such as backups and mutual TLS. kubefolio "
         "only says that a protection works if the cluster has shown it working: a policy, a label or a schedule"
-        " alone isn't enough. [Exposure](exposure.md), [health](health.md) and [uptime](uptime.md) have their "
-        "own rules."
+        " alone isn't enough. [Exposure](exposure.md), [health](applications.md#health) and "
+        "[uptime](uptime.md) have their own rules."
     )
     yield from head(
         "Required evidence", "What kubefolio says about security, storage, availability and delivery.", text
@@ -193,13 +194,13 @@ _TOPIC_BY_PREFIX = {prefix: topic for topic, prefixes in _TOPICS.items() for pre
 _LONGER_WINDOWS = ("90d", "365d")
 _RULE_PAGES = {
     ("api.", "probes."): "uptime.md",
-    ("traffic.",): "traffic.md",
+    ("traffic.",): "uptime.md#traffic",
     ("backups.",): "backups.md#results",
     ("databases.availability",): "backups.md#results",
     ("cpu.usage", "memory.usage"): "resource-usage.md#nodes-and-totals",
     ("disk.usage",): "resource-usage.md#disks-and-volumes",
-    ("failure.",): "node-failures.md",
-    ("gitops.share", "gitops.owned", "gitops.unmanaged"): "protections.md#manual-changes",
+    ("failure.",): "dependencies.md#node-failures",
+    ("gitops.share", "gitops.owned", "gitops.unmanaged"): "backups.md#manual-changes",
 }
 """The pages that have the rules of measures, by how the measures' names begin."""
 
@@ -209,7 +210,7 @@ def list_measures() -> Iterator[str]:
     text = (
         "A measure is a number that kubefolio reads from your cluster, Git or Prometheus. "
         "Use its name in [claims](../how-to/check-your-claims.md), "
-        "in `measure()` and for [badges](../how-to/add-badges.md). "
+        "in `measure()` and for [badges](../how-to/keep-your-readme-true.md#add-badges). "
         "You can [add your own](../how-to/add-your-own-measures.md). "
         "A measure marked with `@` can be limited to one application, as in `pods.restarts@immich`. "
         "An application's version is `version@immich`."
@@ -275,7 +276,7 @@ def on_config(config: MkDocsConfig) -> MkDocsConfig:
 
 def on_page_markdown(markdown: str, **_: object) -> str:
     """Name the project's repository and version."""
-    return markdown.replace(PLACEHOLDER, urlsplit(ADDRESS).path.strip("/")).replace("v1.5.0", f"v{ABOUT['Version']}")
+    return markdown.replace(PLACEHOLDER, urlsplit(ADDRESS).path.strip("/")).replace("v1.6.0", f"v{ABOUT['Version']}")
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:

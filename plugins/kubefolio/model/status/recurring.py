@@ -24,7 +24,10 @@ _STEP = re.compile(r"[*?](?:/(\d{1,2}))?")
 
 
 def is_in_crash_loop(pod: Pod, now: datetime | None) -> bool:
-    """Return whether a container is between two crashes: its last run was short, and this one isn't clearly longer."""
+    """Return whether a container is between two crashes: its last run was short, and this one isn't clearly longer.
+
+    A short run failed within an hour, or exited normally within `_RECOVERY`.
+    """
     stop = pod.last_stop
     if stop is None or isinstance(stop.restarts, Missing) or stop.restarts < _REPEATS:
         return False
@@ -38,7 +41,10 @@ def is_in_crash_loop(pod: Pod, now: datetime | None) -> bool:
 
 
 def is_evicted_repeatedly(pods: Sequence[Pod], now: datetime | None) -> bool:
-    """Return whether a workload's pods were evicted again and again in a day, and the newest hasn't outlasted them."""
+    """Return whether a workload's pods were evicted again and again in a day, and the newest hasn't outlasted them.
+
+    That takes two more evicted pods than current ones. The newest pod must last twice as long, plus `_RECOVERY`.
+    """
     current = [pod for pod in pods if not pod.is_finished]
     owners = {pod.owner for pod in current}  # an update may have removed the cause
     evicted = [pod for pod in pods if pod.reason == "Evicted" and pod.owner in owners]

@@ -128,7 +128,10 @@ def add_growth(parts: Collection[Growth]) -> Growth | None:
 
 
 def close_gaps(timeline: Timeline, asked: range, grow: Grow) -> Timeline:
-    """Return a timeline whose gaps among the asked minutes are filled, as far as the requests in them show."""
+    """Return a timeline whose gaps among the asked minutes are filled, as far as the requests in them show.
+
+    A long gap is filled in proportion to its usual traffic: half the requests fill half of the gap.
+    """
     spans = clip(timeline, asked.start, asked.stop)
     gaps = list(list_gaps(spans, spans[0].start, spans[-1].end)) if spans else []
     filled = []

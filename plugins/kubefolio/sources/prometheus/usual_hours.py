@@ -38,7 +38,10 @@ class UsualHours:
         self._doubtful = combine([all_failed, tuple(Span(gap.start, gap.stop, 0) for gap in gaps)], min)
 
     def find_rates(self, account: Hashable, hosts: Collection[str], day: date) -> tuple[float, float] | None:
-        """Return `Tally.outage_rates` for an account with these hosts, or raise QueryError."""
+        """Return `Tally.outage_rates` for an account with these hosts, or raise QueryError.
+
+        The bounds are the lower and the upper quartile of the compared days.
+        """
         outages = [self._off, *(self._hosts.get(host, ()) for host in hosts)]
         quartiles = []
         for timelines in (outages, [*outages, self._doubtful]):
