@@ -1,7 +1,7 @@
 """The tools that kubefolio understands: one module each, which says what to read and what it shows.
 
 Permissions, unread resources, orphans, the routes found in Git and a page of the guide follow from this registry.
-CONTRIBUTING.md shows how to add a tool.
+guide/docs/contributing/add-a-tool.md shows how to add a tool.
 """
 
 from importlib import import_module
