@@ -157,6 +157,13 @@ fuzz: .venv/test ## fuzz our parsers, masks and labels with atheris, within 1 GB
 screenshots: .venv/test build ## take a picture of every type of page, three widths, light and dark
 	$(BIN)/python -m tools.screenshots site .cache/screenshots
 
+.PHONY: pictures outputs
+pictures: .venv/test servers ## make the pictures of the manual and the README again (ONLY="home runbook": only those)
+	$(BIN)/python -m tools.pictures $(ONLY)
+
+outputs: .venv/test basic-servers ## run the manual's commands, and correct their output in its pages (ONLY=upgrade: one page)
+	$(BIN)/python -m pytest --update-golden tests/manual/test_commands.py -k '$(ONLY)'
+
 lighthouse: .venv/test servers ## measure every kind of page as a phone sees it, on an idle machine (PAGES="home cv": only those)
 	$(BIN)/npm install --silent --no-audit --no-fund --prefix .cache/npm lighthouse@12
 	$(BIN)/python -m tools.lighthouse .cache/lighthouse $(PAGES)

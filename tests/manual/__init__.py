@@ -1,0 +1,1 @@
+"""The manual's commands, typed on a computer that reaches the example cluster."""

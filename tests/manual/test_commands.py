@@ -1,0 +1,34 @@
+"""Commands print what the manual shows. `make outputs` corrects the pages."""
+
+import pytest
+
+from tests.manual.computer import running_computer
+from tests.manual.replay import GUIDE, is_excerpt, replay
+
+PAGES = [page for page in sorted(GUIDE.rglob("*.md")) if "```console\n" in page.read_text("utf-8")]
+
+
+@pytest.fixture(scope="module")
+def computer(tmp_path_factory):
+    with running_computer(tmp_path_factory.mktemp("computer"), days=2) as shell:
+        yield shell
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+def test_commands_print_what_the_page_shows(page, computer, tmp_path, update_golden):
+    text = page.read_text("utf-8")
+    assert " ```console" not in text, "an indented block wouldn't be run"
+    replayed = replay(text, computer.copy_to(tmp_path / "home"))
+    if update_golden and replayed != text:
+        page.write_text(replayed, "utf-8")
+    assert page.read_text("utf-8") == replayed, "run: make outputs"
+
+
+@pytest.mark.parametrize(
+    ("shown", "is_true"),
+    [("a\nb\nc", True), ("…\nb\n…", True), ("a\nc", False), ("a\nb", False), ("…\nd", False), ("", False)],
+)
+def test_only_marked_cuts_are_allowed(shown, is_true):
+    assert is_excerpt(shown, "a\nb\nc") == is_true
