@@ -100,7 +100,7 @@ def test_every_value_of_the_chart_exists(release):
 
 
 def test_the_guide_names_every_old_form():
-    guide = (ROOT / "guide/docs/reference/older-releases.md").read_text("utf-8")
+    guide = (ROOT / "guide/docs/reference/upgrade-notes.md").read_text("utf-8")
     names = [*options.OLD_PLUGINS, *options.RENAMED, *options.SOURCE_VARIABLES, *OLD_BLOCKS]
     names += [*arguments.OLD_COMMANDS, *arguments.RENAMED_FLAGS]
     names += [path.rpartition(".")[2] for path in options.IGNORED]

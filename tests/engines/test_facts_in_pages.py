@@ -15,6 +15,7 @@ from tests.engines.sites import SmallSite
 
 pytestmark = pytest.mark.slow
 
+REFERENCE = (Path(__file__).parents[2] / "guide/docs/reference/blocks-and-macros.md").read_text("utf-8")
 GUIDE = (Path(__file__).parents[2] / "guide/docs/how-to/use-cluster-data-in-your-pages.md").read_text("utf-8")
 ODD = "<b>*odd*</b> [os]"
 ODD_PAGE = """
@@ -65,7 +66,9 @@ def write_site(folder, engine, kernel=ODD):
 def site(request, tmp_path_factory):
     site = write_site(tmp_path_factory.mktemp("facts"), request.param)
     examples = re.findall(r"```jinja\n(.*?)```", GUIDE, re.DOTALL)
-    for name, fields in re.findall(r"\| `(facts\.\w+)` \| (.*) \|", GUIDE):
+    lists = re.findall(r"\| `(facts\.\w+)` \| (.*) \|", REFERENCE)
+    assert lists
+    for name, fields in lists:
         examples += [f"{{{{ {name}[0].{field} is defined or mistake }}}}" for field in re.findall("`(.*?)`", fields)]
     site.write("docs/deep/examples.md", "\n".join(examples))
     site.write("main.py", re.search(r"```python\n(.*?)```", GUIDE, re.DOTALL)[1])

@@ -115,7 +115,7 @@ def test_links_lead_to_the_same_places_from_a_post_and_its_excerpt(site, address
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 def test_an_alert_and_a_footnote_can_be_translated_as_the_guide_says(tmp_path, engine):
-    guide = (Path(__file__).parents[2] / "guide/docs/reference/portfolio-pages.md").read_text("utf-8")
+    guide = (Path(__file__).parents[2] / "guide/docs/reference/blocks-and-macros.md").read_text("utf-8")
     footnotes = re.search(r"  - footnotes:\n.*\n", guide)[0]
     alert = re.search(r"`(> \[!NOTE\] .+?)`", guide)[1]
     site = SmallSite(tmp_path, engine)

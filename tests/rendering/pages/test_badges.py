@@ -25,7 +25,7 @@ from tests.scenarios import BUILDERS, SHARES_HOSTILE, SITE, scenario
 pytestmark = SHARES_HOSTILE
 
 STYLED = "{0}.svg flat-square/{0}.svg for-the-badge/{0}.svg"
-GUIDE = Path(__file__).parents[3] / "guide/docs/reference/json-files.md"
+GUIDE = Path(__file__).parents[3] / "guide/docs/reference/your-files.md"
 
 
 def files(world: str, *badges: str) -> dict[str, str]:

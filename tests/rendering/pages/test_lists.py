@@ -205,7 +205,7 @@ def test_neither_a_token_in_a_url_nor_a_mount_path_that_repeats_its_share_is_pub
 
 
 def test_the_manual_has_the_columns_of_each_list():
-    manual = (FOLDER.parents[2] / "guide/docs/reference/lists.md").read_text("utf-8")
+    manual = (FOLDER.parents[2] / "guide/docs/reference/blocks-and-macros.md").read_text("utf-8")
     for key, listing in LISTINGS.items():
         columns = ", ".join(f"`{column.key}`" for column in listing.columns)
         assert re.search(rf"^\| `{key}` \|.*\| {columns} \|$", manual, re.MULTILINE), key
