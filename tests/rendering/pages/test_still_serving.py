@@ -4,6 +4,8 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.map.doors import find_doors
+from kubefolio.rendering.pages.map.entries import EntryBuilder
 from kubefolio.rendering.portfolio.home import list_apps
 from kubefolio.rendering.portfolio.profile import Profile
 from tests.model.manifests import service
@@ -65,3 +67,16 @@ def test_a_row_says_once_that_a_job_failed():
     pages = show(read_objects([*CLUSTER, workload(), FAILED_JOB]))
     (row,) = read_texts(pages["applications"], "tr:has(.kf-app__why)")
     assert (row.count("failed"), row.count("migrate")) == (1, 1)
+
+
+def test_a_row_still_says_that_one_replica_crashes():
+    *others, _ = replicas("shop", "attic", "cellar")
+    pages = show(read_objects([*CLUSTER, *others, pod("CrashLoopBackOff")]))
+    assert read_texts(pages["applications"], ".kf-app__state .kf-state--warn") == ["Partly ready"]
+    assert read_texts(pages["applications"], ".kf-app__why")[0].startswith("Crashing")
+
+
+def test_the_map_by_namespace_still_counts_it():
+    world = World(read_objects([*CLUSTER, *WEB]), PRIVATE)
+    (entry,) = EntryBuilder(world, "", find_doors(world.conditions)).build(by_namespace=True)
+    assert (entry.unhealthy, entry.state.tone) == (1, "warn")

@@ -44,10 +44,11 @@ def may_name_facts(markdown: str) -> bool:
 
 def may_own_macros_read_facts(config_file: Path) -> bool:
     """Return whether the owner's macros may read cluster data. They may if some of their code is in other files."""
-    plugins = list_plugins(read_config(config_file))
+    config = read_config(config_file)
+    plugins = list_plugins(config)
     options = plugins.get("macros") or {}
     module = config_file.parent / str(options.get("module_name") or "main")
-    if "macros" not in plugins or options.get("modules") or module.is_dir():
+    if "macros" not in plugins or config.get("hooks") or options.get("modules") or module.is_dir():
         return True
     file = Path(f"{module}.py")
     code = file.read_text("utf-8", errors="replace") if file.is_file() else ""

@@ -95,13 +95,15 @@ def describe_condition(one: Application, now: datetime | None, *, has_git: bool)
     part = health.cause
     tone, words = HEALTH[one.health]
     word, says = _WORDS.get(part.state, words)
+    why = _explain(one, part, now) or git.difference
     if part.state == "running":
         tone = "quiet"
     elif tone == "bad" and health.is_serving:
         tone = "warn"
         if part.serving < part.desired:
+            if part.state in _WORDS and part.state != "node-down":  # then `why` names the node
+                why = "; ".join(filter(None, (tr_known(word), why)))
             word, says = _PARTLY_READY
-    why = _explain(one, part, now) or git.difference
     says = qualify_health(tr_known(says), [one])
     return Condition(tr_known(word), says, tone, why, part.pod, git.state, git.wanted)
 

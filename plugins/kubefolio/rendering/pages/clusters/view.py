@@ -148,11 +148,11 @@ def _is_listed(page: Page) -> bool:
 
 
 def list_tiles(measured: Mapping[str, Measurement]) -> Iterator[Tile]:
-    """Yield the measures that have a value, with their totals."""
+    """Yield measures with their totals, or with None if the measure is missing."""
     for part, whole in SHOWN:
         taken = measured[part]
-        if not isinstance(taken.value, Missing):
-            yield Tile(taken, measured[whole] if whole else None)
+        shows_total = whole and not isinstance(taken.value, Missing)
+        yield Tile(taken, measured[whole] if shows_total else None)
 
 
 def _row(cluster: Cluster, attention: int | Missing = NEVER, numbers: tuple[Measurement, ...] = ()) -> Row:

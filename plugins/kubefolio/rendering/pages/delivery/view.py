@@ -18,6 +18,7 @@ from kubefolio.measures import Measurement
 from kubefolio.model.platform import platform
 from kubefolio.rendering.components.encode import counted, fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, DEPENDENCIES, relative
+from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.delivery.changes import (
     Latest,
@@ -63,7 +64,7 @@ class DeliveryView:
     rebuild: str = ""
     """Link to the Dependencies page; empty if the site has none."""
     unmeasured: tuple[Measurement, ...] = ()
-    """The metrics without a value. Only the owner is told, who can connect a source."""
+    """The metrics without a value. Only the owner is told of those that lack a source."""
     turnover: tuple[Line, ...] = ()
     """The applications that were added and removed."""
 
@@ -95,7 +96,7 @@ def _build_view(world: World) -> DeliveryView:
         unmanaged=describe_unmanaged(world.facts) if has_git and world.site.shows_audit else None,
         upgrades=draw_upgrades(world),
         metrics=[taken for taken in metrics if taken not in unmeasured],
-        unmeasured=tuple(unmeasured) if world.site.is_private else (),
+        unmeasured=tuple(taken for taken in unmeasured if world.site.is_private or not is_unavailable(taken.value)),
         turnover=list_added_and_removed(world),
         order=describe_start_order(world),
         others=tuple(list_other_differences(world.facts, has_git=has_git)) if world.site.shows_audit else (),

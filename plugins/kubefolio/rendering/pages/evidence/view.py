@@ -21,6 +21,7 @@ from kubefolio.privacy.gate import SIGNATURE
 from kubefolio.rendering.components.diagnosis import hide_diagnosis
 from kubefolio.rendering.components.encode import printable
 from kubefolio.rendering.components.links import DATA, EVIDENCE, MEASURES, relative
+from kubefolio.rendering.components.sparkline import Trends
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import anchor, format_target, is_unavailable, list_sources, word_verdict
 from kubefolio.rendering.pages.base import File, Page, World, list_as_json
@@ -89,7 +90,7 @@ def _list_further_pages(overview: str) -> list[Link]:
 
 def _list_proofs(world: World, pasts: Mapping[str, History]) -> Iterator[Proof]:
     """Yield targets, then claims and results as the owner ordered them, then the other measures on their pages."""
-    verdicts = [verdict for verdict in world.verdicts if not _is_unavailable_target(world, verdict)]
+    verdicts = [verdict for verdict in world.verdicts if not _is_unavailable_target(world, verdict, pasts)]
     verdicts.sort(key=lambda verdict: not verdict.claim.is_target)
     for verdict in verdicts:
         yield _prove_claim(world, verdict, pasts)
@@ -99,11 +100,12 @@ def _list_proofs(world: World, pasts: Mapping[str, History]) -> Iterator[Proof]:
             yield _prove_measure(world, world.measured[name])
 
 
-def _is_unavailable_target(world: World, verdict: Verdict) -> bool:
+def _is_unavailable_target(world: World, verdict: Verdict, pasts: Mapping[str, History]) -> bool:
     taken = verdict.taken
     if not (verdict.claim.is_target and taken):
         return False
-    return is_unavailable(taken.value) and not world.trends.has_record(taken)
+    past = pasts.get(parse_measure_name(taken.measure.id).cluster, world.site.past)
+    return is_unavailable(taken.value) and not Trends(past).has_record(taken)
 
 
 def _prove_claim(world: World, verdict: Verdict, pasts: Mapping[str, History]) -> Proof:

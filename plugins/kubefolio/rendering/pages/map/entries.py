@@ -79,7 +79,7 @@ class Entry:
     @cached_property
     def unhealthy(self) -> int:
         """Number of its applications that fail."""
-        return sum(state.tone == "bad" for state in self.states)
+        return sum(map(_fails, self.members)) if self.state.text else 0  # hidden applications have no state
 
     def squares(self, start: int, stop: int) -> str:
         """Return the SVG path of the squares from `start` to `stop`."""
@@ -89,6 +89,10 @@ class Entry:
             left = column * _SQUARE_PITCH
             path += f"M{left} {row * _SQUARE_PITCH}h5v5H{left}z"
         return path
+
+
+def _fails(application: Application) -> bool:
+    return application.health in ("Degraded", "Missing")
 
 
 class EntryBuilder:
@@ -115,7 +119,7 @@ class EntryBuilder:
         for application in self._world.conditions:
             by_place[ZONES.index(application.zone), application.namespace].append(application)
         places = sorted(by_place)
-        ranked = sorted(places, key=lambda place: (not any(map(self._fails, by_place[place])), -len(by_place[place])))
+        ranked = sorted(places, key=lambda place: (not any(map(_fails, by_place[place])), -len(by_place[place])))
         is_brief = not self._page and len(self._world.conditions) > LARGE_CLUSTER
         shown = set(ranked[: MAX_NAMESPACES_AT_HOME if is_brief else MAX_NAMESPACES])
         others = defaultdict[Zone, list[Application]](list)
@@ -129,11 +133,8 @@ class EntryBuilder:
             yield self._build_group(fill("others-{}", zone), format_more(len(members)), members)
 
     def _build_group(self, id_: str, name: str, members: Iterable[Application]) -> Entry:
-        failing_first = sorted(members, key=lambda member: (not self._fails(member), member.short_name))
+        failing_first = sorted(members, key=lambda member: (not _fails(member), member.short_name))
         return self._build_entry(id_, name, failing_first, link="")
-
-    def _fails(self, application: Application) -> bool:
-        return self._world.conditions[application].tone == "bad"
 
     def _link_to_rest(self, count: int) -> Link | None:
         if count <= 0:

@@ -67,10 +67,13 @@ def summarise_budgets(windows: Windows, availabilities: Availabilities, untarget
     measured = {objective: window for objective, window in windows.items() if isinstance(window, Window)}
     if not measured or any(availability.is_incomplete for availability in availabilities.values()):
         return tr("Reliability")
-    if all(objective.id in untargeted for objective in measured):
+    if all(objective.id in untargeted for objective in windows):
         lowest = min(measured, key=lambda objective: measured[objective].share)
         return tr("{title}: uptime {share}", title=tr_known(lowest.title), share=availabilities[lowest].text)
+    has_other_downtime = any(window.down_min for objective, window in measured.items() if objective.id in untargeted)
     measured = {objective: window for objective, window in measured.items() if objective.id not in untargeted}
+    if not measured or (has_other_downtime and all(each.is_met(availabilities[each]) for each in measured)):
+        return tr("Reliability")
 
     def rank(objective: Objective) -> tuple[int, float]:
         window = measured[objective]
