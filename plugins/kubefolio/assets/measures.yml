@@ -47,7 +47,7 @@ measures:
   # A scenario's counter appears with its first detection, which increase() would lose. So this adds up steps, and
   # counts a new series from 0 if its agent was scraped before.
   - id: crowdsec.detections
-    title: Suspicious patterns detected, 24 hours
+    title: Suspicious patterns that CrowdSec detected, 24 hours
     definition: >-
       Times that one of CrowdSec's scenarios matched in the logs. One scan can cause dozens, as the repeats that
       CrowdSec discards count too. It isn't a number of attacks, alerts or blocks.

@@ -88,22 +88,22 @@ def _count_days(facts: FactSet) -> Value | Windowed:
 BLOCK_COUNTS = (
     _count(
         "crowdsec.blocked_requests",
-        "Requests blocked, 24 hours",
+        "Requests that CrowdSec blocked, 24 hours",
         "Requests that CrowdSec's bouncers for Envoy and Cloudflare Workers answered with a ban. Captchas don't count.",
     ),
     _count(
         "crowdsec.dropped_packets",
-        "Packets dropped, 24 hours",
+        "Packets that CrowdSec blocked, 24 hours",
         "Packets that the rules of CrowdSec's firewall bouncer dropped. One attempt to connect can be several packets.",
     ),
     _count(
         _APPSEC,
-        "Requests rejected by AppSec, 24 hours",
+        "Requests that CrowdSec's web firewall blocked, 24 hours",
         "Requests that an in-band rule of CrowdSec's AppSec interrupted. The bouncer that asked has to refuse them.",
     ),
     _count(
         "crowdsec.matches",
-        "Checks that found a flagged address, 24 hours",
+        "Lookups that found an address on CrowdSec's list, 24 hours",
         "Lookups with a bouncer's key that CrowdSec answered with a ban or another decision. Bouncers cache answers, "
         "and make no lookups in stream mode, so this isn't a number of requests.",
     ),
