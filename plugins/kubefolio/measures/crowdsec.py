@@ -103,7 +103,7 @@ BLOCK_COUNTS = (
     ),
     _count(
         "crowdsec.matches",
-        "Lookups that found an address on CrowdSec's list, 24 hours",
+        "Times that CrowdSec recognised a suspect address, 24 hours",
         "Lookups with a bouncer's key that CrowdSec answered with a ban or another decision. Bouncers cache answers, "
         "and make no lookups in stream mode, so this isn't a number of requests.",
     ),
@@ -112,7 +112,7 @@ MEASURES = (
     *BLOCK_COUNTS,
     Measure(
         "crowdsec.blocking_days",
-        "Days on which traffic was blocked, of the last 7",
+        "Days on which CrowdSec blocked traffic, of the last 7",
         "Of the last 7 periods of 24 hours, those with a blocked request, a dropped packet, a request rejected by "
         "AppSec, or a lookup that found a decision.",
         _count_days,
