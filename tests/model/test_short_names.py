@@ -132,3 +132,9 @@ def test_a_shared_short_name_publishes_neither_a_hidden_application_nor_its_note
         "blog",
     }
     assert "Sundays" not in site.read("site/applications/attic-media-quizzard/index.html")
+
+
+def test_a_link_by_a_name_that_two_could_have_is_told_both(tmp_path):
+    site = make_site(tmp_path, {}, *deploy("work/attic-work-quizzard", "attic/work/quizzard"))
+    site.write("docs/index.md", "# Home\n\n[My game](app:quizzard)\n")
+    assert "app:media/attic-media-quizzard or app:work/attic-work-quizzard" in site.run("build").output

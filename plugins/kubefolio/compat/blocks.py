@@ -47,7 +47,7 @@ def _list_recent(portfolio: Portfolio, _page: str) -> Iterator[Row]:
     world = portfolio.world
     latest = []
     for history in seen(world.facts.history):
-        latest += [changed for changed in history.applications if changed.last and changed.name in world.by_name]
+        latest += [changed for changed in history.applications if changed.last and changed.name in world.by_full_name]
     latest.sort(key=lambda changed: changed.last[0].committed_at, reverse=True)
     for changed in latest[:MAX_RECENT]:
         commit = changed.last[0]

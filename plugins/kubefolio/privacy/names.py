@@ -182,7 +182,7 @@ class Names:
         """The fingerprint of the alias key."""
         self.show = remember_recent(self._show)
         self.full_names: dict[str, set[str]] = {}
-        """The real names of the applications that the private site calls by a name. Each cluster may have another."""
+        """The real full names for which each name or abbreviation of an application can stand."""
         self.of_unpublished: set[str] = set()
         """All full and short names of the applications that are hidden or have an alias."""
         self._aliases = aliases

@@ -42,6 +42,8 @@ def propose_targets(config: str, facts: FactSet) -> str:
     lines = ["# targets:"]
     for measure, targets in _CANDIDATES.items():
         remark = "  # met today" if measure in met else ""
+        if isinstance(measured[measure.partition("/")[0]].value, Missing):
+            remark = "  # not measured yet: see kubefolio doctor"
         lines.append(f"#   - {{measure: {measure}, target: {met.get(measure, targets[0])}}}{remark}")
     return _LIST.sub(lambda listed: "".join(f"{listed[1]}{line}\n" for line in lines), config, count=1)
 

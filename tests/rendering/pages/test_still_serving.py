@@ -24,12 +24,23 @@ def replicas(name, *nodes):
     return [workload(name=name, ready=len(nodes), spec={"replicas": len(nodes)}, status=counts), *pods]
 
 
+def managers(*nodes):
+    """Return a pod on each node, each with an owner of its own, as Longhorn runs them."""
+    _, *pods = replicas("shop", *nodes)
+    for number, each in enumerate(pods):
+        each["metadata"]["name"] = f"manager-{number}"
+        each["metadata"]["ownerReferences"][0].update(kind="InstanceManager", name=f"manager-{number}")
+    return pods
+
+
 CLUSTER = [node("attic"), node("cellar", "Unknown"), release()]
 WEB = replicas("shop", "attic", "cellar")
 FAILED_JOB = workload("Job", "migrate", ready=0, status=conditions("Failed", "True"))
 CASES = {
     "a replica is left": (WEB, "warn", "Partly ready"),
     "its database is elsewhere": ([*WEB, *replicas("store", "attic")], "warn", "Partly ready"),
+    "each node has a manager": ([*WEB, *managers("attic", "cellar")], "warn", "Partly ready"),
+    "its only manager is lost": ([*WEB, *managers("cellar")], "bad", "Node down"),
     "its only pod is lost": (replicas("shop", "cellar"), "bad", "Node down"),
     "its database is lost": ([*WEB, *replicas("store", "cellar")], "bad", "Node down"),
     "its database is starting": (

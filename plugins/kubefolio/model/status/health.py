@@ -1,5 +1,6 @@
 """Whether an application is healthy. What runs decides: a GitOps controller can only make the verdict worse."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -13,7 +14,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
-from kubefolio.facts.workloads import Workload
+from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.running import Delivery, HealthState
@@ -175,11 +176,22 @@ def _judge_parts(draft: Draft, facts: FactSet) -> Iterator[PartHealth]:
     for owner in draft.pod_owners:
         yield judge_replicas(owner, facts)
     running = [pod for pod in draft.loose_pods if not pod.is_finished]
-    for pod in running:
-        yield judge_pod(pod, facts)
+    yield from _judge_loose_pods(running, facts)
     has_other_parts = draft.workloads or draft.pod_owners or running
     if not has_other_parts and (last := find_latest(draft.loose_pods)):
         yield judge_pod(last, facts)
+
+
+def _judge_loose_pods(pods: Sequence[Pod], facts: FactSet) -> Iterator[PartHealth]:
+    """Yield the health of each pod. Where a controller runs the same pod on each node, the others still serve."""
+    copies = defaultdict[object, list[Pod]](list)
+    for pod in pods:
+        copies[(pod.owner.kind, pod.images, pod.claims) if pod.owner else pod.name].append(pod)
+    for alike in copies.values():
+        parts = [judge_pod(pod, facts) for pod in alike]
+        is_one_per_node = len({pod.node for pod in alike}) == len(alike)
+        serving = sum(part.state == "healthy" for part in parts) if is_one_per_node else 0
+        yield from (replace(part, serving=serving) if part.state == "node-down" else part for part in parts)
 
 
 def _list_current_jobs(draft: Draft) -> list[Workload]:

@@ -68,7 +68,7 @@ class ApplicationNames:
         """Return the pages that show a note. A short name doesn't count if it may mean an unpublished application."""
         pages = self.find_all(name)
         if self._names and name in self._names.of_unpublished:
-            return [page for page in pages if page.application.shortened != self.refer(name)]
+            return [page for page in pages if self.refer(name) not in page.application.abbreviations]
         return pages
 
     def find(self, written: str) -> list[NamedPage]:

@@ -58,6 +58,7 @@ class _Corrector:
         self._successors = defaultdict[str, list[Application]](list)
         self._merged_into: dict[Application, Application] = {}
         self._copies = defaultdict[_Place, list[Application]](list)
+        former_names = {name for application in known for name in application.former_names}
         for application in known:
             copies = self._copies[_place(application)]
             is_copy = bool(copies) and copies[0].environments != application.environments
@@ -67,7 +68,7 @@ class _Corrector:
                 self._named[application.name].append(application)
                 self._named["/".join(_place(application))].append(application)
             placed = [f"{application.namespace}/{name}" for name in application.abbreviations]
-            short_names = (*application.names[1:], *placed)
+            short_names = [name for name in (*application.abbreviations, *placed) if name not in former_names]
             for name in (*application.former_names, *short_names):
                 if first not in self._successors[name]:
                     self._successors[name].append(first)

@@ -221,6 +221,8 @@ def _write_label(value: float) -> str:
 def _label_values(top: float, bottom: float, symbol: str, _language: str) -> Markup:
     """Return the labels of the vertical axis, from the top, where the unit is."""
     labels = [_write_label(value) for value in (top, (top + bottom) / 2, bottom)]
+    if symbol.endswith("iB") and top >= 1:  # rounded like the capacity above the chart
+        labels[0] = localise(f"{top:,.1f}".removesuffix(".0"))
     separator = "" if symbol in ("", "%") else "\N{NO-BREAK SPACE}"
     return fill("<span>{}{}{}</span><span>{}</span><span>{}</span>", labels[0], separator, symbol, *labels[1:])
 

@@ -100,7 +100,7 @@ def describe_condition(one: Application, now: datetime | None, *, has_git: bool)
         tone = "quiet"
     elif tone == "bad" and health.is_serving:
         tone = "warn"
-        if part.serving < part.desired:
+        if part.serving < part.desired or part.subject.kind == "Pod":
             if part.state in _WORDS and part.state != "node-down":  # then `why` names the node
                 why = "; ".join(filter(None, (tr_known(word), why)))
             word, says = _PARTLY_READY

@@ -179,14 +179,21 @@ class World:
         }
 
     @cached_property
-    def by_name(self) -> Mapping[str, list[Application]]:
-        """Applications by full and short name, which several may share. A former name stands for its successors."""
+    def by_full_name(self) -> Mapping[str, list[Application]]:
+        """Applications by name, which several may share. A former name stands for its successors."""
         named = dict(self.successors)
         for application in self._visible:
             named.setdefault(application.name, []).append(application)
-        for application in self._visible:
-            named.setdefault(application.short_name, named[application.name])
         return named
+
+    @cached_property
+    def by_name(self) -> Mapping[str, list[Application]]:
+        """Applications by all names that the owner may write. A full name wins over another one's abbreviation."""
+        named: dict[str, list[Application]] = {}
+        for application in self._visible:
+            for name in application.abbreviations:
+                named.setdefault(name, []).append(application)
+        return {**named, **self.by_full_name}
 
     def shorten(self, name: str) -> str:
         """Return what pages call the application with this full name. Any other name stays as it is."""

@@ -227,7 +227,7 @@ def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
             if name in world.by_name:
                 running.append(_running(world, world.by_name[name][-1], words))
     else:
-        for application in sorted(world.applications, key=lambda application: bool(ALIASED.search(application.name))):
+        for application in sorted(world.conditions, key=lambda application: bool(ALIASED.search(application.name))):
             if find_group(application) == "people" and not is_switched_off(application):
                 words = "" if isinstance(application.software, UnlistedSoftware) else describe(application.software)
                 running.append(_running(world, application, words))

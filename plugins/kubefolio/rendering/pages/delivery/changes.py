@@ -186,7 +186,7 @@ def list_added_and_removed(world: World) -> tuple[Line, ...]:
         real = _drop_disclosures(world, list(group))
         may_be_renamed = len({change.kind for change in real}) > 1  # the history has only names
         for change in real:
-            name = world.shorten(change.name) if change.name in world.by_name else if_public(change.name)
+            name = world.shorten(change.name) if change.name in world.by_full_name else if_public(change.name)
             word = tr("added") if change.kind == "added" else tr("removed")
             note = tr("{change} or renamed", change=word) if may_be_renamed else word
             lines.append(Line(_format_date(at, past[-1].at), name or tr("A private application"), note))
@@ -212,6 +212,6 @@ def _is_new(world: World, addition: Change) -> bool | None:
     """Return whether an application was created after the last complete record that lacks it; None if unknown."""
     past = world.site.past
     complete = (state.at for state in reversed(past) if state.at < addition.at and not state.gaps)
-    creations = map(find_creation, world.by_name.get(addition.name, ()))
+    creations = map(find_creation, world.by_full_name.get(addition.name, ()))
     created_at = max(filter(None, creations), default=None)
     return created_at >= next(complete, past[0].at) if created_at else None

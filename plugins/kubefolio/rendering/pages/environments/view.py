@@ -84,7 +84,9 @@ def build_pages(world: World) -> tuple[Page, ...]:
 
 
 def _build_view(world: World, applications: Sequence[ApplicationVersions], columns: Columns) -> EnvironmentsView:
-    links = {name: relative(ENVIRONMENTS, world.application_pages[named[-1]]) for name, named in world.by_name.items()}
+    links = {
+        name: relative(ENVIRONMENTS, world.application_pages[named[-1]]) for name, named in world.by_full_name.items()
+    }
     differing: dict[Progress, list[Row]] = {"waiting": [], "ahead": [], "unordered": [], "tried": [], "absent": []}
     same = []
     unnamed = []

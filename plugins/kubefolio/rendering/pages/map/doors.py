@@ -11,7 +11,6 @@ from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.applications import Application
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.rendering.pages.exposure import list_access
-from kubefolio.rendering.pages.parts import format_more
 
 MAX_DOORS = 4
 Doors = Mapping[Zone, Mapping[str, set[str]]]
@@ -46,7 +45,7 @@ def label_doors(hosts_by_door: Mapping[str, set[str]], publisher: Publisher | No
     if len(doors) <= MAX_DOORS:
         return doors
     shown = doors[: MAX_DOORS - 1]
-    return [*shown, Door(format_more(len(doors) - len(shown)), "")]
+    return [*shown, Door(tr("{count} more ways in", count=len(doors) - len(shown)), "")]
 
 
 def _summarise_hosts(hosts: set[str], publisher: Publisher | None) -> str:
