@@ -140,9 +140,10 @@ def list_statements() -> Iterator[str]:
 def list_pages() -> Iterator[str]:
     """Yield the page of the generated pages."""
     text = (
-        "Add the pages that you want to `nav` in `mkdocs.yml`. Each application also has its own page. With several "
-        "[clusters or environments](../how-to/connect-several-clusters.md), "
-        "add `clusters/index.md` or `environments/index.md`."
+        "Add the pages that you want to `nav` in `mkdocs.yml`. Each application also has its own page. If Git has "
+        "several [environments](git.md#environments), add `environments/index.md`. With the "
+        "[`clusters` option](../how-to/connect-several-clusters.md), add `clusters/index.md` instead, "
+        "because each cluster's pages, including its Environments page, are below that cluster."
     )
     yield from head("Generated pages", "Every page that kubefolio writes, and the sources it uses.", text)
     yield from ("", row("Page", "Path for `nav`", "Sources"), row(*["---"] * 3))
