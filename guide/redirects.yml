@@ -254,6 +254,7 @@ anchors:
 
   reference/claims.md:
     claims: reference/claims.md
+    suggestions: how-to/check-your-claims.md#link-the-text-that-you-have
 
   reference/dependencies.md:
     dependencies: reference/dependencies.md
