@@ -254,6 +254,7 @@ anchors:
 
   reference/claims.md:
     claims: reference/claims.md
+    exit-codes: reference/commands.md#kubefolio-check
     suggestions: how-to/check-your-claims.md#link-the-text-that-you-have
 
   reference/dependencies.md:

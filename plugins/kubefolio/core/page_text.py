@@ -2,6 +2,9 @@
 
 The rules are Python-Markdown's, with SuperFences, and differ from CommonMark's. What the owner may have meant as code,
 a comment or a part of a `TODO:` counts as one. Blanking puts spaces in its place, so other text keeps its position.
+
+A note runs from `TODO:` at the start of a line to the end of its paragraph. It includes what's nested in its list
+item, and a quote or an admonition directly below it, but no code block.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""How a gateway counts requests, and which Services its labels stand for."""
+"""How a gateway counts requests, and which Services its labels stand for.
+
+Errors are HTTP statuses from 500, `GRPC_ERRORS`, and in Istio also gRPC's status 2. A request may have failed if its
+client gave up after a second or more (499 in Traefik, 0 in Istio), if it has gRPC's status 2 in Traefik, or if it has
+a 5xx status or no response time in Envoy Gateway.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,7 @@
-"""Read a cluster from the files that a tool saved. Secrets are dropped, and kinds that it lacks are not known."""
+"""Read a cluster from the files that a tool saved. Secrets are dropped, and kinds that it lacks are not known.
+
+A dump's date is its objects' latest timestamp, or the time of its oldest file if that's earlier.
+"""
 
 import math
 from collections.abc import Callable, Sequence
