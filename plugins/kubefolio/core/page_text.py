@@ -5,6 +5,26 @@ a comment or a part of a `TODO:` counts as one. Blanking puts spaces in its plac
 
 A note runs from `TODO:` at the start of a line to the end of its paragraph. It includes what's nested in its list
 item, and a quote or an admonition directly below it, but no code block.
+
+Blocks are found in an outline: a copy of the page, of the same length, in which control characters cover the parts that
+are understood already. To search inside a quote, an item or a box, its markers are covered too. Here, capitals stand
+for the control characters:
+
+    Page          Outline       Inside the block
+    > a           > a           MMa                 M is _MARKER: the sign of a quote, or an indent
+    b             b             b
+
+    - c           - c           OOc                 O is _OPENER: the start of an item or a footnote
+        d             d         MMMMd
+
+    !!! note      !!! note      TTTTTote            T is _TITLE: the start of a box
+        e             e         MMMMe
+
+    <!-- f -->    XXXXXXXXXX                        X is _OPAQUE: HTML that Markdown leaves alone
+
+    ```           FFFFFFFFF                         F is _FENCED: fenced code, with its line breaks
+    g
+    ```
 """
 
 from __future__ import annotations
@@ -29,13 +49,16 @@ FENCE = (
     r"(?:(?=(?P=margin)|[ \t>\r]*$)[^\n]*\n)*?(?P=margin)(?P=fence))[ \t\r]*$"
 )
 _UNESCAPED = r"(?<!(?<!\\)\\)"
+"""A position that no single backslash precedes."""
 _NO_BRACKET = r"\\[\s\S]|[^][\\]"
 _BRACKETS = rf"\[(?:{_NO_BRACKET}|\[(?:{_NO_BRACKET})*+\])*+\]"
 _LINK_TEXT = rf"{_UNESCAPED}\[(?:{_NO_BRACKET}|{_BRACKETS})*+\]"
+"""The text of a link, with up to two levels of brackets inside: `[a [b]]` in `[a [b]](c)`."""
 BEFORE_TARGET = rf"""{_LINK_TEXT}\(\s*<?|<a\s[^>]*?href=["']?|{_UNESCAPED}\{{\{{\s*"""
 """What leads to the address of a link, or to the name of a macro, unless a backslash makes it an example."""
 _CODE_TAG = r"(?i:<(?P<tag>pre|code|kbd|samp|script|style|textarea)\b(?s:.*?)</(?P=tag)\s*>)"
 _SPAN = r"\\[\\`]|(?<!``)(?P<span>(?P<ticks>`{1,20}).+?(?<!`)(?P=ticks)(?!`))"
+"""Code between equal numbers of backticks. An escaped backtick is matched first, so that it opens no span."""
 _COMMENT = r"<!--(?s:.*?)--!?>"
 _JINJA_COMMENT = r"\{#(?s:(?!\{#).)*?#\}"
 _BLOCK_TAG = "article|aside|blockquote|center|details|div|dl|figure|footer|h[1-6]|header|nav|ol|p|section|table|ul"
@@ -53,26 +76,34 @@ _JINJA = re.compile(
     rf"\{{%[-+]?\s*raw\b.*?endraw\s*[-+]?%\}}|{_JINJA_COMMENT}|(?P<macro>\{{\{{.*?\}}\}}|\{{%.*?%\}})", re.DOTALL
 )
 
-# Blocks are found in an outline: a copy of the page in which control characters stand for what's understood already.
 _MARKER, _OPENER, _FENCED, _TITLE, _OPAQUE = "\0\1\2\3\4"
 _MARGIN = f"[{_MARKER}{_OPENER}]*+"
+"""The covered markers of the blocks around a line."""
 _EMPTY = rf"{_MARGIN}[ \t]*+\n"
 _LINE = rf"(?!{_EMPTY}).*\n"
+"""A line that isn't empty."""
 _INDENT = r"(?: {4}| {0,3}\t)"
 _BULLET = r" {0,3}(?:[-*+]|\d+\.)[ \t]+"
 _BOX = "|".join(CONTAINERS[name] for name in ("admonition", "pymdownx.details", "pymdownx.tabbed"))
 _FOOTNOTE = CONTAINERS["footnotes"]
 _TERM = CONTAINERS["def_list"]
 _RULE = r" {0,3}(?:[-=_*] {0,2}){3,}+ *\n"
+"""A horizontal rule, such as `* * *`."""
 _DEFINITION = r" {0,3}\[[^][^\n]*\]: *\S+(?: +[\"'(].*)? *\n"
+"""The address of a link on a line of its own: `[a]: b.md "Title"`."""
 _BOUNDARY = rf"#|[ \t]*(?:{_FENCED}|\{{%|</|///)|{_DEFINITION}"
 """Begins a line that other blocks need, such as `{% endif %}`."""
 _TODO_ITEM = rf"{_BULLET}(?:\[.\] +)?TODO:"
 _LAZY = rf"(?!{_MARGIN}(?:#|{_FENCED}|{_OPAQUE}|</|{_BOX}|{_RULE})){_LINE}"
+r"""A line that continues a quote or an item without its marker: `b` in `> a\nb`."""
 _INDENTED = rf"(?:{_EMPTY})*+{_MARGIN}{_INDENT}{_LINE}"
+"""An indented line, with the empty lines above it."""
 _ITEM_LINES = rf".*\n(?:{_INDENTED}|(?!{_MARGIN}(?:{_BULLET}|{_FOOTNOTE}|{_TERM})){_LAZY})*+"
+"""The rest of an item's first line, and its indented and lazy lines up to the next item."""
 _GOES_ON = rf"(?!{_MARGIN}(?:{_BOUNDARY}|{_FOOTNOTE})){_LINE}"
+r"""A line that continues a `TODO:` paragraph: `b` in `TODO: a\nb`."""
 _INTERRUPTS = rf"{_BOUNDARY}|{_FOOTNOTE}|{_TERM}|{_BOX}|{_RULE}| {{0,3}}[>|{_OPAQUE}]|TODO:|{_TODO_ITEM}"
+r"""Begins a line that ends a paragraph without an empty line: `#` in `a\n# b`."""
 _KINDS = {
     "block": rf"[ \t]*{_FENCED}+.*\n|{_INDENT}.*\n",
     "heading": rf"[#{_TITLE}].*\n",
@@ -93,6 +124,7 @@ _BLOCK = re.compile(
     rf"{_EMPTY}|(?P<in_item>{_MARKER}*+{_OPENER})?{_MARGIN}"
     f"(?:{'|'.join(f'(?P<{kind}>{pattern})' for kind, pattern in _KINDS.items())})"
 )
+"""An empty line, or one block in the group that is named after its kind."""
 _QUOTE_MARKER = re.compile(rf"^({_MARGIN})( {{0,3}}> ?)", re.MULTILINE)
 _INDENT_MARKER = re.compile(rf"(\n{_MARGIN})({_INDENT})")
 _HEADING_MARKS = re.compile(r"(?P<hashes>#{1,6})|.*\n(?P<underline>[=-])")
