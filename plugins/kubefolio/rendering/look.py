@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from functools import lru_cache
 from hashlib import sha256
 from pathlib import Path
 
@@ -61,7 +62,8 @@ def read_assets(*, look: bool) -> Iterator[tuple[str, str]]:
         yield _SCHEME, _join("js", "scheme", "document")
         yield from ((f"assets/{name}.js", _join("js", name)) for name in PAGE_SCRIPTS)
     else:
-        yield STYLESHEET, _scope_to_generated(_join("css", "tokens"), _join("css", "elements"), pages)
+        scoped = _scope_to_generated(_join("css", "tokens"), _join("css", "elements"), pages)
+        yield STYLESHEET, _join("css", "guest") + scoped
         yield SCRIPT, _join("js", "scroll", "material-search", *PAGE_SCRIPTS)
 
 
@@ -85,6 +87,7 @@ def _join(kind: str, *names: str) -> str:
     return _INDENTATION.sub(" ", text) if kind == "css" else text
 
 
+@lru_cache(maxsize=1)
 def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
     """Return CSS that only applies to generated HTML, and that the site's own theme can't override."""
     inside = f":is({_OURS}, {_OURS} *):not(#_)"
@@ -108,7 +111,7 @@ def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
 }}
 """
     css = _BREAKPOINT.sub(_query_column, css)
-    return _join("css", "guest") + _REM.sub(lambda length: f"calc({length[1]} * var(--kf-rem))", css)
+    return _REM.sub(lambda length: f"calc({length[1]} * var(--kf-rem))", css)
 
 
 def _follow_theme(tokens: str) -> str:
