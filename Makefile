@@ -56,7 +56,7 @@ mutations: .venv/test ## see how many of 40 random mistakes the quick tests noti
 	$(BIN)/python -m tests.mutations $(SEED)
 
 test: .venv/test basic-servers ## run the short tests of every package, and the main job on a real control plane
-	$(PYTEST) -n logical -m 'not nightly and not ($(WITH_SERVERS)) and not slow'
+	$(PYTEST) -n logical -m 'not nightly and not ($(WITH_SERVERS)) and not slow' --ignore tests/image --ignore tests/isolated
 
 test-all: ## run all that a change must pass: lint, a strict build, test, test-slow and test-servers
 	CI=$(CI) .ci/run

@@ -43,10 +43,14 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker(pytest.mark.xdist_group(name))
 
 
-def pytest_collection_finish() -> None:
-    """Collect garbage as seldom as the command does, and never look at the modules and tests again."""
-    gc.freeze()
+def pytest_configure() -> None:
+    """Collect garbage as seldom as the command does."""
     gc.set_threshold(100_000, 50, 100)
+
+
+def pytest_collection_finish() -> None:
+    """Keep the garbage collector from looking at the modules and tests again."""
+    gc.freeze()
 
 
 def pytest_runtest_logfinish() -> None:

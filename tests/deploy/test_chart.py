@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from functools import cache
 from importlib.metadata import version
 from typing import Any
 
@@ -51,6 +53,16 @@ def mounts_of(container: Manifest) -> dict[str, Manifest]:
     return {one["name"]: one for one in container["volumeMounts"]}
 
 
+@pytest.fixture(scope="module")
+def _cached_schemas() -> Iterator[None]:
+    """Keep the validator from parsing all of Kubernetes' definitions again for each manifest."""
+    validator = kubernetes_validate.utils
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(validator, "schema_contents", cache(validator.schema_contents))
+        yield
+
+
+@pytest.mark.usefixtures("_cached_schemas")
 @pytest.mark.parametrize("server", [FLOOR, NEWEST])
 @pytest.mark.parametrize("name", VARIANTS)
 def test_every_manifest_of_kubernetes_own_kinds_is_valid(rendered: Rendered, name: str, server: str) -> None:

@@ -31,8 +31,7 @@ pytestmark = SHARES_HOSTILE
 
 @pytest.mark.parametrize("name", sorted(BUILDERS.keys() - {"hostile"}))  # texts that differ by what is cut are one
 def test_measures_are_equal_in_both_editions(name: str) -> None:
-    facts = scenario(name)
-    assert _numbers(public(facts)) == _numbers(facts)
+    assert _numbers(edition(name)) == _numbers(scenario(name))
 
 
 def _numbers(facts: FactSet) -> dict[str, object]:

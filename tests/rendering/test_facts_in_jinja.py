@@ -5,6 +5,7 @@ import json
 import random
 import re
 from datetime import UTC, datetime
+from functools import cache
 from types import SimpleNamespace
 
 import msgspec
@@ -64,19 +65,20 @@ def make_environment(*extensions):
 
 PLAIN = make_environment()
 OURS = make_environment(FactsExtension)
+compile_once = cache(Environment.from_string)
 
 
 def render_plain(template, text):
     items = [{"name": text, "size": 2}, {"name": "b-2", "size": 1}]
     data = SimpleNamespace(text=text, texts=[text, "b-2", text], rows=items, number=6, share=-2.5, flag=True, time=TIME)
-    return PLAIN.from_string(template).render(f=data, literal=text)
+    return compile_once(PLAIN, template).render(f=data, literal=text)
 
 
 def render(template, text="", **further):
     items = (Item(text, 2), Item("b-2", 1))
     data = SimpleNamespace(text=text, texts=(text, "b-2", text), rows=items, number=6, share=-2.5, flag=True, time=TIME)
     vars(data).update(further)
-    source = OURS.from_string(template).render(f=Printed(data), literal=text)
+    source = compile_once(OURS, template).render(f=Printed(data), literal=text)
     return BeautifulSoup(MARKDOWN.reset().convert(source), "html.parser")
 
 

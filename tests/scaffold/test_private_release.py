@@ -45,7 +45,8 @@ def change(file, **values):
 
 
 def render(file):
-    return list(filter(None, yaml.safe_load_all(helm.template(CHART, read(file), name="docs", namespace="docs"))))
+    manifests = helm.template(CHART, read(file), name="docs", namespace="docs")
+    return list(filter(None, yaml.load_all(manifests, yaml.CSafeLoader)))
 
 
 @pytest.mark.slow

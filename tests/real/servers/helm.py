@@ -30,7 +30,7 @@ def run(*arguments: str | Path, values: Mapping[str, object] | None = None, kube
         result = subprocess.run(
             command,
             input=json.dumps(values, ensure_ascii=False),
-            env={"HOME": home, "KUBECONFIG": str(kubeconfig or os.devnull)},
+            env={"HOME": home, "KUBECONFIG": str(kubeconfig or os.devnull), "GOGC": "400"},
             capture_output=True,
             encoding="utf-8",
             check=False,
