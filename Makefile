@@ -61,7 +61,7 @@ test: .venv/test basic-servers ## run the short tests of every package, and the 
 test-all: ## run all that a change must pass: lint, a strict build, test, test-slow and test-servers
 	CI=$(CI) .ci/run
 
-test-slow: .venv/test basic-servers ## run the tests that take seconds each, and need no server
+test-slow: .venv/test basic-servers ## run the longer tests that need no server, such as most builds of a site
 	$(PYTEST) -n logical -m 'not nightly and not ($(WITH_SERVERS)) and slow'
 
 # Twice as many workers as cores: these tests wait for their servers.

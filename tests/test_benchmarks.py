@@ -170,6 +170,7 @@ def test_an_empty_answer_stops_the_benchmark(tmp_path, metric, fault):
         read_usage(url, NOW, applications=3, nodes=3)
 
 
+@pytest.mark.slow
 def test_site_is_created_without_the_helpers_of_tests():
     """Earlier versions run this module too, and those helpers import what only today's version has."""
     code = "import sys, benchmarks.own_site; sys.exit('tests' in sys.modules)"

@@ -33,6 +33,7 @@ os.symlink = refuse
 """
 
 
+@pytest.mark.slow
 def test_a_checkout_on_windows_has_the_same_files_as_one_on_linux(tmp_path):
     for name, (links, crlf) in {"linux": ("true", "false"), "windows": ("false", "true")}.items():
         git = ("git", "-C", ROOT, "-c", f"core.symlinks={links}", "-c", f"core.autocrlf={crlf}")

@@ -31,6 +31,7 @@ def test_quoted_text_in_errors_is_escaped() -> None:
     assert str(SettingsError("no \x1b[2Jsuch\r context")) == "no \ufffd[2Jsuch\ufffd context"
 
 
+@pytest.mark.slow
 def test_the_command_line_shows_hostile_reasons_and_no_escape_sequence(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

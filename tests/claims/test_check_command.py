@@ -78,6 +78,7 @@ def test_text_output_has_passed_count_and_next_steps() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_quiet_prints_problems_only() -> None:
     assert check(HOLDS, "-q").stdout == ""
     assert "tolerates one loss" in check(HOLDS + FAILS, "-q").stdout
@@ -107,6 +108,7 @@ def test_unknown_names_in_pages_are_reported_with_file_and_line() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_translated_claim_counts_once_unless_its_target_differs(folder: Path) -> None:
     (folder / "docs").mkdir()
     Path("mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\n", encoding="utf-8")
@@ -178,6 +180,7 @@ def load_sarif(value, model):
     return model(**{names[key]: load_sarif(item, SARIF_CLASSES.get(key)) for key, item in value.items()})
 
 
+@pytest.mark.slow
 def test_sarif_is_valid_and_names_files_from_the_root_of_the_repository(folder: Path) -> None:
     site = folder / "my sites/one"
     (site / "docs").mkdir(parents=True)
@@ -195,6 +198,7 @@ def test_sarif_is_valid_and_names_files_from_the_root_of_the_repository(folder: 
         assert found == [("error", f"{there}claims.yml"), ("warning", f"{there}claims.yml")]
 
 
+@pytest.mark.slow
 def test_cluster_text_cannot_inject_escape_codes_or_xml(folder: Path) -> None:
     facts = read_example()
     version = ServerVersion(Untrusted("\x1b[2J\x00v1.34.6<&"))
@@ -219,6 +223,7 @@ def _site(folder: Path) -> Path:
     return folder / "out"
 
 
+@pytest.mark.slow
 def test_a_clean_site_of_another_generator_passes(site: Path) -> None:
     Path("mkdocs.yml").unlink()
     result = check(HOLDS, "out")
@@ -236,6 +241,7 @@ def test_private_data_is_reported_without_its_value(site: Path) -> None:
     assert "10.9.8.7" not in result.output
 
 
+@pytest.mark.slow
 def test_exceptions_in_mkdocs_yml_are_applied(site: Path) -> None:
     (site / "about.html").write_text(PAGE.format("me@arken.dev"))
     exempt = "{file: about.html, kind: email, value: me@arken.dev, reason: how to reach me}"
@@ -243,6 +249,7 @@ def test_exceptions_in_mkdocs_yml_are_applied(site: Path) -> None:
     assert check("", "out").exit_code == 0
 
 
+@pytest.mark.slow
 def test_missing_generated_pages_are_reported(site: Path) -> None:
     Path("mkdocs.yml").write_text("site_name: x\nplugins: [kubefolio]\n")
     (site / "reliability").mkdir()

@@ -294,6 +294,7 @@ def test_twelve_days_only_decide_what_the_other_days_cannot_change(share: float,
     assert ("between 40% and 100%" in verdict.reason) is (outcome == "cannot-tell")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", ["kubernetes", "gitops", "prometheus"])
 @pytest.mark.parametrize("with_snapshot", [False, True], ids=["alone", "snapshot-behind"])
 def test_check_never_fails_while_a_source_is_down(
@@ -327,6 +328,7 @@ current-context: dead
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("share", "expect", "outcome"),
     [(1.0, "> 30 min", "cannot-tell"), (1.0, "> 0", "holds"), (1.0, "> 50 min", "fails"), (0.99, "> 0", "fails")],

@@ -71,6 +71,7 @@ def test_thresholds_and_settled_rows_are_left_alone():
     assert not list(find_rows(thresholds + HEAD + settled, "docs/a.md"))
 
 
+@pytest.mark.slow
 def test_accepted_rows_are_linked_and_then_checked(tmp_path):
     site = SmallSite(tmp_path)
     site.configure_small()
@@ -95,6 +96,7 @@ def write_chat_page(tmp_path, title, **options):
     return site
 
 
+@pytest.mark.slow
 def test_a_response_time_is_offered_for_the_application_of_its_page(tmp_path):
     listed = write_chat_page(tmp_path, "Git with Forgejo").succeed("check", "--suggest")
 
@@ -119,6 +121,7 @@ def test_the_owner_says_which_application_a_response_time_is_about(tmp_path, ans
     assert site.read("docs/index.md").endswith(f"| < 3s | {value} |\n")
 
 
+@pytest.mark.slow
 def test_a_row_without_a_value_stays_the_owners_word_and_gets_advice(tmp_path):
     (tmp_path / "dump.json").write_text('{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "chat"}}')
     site = write_chat_page(tmp_path, "Chat", sources={"kubernetes": {"dump": "dump.json"}})

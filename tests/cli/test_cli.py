@@ -114,6 +114,7 @@ def test_markdown_option_writes_the_generated_pages(folder: Path) -> None:
     assert run("build", "--markdown", "out").exit_code == 0
 
 
+@pytest.mark.slow
 def test_hand_written_pages_are_never_overwritten(folder: Path) -> None:
     page = folder / "out/reliability/index.md"
     page.parent.mkdir(parents=True)
@@ -211,6 +212,7 @@ def test_a_file_in_the_way_is_one_line(folder: Path) -> None:
 # --- diff
 
 
+@pytest.mark.slow
 def test_diff_says_what_changed_between_two_snapshots(folder: Path) -> None:
     facts = read_example()
     write_snapshot(facts, folder / "a.json")
@@ -245,6 +247,7 @@ def test_diff_of_two_days_reads_the_history(folder: Path) -> None:
     assert not list(folder.iterdir())
 
 
+@pytest.mark.slow
 def test_diff_of_two_clusters_is_refused(folder: Path) -> None:
     facts = read_example()
     for name in "ab":

@@ -111,6 +111,7 @@ def test_a_repository_is_listed_with_its_applications(folder: Path) -> None:
     assert code == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("max_age", "is_old"), [("1h", True), ("52w", False)])
 def test_an_old_snapshot_is_a_warning(max_age: str, *, is_old: bool) -> None:
     at = f"{datetime.now(UTC) - timedelta(hours=3):%Y-%m-%dT%H:%M:%SZ}"

@@ -111,6 +111,7 @@ def test_kubeconfig_takes_what_its_variable_takes(files, tmp_path, monkeypatch):
     assert "no context wrok. Did you mean 'work'?" in say(f"doctor --kubeconfig={files}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("folder_name", "plugins"), [("new", "[]"), (".", "[search]"), (".", "[kubefolio: {}]")])
 def test_init_saves_the_kubeconfig(folder_name, plugins):
     Path("mkdocs.yml").write_text(f"site_name: Test\nplugins: {plugins}\n")
@@ -118,6 +119,7 @@ def test_init_saves_the_kubeconfig(folder_name, plugins):
     assert "the context work has no server" in say(f"doctor -C {folder_name}")
 
 
+@pytest.mark.slow
 def test_init_for_a_pod_exports_the_kubeconfig_instead():
     said = say("init new --name Ann --kubeconfig lab.conf --deploy argocd")
     assert f"Next export KUBECONFIG={Path('lab.conf').absolute()} cd new" in said
@@ -125,6 +127,7 @@ def test_init_for_a_pod_exports_the_kubeconfig_instead():
     assert "lab.conf" not in Path("new/mkdocs.yml").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_a_target_named_uptime_gets_its_line_and_an_availability():
     write_site("\n    portfolio:\n      targets:\n      - {measure: uptime, target: 99 %}")
     assert "mkdocs.yml:7: unknown measure 'uptime'. Did you mean 'probes.availability.30d'" in say("build")

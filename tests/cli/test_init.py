@@ -90,6 +90,7 @@ def test_a_wrong_answer_is_asked_again(site):
     assert "already has a site. To edit" in run("init", answers=[], code=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("typed", "name"), [("", "Robin Example"), ("Ann", "Ann")])
 def test_in_a_terminal_typing_replaces_the_suggestion(typed, name):
     ours, theirs = pty.openpty()
@@ -195,6 +196,7 @@ def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_publ
     assert "In a public repository, the snapshot that your own build needs would reveal" in said
 
 
+@pytest.mark.slow
 def test_pages_begin_with_a_review_unless_there_was_one():
     run("init", ".", "--name", "Ann", "--from", "../my home.json", "--deploy", "none")
     assert re.search(r"kubefolio review .*\n +kubefolio snapshot", run("init", "--deploy", "pages"))

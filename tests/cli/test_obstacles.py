@@ -37,11 +37,13 @@ def site(tmp_path_factory):
     return site
 
 
+@pytest.mark.slow
 def test_the_owner_sees_changes_workloads_volumes_and_outages(site):
     output = site.run("check", "--private").output
     assert [line for line in (*WEAK_POINTS, "/zorblat", "- Outage: 2026-11-08") if line not in output] == []
 
 
+@pytest.mark.slow
 def test_output_for_ci_has_no_weak_points(site):
     output = site.run("check", "-o", "json").output
     assert [line for line in (*WEAK_POINTS, "zorblat") if line in output] == []

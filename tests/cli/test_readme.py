@@ -124,6 +124,7 @@ def test_text_stays_text_and_passes_the_gate(repository):
     assert "Stated by the owner" in repository.read("README.md")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("marker", ["diagram", "diagram view=stack"])
 def test_a_diagram_only_goes_stale_with_the_architecture(repository, marker):
     mark(repository, marker)
@@ -155,6 +156,7 @@ def test_our_own_readme_shows_the_example_as_it_is():
     SmallSite(Path(__file__).parents[2]).succeed("readme", "--check", "--from", str(SNAPSHOT))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("region", ["applications", "platform", "diagram"])
 def test_a_partly_read_repository_gives_a_table_that_says_so(repository, region):
     repository.write("terraform/helm.tf", 'resource "helm_release" "longhorn" {}\n')

@@ -74,6 +74,7 @@ def type_in(*keys: str, terminal: str = "xterm") -> str:
     return re.sub(r"\x1b\[[0-9;]*[A-Za-z]", "", shown).replace("\r", "")
 
 
+@pytest.mark.slow
 def test_names_are_decided_in_a_list_and_one_by_one(folder: Path) -> None:
     shown = type_in("\x1b[C", "p", "\x1b[B", "p", "\x1b[B", "h", "\x1b[D", "s")
     assert "5 names. Nothing is public until you save." in shown
@@ -86,6 +87,7 @@ def test_names_are_decided_in_a_list_and_one_by_one(folder: Path) -> None:
     assert "smith" not in (folder / "public.yml").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_keys_that_arrive_at_once_all_count_and_those_of_the_keypad_are_no_letters(folder: Path) -> None:
     keypad_zero = "\x1bOp"
     type_in(f"\r{keypad_zero}\x1b[Bp\x1b[Ds")
@@ -107,6 +109,7 @@ def test_each_host_that_a_suggestion_publishes_is_shown(folder: Path, terminal: 
     assert set(read_decisions(folder).domains.publish) == set(hosts)
 
 
+@pytest.mark.slow
 def test_quitting_saves_nothing(folder: Path) -> None:
     assert "Nothing was saved" in type_in("p", "q")
     assert read_decisions(folder) is None
@@ -132,6 +135,7 @@ def test_ci_logs_have_counts_and_aliases_but_no_names() -> None:
     assert not re.search("acme|smith|blog", run("review").output + result.output)
 
 
+@pytest.mark.slow
 def test_private_name_in_a_page_is_reported_with_its_line(folder: Path) -> None:
     write_snapshot(facts("acme-interview"), folder / "private.json")
     shown = type_in("h\n", "\n", "\n")
@@ -140,6 +144,7 @@ def test_private_name_in_a_page_is_reported_with_its_line(folder: Path) -> None:
     assert (result.exit_code, "docs/index.md:3: has a name" in result.output) == (1, True)
 
 
+@pytest.mark.slow
 def test_another_alias_key_and_a_public_snapshot_are_errors(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     write_snapshot(facts("acme-interview"), folder / "private.json")
     type_in("h\n", "\n", "\n")

@@ -64,6 +64,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "here"
 
 
+@pytest.mark.slow
 def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(folder: Path) -> None:
     write_snapshot(read_example(), folder.parent / "home.json")
     with running(folder, "try", "../home.json") as (said, page):
@@ -143,6 +144,7 @@ def test_without_a_cluster_only_declared_hosts_are_shown(capsys: pytest.CaptureF
     assert re.search(" 1 With a route or open port +1 No route in Git", said)
 
 
+@pytest.mark.slow
 def test_serve_shows_the_private_edition_of_this_folder(folder: Path) -> None:
     (folder / "docs").mkdir()
     (folder / "docs/index.md").write_text("# Mine\n")
@@ -195,6 +197,7 @@ def test_an_old_dump_is_not_renewed_by_a_snapshot(folder: Path, capfd: pytest.Ca
     assert "Save a new dump with kubectl" in " ".join(said.split())
 
 
+@pytest.mark.slow
 def test_a_strict_build_of_a_repository_without_applications_warns_and_passes(folder: Path) -> None:
     files = {"lab/main.jsonnet": "{apiVersion: 'v1'}", "docs/index.md": "# Lab"}
     write(folder, files | {"mkdocs.yml": "site_name: x\nplugins: [kubefolio: {sources: {gitops: {url: lab}}}]"})

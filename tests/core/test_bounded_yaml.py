@@ -27,6 +27,7 @@ def read_ledger(path):
     return parse_ledger(path.read_text(), path.name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("read", [compose, read_config, read_ledger, read_front_matter])
 @pytest.mark.parametrize("limit", TOO_MUCH)
 def test_one_line_names_the_file_and_the_limit(limit, read, tmp_path):

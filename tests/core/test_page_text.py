@@ -20,6 +20,7 @@ def list_words(text):
     return set(WORD.findall(str(text)))
 
 
+@pytest.mark.slow
 @each_site
 def test_nothing_that_markdown_takes_for_code_or_a_comment_counts_as_prose(extensions):
     judge = Judge(extensions)
@@ -34,6 +35,7 @@ def test_no_word_of_a_todo_or_of_its_footnotes_is_published(extensions):
         assert not judge.list_notes(page) & list_words(judge.render(remove_todos(page))), page
 
 
+@pytest.mark.slow
 def test_all_other_words_are_published():
     judge = Judge(MATERIAL)
     for page in map(write_page, SEEDS):

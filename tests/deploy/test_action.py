@@ -61,12 +61,14 @@ def test_a_failed_claim_is_annotated_at_its_line(repository: Path) -> None:
     assert '::error file=site/claims.yml,line=1::"100%25 of 99 nodes"%0A' in done.stdout
 
 
+@pytest.mark.slow
 def test_an_annotation_begins_its_line_and_escapes_its_file(repository: Path) -> None:
     site = (repository / "site").rename(repository / "cv, notes")
     (site / "mkdocs.yml").write_text("plugins: [kubefolio: {unknown: 1}]\n")
     assert run("Check", site, "").stdout.startswith("\n::error file=cv%2C notes/mkdocs.yml,line=1::")
 
 
+@pytest.mark.slow
 def test_a_site_without_mistakes_passes(repository: Path) -> None:
     (repository / "site/docs").mkdir()
     (repository / "site/mkdocs.yml").write_text("site_name: Ann\nplugins: [kubefolio]\n")

@@ -228,6 +228,7 @@ MISTAKES: list[tuple[Manifest, str]] = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("values", "key"), MISTAKES, ids=[key for _, key in MISTAKES])
 def test_invalid_value_is_refused_with_its_key(values: dict[str, Any], key: str) -> None:
     with pytest.raises(helm.HelmError) as refused:
@@ -259,6 +260,7 @@ def test_extra_manifests_are_deployed() -> None:
     assert sealed in render("live", extraObjects=[sealed])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "on_one_node"),
     [
@@ -276,6 +278,7 @@ def test_pods_share_a_node_only_for_a_volume_that_needs_it(values, on_one_node):
     assert bool(of_kind(manifests, "PersistentVolumeClaim")) is ("history" not in values)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("replicas", "rule"), [(1, "preferred"), (2, "required")])
 def test_replicas_with_an_unshared_volume_are_never_parted(replicas, rule):
     (workload,) = workloads_of(render("live", persistence={"enabled": True}, replicaCount=replicas))

@@ -12,6 +12,7 @@ def find_container(name, **values):
     return next(container for container in containers_of(workload) if container["name"] == name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "edition", "url"),
     [
@@ -60,6 +61,7 @@ def test_an_accident_is_refused(values, reason):
         render("start", **values)
 
 
+@pytest.mark.slow
 def test_only_a_private_service_finds_the_port_of_a_private_pod():
     (port,) = find_container("nginx", **PRIVATE)["ports"]
     assert render_specs(**PRIVATE)["Service"]["ports"][0]["targetPort"] == port["name"] == "private"

@@ -16,6 +16,7 @@ def ports_of(rule):
     return {entry["port"] for entry in rule["ports"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("url", "ports", "namespaces"),
     [
@@ -34,6 +35,7 @@ def test_egress_reaches_prometheus(url, ports, namespaces):
     assert [selector["kubernetes.io/metadata.name"] for selector in selectors] == namespaces
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("url", "key", "peer"),
     [
@@ -52,6 +54,7 @@ def test_cilium_reaches_prometheus(url, key, peer):
     assert [peer] in [rule.get(key) for rule in rules]
 
 
+@pytest.mark.slow
 def test_a_list_of_namespaces_still_admits_the_gateway_of_cilium():
     text = helm.run("template", CHART, "--api-versions=cilium.io/v2/CiliumNetworkPolicy", values=START | INGRESS)
     assert "fromEntities: [ingress]" in text

@@ -121,6 +121,7 @@ def test_nginx_is_of_a_stable_branch_and_renovates_patterns_find_it(file):
     assert not re.match(stable, "1.31.4-alpine")
 
 
+@pytest.mark.slow
 def test_pinning_moves_nginx_to_the_next_stable_branch(tmp_path):
     for file in (*WITH_NGINX, "tools/pin-images", ".gitlab-ci.yml", ".github/workflows/image.yml"):
         (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
@@ -167,6 +168,7 @@ def commit_script(path: Path) -> str:
     return str(script).partition("git config")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("mode", "digest"), [("live", "b" * 64), ("image", "a" * 64)])
 @pytest.mark.parametrize(
     "path", [ROOT / ".github/workflows/image.yml", ROOT / ".gitlab-ci.yml"], ids=lambda one: one.name

@@ -44,6 +44,7 @@ def write_site(folder, page, **options):
     return site
 
 
+@pytest.mark.slow
 def test_links_macros_claims_targets_and_badges_show_an_application_by_its_public_name(tmp_path):
     targets = [{"measure": "version@quokka", "target": "< 1"}]
     site = write_site(tmp_path, PAGE, badges=["version@gitea", "version@quokka"], portfolio={"targets": targets})

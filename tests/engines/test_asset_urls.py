@@ -27,6 +27,7 @@ def hash_file(file):
     return sha256(file.read_bytes()).hexdigest()[:16]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, GUEST], ids=["our look", "guest"])
 @pytest.mark.parametrize("engine", ENGINES)
 def test_pages_ask_for_the_version_that_is_published(tmp_path, engine, options):
@@ -41,6 +42,7 @@ def test_pages_ask_for_the_version_that_is_published(tmp_path, engine, options):
         assert ours == {file: f"v={hash_file(file)}" for file in ours}
 
 
+@pytest.mark.slow
 def test_nginx_gets_hashed_names_instead(tmp_path):
     owner = SmallSite(tmp_path)
     owner.configure_small()
@@ -52,6 +54,7 @@ def test_nginx_gets_hashed_names_instead(tmp_path):
         assert site / f"assets/kubefolio.{hash_file(site / f'assets/kubefolio.{suffix}')}.{suffix}" in loaded
 
 
+@pytest.mark.slow
 def test_links_lead_to_files_after_a_minifier_has_renamed_ours(tmp_path):
     SmallSite(tmp_path).write("docs/own.mjs", "")
     minify = {"minify_css": True, "css_files": ["cluster/assets/kubefolio.css"]}

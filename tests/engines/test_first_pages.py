@@ -40,6 +40,7 @@ def join(folder, engine, page):
     return init(folder, engine)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_block_is_drawn_in_an_existing_site_without_macros(engine, tmp_path):
     site = join(tmp_path, engine, PAGE)
@@ -51,12 +52,14 @@ def test_a_block_is_drawn_in_an_existing_site_without_macros(engine, tmp_path):
     assert not re.search(r"<p>\s*<(div|figure)", page)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("call", "said"), [('"diagarm"', "Did you mean"), ('"diagram", veiw="ways"', "veiw")])
 def test_a_mistake_in_a_block_names_its_page(call, said, tmp_path):
     output = join(tmp_path, "mkdocs", f"# Home\n\n{{{{ portfolio({call}) }}}}\n").run("build").output
     assert re.search(rf"✗ docs/index.md.*{said}", output)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_new_site_without_an_address_publishes_none(engine, tmp_path, monkeypatch):
     monkeypatch.delenv("SITE_URL", raising=False)

@@ -69,6 +69,7 @@ def test_every_link_hreflang_sitemap_and_search_entry_leads_to_a_file(site: Path
     assert f"{URL}es/network/" in followed
 
 
+@pytest.mark.slow
 def test_a_post_and_its_translation_link_to_each_other(site: Path, request: pytest.FixtureRequest) -> None:
     if "zensical, their look" in request.node.name:
         pytest.skip("Zensical's own theme links to the home page of each language")

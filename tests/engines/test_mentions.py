@@ -82,6 +82,7 @@ def test_claims_are_checked_in_cards_tables_and_headings(tmp_path, engine, plugi
     site.succeed("check")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 def test_source_text_stops_the_build_with_its_line(tmp_path, engine):
     site = write_site(tmp_path, engine, LEFT)
@@ -91,6 +92,7 @@ def test_source_text_stops_the_build_with_its_line(tmp_path, engine):
     assert set(places) == {"overrides/main.html:2", *(f"docs/a.md:{line}" for line in (2, 3, 7, 9, 11))}
 
 
+@pytest.mark.slow
 def test_a_notice_stays_out_of_the_owners_layout(tmp_path):
     site = write_site(tmp_path, "mkdocs", '<div class="hero"><h1>Me</h1>[99.9% up](claim:up)</div>')
     claim = "- {id: up, says: 99.9% up, measure: probes.availability.30d, expect: '>= 99.9 %', severity: warn}"

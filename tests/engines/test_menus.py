@@ -48,6 +48,7 @@ def test_a_new_site_offers_a_page_once_the_owner_has_written_it(tmp_path, engine
     assert list_texts(site, "index.html", ".kf-button").count("Read my CV") == 2
 
 
+@pytest.mark.slow
 @BOTH
 def test_in_the_owners_theme_every_page_has_its_tab_and_side_menu(tmp_path, engine):
     site = SmallSite(tmp_path, engine)
@@ -76,6 +77,7 @@ def build_guest(folder, engine, **config):
     return site
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_nav_without_our_pages_gets_a_section_for_them(tmp_path, engine):
     site = build_guest(tmp_path, engine, nav=["index.md", {"Cluster": "rack.md"}])

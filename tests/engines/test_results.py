@@ -45,6 +45,7 @@ def write_site(folder, engine, page):
     return site
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 def test_each_row_shows_todays_value_and_verdict_and_a_missed_one_stops_nothing(tmp_path, engine):
     site = write_site(tmp_path, engine, PAGE)
@@ -88,6 +89,7 @@ def test_visitors_get_the_result_and_the_owner_gets_the_diagnosis(tmp_path):
     assert reason in html.unescape(site.read("private/talks/results/index.html"))
 
 
+@pytest.mark.slow
 def test_only_the_owner_learns_which_kind_a_dump_lacks(tmp_path):
     (tmp_path / "dump.json").write_text(json.dumps({"kind": "List", "items": [deployment("shop/shop")]}))
     site = SmallSite(tmp_path)
@@ -109,6 +111,7 @@ def test_the_uptime_of_one_application_is_not_called_public():
     )
 
 
+@pytest.mark.slow
 def test_a_target_without_a_sign_keeps_the_languages_decimal_mark(tmp_path):
     site = SmallSite(tmp_path)
     site.configure_small()
@@ -120,6 +123,7 @@ def test_a_target_without_a_sign_keeps_the_languages_decimal_mark(tmp_path):
     assert "objetivo ≥ 99,9 %" in BeautifulSoup(site.read("site/index.html"), "html.parser").text
 
 
+@pytest.mark.slow
 def test_a_table_has_its_date_and_the_unit_that_was_read_into_a_target(tmp_path):
     row = "| Lead time | < 1.800 | [1](result:delivery.lead_time) |\n"
     site = write_site(tmp_path, "mkdocs", f"| What | Target (s) | Value |\n|-|-|-|\n{row}")
@@ -153,6 +157,7 @@ def test_check_names_the_line_of_a_missed_row(tmp_path):
     assert "expected less than 30 s" in output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wrong", "message"),
     [

@@ -51,6 +51,7 @@ def test_old_facts_stop_the_build_if_configured(site):
     assert "the data is 3 days old" in site.refuse("build")
 
 
+@pytest.mark.slow
 def test_warnings_and_a_kind_that_was_never_permitted_stop_nothing(site):
     save_facts(site, days_old=3, pods=Missing("the service account may not list pods", "forbidden"))
     site.write("claims.yml", FALSE_CLAIM.replace("}", ", severity: warn}"))
@@ -73,6 +74,7 @@ def test_a_mistake_on_a_page_stops_the_build(site, path, text, reason):
     assert reason in site.refuse("build")
 
 
+@pytest.mark.slow
 def test_an_exception_that_is_no_longer_needed_stops_the_build(site):
     exempt = {"file": "index.html", "kind": "email", "value": "me@example.org", "reason": "my address"}
     site.configure(snapshot="saved.json", exempt=[exempt])
@@ -86,6 +88,7 @@ def test_private_data_stops_even_a_site_that_stays_online(site):
     assert "the new site was refused" in output
 
 
+@pytest.mark.slow
 def test_a_site_that_stays_online_shows_its_problems_and_counts_them(site):
     save_facts(site, days_old=3, pods=FAILED)
     site.configure(snapshot="saved.json", old_facts="fail")
@@ -108,6 +111,7 @@ def test_a_site_that_stays_online_shows_its_problems_and_counts_them(site):
     assert site.run("check").code == 1
 
 
+@pytest.mark.slow
 def test_a_hook_that_returns_nothing_leaves_the_page_as_it_is(site):
     site.configure(snapshot="saved.json", hooks=["adds.py", "looks.py"])
     site.write("adds.py", "def on_page_markdown(markdown, **_):\n    return markdown + 'From a hook'\n")

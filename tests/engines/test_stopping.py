@@ -30,6 +30,7 @@ def test_a_broken_link_is_the_only_cause_and_no_strict_goes_on(site):
     assert "! claims.yml:1" in site.succeed("build", "--no-strict")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mistake", ["[a node](claim:nodse)", "ssh 192.168.7.20"])
 def test_no_strict_is_not_offered_where_it_would_not_help(site, mistake):
     site.write("docs/index.md", f"# Home\n\n{mistake}\n")

@@ -37,6 +37,7 @@ def test_pods_use_most_of_what_the_nodes_use(families: dict[str, Family]) -> Non
     assert 0.85 < add("container_memory_working_set_bytes") / node_bytes < 0.95
 
 
+@pytest.mark.slow
 def test_two_outages_leave_99_8_percent_of_thirty_days(families: dict[str, Family]) -> None:
     for route in families["probe_success"].series:
         up = sum(value == 1 for value in route.values)
@@ -44,10 +45,12 @@ def test_two_outages_leave_99_8_percent_of_thirty_days(families: dict[str, Famil
         assert round(100 * up / len(route.values), 1) == 99.8
 
 
+@pytest.mark.slow
 def test_there_is_one_etcd_member(families: dict[str, Family]) -> None:
     assert len(families["etcd_server_has_leader"].series) == 1
 
 
+@pytest.mark.slow
 def test_cpu_seconds_add_up_to_the_number_of_cores(families: dict[str, Family]) -> None:
     totals = [float(each.values[-1]) - float(each.values[-2]) for each in families["node_cpu_seconds_total"].series]
 
@@ -56,12 +59,14 @@ def test_cpu_seconds_add_up_to_the_number_of_cores(families: dict[str, Family]) 
     assert min(totals) >= 0
 
 
+@pytest.mark.slow
 def test_the_namespace_of_every_application_has_cpu_usage(families: dict[str, Family]) -> None:
     seen = {each.labels["namespace"] for each in families["container_cpu_usage_seconds_total"].series}
 
     assert seen == {"default", "sandbox", *(app.namespace for app in load_apps())}
 
 
+@pytest.mark.slow
 def test_restart_counters_match_the_pods(families: dict[str, Family]) -> None:
     counted = {
         (each.labels["namespace"], each.labels["pod"]): each.values[-1]
@@ -96,6 +101,7 @@ def test_without_an_outage_everything_answers() -> None:
     assert set(outages(build_grid(1), ())) == {1}
 
 
+@pytest.mark.slow
 def test_samples_are_reproducible_and_end_at_the_pinned_clock(tmp_path: Path) -> None:
     first, second = tmp_path / "first.om", tmp_path / "second.om"
 

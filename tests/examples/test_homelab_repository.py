@@ -54,6 +54,7 @@ def test_there_are_between_33_and_36_applications_in_waves_from_crds_to_apps() -
     assert waves == set(range(-3, 6))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", _PLAIN)
 def test_kubectl_kustomize_builds_the_same_manifests(folder: str, kubectl: str) -> None:
     namespace = kustomization(folder).get("namespace", "")

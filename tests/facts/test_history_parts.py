@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -29,6 +30,7 @@ def list_values(lines):
     return [(state.measures or {}, state.backups or {}) for state in unfold(lines)]
 
 
+@pytest.mark.slow
 @given(histories(range(0, 12, 2)), histories(range(1, 12, 2)))
 def test_two_branches_that_share_a_private_file_each_get_their_own_values_back(main, branch):
     private = list(update_private([], [], main))

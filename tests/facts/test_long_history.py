@@ -34,6 +34,7 @@ NAMES = [f"app-{number}" for number in range(30)]
 UPGRADES = st.none() | st.dictionaries(st.sampled_from([*NAMES, "new"]), st.sampled_from(["1", "2", None]), max_size=2)
 
 
+@pytest.mark.slow
 @given(st.lists(UPGRADES, max_size=12))
 def test_skimming_keeps_each_version_of_many_applications(upgrades):
     days = enumerate([dict.fromkeys(NAMES, "1"), *upgrades])
@@ -64,6 +65,7 @@ def record(file):
     write_history(file, scenario("healthy"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("use", [lambda file: skim_history(file).changes, record], ids=["read", "record"])
 def test_four_times_the_days_take_about_four_times_the_memory(tmp_path, use):
     def find_peak(count):

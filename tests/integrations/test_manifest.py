@@ -63,6 +63,7 @@ def test_absurd_quantities_are_refused(text):
         parse_quantity(text)
 
 
+@pytest.mark.slow
 def test_reading_git_does_not_import_the_kubernetes_client():
     script = """
 import sys

@@ -91,7 +91,14 @@ def summarise_private(name):
 
 
 @pytest.mark.parametrize("decisions", DECISIONS)
-@pytest.mark.parametrize("cluster", ["private", "example", pytest.param("upstream", marks=pytest.mark.comparison)])
+@pytest.mark.parametrize(
+    "cluster",
+    [
+        "private",
+        pytest.param("example", marks=pytest.mark.slow),
+        pytest.param("upstream", marks=pytest.mark.comparison),
+    ],
+)
 def test_public_snapshot_gives_the_verdicts_and_measures_of_the_private_facts(cluster, decisions):
     saved = encode_snapshot(public(read_cluster(cluster), traffic="publish", **DECISIONS[decisions]))
     assert summarise(decode_snapshot(saved)) == summarise_private(cluster)

@@ -77,6 +77,7 @@ def read(tmp_path):
     return read_on
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("refused", ["/", "/v1/"])
 def test_each_cluster_keeps_its_data_and_its_date_until_it_is_back(read, home, edge, refused):
     clusters = {"home": {"sources": home.sources}, "edge": {"sources": edge.sources}}

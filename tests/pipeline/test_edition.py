@@ -97,6 +97,7 @@ def test_public_snapshot_has_what_the_public_site_shows(folder: Path) -> None:
     assert read_snapshot(folder / "public.json") == read_site(settings(folder), NOW).facts
 
 
+@pytest.mark.slow
 def test_site_from_a_public_snapshot_is_the_same(folder: Path) -> None:
     run("snapshot", "--from", "snapshot.json", "public.json")
     assert run("build", "--from", "snapshot.json", "--markdown", "full").exit_code == 0
@@ -105,6 +106,7 @@ def test_site_from_a_public_snapshot_is_the_same(folder: Path) -> None:
     assert tree(folder / "public") == tree(folder / "full")
 
 
+@pytest.mark.slow
 def test_a_name_that_was_taken_back_is_private(folder: Path) -> None:
     """Also in the public snapshot and the history from before."""
     facts = msgspec.structs.replace(
@@ -141,6 +143,7 @@ def tree(folder: Path) -> dict[str, bytes]:
     return {str(file.relative_to(folder)): file.read_bytes() for file in files}
 
 
+@pytest.mark.slow
 def test_private_edition_from_a_public_snapshot_warns(folder: Path) -> None:
     run("snapshot", "--from", "snapshot.json", "public.json")
     result = run("build", "--private", "--from", str(folder / "public.json"), "--markdown", "out")

@@ -132,6 +132,7 @@ def test_pages_of_a_cluster_equal_those_of_a_single_cluster_site() -> None:
     assert {"clusters/index.md", "evidence/index.md", "facts.json", "evidence.json", "data/status.json"} <= files
 
 
+@pytest.mark.slow
 def test_the_same_facts_give_the_same_bytes() -> None:
     assert render(TWO.clusters, SITE, NO_CLAIMS) == render(TWO.clusters, SITE, NO_CLAIMS)
 
@@ -149,6 +150,7 @@ def test_pages_link_to_the_others_of_their_cluster() -> None:
     assert "kf-cluster" not in pages["clusters/index.md"]
 
 
+@pytest.mark.slow
 def test_links_lead_to_pages_of_the_right_cluster() -> None:
     story = "incidents/2026-11-08/"
     site = replace(SITE, incidents=(("2026-11-08", "The night", story),), subject="home")

@@ -24,6 +24,7 @@ def read(content, options):
     return content.begin(Path("mkdocs.yml"), DUMP | options, "en", None).edition
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [
@@ -53,6 +54,7 @@ def test_an_option_of_the_pages_reads_nothing(content, options):
     assert read(content, {}) is read(content, options)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "file", "text"),
     [

@@ -114,6 +114,7 @@ def as_format_5(*states):
     return "".join(f"{json.dumps(line)}\n" for line in lines)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("style", ["merge", "diff3", "zdiff3"])
 @pytest.mark.parametrize("option", ["--no-rebase", "--rebase"])
 def test_a_conflict_between_older_histories_is_read_and_repaired(style, option, tmp_path):

@@ -101,6 +101,7 @@ def test_argo_cd_only_waits_for_this_build(reason, health):
     assert facts.argocd_applications.known[0].health == "Healthy"
 
 
+@pytest.mark.slow
 def test_the_first_page_is_healthy_and_the_history_begins_when_the_own_pod_is_ready(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "docs").mkdir()

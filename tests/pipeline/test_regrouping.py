@@ -124,6 +124,7 @@ def test_an_entry_that_cannot_apply_is_a_warning(corrected, entries, ending):
     assert [warning[-len(ending) :] for warning in warnings] == [ending]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("entries", CORRECTIONS)
 def test_a_public_snapshot_keeps_corrections_of_aliased_names(corrected, entries):
     def count_volumes(facts):
@@ -142,6 +143,7 @@ def test_parts_of_a_hidden_application_are_hidden(corrected):
     assert b"quokka" not in encode_snapshot(facts)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("other", ["gitea", "gitea-mirror"])
 def test_a_hidden_part_hides_no_namesake(corrected, other):
     private = corrected(units=UNITS | {other: program(f"web/{other}", "gitea/gitea:1.25")})
@@ -181,6 +183,7 @@ def list_changes(*states):
     return [(change.kind, change.name) for change in History(dated).changes]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("entries", CORRECTIONS)
 def test_neither_a_correction_nor_its_removal_is_a_change(corrected, entries):
     plain = take_state(corrected())

@@ -165,6 +165,7 @@ def test_one_option_continues_snapshot_and_history_on_a_rebuilt_cluster():
     assert new["cluster"] in run("snapshot", succeeds=False)
 
 
+@pytest.mark.slow
 def test_a_cluster_with_another_id_does_not_freeze_the_others():
     shutil.copy("dump.json", "home.json")
     dump(deployment("gitea/gitea"), uid="second")

@@ -61,6 +61,7 @@ def edition(make_facts) -> FactSet:
     return public(make_facts(), listed=tuple(plant.value for plant in LISTED))
 
 
+@pytest.mark.slow
 def test_there_are_300_private_values_of_15_kinds() -> None:
     assert len({plant.value for plant in plants()}) == len(plants()) == 300
     assert len(MAKE) == 15
@@ -104,6 +105,7 @@ def with_pages(facts: FactSet) -> FactSet:
     return msgspec.structs.replace(facts, argocd_applications=Reading(value, facts.argocd_applications.origin))
 
 
+@pytest.mark.slow
 def test_the_gate_knows_all_values_of_private_fields() -> None:
     found = redactor(planted_facts(), listed=tuple(plant.value for plant in LISTED))
     known = {one.value for one in found.known_values}

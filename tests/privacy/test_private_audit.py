@@ -58,6 +58,7 @@ def with_backups(count):
     return read_cluster(build_cluster(argo_cd, {name: [replication] for name in APPLICATIONS[:count]}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_clusters_that_differ_only_in_their_audit_give_the_same_bytes(seed):
     chance = random.Random(seed)  # noqa: S311
@@ -164,6 +165,7 @@ def test_a_page_that_forgets_to_ask_gets_no_audit():
         assert not [copy for copy in integration.list_backups(world.facts) if hasattr(copy, "last")], integration.name
 
 
+@pytest.mark.slow
 def test_the_demo_loses_its_audit_and_nothing_of_what_runs():
     facts = public(read_example())
     audited, hidden = (World(facts, site) for site in (Site(), SITE))

@@ -29,6 +29,7 @@ from tests.scenarios.typewalk import fact_types, fill
 pytestmark = SHARES_HOSTILE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(BUILDERS.keys() - {"hostile"}))  # texts that differ by what is cut are one
 def test_measures_are_equal_in_both_editions(name: str) -> None:
     assert _numbers(edition(name)) == _numbers(scenario(name))
@@ -54,6 +55,7 @@ def test_same_facts_and_key_give_the_same_edition(name: str) -> None:
     assert encode_snapshot(second_edition(name)) == encode_snapshot(edition(name))
 
 
+@pytest.mark.slow
 def test_private_facts_are_freed_without_the_garbage_collector() -> None:
     def count_private() -> int:
         return sum(type(kept) is FactSet and kept.edition == "private" for kept in gc.get_objects())

@@ -177,6 +177,7 @@ def test_a_review_without_answers_publishes_no_further_host(host, before):
     assert decisions.names.publish == before.get("names", Choice()).publish
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("away", NESTED)
 def test_a_refused_host_that_is_away_during_a_review_stays_private(away):
     facts = cluster(ingress(hosts=dict.fromkeys(NESTED, "shop")))

@@ -103,6 +103,7 @@ def test_published_gaps_tell_which_application_it_is(protect):
     assert first["applications/gitea/index.md"] != second["applications/gitea/index.md"]
 
 
+@pytest.mark.slow
 def test_no_page_of_the_demos_applications_changes_when_all_protection_goes():
     demo = read_example()
     fields = [field for field in demo.__struct_fields__ if "network_policies" in field or "backups" in field]

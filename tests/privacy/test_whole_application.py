@@ -141,6 +141,7 @@ def test_a_label_is_private_unless_it_is_known(label, value, shown):
     assert ALIAS.sub(lambda alias: alias[0].partition("-")[0], series.labels[0][1]) == shown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("promql", "shown"),
     [

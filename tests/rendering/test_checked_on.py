@@ -14,6 +14,7 @@ from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from tests.scenarios.small_example import SMALL, write_small_example
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("away", "old", "new"),
     [("kubernetes", "applications", "reliability"), ("prometheus", "reliability", "applications")],

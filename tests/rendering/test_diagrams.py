@@ -161,6 +161,7 @@ def test_a_stack_without_known_software_has_its_applications():
     assert list(read_layers(draw_stack(build_facts(3))))[:-1] == ["Applications"]
 
 
+@pytest.mark.slow
 def test_a_hidden_application_counts_behind_its_way_in(example):
     hidden = Choice(hide=(redactor(example.facts).names.alias_of("forgejo"),))
     assert read_layers(draw_stack(public(example.facts, names=hidden)))["Way in"][3] == "5 applications"
@@ -171,6 +172,7 @@ def test_software_that_runs_in_two_releases_has_no_version():
     assert read_layers(draw_stack(facts))["Observability"] == ["Loki Logs"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("field", "words"), [("nodes", "Nodes"), ("ingresses", "routes"), ("daemon_sets", "workloads")]
 )
@@ -192,6 +194,7 @@ def test_a_box_does_not_repeat_its_product():
     assert Box(("external gateway",), product="Istio").texts == ("Istio", "external gateway")
 
 
+@pytest.mark.slow
 def test_no_diagram_has_an_alias_or_software_that_the_owner_keeps_private(example):
     drawn = "".join(render_diagrams(public(example.facts, software="alias"), Site()).values())
     assert "Worker" in drawn

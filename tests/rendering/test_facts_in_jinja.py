@@ -128,6 +128,7 @@ def test_a_filter_for_html_escapes_once(name):
         assert render(template, text).text == BeautifulSoup(render_plain(template, text), "html.parser").text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DEFAULT_TESTS)
 def test_a_test_answers_as_for_plain_data(name):
     applying = []

@@ -25,6 +25,7 @@ def ingress_route(**spec):
     return thing("traefik.io/v1alpha1", "IngressRoute", "photos/web", ROUTE | spec)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("neighbour", "advice"),
     [
@@ -44,22 +45,26 @@ def test_a_certificate_is_only_missed_if_nothing_issues_it(tmp_path, neighbour, 
     assert ("certificate" in said) is bool(advice)
 
 
+@pytest.mark.slow
 def test_a_cluster_without_storage_is_told_what_persistence_needs():
     assert "StorageClass" in deploy()
 
 
+@pytest.mark.slow
 def test_a_route_of_the_owner_is_not_missed():
     assert "no route leads" in deploy()
     spec = {"rules": [{"backendRefs": [{"name": "portfolio", "port": 80}]}]}
     assert "no route leads" not in deploy(thing("gateway.networking.k8s.io/v1", "HTTPRoute", "portfolio/own", spec))
 
 
+@pytest.mark.slow
 def test_middlewares_are_not_advised_for_an_http_route():
     deploy(gateway("edge/main"))
     old = ingress_route(routes=[{"match": f"Host(`{ADDRESS}`)", "middlewares": [{"name": "login"}]}])
     assert "enable only ingressRoute" in deploy(gateway("edge/main"), old)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_policy", [True, False])
 def test_a_policy_is_not_relied_on_where_nothing_enforces_it(has_policy):
     deploy()

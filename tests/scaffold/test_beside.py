@@ -84,6 +84,7 @@ def test_the_owners_manifests_get_no_file_of_ours_beside_them():
     assert "[/kubefolio-deploy/values.yaml]" in Path("kubefolio-deploy/application.yaml").read_text()
 
 
+@pytest.mark.slow
 def test_paths_begin_at_the_root_of_the_repository():
     Path(".git").rename("../.git")
     init()
@@ -94,6 +95,7 @@ def test_paths_begin_at_the_root_of_the_repository():
     assert (build["context"], build["file"]) == ("notes", "notes/kubefolio.Dockerfile")
 
 
+@pytest.mark.slow
 def test_the_owners_pipeline_on_gitlab_has_to_include_ours():
     git("remote", "set-url", "origin", "git@gitlab.com:me/notes.git")
     Path(".gitlab-ci.yml").write_text("stages: [lint, ship]\n")
@@ -103,6 +105,7 @@ def test_the_owners_pipeline_on_gitlab_has_to_include_ours():
     assert "until you add" not in init("image")
 
 
+@pytest.mark.slow
 def test_an_upgrade_adds_the_suffix_that_gitlab_needs():
     git("remote", "set-url", "origin", "https://gitlab.com/me/notes")
     init()
@@ -154,6 +157,7 @@ def test_what_could_not_work_is_refused_before_anything_is_written(remote, requi
     assert read_tree() == before
 
 
+@pytest.mark.slow
 def test_the_owner_names_the_image_on_their_own_gitlab():
     git("remote", "set-url", "origin", "git@gitlab.example.com:me/notes.git")
     CliRunner().invoke(main, ["init", "--deploy", "argocd", "--image", "images.example.com/me/notes"])
@@ -174,6 +178,7 @@ def test_requirements_of_a_program_or_of_another_python_are_no_obstacle():
     assert "Added" in init()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("file", "line"), [("requirements.txt", "glightbox\n"), ("kubefolio.Dockerfile", "ENV A=1\n")])
 def test_a_change_to_the_image_is_noticed_and_gets_a_new_tag(file, line):
     init()
@@ -190,6 +195,7 @@ def test_files_that_git_ignores_are_named():
     assert "git add --force vendor/kubefolio-" in init()
 
 
+@pytest.mark.slow
 def test_the_pod_gets_what_plugins_and_tunnels_need():
     options = {"sources": {"kubernetes": {"tunnels": ["http://cloudflared.edge.svc:2000"]}}, "private_values": "../a"}
     plugins = ["material/social", "git-revision-date-localized", {"kubefolio": options}]
@@ -208,6 +214,7 @@ def write_track_record_site(options, page='{{ portfolio("track_record") }}'):
     Path("docs/record.md").write_text(page)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("gitops", "depth"), [(".", 0), (REMOTE, 1), ("../other", 1)])
 def test_the_pod_fetches_all_commits_if_the_track_record_is_read_from_its_clone(gitops, depth):
     git("init", "--quiet", "../other")
@@ -225,6 +232,7 @@ def test_a_pipeline_fetches_all_commits_for_the_track_record_of_one_of_several_c
     assert "fetch-depth: 0" in "".join(file.read_text() for file in Path(".github/workflows").iterdir())
 
 
+@pytest.mark.slow
 def test_a_track_record_that_is_added_later_gets_a_warning_about_the_depth():
     write_track_record_site({"sources": {"gitops": "."}}, page="# No block")
     add_deploy("argocd", HOST, TargetCluster(), asks=False)
@@ -247,6 +255,7 @@ def test_the_owner_gets_the_lines_to_change_in_their_own_build():
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("present", "name"),
     [
@@ -291,6 +300,7 @@ def test_the_route_of_the_old_site_is_named():
     assert any(finding.text.startswith(f"Ingress web/old already serves {HOST}") for finding in findings)
 
 
+@pytest.mark.slow
 def test_doctor_ticks_only_our_application_at_the_last_commit():
     def check(*objects):
         return next(check_application(read_application(), read_objects(objects), ["kubectl"]))
@@ -314,6 +324,7 @@ def test_doctor_ticks_only_our_application_at_the_last_commit():
     assert check(synced_to("HEAD")).level == "ok"
 
 
+@pytest.mark.slow
 def test_the_middlewares_of_the_old_route_are_named_until_the_new_one_has_them():
     cluster = TargetCluster(read_objects([reach.ingress_route("crowdsec")]))
     assert "middlewares: shop-crowdsec." in str(add_deploy("argocd", reach.HOST, cluster, asks=False))
@@ -326,6 +337,7 @@ def test_the_middlewares_of_the_old_route_are_named_until_the_new_one_has_them()
     assert route["spec"]["routes"][0]["middlewares"] == values["ingressRoute"]["middlewares"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "is_kept"), [("shop-crowdsec@kubernetescrd", True), ("shop-crowdsec", False), ("crowdsec", False)]
 )
@@ -338,6 +350,7 @@ def test_a_middleware_without_a_namespace_is_one_of_the_site(name, is_kept):
     assert ("lacks the old one" not in str(add_deploy("argocd", reach.HOST, cluster, asks=False))) == is_kept
 
 
+@pytest.mark.slow
 def test_an_ssh_url_that_the_chart_refuses_is_named():
     init()
     values = load("deploy/values.yaml")
@@ -346,6 +359,7 @@ def test_an_ssh_url_that_the_chart_refuses_is_named():
     assert "only clones over HTTPS" in str(add_deploy("argocd", reach.HOST, TargetCluster(), asks=False))
 
 
+@pytest.mark.slow
 def test_the_url_follows_the_remote_until_the_owner_sets_their_own():
     init()
     moved, inside = "https://github.com/me/moved", "http://forgejo.forgejo.svc:3000/me/notes.git"

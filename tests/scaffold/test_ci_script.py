@@ -46,6 +46,7 @@ def _clones(tmp_path, monkeypatch):
     git("clone", "--depth=1", (tmp_path / "origin").as_uri(), "runner")
 
 
+@pytest.mark.slow
 def test_the_new_image_is_deployed_though_the_owner_pushed_meanwhile():
     values = Path("owner/notes/deploy/values.yaml")
     values.write_text(values.read_text().replace("not-built-yet", "older") + "nodeSelector:\n  tag: mine\n")
@@ -57,6 +58,7 @@ def test_the_new_image_is_deployed_though_the_owner_pushed_meanwhile():
     assert deployed["nodeSelector"] == {"tag": "mine"}
 
 
+@pytest.mark.slow
 def test_a_refused_push_fails_the_job():
     git("-C", "origin", "config", "receive.hideRefs", "refs/heads/main")
     result = run_step(1)
@@ -64,6 +66,7 @@ def test_a_refused_push_fails_the_job():
     assert "Allow CI to push to main" in result.stderr
 
 
+@pytest.mark.slow
 def test_the_data_come_from_the_only_collector():
     assert run_step(0).returncode == 0
     assert Path("output").read_text().endswith(f"url=https://{HOST}/\ncollected=\n")

@@ -82,6 +82,7 @@ def test_two_replicas_share_a_volume_where_nodes_and_storage_allow(read, objects
     assert bool(warning) is bool(placement.warning)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 def test_values_that_would_change_a_claim_are_reported_and_new_ones_keep_it(read):
     deploy(read(*NODES, storage("longhorn")))
@@ -101,6 +102,7 @@ def edit_values(changes):
     VALUES.write_text(yaml.safe_dump(read_config(VALUES) | changes))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 @pytest.mark.parametrize(
     ("is_enabled", "provisioner", "mode", "replicas"),
@@ -123,6 +125,7 @@ def test_storage_that_comes_later_gets_the_values_of_a_new_site(read, is_enabled
     assert "volume" not in deploy(cluster)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 @pytest.mark.parametrize(("replicas", "warns"), [(2, True), (1, False), ("1", False)])
 def test_the_owners_class_is_kept_if_none_can_be_shared(read, replicas, warns):
@@ -134,6 +137,7 @@ def test_the_owners_class_is_kept_if_none_can_be_shared(read, replicas, warns):
     assert "storageClass" not in said
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 @pytest.mark.parametrize(
     ("mode", "stated", "replicas", "advice"),
@@ -200,6 +204,7 @@ def test_the_route_takes_the_listener_of_its_neighbours(read, listeners, routes,
     assert bool(warning) is bool(routing.warning)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 def test_values_without_the_listener_or_with_an_unknown_one_are_reported(read):
     cluster = read(gateway(SECURE), route("redirect", "plain"), route("wiki", "secure"))
@@ -309,6 +314,7 @@ def test_a_class_that_was_not_read_is_not_shared(read):
     assert plan_placement(read(*NODES, storage("longhorn")).facts, None, None, is_private=False).replicas == 1
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 def test_without_a_redirect_a_tunnel_may_need_the_other_listener(read):
     cluster = read(TUNNEL, gateway(SECURE), route("wiki", "secure"))
@@ -317,6 +323,7 @@ def test_without_a_redirect_a_tunnel_may_need_the_other_listener(read):
     assert "sectionName" not in deploy(cluster)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 @pytest.mark.parametrize(
     ("mode", "new_node", "remedy"),

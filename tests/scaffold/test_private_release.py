@@ -107,6 +107,7 @@ def write_private_release():
         Path(path).write_text(text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "objects", "level", "text"),
     [
@@ -179,6 +180,7 @@ def test_a_policy_that_reopens_the_pod_is_named():
     assert finding.text.startswith("NetworkPolicy docs/all also admits")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "edition"),
     [

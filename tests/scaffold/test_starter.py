@@ -83,12 +83,14 @@ def new_site(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
+@pytest.mark.slow
 def test_new_site_builds_strictly(new_site: Path) -> None:
     home = (new_site / "site/index.html").read_text("utf-8")
     assert "<h1><span>Ann</span></h1>" in home
     assert "This is a demo" in home
 
 
+@pytest.mark.slow
 def test_placeholder_text_is_listed_and_left_out_with_its_heading(new_site: Path) -> None:
     source = (new_site / "docs/projects/cluster.md").read_text("utf-8")
     page = (new_site / "site/projects/cluster/index.html").read_text("utf-8")
@@ -99,6 +101,7 @@ def test_placeholder_text_is_listed_and_left_out_with_its_heading(new_site: Path
     assert '<h1 class="kf-title">The cluster</h1>' in page
 
 
+@pytest.mark.slow
 def test_code_keeps_its_todo_and_a_heading_its_subheading(new_site: Path) -> None:
     html = (new_site / "site/code/index.html").read_text("utf-8")
     assert "Empty" not in html
@@ -158,6 +161,7 @@ def test_without_a_name_init_says_how_to_set_it(tmp_path: Path, monkeypatch: pyt
     assert not (tmp_path / "portfolio").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_nothing_tried")
 def test_helm_values_match_the_cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
@@ -169,6 +173,7 @@ def test_helm_values_match_the_cluster(tmp_path: Path, monkeypatch: pytest.Monke
     assert values["prometheus"] == "http://prometheus-operated.monitoring.svc:9090"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_nothing_tried")
 def test_existing_site_only_gets_missing_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     init(tmp_path, "--name", "Ann")
@@ -188,6 +193,7 @@ def test_existing_site_only_gets_missing_files(tmp_path: Path, monkeypatch: pyte
     )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_nothing_tried")
 def test_vendor_keeps_the_old_wheel_until_the_new_one_is_written(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -205,6 +211,7 @@ def test_vendor_keeps_the_old_wheel_until_the_new_one_is_written(
     assert not old.exists()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_nothing_tried")
 def test_deployment_uses_the_git_remote(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     init(tmp_path / "site", "--name", "Ann", "--deploy", "argocd")

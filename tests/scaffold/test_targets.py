@@ -43,6 +43,7 @@ def make_site(folder, other):
     return SmallSite(folder / "mine")
 
 
+@pytest.mark.slow
 def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
     idle = deployment("idle/idle", ready=0)
     idle["spec"]["replicas"] = 0

@@ -72,6 +72,7 @@ def test_an_upgrade_refreshes_untouched_files_and_names_the_others(site):
     assert (site / chart).read_bytes() != current[chart], "other requirements need another image tag"
 
 
+@pytest.mark.slow
 def test_an_upgrade_leaves_the_todo_hook_of_an_earlier_release(site):
     hook = site / "hooks/todo.py"
     assert not hook.exists()
@@ -80,6 +81,7 @@ def test_an_upgrade_leaves_the_todo_hook_of_an_earlier_release(site):
     assert hook.read_text() == "# older\n"
 
 
+@pytest.mark.slow
 def test_an_older_project_without_its_finalizer_is_named(site):
     assert "uninstalling would hang" not in init()
     file = site / "deploy/application.yaml"
@@ -97,6 +99,7 @@ def test_a_damaged_record_changes_nothing(site):
     assert not (site / "requirements.txt").exists()
 
 
+@pytest.mark.slow
 def test_doctor_notices_an_old_vendor_and_an_ignored_history(site):
     init("pages")
     assert list_warnings() == ""
@@ -112,6 +115,7 @@ def test_doctor_notices_an_old_vendor_and_an_ignored_history(site):
     assert "Git ignores history.jsonl" in output
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "survives"),
     [
@@ -138,6 +142,7 @@ def test_a_new_volume_continues_the_committed_history(site, tmp_path, monkeypatc
     assert on_volume.read_text() == "committed\ncollected\n"
 
 
+@pytest.mark.slow
 def test_deploying_later_gives_the_pod_the_remote_of_a_local_checkout(site, tmp_path):
     checkout = tmp_path / "homelab"
     subprocess.run(["git", "init", "--quiet", checkout], check=True)
@@ -148,6 +153,7 @@ def test_deploying_later_gives_the_pod_the_remote_of_a_local_checkout(site, tmp_
     assert values["gitops"] == "https://github.com/example/homelab"
 
 
+@pytest.mark.slow
 def test_a_checkout_on_windows_has_the_same_vendor_folder(site, tmp_path):
     init("image")
     subprocess.run(["git", "add", "."], check=True)
@@ -157,6 +163,7 @@ def test_a_checkout_on_windows_has_the_same_vendor_folder(site, tmp_path):
     subprocess.run(["diff", "-r", "--exclude=.gitattributes", site / "vendor", tmp_path / "windows/vendor"], check=True)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 def test_the_owners_attributes_in_vendor_stay():
     attributes = Path("vendor/.gitattributes")
@@ -166,6 +173,7 @@ def test_the_owners_attributes_in_vendor_stay():
     assert attributes.read_text() == "* linguist-vendored\n"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 @pytest.mark.parametrize("encoding", ["utf-16", "cp1252"])
 def test_settings_that_helm_cannot_read_are_refused_and_get_no_twin(encoding):
@@ -177,6 +185,7 @@ def test_settings_that_helm_cannot_read_are_refused_and_get_no_twin(encoding):
     assert not Path("kubefolio-deploy").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 def test_a_workflow_with_a_byte_order_mark_gets_no_twin():
     init("pages")

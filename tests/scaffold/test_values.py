@@ -41,6 +41,7 @@ def deploy(*objects, asks=False):
     return "\n".join(warning.text for warning in warnings)
 
 
+@pytest.mark.slow
 def test_traefik_behind_a_tunnel_with_a_mesh_and_longhorn_needs_no_edit(site):
     warnings = deploy(
         *PROMETHEUS_IN_A_STRICT_MESH,
@@ -69,6 +70,7 @@ def render_chart(site):
     return {manifest["kind"]: manifest for manifest in yaml.safe_load_all(text)}
 
 
+@pytest.mark.slow
 def test_the_route_has_the_class_and_annotations_of_its_model_in_a_dump(site, tmp_path):
     shared = {"external-dns.alpha.kubernetes.io/target": "edge.example.net"}
     spec = ROUTE | {"ingressClassName": "outside"}
@@ -121,6 +123,7 @@ def test_behind_traefik_the_site_joins_the_mesh_and_is_only_an_exception_for_a_c
     assert yaml.safe_load(files["deploy/values.yaml"]).get("istio") == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("is_meshed", "has_joined", "warns"), [(True, False, True), (True, True, False), (False, False, False)]
 )
@@ -135,6 +138,7 @@ def test_doctor_warns_of_a_tunnel_in_a_mesh_that_the_site_hasnt_joined(is_meshed
     assert (warning in [finding.text for finding in findings]) is warns
 
 
+@pytest.mark.slow
 def test_the_only_gateway_is_taken_and_later_changes_are_noticed(site):
     assert "Gateway" not in deploy(gateway("istio-ingress/main"))
     values = read_config(site / "deploy/values.yaml")
@@ -143,18 +147,21 @@ def test_the_only_gateway_is_taken_and_later_changes_are_noticed(site):
     assert "Gateway istio-ingress/main doesn't exist. The cluster has: Gateway edge/new" in warnings
 
 
+@pytest.mark.slow
 def test_the_owner_chooses_between_gateways(site):
     with CliRunner().isolation(input="B\n"):  # the end of the arrow key's sequence, and Enter
         deploy(gateway("edge/first"), gateway("edge/second"), asks=True)
     assert read_config(site / "deploy/values.yaml")["gateway"]["name"] == "second"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("site")
 def test_a_guess_is_named_with_its_alternatives():
     warnings = deploy(gateway("edge/first"), gateway("edge/second"))
     assert "come through Gateway edge/first. The cluster also has: Gateway edge/second" in warnings
 
 
+@pytest.mark.slow
 def test_without_an_entrance_no_route_is_made_up(site):
     assert "point a tunnel at http://portfolio.portfolio.svc" in deploy()
     assert not read_config(site / "deploy/values.yaml")["gateway"]["enabled"]

@@ -27,6 +27,7 @@ backup:
 """
 
 
+@pytest.mark.slow
 def test_each_public_page_has_a_markdown_file(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {"index.md": PAGE}, ["kubefolio", "kubefolio/gate"]))
     text = (site / "index.md").read_text("utf-8")
@@ -52,6 +53,7 @@ def test_a_name_that_looks_like_markup_stays_text(name: str) -> None:
     assert "<" not in text
 
 
+@pytest.mark.slow
 def test_exemptions_of_a_page_apply_to_its_markdown(tmp_path: Path) -> None:
     exempt = {"file": "index.html", "kind": "private-address", "value": "10.0.0.7", "reason": "an example"}
     plugins = [{"kubefolio": SMALL}, {"kubefolio/gate": {"exempt": [exempt]}}]
@@ -90,6 +92,7 @@ def test_components_and_tabs_get_the_spaces_of_their_stylesheet() -> None:
     assert to_markdown(f'<div class="kf-row"><code>{pair}</code></div>') == "`ab`\n"
 
 
+@pytest.mark.slow
 def test_a_second_build_has_the_same_files_but_for_an_edit(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     config = write_site(tmp_path, {"index.md": PAGE}, [{"kubefolio": SMALL}])

@@ -43,6 +43,7 @@ def lines(caplog: pytest.LogCaptureFixture, level: int) -> list[str]:
     return [one.getMessage().removeprefix("kubefolio: ") for one in records]
 
 
+@pytest.mark.slow
 def test_macro_and_link_show_the_claim_with_verdict_and_evidence(tmp_path: Path) -> None:
     site = build_site(write(tmp_path, '# A\n\n{{ claim("nodes") }} and [three nodes](claim:nodes).\n', NODES))
     text = about(site)
@@ -53,12 +54,14 @@ def test_macro_and_link_show_the_claim_with_verdict_and_evidence(tmp_path: Path)
     assert "<b>Met</b> Nodes: 3 <small>Checked on <time" in text
 
 
+@pytest.mark.slow
 def test_claim_in_a_code_block_is_unchanged(tmp_path: Path) -> None:
     site = build_site(write(tmp_path, "# A\n\n`[three](claim:nodes)`\n\n    [four](claim:nodes)\n", NODES))
     assert "[three](claim:nodes)" in about(site)
     assert "[four](claim:nodes)" in about(site)
 
 
+@pytest.mark.slow
 def test_ledger_text_is_escaped(tmp_path: Path) -> None:
     hostile = NODES | {"says": "<script>alert(3)</script> **3** nodes & `co`"}
     site = build_site(write(tmp_path, '# A\n\n{{ claim("nodes") }}\n', hostile))
@@ -67,6 +70,7 @@ def test_ledger_text_is_escaped(tmp_path: Path) -> None:
     assert hostile["says"] in about(site)
 
 
+@pytest.mark.slow
 def test_front_matter_claim_is_checked_and_on_the_evidence_page(tmp_path: Path) -> None:
     page = (
         "---\nclaims:\n- {id: pods, says: many pods, measure: pods.total, expect: '> 5'}\n---\n\n[many](claim:pods)\n"
@@ -89,11 +93,13 @@ def test_the_quorum_sentence_fails_and_stops_a_strict_build(tmp_path: Path, capl
     assert not (tmp_path / "site/about/index.html").exists()
 
 
+@pytest.mark.slow
 def test_failed_claim_is_shown_in_a_non_strict_build(tmp_path: Path) -> None:
     text = about(build_site(write(tmp_path, '# A\n\n{{ claim("quorum") }}\n', QUORUM)))
     assert "(not true today. Control-plane failures tolerated: 0)" in text
 
 
+@pytest.mark.slow
 def test_failing_claim_of_severity_warn_does_not_stop_a_strict_build(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -104,12 +110,14 @@ def test_failing_claim_of_severity_warn_does_not_stop_a_strict_build(
     assert any("claim 'quorum' failed" in record.message for record in caplog.records if record.levelname == "WARNING")
 
 
+@pytest.mark.slow
 def test_undecidable_claim_does_not_stop_a_strict_build(tmp_path: Path) -> None:
     used = {"id": "used", "says": "4 CPU in use", "measure": "cpu.used", "expect": "<= 1"}
     text = about(build_site(write(tmp_path, "# A\n\n[in use](claim:used)\n", used, strict=True)))
     assert "(not measured)" in text
 
 
+@pytest.mark.slow
 def test_page_text_that_contradicts_its_claim_stops_a_strict_build(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -117,6 +125,7 @@ def test_page_text_that_contradicts_its_claim_stops_a_strict_build(
     assert lines(caplog, logging.WARNING) == ["docs/about.md: claim 'nodes': the page says 5, claims.yml:1 does not"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ['{{ claim("node") }}', "[three](claim:node)"])
 def test_unknown_claim_stops_the_build_with_a_suggestion(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, page: str
@@ -126,6 +135,7 @@ def test_unknown_claim_stops_the_build_with_a_suggestion(
     assert "Did you mean 'nodes" in str(stopped.value) + caplog.text
 
 
+@pytest.mark.slow
 def test_ledger_mistake_stops_the_build_with_its_line(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = write(tmp_path, "# A\n", NODES | {"measure": "node.total"})
     assert failure_of(config, caplog) == ("claims.yml:1: unknown measure 'node.total'. Did you mean 'nodes.total'?")
@@ -136,6 +146,7 @@ def test_missing_ledger_stops_the_build(tmp_path: Path, caplog: pytest.LogCaptur
     assert "there's no file truth.yml" in failure_of(write_site(tmp_path, {}, plugins), caplog)
 
 
+@pytest.mark.slow
 def test_evidence_page_without_claims_says_so(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {}, PLUGINS))
     assert "No page shows a measured number yet" in (site / "evidence/index.html").read_text("utf-8")

@@ -42,6 +42,7 @@ def test_private_data_in_a_hand_written_page_stops_the_build_and_removes_the_sit
     assert [path.name for path in site.iterdir()] == [".git"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("published", "label"), [("a.zorg.dev, b.zorg.dev", "2 host names"), ("zorg.dev", "*.zorg.dev")]
 )
@@ -53,11 +54,13 @@ def test_the_map_only_names_a_domain_that_is_public(tmp_path, published, label):
     assert label in html.unescape((site / "architecture/index.html").read_text()).replace("<wbr>", "")
 
 
+@pytest.mark.slow
 def test_a_search_in_hindi_keeps_its_word_splitter(tmp_path):
     site = build_site(write_site(tmp_path, {}, [{"search": {"lang": ["en", "hi"]}}, *with_gate()]))
     assert (site / "assets/javascripts/lunr/wordcut.js").exists()
 
 
+@pytest.mark.slow
 def test_a_comment_in_the_settings_is_not_blamed(tmp_path, caplog):
     config = write_site(tmp_path, {}, with_gate())
     config.write_text(f"# é 192.168.7.20\n{config.read_text()}copyright: 'é # 192.168.7.20'\n")
@@ -67,6 +70,7 @@ def test_a_comment_in_the_settings_is_not_blamed(tmp_path, caplog):
     assert "mkdocs.yml:1:" not in caplog.text
 
 
+@pytest.mark.slow
 def test_only_the_sites_own_host_is_public(tmp_path: Path) -> None:
     hosts = ("portfolio.home-a.net", "grafana.home-a.net")
     routes = found(*(Route(U("web"), U(host[:5]), U("HTTPRoute"), (U(host),), (), (), tls=True) for host in hosts))
@@ -77,6 +81,7 @@ def test_only_the_sites_own_host_is_public(tmp_path: Path) -> None:
     assert [host in text for host in hosts] == [True, False]
 
 
+@pytest.mark.slow
 def test_an_aborted_build_leaves_no_unscanned_files(tmp_path: Path) -> None:
     config = write_site(tmp_path, {}, with_gate(), theme={"name": "material", "font": False, "custom_dir": "overrides"})
     overrides = tmp_path / "overrides"
@@ -87,6 +92,7 @@ def test_an_aborted_build_leaves_no_unscanned_files(tmp_path: Path) -> None:
     assert list((tmp_path / "site").iterdir()) == []
 
 
+@pytest.mark.slow
 def test_an_exception_lets_a_build_pass_and_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level("INFO")
     exempt = [
@@ -111,6 +117,7 @@ def test_the_private_edition_is_not_scanned(tmp_path: Path) -> None:
     assert "192.168.7.20" in (site / "runbook/index.html").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_findings_are_warnings_while_serving(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = load_config(str(write_site(tmp_path, {"runbook.md": "# Runbook\n\nssh 192.168.7.20\n"}, with_gate())))
     config.plugins.on_startup(command="serve", dirty=False)
@@ -152,6 +159,7 @@ def private(tmp_path: Path) -> Path:
     return write_site(tmp_path, {}, [{"kubefolio": SMALL | {"edition": "private"}}])
 
 
+@pytest.mark.slow
 def test_pages_of_the_private_edition_have_a_banner_and_noindex(tmp_path: Path) -> None:
     for page in build_site(private(tmp_path)).rglob("*.html"):
         text = page.read_text("utf-8")
@@ -169,6 +177,7 @@ def test_tracked_private_snapshot_stops_any_build(tmp_path: Path, caplog: pytest
     assert "has private data, but Git tracks it. Take it out: git rm --cached private.json" in caplog.text
 
 
+@pytest.mark.slow
 def test_public_build_without_the_gate_warns(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     write_snapshot(scenario("healthy"), tmp_path / "private.json")
     written = write_site(tmp_path, {}, [{"kubefolio": {"snapshot": str(tmp_path / "private.json")}}])
@@ -189,6 +198,7 @@ def test_gh_deploy_refuses_the_private_edition(tmp_path: Path, caplog: pytest.Lo
     assert not Path(config.site_dir).exists()
 
 
+@pytest.mark.slow
 def test_a_dirty_build_keeps_no_page_of_the_last_one(tmp_path: Path) -> None:
     config = load_config(str(write_site(tmp_path, {}, with_gate())))
     old_page = tmp_path / "site/applications/zorg/index.html"

@@ -41,6 +41,7 @@ def list_hints(config_file, command, caplog):
     return [hint for hint, words in HINTS.items() for note in notes if words in note]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "name", "options", "expected"),
     [
@@ -66,6 +67,7 @@ def test_a_history_that_exists_needs_no_explanation(command, tmp_path, caplog):
     assert "history" not in list_hints(config_file, command, caplog)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("page", "file", "base", "advice"),
     [

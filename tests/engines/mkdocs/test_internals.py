@@ -87,6 +87,7 @@ def test_requests_are_answered_from_another_folder_during_a_rebuild(tmp_path):
         assert request("/") == b"404 Not Found"
 
 
+@pytest.mark.slow
 def test_added_entries_are_in_the_search_index(tmp_path):
     entry = {"location": "added/", "title": "Added", "text": "by a plugin"}
 

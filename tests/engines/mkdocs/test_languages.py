@@ -103,6 +103,7 @@ def test_both_languages_show_the_same_facts(site: Path) -> None:
     assert [one["value"] for one in english["measures"]] == [one["value"] for one in spanish["measures"]]
 
 
+@pytest.mark.slow
 def test_spanish_site_only_needs_the_theme_language(tmp_path: Path) -> None:
     config = write_site(tmp_path, {"index.md": "# Hola\n"}, [{"kubefolio": SMALL}])
     text = config.read_text("utf-8").replace("name: material", "name: material\n  language: es")
@@ -112,22 +113,26 @@ def test_spanish_site_only_needs_the_theme_language(tmp_path: Path) -> None:
     assert "clúster es inventado" in read(site, "")
 
 
+@pytest.mark.slow
 def test_a_single_language_can_be_built(tmp_path: Path) -> None:
     write(tmp_path)
     assert "Portada" in read(build_site(tmp_path / "mkdocs.es.yml"), "")
 
 
+@pytest.mark.slow
 def test_language_without_a_configuration_says_what_to_write(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = write(tmp_path)
     (tmp_path / "mkdocs.es.yml").unlink()
     assert "create mkdocs.es.yml, with the line INHERIT: mkdocs.yml" in failure_of(config, caplog)
 
 
+@pytest.mark.slow
 def test_configuration_with_the_wrong_language_is_refused(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = write(tmp_path, "INHERIT: mkdocs.yml\n")
     assert "mkdocs.es.yml: set theme.language to es" in failure_of(config, caplog)
 
 
+@pytest.mark.slow
 def test_private_data_is_found_in_every_language(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = write(tmp_path)
     (tmp_path / "docs/other.es.md").write_text("# Otra\n\nEl nodo está en 10.20.30.40.\n", encoding="utf-8")
@@ -178,6 +183,7 @@ def test_site_of_several_clusters_builds_strictly_in_both_languages(
     assert read_measures(site)["nodes.total"] == read_measures(site / "es")["nodes.total"] == 6
 
 
+@pytest.mark.slow
 def test_unreachable_cluster_is_reported_in_the_pages_language(tmp_path: Path) -> None:
     site = build_site(write_fleet(tmp_path, home={"snapshot": "home.json"}, lab={"snapshot": "none.json"}))
     for page in ("es", "es/clusters"):

@@ -48,6 +48,7 @@ def test_note_has_no_page_of_its_own(site: Path) -> None:
     assert (site.parent / "docs/apps/immich.md").read_text("utf-8") == NOTE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "hint"),
     [("imich", "Did you mean immich.md?"), ("zzz", "Rename it like its application's page")],
@@ -67,6 +68,7 @@ def test_page_without_a_note_has_no_heading_for_one(site: Path) -> None:
     assert 'id="notes"' not in (site / "applications/cilium/index.html").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_folder_of_notes_may_have_an_index_page(tmp_path: Path) -> None:
     site = build(tmp_path, {"apps/index.md": "# How we write notes\n"})
     assert (site / "apps/index.html").exists()

@@ -64,6 +64,7 @@ def test_an_icon_is_kept_however_its_folder_is_written(tmp_path):
     assert list_icons(build_site(write_site(tmp_path, {}, [FEW_PAGES]))) == {"debian", "fedora", "talos", "ubuntu"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "script", ['"kf-icon--" + name', "`assets/icons/${name}.svg`", '["assets/icons", file].join("/")']
 )
@@ -72,6 +73,7 @@ def test_a_script_that_puts_a_name_together_keeps_every_icon(tmp_path, script):
     assert list_icons(build_site(write_site(tmp_path, {}, [FEW_PAGES]))) == set(SLUGS)
 
 
+@pytest.mark.slow
 def test_an_existing_site_gets_the_icons_of_our_pages_and_keeps_its_themes_files(tmp_path):
     options = {**SMALL, "only": ["applications"], "look": False, "prefix": "cluster/"}
     site = build_site(write_site(tmp_path, {}, ["search", {"kubefolio": options}, "kubefolio/gate"]))

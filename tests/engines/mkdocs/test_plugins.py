@@ -75,6 +75,7 @@ def snapshot(folder: Path, facts: FactSet) -> dict[str, object]:
     return {"kubefolio": {"snapshot": "facts.json"}}
 
 
+@pytest.mark.slow
 def test_the_plugin_adds_the_same_pages_as_render(tmp_path: Path) -> None:
     config = load_config(str(write_site(tmp_path, {}, WITHOUT_OPTIONS)))
     config.plugins.on_startup(command="build", dirty=False)
@@ -90,6 +91,7 @@ def test_the_plugin_adds_the_same_pages_as_render(tmp_path: Path) -> None:
     assert "applications/cilium/index.md" in expected
 
 
+@pytest.mark.slow
 def test_without_options_every_page_says_that_it_is_an_example(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {"about.md": "# About\n\nBy me.\n"}, WITHOUT_OPTIONS))
     pages = [page for page in site.rglob("index.html") if page.parent.name != "assets"]
@@ -97,6 +99,7 @@ def test_without_options_every_page_says_that_it_is_an_example(tmp_path: Path) -
     assert [page for page in pages if "This is a demo" not in page.read_text("utf-8")] == []
 
 
+@pytest.mark.slow
 def test_a_measure_in_prose_is_the_number_of_the_generated_page(tmp_path: Path) -> None:
     site = build_site(
         write_site(
@@ -120,6 +123,7 @@ def test_a_private_site_has_a_banner_on_every_page(tmp_path: Path) -> None:
         assert "&lt;body" not in text
 
 
+@pytest.mark.slow
 def test_a_link_to_a_measure_shows_its_current_value(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {"about.md": "# About\n\n[5](measure:nodes.total) nodes\n"}))
     text = (site / "about/index.html").read_text("utf-8")
@@ -133,6 +137,7 @@ def test_a_link_to_an_unknown_measure_stops_the_build(tmp_path: Path, caplog: py
     assert "about.md: unknown measure 'node.total'. Did you mean 'nodes.total'" in caplog.text
 
 
+@pytest.mark.slow
 def test_facts_in_macros_can_be_iterated(tmp_path: Path) -> None:
     text = "# Nodes\n\n{% for node in facts.nodes %}\n- {{ node.name }}: {{ node.os_image }}\n{% endfor %}\n"
     site = build_site(write_site(tmp_path, {"machines.md": text}))
@@ -156,6 +161,7 @@ def test_counting_facts_that_are_missing_stops_the_build(tmp_path: Path, caplog:
     assert "can't count this" in str(stopped.value) + caplog.text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["reliability/index.md", "reliability.md"])
 def test_hand_written_pages_are_never_overwritten(name: str, tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = write_site(tmp_path, {name: "# My metrics\n"})

@@ -39,6 +39,7 @@ def test_home_page_shows_the_owner_and_live_measures(tmp_path: Path) -> None:
     assert 'href="projects/watch/"' in html.unescape(home)
 
 
+@pytest.mark.slow
 def test_a_project_shows_its_applications_state_and_the_list_only_problems(usual_site: Path) -> None:
     page, cards = ((usual_site / name / "index.html").read_text("utf-8") for name in ("projects/watch", "projects"))
     assert page.index("</h1>") < page.index("Text.") < page.index("1 of 1 healthy")
@@ -46,6 +47,7 @@ def test_a_project_shows_its_applications_state_and_the_list_only_problems(usual
     assert 'href="watch/"' in html.unescape(cards)
 
 
+@pytest.mark.slow
 def test_an_unknown_application_is_a_warning(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     build_site(write(tmp_path, "lokki"))
     warnings = [one.getMessage() for one in caplog.records if one.levelno == logging.WARNING]
@@ -67,6 +69,7 @@ def test_an_unknown_measure_stops_the_build(tmp_path: Path, caplog: pytest.LogCa
     )
 
 
+@pytest.mark.slow
 def test_the_owners_templates_override_ours(tmp_path: Path) -> None:
     config = write(tmp_path)
     (tmp_path / "mine").mkdir()
@@ -78,6 +81,7 @@ def test_the_owners_templates_override_ours(tmp_path: Path) -> None:
     assert "kf-head" in home
 
 
+@pytest.mark.slow
 def test_unsupported_material_options_are_a_warning(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = write(tmp_path)
     (tmp_path / "mine/partials").mkdir(parents=True)
@@ -89,6 +93,7 @@ def test_unsupported_material_options_are_a_warning(tmp_path: Path, caplog: pyte
     assert "theme.features, theme.palette, mine/partials/header.html: not used" in warning
 
 
+@pytest.mark.slow
 def test_look_false_keeps_materials_theme(tmp_path: Path) -> None:
     config = write(tmp_path)
     config.write_text(config.read_text("utf-8").replace("- kubefolio:\n", "- kubefolio:\n    look: false\n"))
@@ -100,6 +105,7 @@ def test_look_false_keeps_materials_theme(tmp_path: Path) -> None:
     assert "@layer kubefolio" in (site / "assets/kubefolio.css").read_text("utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extension", ["tables", {"tables": {"use_align_attribute": True}}])
 def test_columns_are_aligned_by_classes(tmp_path: Path, extension: object) -> None:
     table = "\n\n| a | b | c |\n|:--|:-:|--:|\n| 1 | 2 | 3 |\n"
@@ -109,6 +115,7 @@ def test_columns_are_aligned_by_classes(tmp_path: Path, extension: object) -> No
         assert f'<td class="kf-{side}">{name}</td>' in page
 
 
+@pytest.mark.slow
 def test_the_package_includes_the_theme(usual_site: Path) -> None:
     home = (usual_site / "index.html").read_text("utf-8")
     assert 'rel="preload" href="assets/fonts/geist-latin.woff2"' in home
@@ -129,6 +136,7 @@ def test_link_previews_and_llms_txt_exist(tmp_path: Path) -> None:
     assert "og:title" not in (site / "404.html").read_text("utf-8")
 
 
+@pytest.mark.slow
 def test_only_the_owners_email_address_may_be_published(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     plugins = [{"kubefolio": SMALL | {"portfolio": {"email": "ann@smith.dev"}}}, "kubefolio/gate"]
     site = build_site(write_site(tmp_path, {"index.md": "# Home\n"}, plugins))
@@ -138,6 +146,7 @@ def test_only_the_owners_email_address_may_be_published(tmp_path: Path, caplog: 
     assert "email: a mailbox" in caplog.text
 
 
+@pytest.mark.slow
 def test_the_home_pages_map_has_anchors_and_a_copy_in_markdown(tmp_path: Path) -> None:
     config = write(tmp_path, home="runs")
     config.write_text(config.read_text("utf-8") + "validation: {anchors: warn}\nstrict: true\n", "utf-8")

@@ -55,12 +55,14 @@ def test_pages_are_the_same_as_if_each_were_rendered_whole(tmp_path, options):
     assert shared == build_pages(tmp_path / "whole", main="{# nothing #}", **options)
 
 
+@pytest.mark.slow
 def test_the_owners_footer_can_differ_from_page_to_page(tmp_path):
     pages = build_pages(tmp_path, main="{% block footer %}at {{ page.url if page }}{% endblock %}")
     assert "at applications/loki/" in pages["loki"]
     assert "at applications/tempo/" in pages["tempo"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("adding", [ADD_FOLDER, ADD_LOADER], ids=["folder", "loader"])
 def test_a_template_that_a_hook_adds_can_differ_from_page_to_page(tmp_path, adding):
     (tmp_path / "added").mkdir()

@@ -148,6 +148,7 @@ def test_an_autoscaler_may_bring_a_node_but_no_data(replacer):
     assert predict(TWO_NODES, replacer, app("web", "attic", memory="9Gi"), local) == {"web": "autoscaler", "db": "data"}
 
 
+@pytest.mark.slow
 def test_a_pod_only_moves_if_no_placement_of_the_others_shuts_it_out():
     random = Random(1)  # noqa: S311  # no secret
     reasons = set()

@@ -34,6 +34,7 @@ def build(*options: str) -> Result:
     return CliRunner().invoke(main, ["build", *options])
 
 
+@pytest.mark.slow
 def test_only_a_valid_site_is_published(folder: Path) -> None:
     done = build()
     assert done.exit_code == 0, done.output

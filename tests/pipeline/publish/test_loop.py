@@ -79,6 +79,7 @@ def test_the_site_is_rebuilt_after_the_interval_with_metrics(builder: Builder) -
     assert "kubefolio_data_timestamp_seconds 1.795" in metrics
 
 
+@pytest.mark.slow
 def test_a_failed_build_keeps_the_last_site_and_is_counted(builder: Builder) -> None:
     (port,) = free_ports(1)
     assert builder.start().wait() == 0
@@ -142,6 +143,7 @@ def test_sigkill_during_a_build_keeps_the_old_site(builder: Builder) -> None:
     assert builder.number() == 3
 
 
+@pytest.mark.slow
 def test_a_build_that_is_killed_is_logged(builder: Builder) -> None:
     loop = builder.start("--every=3600", "--slow=60")
     wait(builder.counter.exists)
@@ -156,6 +158,7 @@ def test_the_released_fork_server_starts_a_process(tmp_path):
     assert ForkServer(["json"]).start([sys.executable, "-c", "raise SystemExit(3)"], tmp_path, os.environ).wait() == 3
 
 
+@pytest.mark.slow
 def test_a_build_is_ended_before_the_memory_limit_and_cached_files_dont_count(builder: Builder) -> None:
     cgroup = builder.folder / "cgroup"
     write_whole(cgroup / "memory.max", b"1073741824\n")

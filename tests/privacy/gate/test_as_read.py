@@ -47,6 +47,7 @@ def site(request, tmp_path):
     return site
 
 
+@pytest.mark.slow
 def test_only_private_text_stops_a_build_and_each_value_once_at_its_line(site):
     site.write("docs/api.md", HARMLESS)
     site.write("docs/rack.md", PRIVATE)

@@ -318,6 +318,7 @@ def test_only_the_public_host_of_a_private_domain_passes(tmp_path: Path) -> None
     assert "kubefolio review --all" in summarise(report)
 
 
+@pytest.mark.slow
 def test_parallel_scan_finds_the_same(tmp_path: Path) -> None:
     for number in range(20):
         site_with(tmp_path, f"<p>10.1.1.{number} metal-0a1b2</p>", f"{number}.html")

@@ -114,6 +114,7 @@ def signal_a_worker(process, number):
     wait_until(is_sent, "a worker is at work", poll_s=0.01)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "code",
     [WITHOUT_SEMAPHORES, IN_A_DAEMON, SECOND_FORK_FAILS, DIES_WHILE_SENDING, DIES_AT_ITS_START],
@@ -124,6 +125,7 @@ def test_the_scan_is_whole_whatever_becomes_of_its_workers(site, code):
         assert process.communicate() == (f"{FILES}\n", "")
 
 
+@pytest.mark.slow
 def test_a_process_with_threads_spawns_its_workers(site):
     with scanning(site, WITH_A_THREAD) as process:
         assert process.communicate() == (f"{FILES}\nTrue\n", "")

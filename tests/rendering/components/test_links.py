@@ -49,6 +49,7 @@ def test_url_does_not_change_when_another_application_is_removed() -> None:
     assert application_pages((one, two))[one] == application_pages((one,))[one]
 
 
+@pytest.mark.slow
 def test_any_name_gives_a_safe_unique_url() -> None:
     found = applications(scenario("hostile"))
     pages = application_pages(found)
@@ -65,6 +66,7 @@ def test_a_name_cannot_take_another_applications_url() -> None:
     assert pages[copy] != address
 
 
+@pytest.mark.slow
 def test_urls_do_not_depend_on_the_order_of_applications() -> None:
     found = applications(scenario("hostile"))
     assert application_pages(found) == application_pages(tuple(reversed(found)))

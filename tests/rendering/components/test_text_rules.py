@@ -3,6 +3,7 @@
 import string
 from html import escape
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -51,6 +52,7 @@ PAGES = st.recursive(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=300)
 @given(TEXTS)
 def test_masked_text_is_never_markup(text):
@@ -71,6 +73,7 @@ def test_hidden_tags_come_back_as_they_were(title, words):
     assert (shown.read, shown.rest) == (before.read, before.rest)
 
 
+@pytest.mark.slow
 @settings(max_examples=300)
 @given(PAGES)
 def test_labels_change_only_the_aliases_that_people_read(html):

@@ -7,6 +7,7 @@ from functools import cache
 from typing import Any
 
 import msgspec
+import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
@@ -126,6 +127,7 @@ def test_last_backup_ignores_failed_ones() -> None:
     assert (drawn.copy.last, drawn.copy.note) == ("21 Nov, 03:41", "22 Nov: not complete")
 
 
+@pytest.mark.slow
 def test_unread_resources_are_never_shown_as_none() -> None:
     assert "Restarts, last 7 days" not in dict(views(lacking="queries")["immich"].short)
     bare = views(lacking="backups")["paperless-ngx"].slice

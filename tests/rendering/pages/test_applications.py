@@ -6,6 +6,7 @@ import re
 from dataclasses import replace
 
 import msgspec
+import pytest
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -74,6 +75,7 @@ def test_unread_applications_have_a_reason() -> None:
     assert "not measured" in seen(pages("missing")[PAGE]).text
 
 
+@pytest.mark.slow
 def test_unknown_health_is_not_reported_as_none_healthy() -> None:
     facts = read_example()
     unread = {name: missing("", "forbidden") for name in ("pods", "stateful_sets", "daemon_sets")}

@@ -127,6 +127,7 @@ def test_the_longer_view_is_offered_once_it_covers_more_than_a_week(days_ago, is
     assert bool(read_texts(page, "#cluster .kf-switch")) == bool(read_texts(page, "#cluster .is-second")) == is_offered
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hidden", [(), ("team-3",)])
 @pytest.mark.parametrize("table", [APPLICATIONS, NAMESPACES])
 def test_usage_and_requests_add_up_by_application_and_by_namespace(table, hidden):
@@ -169,6 +170,7 @@ AUDITED = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", AUDITED)
 def test_requests_limits_and_kills_only_show_if_the_audit_and_the_gaps_are_published(change):
     usual, changed = measure(), measure(**AUDITED[change])
@@ -185,6 +187,7 @@ def test_so_do_trends_and_the_table_of_containers(site):
     assert "shop" in read_rows(text, VOLUMES)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("site", [*WITHOUT_GAPS, Site(publishes_gaps=True)])
 def test_the_usage_of_a_hidden_application_changes_no_chart_or_table(site):
     usual = publish(measure(), site, hide=("diary",))

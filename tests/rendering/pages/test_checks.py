@@ -139,6 +139,7 @@ def test_network_policies_say_whether_anything_enforces_them() -> None:
     assert "Nothing was seen that enforces it" in proof.how
 
 
+@pytest.mark.slow
 def test_unenforced_policies_are_explained_in_the_private_edition_only() -> None:
     flannel = workload("DaemonSet", "kube-flannel", "kube-flannel-ds", "ghcr.io/flannel-io/flannel:v0.27.4")
     facts = msgspec.structs.replace(EXAMPLE, daemon_sets=found(flannel))
@@ -199,6 +200,7 @@ def test_a_state_only_has_a_beginning_that_the_history_shows(recorded, since) ->
     assert next(row.since for row in view.rows if row.statement.id == "certificates") == since
 
 
+@pytest.mark.slow
 def test_public_page_names_no_application_that_fails_a_check() -> None:
     first, *others = map(checks, (SITE, replace(SITE, publishes_gaps=True), Site("private")))
     assert not [name for name in ("home-assistant", "paperless-ngx", "kube-prometheus-stack") if name in first]
@@ -232,6 +234,7 @@ def test_repository_alone_has_no_checks() -> None:
     assert "Checks: No cluster is connected" in checks(SITE, facts)
 
 
+@pytest.mark.slow
 def test_page_renders_with_all_checks_off(tmp_path: Path) -> None:
     standard = tmp_path / "standard.yml"
     standard.write_text("rules:\n" + "".join(f"  {rule.id}: off\n" for rule in RULES))
@@ -298,6 +301,7 @@ def works_in_full() -> FactSet:
     return msgspec.structs.replace(EXAMPLE, volume_claims=found(claim), longhorn_volumes=found(volumes[claim.volume]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "field"),
     [
@@ -317,6 +321,7 @@ def test_a_part_of_a_list_does_not_verify_a_protection(name: str, field: str) ->
     assert (coverage.state, coverage.gap) == ("partly", reason)
 
 
+@pytest.mark.slow
 def test_sealed_secrets_prove_nothing_about_a_repository_that_was_not_read() -> None:
     text = checks(SITE, msgspec.structs.replace(EXAMPLE, documents=FactSet().documents))
     assert "decrypted in the cluster. There may be more: no GitOps repository is connected" in text

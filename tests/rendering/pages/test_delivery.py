@@ -140,6 +140,7 @@ def test_a_controller_without_a_ready_pod_compares_nothing(namespace, ready, is_
         assert ("Nothing was compared with Git" in show(facts)) == is_down
 
 
+@pytest.mark.slow
 def test_a_hidden_application_is_not_listed_as_stale():
     stale = with_("argocd_applications", "vaultwarden", compared_at=SITE.now - timedelta(days=30))
     assert "Not compared" not in show(public(stale, names=Choice(hide=("vaultwarden",))))

@@ -78,6 +78,7 @@ def draw(facts: FactSet, site: Site = SITE) -> str:
     return draw_map(World(facts, site), "architecture/")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [6, 35, 120, 200])
 def test_map_names_every_application_and_counts_them_by_zone(count: int) -> None:
     html = draw(large(count))
@@ -90,6 +91,7 @@ def test_map_names_every_application_and_counts_them_by_zone(count: int) -> None
     assert len(html) < 190_000
 
 
+@pytest.mark.slow
 def test_map_of_a_large_cluster_counts_every_application_and_links_to_the_list() -> None:
     html = draw(large(1000))
     assert sum(map(int, re.findall(r'class="sky"><b>(\d+)</b>', html))) == 1000
@@ -152,6 +154,7 @@ def test_volumes_are_grouped_by_off_cluster_backup() -> None:
         assert told not in draw(world)
 
 
+@pytest.mark.slow
 def test_public_map_hides_missing_protections_and_backups() -> None:
     example = public(read_example())
     told = ("Protected by", "None found", "without an off-cluster backup")

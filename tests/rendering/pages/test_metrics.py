@@ -228,6 +228,7 @@ def test_forbidden_pods_request_nothing_that_is_shown():
     assert "requested" not in show(with_exporters(facts, {"ash": 0, "elm": 0}))
 
 
+@pytest.mark.slow
 def test_a_private_audit_does_not_tell_who_lacks_requests():
     site = Site(has_private_audit=True)
     assert "Memory requested" in read_texts(show(read_example()), "#applications th")

@@ -94,6 +94,7 @@ def count_on_map(seed):
     return Counter({zone["class"][1].removeprefix("z-"): int(zone.h3.b.text) for zone in zones})
 
 
+@pytest.mark.slow
 def test_the_bytes_without_a_backup_are_the_same_on_each_page(seed):
     on_map = add_gib(parse(seed, "map"), ".here figcaption")
     listed = add_gib(parse(seed, "architecture"), ".kf-todo span")

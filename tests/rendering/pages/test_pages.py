@@ -98,6 +98,7 @@ def test_every_page_can_be_rendered(world: str) -> None:
     assert STYLESHEET in tree(world)
 
 
+@pytest.mark.slow
 @is_for_each_world
 def test_paths_are_safe_and_unique(world: str) -> None:
     files = private_files(world)
@@ -134,6 +135,7 @@ def test_pages_only_have_known_html_elements(world: str) -> None:
         assert not [name for name, _ in parts.attributes if name.startswith(("on", "style", "src"))], path
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("world", ["healthy", "hostile", "hostile-reasons"])
 def test_internal_links_work(world: str) -> None:
     for path, page in pages(world).items():
@@ -213,6 +215,7 @@ def test_forbidden_resources_are_listed_with_the_reason() -> None:
     assert "the service account may not list argocd_applications" in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "title", "none"),
     [

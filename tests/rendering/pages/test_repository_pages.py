@@ -120,6 +120,7 @@ def test_a_readme_is_only_text_and_links(pages):
     assert words(readme).endswith("The end.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("decision", ["", "readmes: publish"])
 def test_a_readme_is_private_until_it_and_its_application_are_approved(site, tmp_path, decision):
     (site / "public.yml").write_text(f"software: publish\nnames: {{others: alias}}\n{decision}")

@@ -127,6 +127,7 @@ TROUBLES = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("objects", "group", "remark"), TROUBLES.values(), ids=TROUBLES)
 def test_a_row_says_what_its_page_finds_worth_knowing(objects, group, remark):
     facts = read_objects([*SHOP, deployment("wiki/wiki", ready=0), *objects])
@@ -142,6 +143,7 @@ def test_a_row_says_what_its_page_finds_worth_knowing(objects, group, remark):
     assert not read_texts(published, ".kf-app__remark, [data-has], [data-class]")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 1, 3, 4, 6])
 def test_the_counts_in_the_heading_add_up(seed):
     page = show(read_objects(LopsidedCluster(seed, NOW.timestamp()).objects))["applications"]
@@ -333,6 +335,7 @@ def test_auto_sync_is_read_as_argo_cd_does(policy, is_manual):
     assert "no-auto-sync" not in record_of(SHOP).states
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "es"])
 def test_macros_get_the_values_of_the_download_in_every_language(language):
     facts = read_objects(LopsidedCluster(3, NOW.timestamp()).objects)

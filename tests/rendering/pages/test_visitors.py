@@ -52,6 +52,7 @@ def test_only_the_owner_reads_what_could_still_be_set_up(page, advice):
     assert advice not in show_dump(PUBLIC)[page]
 
 
+@pytest.mark.slow
 def test_only_the_owner_reads_what_prometheus_lacks():
     example = read_example()
     empty = (msgspec.structs.replace(result, series=(), uptime=None, traffic=None) for result in example.queries.known)

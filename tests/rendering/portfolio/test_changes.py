@@ -133,6 +133,7 @@ def test_an_invalid_history_line_has_its_number(tmp_path: Path) -> None:
         read_history(tmp_path / "h")
 
 
+@pytest.mark.slow
 def test_example_history_matches_its_script() -> None:
     assert HISTORY.read_bytes() == encode_lines(list_lines())
     assert [*decode_lines(HISTORY.read_bytes(), "")] == list_lines()

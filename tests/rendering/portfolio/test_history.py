@@ -35,6 +35,7 @@ def collect(folder: Path, facts: FactSet) -> int:
     return len((folder / "history.jsonl").read_text("utf-8").splitlines())
 
 
+@pytest.mark.slow
 def test_changes_since_the_last_snapshot_are_in_the_feed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     facts = scenario("healthy")

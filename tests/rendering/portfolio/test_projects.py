@@ -95,6 +95,7 @@ def test_blocks_have_no_empty_lines() -> None:
     assert "<li>Cilium <span>over kube&#45;proxy</span></li>" in here.block("projects", "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["healthy", "empty", "forbidden", "missing", "hostile", "hostile-reasons"])
 def test_every_block_renders_in_every_scenario(name: str) -> None:
     here = portfolio(name, project("web", technologies=["<script>alert(1)</script>"]))

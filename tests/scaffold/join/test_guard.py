@@ -58,6 +58,7 @@ def test_a_site_that_moves_to_zensical_later_stops_too(tmp_path):
     assert_build_stops(tmp_path)
 
 
+@pytest.mark.slow
 def test_a_preview_is_as_before_and_its_cache_lets_no_build_pass(tmp_path):
     site = write_site(tmp_path, "zensical.toml")
     site.succeed("init")
@@ -76,6 +77,7 @@ def test_a_preview_is_as_before_and_its_cache_lets_no_build_pass(tmp_path):
     assert GUARD not in site.succeed("doctor")
 
 
+@pytest.mark.slow
 def test_a_site_that_was_joined_earlier_builds_and_doctor_tells_it(tmp_path):
     site = write_site(tmp_path, "zensical.toml", '[project.plugins.kubefolio]\nlook = false\nprefix = "cluster/"\n')
     subprocess.run([*ZENSICAL, "build"], cwd=tmp_path, check=True)

@@ -22,6 +22,7 @@ def on_nav(nav, config, files):
 """
 
 
+@pytest.mark.slow
 def test_a_feed_plugin_only_sees_the_owners_pages(tmp_path):
     seen = []
 
@@ -37,6 +38,7 @@ def test_a_feed_plugin_only_sees_the_owners_pages(tmp_path):
     assert (tmp_path / "site/data/index.html").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "code",
     [
@@ -63,6 +65,7 @@ def test_a_failing_plugin_is_named(tmp_path):
     assert "The 'macros' plugin failed with ImportError" in site.refuse("build")
 
 
+@pytest.mark.slow
 def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):
     site = SmallSite(tmp_path)
     site.configure_small(hooks=["mine.py"])
@@ -73,6 +76,7 @@ def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):
     assert [path.exists() for path in paths if path.name == "data-index.md"] == [False]
 
 
+@pytest.mark.slow
 def test_a_failing_markdown_extension_names_the_page(tmp_path):
     site = SmallSite(tmp_path)
     site.configure_small()

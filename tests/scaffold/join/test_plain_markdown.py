@@ -24,6 +24,7 @@ PAGE = """# My *home* lab
 """
 
 
+@pytest.mark.slow
 def test_the_suggested_claims_fail_on_a_cluster_where_they_are_false(tmp_path):
     site = copy_existing_site(tmp_path, "mkdocs.yml")
     site.write("docs/projects/lab.md", PAGE.replace("30+", "300+"))

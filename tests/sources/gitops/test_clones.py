@@ -39,6 +39,7 @@ def _default_hash(request, tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", f"{tmp_path / 'bin'}{os.pathsep}{os.environ['PATH']}")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_default_hash")
 @pytest.mark.parametrize("algorithm", HASHES)
 @pytest.mark.parametrize("by_id", [False, True])
@@ -50,6 +51,7 @@ def test_a_remote_is_fetched_whatever_its_hash_and_gits_default(tmp_path, algori
     assert shorten(commit) == remote.git("rev-parse", "--short=7", "HEAD")
 
 
+@pytest.mark.slow
 def test_the_cache_follows_a_remote_that_was_empty_and_is_made_anew(tmp_path):
     settings = GitopsSettings(url=(tmp_path / "remote").as_uri())
     subprocess.run(["git", "init", "-q", "--object-format=sha256", tmp_path / "remote"], check=True)

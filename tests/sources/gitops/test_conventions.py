@@ -95,6 +95,7 @@ def test_extra_objects_of_argo_cd_are_templates(world: World, *, is_mapping: boo
     assert [item.images for item in facts.declared if item.name == "a"] == [("nginx:1.25",)]
 
 
+@pytest.mark.slow
 def test_item_templates_in_a_values_file_share_a_budget(world: World) -> None:
     entry = {"items": [{}] * 100, "template": '# {{ repeat 1000000 "x" }}'}
     facts = world({"values.yaml": json.dumps({"itemTemplates": [entry]})})

@@ -73,6 +73,7 @@ def test_a_missing_key_is_an_error_where_the_template_asks_for_it() -> None:
         render("{{ .missing }}", DATA, missing_is_error=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "template",
     [

@@ -151,6 +151,7 @@ def test_a_slow_fetch_times_out(tmp_path: Path) -> None:
             git.fetch(remote, None, tmp_path / "x.git", timeout_s=0.5, max_bytes=10**6)
 
 
+@pytest.mark.slow
 def test_a_fetch_has_a_size_limit(repository: GitFolder, tmp_path: Path) -> None:
     repository.commit({"x.bin": os.urandom(30_000_000)}, "big")
     with pytest.raises(SourceError, match="would take more than"):

@@ -187,6 +187,7 @@ def released(tmp_path):
     return repository
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scheme", ["", "file://"])
 @pytest.mark.parametrize(
     ("revision", "version"), [("main", "2.0.0"), ("v1.0.0", "1.0.0"), ("1.*", "1.0.0"), ("stable", "1.5.0"), ("v9", "")]
@@ -196,6 +197,7 @@ def test_an_application_is_read_at_the_revision_that_it_pins(released, scheme, r
     assert read_web(f"{scheme}{released.root}").version == version
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ref", ["{branch: main, tag: v1.0.0}", "{tag: v9, semver: ^1}", "{branch: main, commit: ID}"])
 def test_flux_prefers_the_most_exact_field_of_a_ref(released, ref):
     source = GIT_REPOSITORY.replace("REF", ref.replace("ID", released.git("rev-parse", "HEAD")))
