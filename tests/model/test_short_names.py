@@ -6,6 +6,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.model.applications import applications
+from kubefolio.rendering.pages.base import World
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment, thing
 from tests.real.lopsided.site import write_dump
@@ -49,6 +50,7 @@ def shorten(*deployed):
         ("keycloak/keycloak-themes", "keycloak/themes", "runner", "keycloak-themes"),
         ("books/ledger-config", "ledger/config", "runner", "ledger-config"),
         ("books/old-ledger", "apps/ledger", "ledger", "old-ledger"),
+        ("uptime/uptime-kuma-uptime-tenant", "apps/uptime-kuma", "runner", "uptime-kuma"),
         ("media/plex-tidy", "apps/media/plex/tools/tidy", "runner", "plex-tidy"),
         ("database/immich-database", "database/immich", "postgres", "immich-database"),
         ("blog/blog-nginx", "blog", "nginx", "blog-nginx"),
@@ -79,6 +81,14 @@ def test_no_application_takes_the_name_of_another():
     assert shorten(deploy("blue/quiz", "blue/quiz"), deploy("red/red-quiz", "red/quiz")) == ["quiz", "red-quiz"]
 
 
+def test_names_are_shortened_without_gitops_and_after_a_removal():
+    names = ["gitea", "grafana", "jellyfin"]
+    world = World(read_objects([deployment(f"tools/orion-tools-{name}", f"{name}/{name}:1.0") for name in names]))
+    assert [application.short_name for application in world.applications] == names
+    assert world.shorten("orion-tools-sonarr") == "sonarr"
+    assert world.shorten("orion-tools-old") == "orion-tools-old"
+
+
 def make_site(folder, names, *more, **options):
     site = SmallSite(folder)
     objects = [*deploy("media/attic-media-quizzard", "attic/media/quizzard"), *deploy("web/blog", "blog"), *more]
@@ -88,6 +98,7 @@ def make_site(folder, names, *more, **options):
     return site
 
 
+@pytest.mark.slow
 def test_pages_have_the_short_name_and_addresses_and_files_the_full_one(tmp_path):
     site = make_site(tmp_path, {})
     site.write("docs/index.md", "# Home\n\n[One](app:quizzard), [two](app:media/attic-media-quizzard)\n")
@@ -102,6 +113,7 @@ def test_pages_have_the_short_name_and_addresses_and_files_the_full_one(tmp_path
 
 @pytest.mark.parametrize("choice", ["hide", "alias"])
 @pytest.mark.parametrize("name", ["quizzard", "attic-media-quizzard"])
+@pytest.mark.slow
 def test_a_link_by_the_short_name_neither_breaks_nor_reveals_a_private_application(tmp_path, choice, name):
     site = make_site(tmp_path, {choice: [name]})
     site.write("docs/index.md", "# Home\n\n[My game](app:quizzard)\n")
@@ -110,12 +122,14 @@ def test_a_link_by_the_short_name_neither_breaks_nor_reveals_a_private_applicati
         assert "quizzard" not in site.read(f"site/{page}index.html")
 
 
+@pytest.mark.slow
 def test_a_hidden_application_changes_no_short_name(tmp_path):
     site = make_site(tmp_path, {"hide": ["cellar"]}, *deploy("cellar/tools-quizzard", "tools/quizzard"))
     site.succeed("build")
     assert "<b>quizzard</b>" in site.read("site/architecture/index.html")
 
 
+@pytest.mark.slow
 def test_a_name_that_the_owner_gives_stays_whole(tmp_path):
     site = make_site(tmp_path, {}, applications={"rename": {"media/quizzard": "media-quizzard"}})
     site.succeed("build")
@@ -123,6 +137,7 @@ def test_a_name_that_the_owner_gives_stays_whole(tmp_path):
 
 
 @pytest.mark.parametrize(("place", "entry"), [("cellar/quizzard", "cellar"), ("tools/blue-quizzard", "tools/quizzard")])
+@pytest.mark.slow
 def test_a_shared_short_name_publishes_neither_a_hidden_application_nor_its_note(tmp_path, place, entry):
     site = make_site(tmp_path, {"hide": [entry]}, *deploy(place, "blue/quizzard"))
     site.write("docs/apps/quizzard.md", "Restart it on Sundays.\n")
@@ -134,6 +149,7 @@ def test_a_shared_short_name_publishes_neither_a_hidden_application_nor_its_note
     assert "Sundays" not in site.read("site/applications/attic-media-quizzard/index.html")
 
 
+@pytest.mark.slow
 def test_a_link_by_a_name_that_two_could_have_is_told_both(tmp_path):
     site = make_site(tmp_path, {}, *deploy("work/attic-work-quizzard", "attic/work/quizzard"))
     site.write("docs/index.md", "# Home\n\n[My game](app:quizzard)\n")

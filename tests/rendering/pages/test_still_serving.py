@@ -91,3 +91,8 @@ def test_the_map_by_namespace_still_counts_it():
     world = World(read_objects([*CLUSTER, *WEB]), PRIVATE)
     (entry,) = EntryBuilder(world, "", find_doors(world.conditions)).build(by_namespace=True)
     assert (entry.unhealthy, entry.state.tone) == (1, "warn")
+
+
+def test_a_row_doesnt_repeat_its_name_for_a_job_of_that_name():
+    pages = show(read_objects([*CLUSTER, workload("Job", ready=0, status=conditions("Failed", "True"))]))
+    assert read_texts(pages["applications"], ".kf-app__why, .kf-app__state .kf-state") == ["Last run failed"]

@@ -45,7 +45,8 @@ _BEFORE_PRODUCTION = frozenset[str]().union(*STAGES[:PRODUCTION])
 def add_short_names(every: Sequence[Application], renamed: Collection[str]) -> Iterator[Application]:
     """Yield the applications with their short names. The names in `renamed` are the owner's, and stay whole."""
     named = [each for each in every if not (each.is_hidden or ALIASED.search(each.name))]
-    cluster_words = _find_cluster_words({each.name for each in named if each.gitops or each.declared})
+    from_git = [each for each in named if each.gitops or each.declared]
+    cluster_words = _find_cluster_words({each.name for each in from_git or named})
     candidates = {each: _list_candidates(each, cluster_words) for each in named if each.name not in renamed}
     claimants = defaultdict[str, set[str]](set)
     for application in named:
@@ -55,6 +56,16 @@ def add_short_names(every: Sequence[Application], renamed: Collection[str]) -> I
         names = tuple(sorted(candidates.get(application, ()), key=lambda name: (len(name), name)))
         shortest = next((name for name in names if len(claimants[name]) == 1), "")
         yield replace(application, shortened=shortest, abbreviations=names) if names else application
+
+
+def shorten_recorded(name: str, present: Sequence[Application]) -> str:
+    """Return the short name of an application that's gone: known software's name, in the pattern of a present one."""
+    for application in present:
+        prefix, _, suffix = application.name.rpartition(application.short_name)
+        rest = name.removeprefix(prefix).removesuffix(suffix)
+        if application.shortened and name == f"{prefix}{rest}{suffix}" and find_known(rest) and not find_known(name):
+            return name if any(rest in other.names for other in present) else rest
+    return name
 
 
 def _find_cluster_words(names: Collection[str]) -> set[str]:
@@ -85,12 +96,12 @@ def _list_candidates(application: Application, cluster_words: set[str]) -> set[s
     # Only the nearest places can be products by their names alone: a cluster may be named like software too.
     start = upper_folders.index(application.namespace) if application.namespace in upper_folders else -1
     nearest = {application.namespace, *set(upper_folders[start:]) - cluster_words}
-    products = set()
+    products = {own_folder, application.software.id if application.software else ""} & own_names
     for place in filterfalse(is_collection, places):
         product = place.removesuffix("-system")
-        is_product = any(_contains(part, product) for part in own_names) or (place in nearest and find_known(product))
-        if is_product and _contains(application.name, product):
+        if any(_contains(name, product) for name in own_names) or (place in nearest and find_known(product)):
             products.add(product)
+    products = {product for product in products if _contains(application.name, product)}
     candidates = set()
     for rest in rests - cluster_words:
         keeps_products = all(_contains(rest, product) for product in products)

@@ -126,6 +126,8 @@ def _explain(application: Application, part: PartHealth, now: datetime | None) -
     if pod and pod.restarts and pod.started_at and part.state in POD_FAILURES.values():
         since = format_day(pod.started_at, now)
         return trn("{count} restart since {day}", "{count} restarts since {day}", pod.restarts, day=since)
+    if part.state == "run-failed" and part.subject.name in application.names:
+        return ""
     if part.state in _EXPLANATIONS:
         return tr(_EXPLANATIONS[part.state], name=part.subject.name)
     if lacking := list_lacking(application):

@@ -32,6 +32,7 @@ from kubefolio.model.applications import Application, applications
 from kubefolio.model.data.storage import Storage
 from kubefolio.model.dependencies import Dependencies, Dependency, find_dependencies
 from kubefolio.model.dependencies.waves import index_main_waves
+from kubefolio.model.grouping.short_names import shorten_recorded
 from kubefolio.model.ownership import Key
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods_with_runs
@@ -196,8 +197,9 @@ class World:
         return {**named, **self.by_full_name}
 
     def shorten(self, name: str) -> str:
-        """Return what pages call the application with this full name. Any other name stays as it is."""
-        return next((each.short_name for each in self.by_name.get(name, ()) if each.name == name), name)
+        """Return what pages call the application with this full name, even if only the history knows it."""
+        present = (each.short_name for each in self.by_name.get(name, ()) if each.name == name)
+        return next(present, "") or shorten_recorded(name, self._visible)
 
     @cached_property
     def successors(self) -> Mapping[str, list[Application]]:

@@ -186,7 +186,7 @@ def list_added_and_removed(world: World) -> tuple[Line, ...]:
         real = _drop_disclosures(world, list(group))
         may_be_renamed = len({change.kind for change in real}) > 1  # the history has only names
         for change in real:
-            name = world.shorten(change.name) if change.name in world.by_full_name else if_public(change.name)
+            name = world.shorten(change.name if change.name in world.by_full_name else if_public(change.name))
             word = tr("added") if change.kind == "added" else tr("removed")
             note = tr("{change} or renamed", change=word) if may_be_renamed else word
             lines.append(Line(_format_date(at, past[-1].at), name or tr("A private application"), note))

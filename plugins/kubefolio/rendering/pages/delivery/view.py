@@ -77,8 +77,9 @@ def build_pages(world: World) -> tuple[Page, ...]:
     knows_git = any(
         application.gitops or application.declared or application.manifests for application in world.conditions
     )
-    hide = () if knows_git or isinstance(world.applications, Missing) else ("menu",)
-    return (Page(DELIVERY, "delivery/page.md.j2", tr("Delivery"), description, _build_view(world), NEEDS, hide),)
+    view = _build_view(world)
+    hide = () if knows_git or view.upgrades or view.turnover or isinstance(world.applications, Missing) else ("menu",)
+    return (Page(DELIVERY, "delivery/page.md.j2", tr("Delivery"), description, view, NEEDS, hide),)
 
 
 def _build_view(world: World) -> DeliveryView:
