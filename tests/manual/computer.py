@@ -40,6 +40,8 @@ readmes: hide
 audit: hide
 """
 _CLOCK = "import time_machine\ntime_machine.travel({timestamp}, tick=False).start()\n"
+_LOCAL_GIT = '#!/bin/sh\nGIT_ALLOW_PROTOCOL=file exec "{git}" "$@"\n'
+"""A Git that contacts no host. The shell can't set that variable, because kubefolio clears Git's environment."""
 _GIT_CONFIG = "[user]\nname = Robin Example\nemail = robin@example.net\n[init]\ndefaultBranch = main\n"
 _PREVIEW_IS_READY = re.compile(rb"Open \S*http.*\n")
 _ESCAPE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")
@@ -104,14 +106,17 @@ def running_computer(folder: Path, *, days: int) -> Iterator[Shell]:
         key.write_text("0123456789abcdef" * 4, "utf-8")
         (folder / "clock").mkdir()
         (folder / "clock/sitecustomize.py").write_text(_CLOCK.format(timestamp=stage.now.timestamp()), "utf-8")
-        programs = (Path(sys.executable).parent, Path(find_program("kubectl")).parent, os.defpath)
+        git = folder / "bin/git"
+        git.parent.mkdir()
+        git.write_text(_LOCAL_GIT.format(git=shutil.which("git")), "utf-8")
+        git.chmod(0o755)
+        programs = (git.parent, Path(sys.executable).parent, Path(find_program("kubectl")).parent, os.defpath)
         environment = {
             "PATH": os.pathsep.join(map(str, programs)),
             "PYTHONPATH": str(folder / "clock"),
             "XDG_CACHE_HOME": str(folder / "cache"),
             "LANG": "C.UTF-8",
             "TZ": "UTC",
-            "GIT_ALLOW_PROTOCOL": "file",
             "EXAMPLE": str(SNAPSHOT.parent),
         }
         shell = Shell(home, home, environment)

@@ -14,6 +14,7 @@ def computer(tmp_path_factory):
         yield shell
 
 
+@pytest.mark.real
 @pytest.mark.slow
 @pytest.mark.timeout(600)
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
@@ -24,6 +25,14 @@ def test_commands_print_what_the_page_shows(page, computer, tmp_path, update_gol
     if update_golden and replayed != text:
         page.write_text(replayed, "utf-8")
     assert page.read_text("utf-8") == replayed, "run: make outputs"
+
+
+@pytest.mark.real
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+def test_git_contacts_no_server_even_with_a_cleared_environment(computer):
+    _, output = computer.run('env -i PATH="$PATH" git ls-remote https://127.0.0.1:1/infra.git')
+    assert "transport 'https' not allowed" in output
 
 
 @pytest.mark.parametrize(
