@@ -44,7 +44,7 @@ def shorten(*deployed):
         ("rook-ceph/attic-rook-ceph-operator", "attic/rook-ceph/operator", "runner", "rook-ceph-operator"),
         ("database/loft-database-clusters", "loft/database/clusters", "runner", "database-clusters"),
         ("home/home-assistant", "home/assistant", "runner", "home-assistant"),
-        ("network/external-dns", "network/external/dns", "runner", "external-dns"),
+        ("netoffice/external-dns", "netoffice/external/dns", "runner", "external-dns"),
         ("media/media-browser", "media/media-browser", "runner", "media-browser"),
         ("shop/shop-api", "shop/api", "api", "shop-api"),
         ("keycloak/keycloak-themes", "keycloak/themes", "runner", "keycloak-themes"),
@@ -55,7 +55,7 @@ def shorten(*deployed):
         ("database/immich-database", "database/immich", "postgres", "immich-database"),
         ("blog/blog-nginx", "blog", "nginx", "blog-nginx"),
         ("staging/ledger-staging", "ledger/staging", "runner", "ledger-staging"),
-        ("network/network-policies", "network/policies", "runner", "network-policies"),
+        ("netoffice/network-policies", "netoffice/policies", "runner", "network-policies"),
     ],
 )
 def test_the_rest_of_a_name_still_identifies_the_application(place, path, image, expected):
@@ -151,6 +151,6 @@ def test_a_shared_short_name_publishes_neither_a_hidden_application_nor_its_note
 
 @pytest.mark.slow
 def test_a_link_by_a_name_that_two_could_have_is_told_both(tmp_path):
-    site = make_site(tmp_path, {}, *deploy("work/attic-work-quizzard", "attic/work/quizzard"))
+    site = make_site(tmp_path, {}, *deploy("office/attic-office-quizzard", "attic/office/quizzard"))
     site.write("docs/index.md", "# Home\n\n[My game](app:quizzard)\n")
-    assert "app:media/attic-media-quizzard or app:work/attic-work-quizzard" in site.run("build").output
+    assert "app:media/attic-media-quizzard or app:office/attic-office-quizzard" in site.run("build").output

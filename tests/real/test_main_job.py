@@ -156,8 +156,8 @@ def unusual_pods(release):
 def test_a_site_goes_online_and_stays_there_with_bad_news(release, tmp_path):
     claim = {"id": "nodes", "says": "Exactly three nodes", "measure": "nodes.total", "expect": "== 3"}
     (release.site / "claims.yml").write_text(yaml.safe_dump([claim]))
-    config = release.site / "mkdocs.yml"  # without Prometheus, init only offers this target
-    config.write_text(config.read_text().replace("# - {measure: api.availability", "- {measure: api.availability"))
+    config = release.site / "mkdocs.yml"  # init only offers targets
+    config.write_text(re.sub(r"# (targets:|  - \{measure: (?:api|applications)\.)", r"\1", config.read_text()))
     decisions = release.site / "public.yml"  # so that kubectl's names can be looked up on the pages
     decisions.write_text(yaml.safe_dump(yaml.safe_load(decisions.read_text()) | {"nodes": "publish"}))
     commit(release.computer, release.site)

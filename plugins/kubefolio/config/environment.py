@@ -142,7 +142,7 @@ def find_source(text: str, options: Mapping[str, Any]) -> tuple[str, str]:
         return "gitops", text
     close = get_close_matches(text, contexts, 1)
     meant = f"Did you mean the context '{close[0]}'?" if close else f"Your contexts: {', '.join(contexts) or 'none'}."
-    raise SettingsError(f"{text[:80]} isn't a context, folder, snapshot or Git URL.\n{meant}")
+    raise SettingsError(f"{text[:80]} isn't a context, folder, dump, snapshot or Git URL.\n{meant}")
 
 
 def list_contexts() -> tuple[str, ...]:

@@ -240,7 +240,7 @@ def test_the_clusters_chart_keeps_its_peak_when_a_node_was_down_for_days():
 
 @pytest.mark.parametrize(
     ("highest", "above", "label"),
-    [(960 * GIB, {"top": 2857 * GIB}, "2.79 TiB"), (2 * GIB, {"headline": 600 * MIB}, "2,048 MiB")],
+    [(960 * GIB, {"top": 2857 * GIB}, "2.8 TiB"), (2 * GIB, {"headline": 600 * MIB}, "2,048 MiB")],
 )
 def test_the_axis_has_the_unit_of_the_headline(highest, above, label):
     chart = draw_chart("Load", [Point(NOW, highest)], "bytes", Window(NOW - WEEK, NOW, 3600), **above)

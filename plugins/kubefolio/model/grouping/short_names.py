@@ -18,7 +18,6 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import filterfalse, pairwise
-from typing import TYPE_CHECKING
 
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import (
@@ -32,9 +31,7 @@ from kubefolio.facts.kinship import (
 )
 from kubefolio.facts.software import find_known
 from kubefolio.facts.stages import HOMES, PRODUCTION, STAGES
-
-if TYPE_CHECKING:
-    from kubefolio.model.applications import Application
+from kubefolio.model.application_type import Application
 
 _MIN_SHARING = 3
 """Fewer names that begin with one word are no convention."""
