@@ -44,7 +44,7 @@ def shorten(*deployed):
         ("rook-ceph/attic-rook-ceph-operator", "attic/rook-ceph/operator", "runner", "rook-ceph-operator"),
         ("database/loft-database-clusters", "loft/database/clusters", "runner", "database-clusters"),
         ("home/home-assistant", "home/assistant", "runner", "home-assistant"),
-        ("netoffice/external-dns", "netoffice/external/dns", "runner", "external-dns"),
+        ("network/external-dns", "network/external/dns", "runner", "external-dns"),
         ("media/media-browser", "media/media-browser", "runner", "media-browser"),
         ("shop/shop-api", "shop/api", "api", "shop-api"),
         ("keycloak/keycloak-themes", "keycloak/themes", "runner", "keycloak-themes"),
@@ -55,7 +55,7 @@ def shorten(*deployed):
         ("database/immich-database", "database/immich", "postgres", "immich-database"),
         ("blog/blog-nginx", "blog", "nginx", "blog-nginx"),
         ("staging/ledger-staging", "ledger/staging", "runner", "ledger-staging"),
-        ("netoffice/network-policies", "netoffice/policies", "runner", "network-policies"),
+        ("network/network-policies", "network/policies", "runner", "network-policies"),
     ],
 )
 def test_the_rest_of_a_name_still_identifies_the_application(place, path, image, expected):
@@ -154,3 +154,17 @@ def test_a_link_by_a_name_that_two_could_have_is_told_both(tmp_path):
     site = make_site(tmp_path, {}, *deploy("office/attic-office-quizzard", "attic/office/quizzard"))
     site.write("docs/index.md", "# Home\n\n[My game](app:quizzard)\n")
     assert "app:media/attic-media-quizzard or app:office/attic-office-quizzard" in site.run("build").output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "entry", "is_linked"),
+    [("quizzard", "cellar", False), ("blue-quizzard", "cellar", True), ("blue-quizzard", "quizzard", False)],
+)
+def test_words_about_a_hidden_application_go_to_no_other(tmp_path, name, entry, is_linked):
+    portfolio = {"everyday": {"quizzard": "Sunday riddles", "blog": "My diary"}}
+    site = make_site(tmp_path, {"hide": [entry]}, *deploy(f"cellar/{name}", "blue/quizzard"), portfolio=portfolio)
+    site.write("docs/index.md", '# Home\n\n[My game](app:quizzard)\n\n{{ portfolio("runs") }}\n')
+    site.succeed("build")
+    home = site.read("site/index.html")
+    assert ("My diary" in home, "riddles" in home, "My game</a>" in home) == (True, False, is_linked)

@@ -44,8 +44,9 @@ VERSION = Measure(
 def _find_application(facts: FactSet, name: str) -> Application:
     """Return the application that has this name, or had it before a regrouping; or raise NotReadError."""
     listed = [known for known in applications(facts) if not known.is_hidden]
-    named = [application for application in listed if name in application.names]
+    named = [application for application in listed if application.name == name]
     named = named or [application for application in listed if name in application.former_names]
+    named = named or [application for application in listed if name in application.abbreviations]
     if len(named) != 1:
         raise NotReadError(NAMESAKES if named else NOT_LISTED)
     return named[0]
@@ -69,7 +70,7 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
     application = attempt(lambda: _find_application(facts, name))
     if isinstance(application, Missing):
         return replace(measure, id=f"{measure.id}@{_NAMELESS}", compute=compute)
-    if name == application.shortened:
+    if name in application.abbreviations and name not in application.former_names:
         name = application.name
     subject = _as_message(measure.application_title or measure.title)
     title = Message("{title} ({application})", title=subject, application=application.short_name)

@@ -149,6 +149,8 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
         measurements = by_cluster.get("") or measure_fleet(by_cluster)
     subject = choose_cluster(edition.clusters, setup.profile.cluster)
     everyday = {refer(edition, name): words for name, words in setup.profile.everyday.items()}
+    if names := edition.names:
+        everyday = {name: words for name, words in everyday.items() if not names.may_mean_unpublished(name)}
     publisher = Publisher(edition.decisions) if edition.names else None
     labels = Labels(*edition.clusters)
     site = replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher, labels=labels)

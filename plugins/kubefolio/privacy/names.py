@@ -13,6 +13,7 @@ from kubefolio.facts.software import list_publishers
 from kubefolio.model.grouping.lineage import Descent
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
+from kubefolio.privacy.applications.spellings import Spellings
 from kubefolio.privacy.columns import LONGEST_PRIVATE
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.hosts import LISTS, URL, WELL_KNOWN, is_address_of_host
@@ -181,10 +182,7 @@ class Names:
         self.key = aliases.code("the key of these aliases").replace("name", "key")
         """The fingerprint of the alias key."""
         self.show = remember_recent(self._show)
-        self.full_names: dict[str, set[str]] = {}
-        """The real full names for which each name or abbreviation of an application can stand."""
-        self.of_unpublished: set[str] = set()
-        """All full and short names of the applications that are hidden or have an alias."""
+        self.spellings = Spellings()
         self._aliases = aliases
         self._code = cache(aliases.code)
         self._suffixes = _list_suffixes(found["objects"])
@@ -366,8 +364,20 @@ class Names:
 
     def refer(self, name: str) -> str:
         """Return the public name of an application that the owner mentions, by its full or its short name."""
-        full_name, *others = self.full_names.get(name, [name])
-        return self.refer_exactly(name if others else full_name)
+        meant = self.spellings.full_names.get(name, {name})
+        if len(meant) == 1 or (name not in meant and meant.isdisjoint(self.spellings.of_published)):
+            return self.refer_exactly(min(meant))
+        if name in meant and self.may_mean_unpublished(name):  # or another one's short name would take its place
+            return self._aliases.alias(key_of(name), "hidden")
+        return self.refer_exactly(name)
+
+    def may_mean_unpublished(self, name: str) -> bool:
+        """Return whether a name that has no alias may mean an unpublished application, and is no public full name."""
+        return (
+            name in self.spellings.of_unpublished
+            and name not in self.spellings.of_published
+            and self.refer_exactly(name) == name
+        )
 
     def refer_exactly(self, name: str) -> str:
         """Return the public name of a namespace that the owner mentions, or of an application by its full name."""

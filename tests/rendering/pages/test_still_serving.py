@@ -35,12 +35,14 @@ def managers(*nodes):
 
 CLUSTER = [node("attic"), node("cellar", "Unknown"), release()]
 WEB = replicas("shop", "attic", "cellar")
+AGENT = workload("DaemonSet", "agent", status={"desiredNumberScheduled": 1, "numberReady": 1})
 FAILED_JOB = workload("Job", "migrate", ready=0, status=conditions("Failed", "True"))
 CASES = {
     "a replica is left": (WEB, "warn", "Partly ready"),
     "its database is elsewhere": ([*WEB, *replicas("store", "attic")], "warn", "Partly ready"),
-    "each node has a manager": ([*WEB, *managers("attic", "cellar")], "warn", "Partly ready"),
-    "its only manager is lost": ([*WEB, *managers("cellar")], "bad", "Node down"),
+    "each node has a manager": ([*WEB, AGENT, *managers("attic", "cellar")], "warn", "Partly ready"),
+    "its pods only look alike": ([*WEB, *managers("attic", "cellar")], "bad", "Node down"),
+    "its only manager is lost": ([*WEB, AGENT, *managers("cellar")], "bad", "Node down"),
     "its only pod is lost": (replicas("shop", "cellar"), "bad", "Node down"),
     "its database is lost": ([*WEB, *replicas("store", "cellar")], "bad", "Node down"),
     "its database is starting": (

@@ -27,6 +27,7 @@ from kubefolio.facts.kinship import (
     is_component,
     is_layout,
     is_similar_name,
+    list_runs,
     name_folder,
 )
 from kubefolio.facts.software import find_known
@@ -57,11 +58,12 @@ def add_short_names(every: Sequence[Application], renamed: Collection[str]) -> I
 
 def shorten_recorded(name: str, present: Sequence[Application]) -> str:
     """Return the short name of an application that's gone: known software's name, in the pattern of a present one."""
-    for application in present:
-        prefix, _, suffix = application.name.rpartition(application.short_name)
-        rest = name.removeprefix(prefix).removesuffix(suffix)
-        if application.shortened and name == f"{prefix}{rest}{suffix}" and find_known(rest) and not find_known(name):
-            return name if any(rest in other.names for other in present) else rest
+    products = () if find_known(name) else filter(find_known, list_runs(name))
+    for product in filterfalse(is_component, products):
+        prefix, _, suffix = name.rpartition(product)
+        if any(other.name == f"{prefix}{other.shortened}{suffix}" for other in present):
+            is_taken = any(product == other.name or product in other.abbreviations for other in present)
+            return name if is_taken else product
     return name
 
 

@@ -176,14 +176,17 @@ def _judge_parts(draft: Draft, facts: FactSet) -> Iterator[PartHealth]:
     for owner in draft.pod_owners:
         yield judge_replicas(owner, facts)
     running = [pod for pod in draft.loose_pods if not pod.is_finished]
-    yield from _judge_loose_pods(running, facts)
+    if any(workload.kind == "DaemonSet" for workload in draft.workloads):
+        yield from _judge_node_agents(running, facts)
+    else:
+        yield from (judge_pod(pod, facts) for pod in running)
     has_other_parts = draft.workloads or draft.pod_owners or running
     if not has_other_parts and (last := find_latest(draft.loose_pods)):
         yield judge_pod(last, facts)
 
 
-def _judge_loose_pods(pods: Sequence[Pod], facts: FactSet) -> Iterator[PartHealth]:
-    """Yield the health of each pod. Where a controller runs the same pod on each node, the others still serve."""
+def _judge_node_agents(pods: Sequence[Pod], facts: FactSet) -> Iterator[PartHealth]:
+    """Yield the health of the loose pods of software that runs on every node. Those on other nodes still serve."""
     copies = defaultdict[object, list[Pod]](list)
     for pod in pods:
         copies[(pod.owner.kind, pod.images, pod.claims) if pod.owner else pod.name].append(pod)

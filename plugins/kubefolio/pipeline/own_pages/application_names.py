@@ -67,7 +67,7 @@ class ApplicationNames:
     def find_for_note(self, name: str) -> list[NamedPage]:
         """Return the pages that show a note. A short name doesn't count if it may mean an unpublished application."""
         pages = self.find_all(name)
-        if self._names and name in self._names.of_unpublished:
+        if self._names and name in self._names.spellings.of_unpublished:
             return [page for page in pages if self.refer(name) not in page.application.abbreviations]
         return pages
 
