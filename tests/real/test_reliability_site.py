@@ -151,7 +151,10 @@ def test_every_day_matches_promtool(objective: Objective, built: Built) -> None:
 @pytest.mark.parametrize("name", ["node.cpu", "node.memory", "node.disk"])
 def test_node_peaks_match_promtool(name: str, built: Built) -> None:
     query, column = CATALOGUE.by_id[name], ["node.cpu", "node.memory", "node.disk"].index(name) + 1
-    for one in promtool(built, query.promql, *span(query)):
+    start, end, step = span(query)
+    if name != "node.disk":  # the peak may lie between two points of the chart
+        step = "--step=300s"
+    for one in promtool(built, query.promql, start, end, step):
         ((*_, cells),) = [built.cells("metrics/index.md", one["metric"]["nodename"])]
         percent = float(re.search(r"Highest (?:point |≥\s)?([\d.]+)%, on ", cells[column])[1])
         assert percent == round(100 * max(float(value) for _, value in one["values"]), 1)
