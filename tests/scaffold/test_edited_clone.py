@@ -116,7 +116,6 @@ def test_edited_pages_of_the_demo_do_without_its_options(tmp_path):
     for page in {*clone.glob("docs/**/*.md")} - {clone / "docs/projects/gitops.es.md"}:
         page.write_bytes(page.read_bytes() + b"\nMore.\n")
     init(clone)
-    edit_config(clone, "- {measure: probes.", "# - {measure: probes.")  # as for a cluster without probes
     result = CliRunner().invoke(main, ["build", "-C", str(clone), "--no-strict"])
     assert result.exit_code == 0, result.output
 
