@@ -253,6 +253,12 @@ MOVED_NAMES = {
     "integrations.shared.backends": {
         "compat.backends": "drop_wrong_ports",
     },
+    "integrations.shared.meters": {
+        "compat.unused": "list_branches",
+    },
+    "model.dependencies.start": {
+        "compat.unused": "find_wave",
+    },
     "cli.deploy": {
         "cli.deploy.files": "COMMIT",
     },
@@ -614,6 +620,9 @@ OLD_METHODS = {
     "engines.mkdocs.plugin": {"KubefolioPlugin": "compat.content.PluginMethods"},
     "engines.zensical.language": {"Language": "compat.content.ContentMethods"},
     "measures.availability.objective": {"Objective": "measures.availability.summaries.SummaryQueries"},
+    "model.failure.daemons": {"StorageDaemons": "compat.unused.DaemonMethods"},
+    "model.failure.losses": {"Loss": "compat.unused.LossMethods"},
+    "privacy.gate": {"Scanner": "compat.unused.ScannerMethods"},
     "rendering.pages.base": {"World": "compat.world.WorldMethods"},
 }
 """A module → one of its classes → the class with the released methods that it no longer has itself."""

@@ -64,11 +64,6 @@ class RequestMetrics:
     """Yields a label as `expected` may have it, the most exact first: without the parts that no route shows."""
 
 
-def list_branches(route: Route) -> Iterator[Branch]:
-    """Yield the rules of a route as they're written."""
-    return (branch for _, branch in pair_branches(route))
-
-
 def pair_branches(route: Route) -> Iterator[tuple[RouteRule, Branch]]:
     """Yield each rule of a route, with each of the written rules that it stands for."""
     for rule in route.rules:

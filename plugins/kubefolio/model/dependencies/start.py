@@ -14,15 +14,6 @@ _Unit = tuple[str, str]
 """Kind and `namespace/name` of a Kustomization or a HelmRelease."""
 
 
-def find_wave(application: Application) -> int:
-    """Return an application's sync wave; 0 without one."""
-    if application.gitops:
-        return application.gitops.sync_wave
-    if application.declared:
-        return application.declared.application.sync_wave or 0
-    return 0
-
-
 @once
 def index_awaited(facts: FactSet) -> Mapping[Application, list[Application]]:
     """Return the applications that Flux waits for before it applies each one, sorted by name."""

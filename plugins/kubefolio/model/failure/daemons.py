@@ -24,11 +24,6 @@ class StorageDaemons:
             for group in integration.list_daemon_groups(facts):
                 self.groups.append((group, list(_list_ready(facts, group))))
 
-    def list_pods(self) -> Iterator[Pod]:
-        """Yield the pods of the storage daemons that are ready."""
-        for _, ready in self.groups:
-            yield from ready
-
     def list_needed(self, nodes: Collection[str]) -> Iterator[Pod]:
         """Yield the storage daemons on these nodes whose loss leaves too few, as losing 2 of 3 Ceph monitors does.
 

@@ -1,6 +1,6 @@
 """What the failure of each node and zone means for applications."""
 
-from collections import Counter, defaultdict, deque
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
@@ -126,18 +126,6 @@ class Loss:
             "moves": toll.moves,
             "runs": runs,
         }
-
-    def trace_affected(self, users: Mapping[Application, Iterable[Application]]) -> dict[Application, Application]:
-        """Map each application that needs a stopped one, even indirectly, to the next application on that chain."""
-        pending = deque(application for application in self.fates if self.judge(application) == "down")
-        affected: dict[Application, Application] = {}
-        while pending:
-            used = pending.popleft()
-            for user in users.get(used, ()):
-                if user not in affected and self.judge(user) != "down":
-                    affected[user] = used
-                    pending.append(user)
-        return affected
 
 
 @frozen

@@ -1,0 +1,77 @@
+"""Released functions and methods that the product no longer calls.
+
+Their former modules import this one, so it imports them only for annotations, or late.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, deque
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from kubefolio.facts.network import Route
+    from kubefolio.facts.routing import Branch
+    from kubefolio.facts.scheduling import Fate
+    from kubefolio.facts.workloads import Pod
+    from kubefolio.integrations.shared.placement import DaemonGroup
+    from kubefolio.model.application_type import Application
+    from kubefolio.privacy.findings import Finding, Hit
+
+
+def list_branches(route: Route) -> Iterator[Branch]:
+    """Yield the rules of a route as they're written."""
+    for rule in route.rules:
+        yield from rule.branches
+
+
+def find_wave(application: Application) -> int:
+    """Return an application's sync wave; 0 without one."""
+    if application.gitops:
+        return application.gitops.sync_wave
+    if application.declared:
+        return application.declared.application.sync_wave or 0
+    return 0
+
+
+class DaemonMethods:
+    """Lends its method to `StorageDaemons`."""
+
+    groups: list[tuple[DaemonGroup, list[Pod]]]
+
+    def list_pods(self) -> Iterator[Pod]:
+        """Yield the pods of the storage daemons that are ready."""
+        for _, ready in self.groups:
+            yield from ready
+
+
+class LossMethods:
+    """Lends its method to `Loss`."""
+
+    fates: dict[Application, Fate]
+    judge: Callable[[Application], str]
+
+    def trace_affected(self, users: Mapping[Application, Iterable[Application]]) -> dict[Application, Application]:
+        """Map each application that needs a stopped one, even indirectly, to the next application on that chain."""
+        pending = deque(application for application in self.fates if self.judge(application) == "down")
+        affected: dict[Application, Application] = {}
+        while pending:
+            used = pending.popleft()
+            for user in users.get(used, ()):
+                if user not in affected and self.judge(user) != "down":
+                    affected[user] = used
+                    pending.append(user)
+        return affected
+
+
+class ScannerMethods:
+    """Lends its method to `Scanner`."""
+
+    search_file: Callable[[str], tuple[list[Hit], Counter[int]]]
+
+    def scan_file(self, file: str) -> tuple[list[Finding], int, Counter[int]]:
+        """Return the findings in a file, their total, and how often each exception matched."""
+        from kubefolio.privacy.gate import MAX_IN_FILE  # noqa: PLC0415
+
+        hits, matched = self.search_file(file)
+        return [hit.finding for hit in hits[:MAX_IN_FILE]], len(hits), matched
