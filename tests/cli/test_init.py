@@ -188,6 +188,15 @@ def test_the_menu_is_in_the_language_that_the_site_names_elsewhere(files):
     assert list(config["nav"][1]) == ["Clúster"]
 
 
+@pytest.mark.parametrize(("address", "warns"), [("a.example.org", False), ("b.example.org", True)])
+def test_an_address_that_differs_from_the_sites_own_gets_a_warning(address, warns):
+    write(SITES["block"])
+    run("init", "--from", "../my home.json", "--address", "a.example.org")
+    said = run("init", "--deploy", "pages", "--address", address)
+    assert said.count("site_url stays https://a.example.org/.") == warns
+    assert read_config(CONFIG)["site_url"] == "https://a.example.org/"
+
+
 def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_public_repositories():
     write(SITES["block"] | {"Dockerfile": "FROM python\nRUN mkdocs build\n"})
     subprocess.run(["git", "init", "--quiet"], check=True)

@@ -108,10 +108,15 @@ def lacks_address(config: Path) -> bool:
 
 
 def save_address(address: str) -> list[Finding]:
-    """Make an address the `site_url` of the site in this folder, unless it has one; return the change."""
-    if not address or not lacks_address(CONFIG):
+    """Make an address the `site_url` of the site in this folder, unless it has one; return the change or a warning."""
+    if not address:
         return []
     file = locate_config(CONFIG)
+    if not lacks_address(CONFIG):
+        kept = str(read_config(CONFIG)["site_url"] or "")
+        warning = f"site_url stays {kept}. To use {address}, change site_url in {file.name}"
+        is_other = kept and f"//{address}/".lower() not in f"{kept}/".lower()
+        return [Finding("warning", warning)] if is_other else []
     holder = file if file.suffix == ".toml" else find_holder(file, "site_url")
     return [_save(holder, ("site_url",), f"https://{address}/")]
 
