@@ -168,3 +168,30 @@ def test_words_about_a_hidden_application_go_to_no_other(tmp_path, name, entry, 
     site.succeed("build")
     home = site.read("site/index.html")
     assert ("My diary" in home, "riddles" in home, "My game</a>" in home) == (True, False, is_linked)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "names",
+    [{"alias": ["attic-media-quizzard"], "hide": ["cellar"]}, {"alias": ["attic-media-quizzard", "blue-quizzard"]}],
+)
+def test_a_name_that_two_unpublished_applications_share_means_neither(tmp_path, names):
+    portfolio = {"everyday": {"quizzard": "Sunday riddles"}}
+    site = make_site(tmp_path, names, *deploy("cellar/blue-quizzard", "blue/quizzard"), portfolio=portfolio)
+    site.write("docs/index.md", '# Home\n\n[My game](app:quizzard)\n\n{{ portfolio("runs") }}\n')
+    site.write("docs/apps/quizzard.md", "Sunday riddles\n")
+    site.succeed("build")
+    assert "My game</a>" not in site.read("site/index.html")
+    assert not any("riddles" in page.read_text("utf-8") for page in tmp_path.glob("site/**/*.html"))
+
+
+@pytest.mark.slow
+def test_a_hidden_namesake_breaks_no_link_with_a_namespace_and_brings_back_no_default_list(tmp_path):
+    portfolio = {"everyday": {"quizzard": "Sunday riddles"}}
+    site = make_site(tmp_path, {"hide": ["cellar"]}, *deploy("cellar/quizzard", "blue/quizzard"), portfolio=portfolio)
+    links = "[Public](app:media/quizzard), [other](app:cellar/quizzard)"
+    site.write("docs/index.md", f'# Home\n\n{links}\n\n{{{{ portfolio("runs") }}}}\n')
+    site.succeed("build")
+    home = site.read("site/index.html")
+    assert "Public</a>, other<" in home
+    assert "<span>blog</span>" not in home

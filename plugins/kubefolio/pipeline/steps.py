@@ -150,7 +150,7 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
     subject = choose_cluster(edition.clusters, setup.profile.cluster)
     everyday = {refer(edition, name): words for name, words in setup.profile.everyday.items()}
     if names := edition.names:
-        everyday = {name: words for name, words in everyday.items() if not names.may_mean_unpublished(name)}
+        everyday = {names.withhold_unpublished(name): words for name, words in everyday.items()}
     publisher = Publisher(edition.decisions) if edition.names else None
     labels = Labels(*edition.clusters)
     site = replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher, labels=labels)

@@ -365,13 +365,19 @@ class Names:
     def refer(self, name: str) -> str:
         """Return the public name of an application that the owner mentions, by its full or its short name."""
         meant = self.spellings.full_names.get(name, {name})
-        if len(meant) == 1 or (name not in meant and meant.isdisjoint(self.spellings.of_published)):
+        if len(meant) == 1:
             return self.refer_exactly(min(meant))
-        if name in meant and self.may_mean_unpublished(name):  # or another one's short name would take its place
+        if name in meant:  # another one's short name mustn't take its place
+            return self.withhold_unpublished(self.refer_exactly(name))
+        if meant.isdisjoint(self.spellings.of_published):
             return self._aliases.alias(key_of(name), "hidden")
         return self.refer_exactly(name)
 
-    def may_mean_unpublished(self, name: str) -> bool:
+    def withhold_unpublished(self, name: str) -> str:
+        """Return a name from `refer`, or an alias that no page has if the name may mean an unpublished application."""
+        return self._aliases.alias(key_of(name), "hidden") if self._may_mean_unpublished(name) else name
+
+    def _may_mean_unpublished(self, name: str) -> bool:
         """Return whether a name that has no alias may mean an unpublished application, and is no public full name."""
         return (
             name in self.spellings.of_unpublished

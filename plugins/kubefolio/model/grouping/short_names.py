@@ -96,10 +96,7 @@ def _list_candidates(application: Application, cluster_words: set[str]) -> set[s
     start = upper_folders.index(application.namespace) if application.namespace in upper_folders else -1
     nearest = {application.namespace, *set(upper_folders[start:]) - cluster_words}
     products = {own_folder, application.software.id if application.software else ""} & own_names
-    for place in filterfalse(is_collection, places):
-        product = place.removesuffix("-system")
-        if any(_contains(name, product) for name in own_names) or (place in nearest and find_known(product)):
-            products.add(product)
+    products.update(_list_products(places, nearest, own_names))
     products = {product for product in products if _contains(application.name, product)}
     candidates = set()
     for rest in rests - cluster_words:
@@ -108,6 +105,14 @@ def _list_candidates(application: Application, cluster_words: set[str]) -> set[s
         if keeps_products and has_own_name and not _would_mislead(rest, application):
             candidates.add(rest)
     return candidates
+
+
+def _list_products(places: set[str], nearest: set[str], own_names: set[str]) -> Iterator[str]:
+    """Yield the products that an application's places are named after, like `longhorn` for `longhorn-system`."""
+    for place in filterfalse(is_collection, places):
+        product = place.removesuffix("-system")
+        if any(_contains(name, product) for name in own_names) or (place in nearest and find_known(product)):
+            yield product
 
 
 def _would_mislead(name: str, application: Application) -> bool:

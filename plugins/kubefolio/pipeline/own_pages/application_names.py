@@ -59,6 +59,8 @@ class ApplicationNames:
         """Return the pages of all applications with a name, in any cluster."""
         *places, name = written.split("/")
         pages = self._pages.get(self.refer(name), [])
+        if not pages:  # a namespace tells a short name from an unpublished namesake
+            pages = [page for page in self._pages.get(name, []) if page.application.namespace in places]
         for place in places:
             namespace = self._names.refer_exactly(place) if self._names else place
             pages = [page for page in pages if place == page.cluster or namespace == page.application.namespace]
