@@ -150,7 +150,8 @@ def _list_declared(facts: FactSet) -> Iterator[_Process]:
         network = application.network or DeclaredNetwork()
         images: list[str] = list(application.images)
         is_own_build = any("cloudflared" in image for image in images) and not _recognise(images, [])
-        if network.tunnels and (application.tunnel or is_own_build):
+        has_unread_base = application.is_rendered is False and not application.charts
+        if network.tunnels and (application.tunnel or is_own_build or has_unread_base):
             images.append(cloudflare_tunnel.IMAGE)
         for forwarder in _recognise(images, [chart.name for chart in application.charts]):
             workloads = [workload for workload in network.forwarders if workload.tool in (forwarder.name, "")]

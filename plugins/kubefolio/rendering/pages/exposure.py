@@ -52,17 +52,23 @@ def place_applications(applications: Sequence[Application], *, has_cluster: bool
     by_zone = {zone: [application for application in applications if application.zone == zone] for zone in NAMES}
     names = dict(NAMES)
     can_tell = not has_cluster or any(application.has_address for application in applications)
-    unproven = [application for application in by_zone["unknown"] if not application.has_address]
+    unproven = [application for application in by_zone["unknown"] if not has_route_or_address(application)]
     if can_tell and len(unproven) > len(by_zone["inside"]):
         by_zone["inside"] += unproven
-        by_zone["unknown"] = [application for application in by_zone["unknown"] if application.has_address]
+        by_zone["unknown"] = list(filter(has_route_or_address, by_zone["unknown"]))
         names["inside"] = mark("No exposure found") if has_cluster else mark("No route in Git")
-    if all(application.has_address for application in by_zone["unknown"]):
+    if all(map(has_route_or_address, by_zone["unknown"])):
         if not (by_zone["internet"] or by_zone["network"]):
             names["unknown"] = mark("With a route or open port")
         elif not has_cluster:
             names["unknown"] = mark("Other addresses")
     return {zone: Place(names[zone], members) for zone, members in by_zone.items() if members}
+
+
+def has_route_or_address(application: Application) -> bool:
+    """Return whether an application has an address, or Git declares a route for it and no workload was read."""
+    declared = application.declared.application if application.declared else None
+    return application.has_address or bool(declared and declared.routes and not application.workloads)
 
 
 def list_access(application: Application, gateways: Mapping[str, Zone] | None = None) -> Iterator[Access]:  # noqa: ARG001

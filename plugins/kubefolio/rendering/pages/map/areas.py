@@ -13,7 +13,15 @@ from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import NAMES, Place, list_access, name_doors, name_zone, place_applications
+from kubefolio.rendering.pages.exposure import (
+    NAMES,
+    Place,
+    has_route_or_address,
+    list_access,
+    name_doors,
+    name_zone,
+    place_applications,
+)
 from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors
 from kubefolio.rendering.pages.map.entries import Entry
 
@@ -89,7 +97,7 @@ def _place(entries: Sequence[Entry], places: Mapping[Zone, Place]) -> dict[Zone,
     sets_apart = "inside" in places and places["inside"].name != NAMES["inside"]
     by_zone: dict[Zone, list[Entry]] = {zone: [] for zone in ZONES}
     for entry in sorted(entries, key=lambda entry: ZONES.index(entry.zone)):
-        is_apart = sets_apart and entry.zone == "unknown" and not any(member.has_address for member in entry.members)
+        is_apart = sets_apart and entry.zone == "unknown" and not any(map(has_route_or_address, entry.members))
         by_zone["inside" if is_apart else entry.zone].append(entry)
     return {zone: members for zone, members in by_zone.items() if members}
 

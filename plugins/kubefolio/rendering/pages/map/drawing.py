@@ -17,6 +17,7 @@ from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
+from kubefolio.rendering.pages.exposure import has_route_or_address
 from kubefolio.rendering.pages.map.areas import Area, list_areas
 from kubefolio.rendering.pages.map.doors import find_doors
 from kubefolio.rendering.pages.map.entries import EntryBuilder
@@ -109,6 +110,6 @@ def _build_view(world: World, page: str, applications: Sequence[Application]) ->
         machines=tuple(list_machines(world, applications, page)),
         nodes_unread=isinstance(nodes, Missing) and nodes.cause != "not-configured",
         unread_notice=world.unread_notice,
-        with_address=sum(application.has_address for application in applications),
+        with_address=sum(map(has_route_or_address, applications)),
         list_link=relative(page, f"{world.root}{APPLICATIONS}") if world.site.places.has(APPLICATIONS) else "",
     )

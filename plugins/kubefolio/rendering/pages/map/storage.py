@@ -36,7 +36,7 @@ class Block:
     """The volumes of an entry."""
 
     entry: Entry | None
-    """None for the volumes of no application, and for the block that combines the smallest ones."""
+    """None for the volumes of no application or of several, and for the block that combines the smallest ones."""
     name: str
     size: float
     share: int = 0
@@ -91,7 +91,7 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
     blocks: dict[Coverage, list[Block]] = defaultdict(list)
     backup_times: dict[Coverage, list[datetime | None]] = defaultdict(list)
     counted = set()
-    for entry, claims in _list_claims(world, entries):
+    for entry, name, claims in _list_claims(world, entries):
         sizes: dict[Coverage, float] = defaultdict(float)
         for claim in claims:
             if claim in counted:  # several may mount it
@@ -105,7 +105,7 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
             if not isinstance(claim.requested_bytes, Missing) and claim.requested_bytes:
                 sizes[coverage] += claim.requested_bytes
         for coverage, size in sizes.items():
-            blocks[coverage].append(Block(entry, entry.name if entry else tr("Other volumes"), size))
+            blocks[coverage].append(Block(entry, name, size))
 
     whole = sum(map(_add_sizes, blocks.values()))
     for coverage in _ORDER:
@@ -119,12 +119,24 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
             )
 
 
-def _list_claims(world: World, entries: Sequence[Entry]) -> Iterator[tuple[Entry | None, Iterable[VolumeClaim]]]:
-    """Yield the claims of each entry, then those of the whole cluster. Working copies need no backup."""
+def _list_claims(world: World, entries: Sequence[Entry]) -> Iterator[tuple[Entry | None, str, Iterable[VolumeClaim]]]:
+    """Yield the shared claims, those of each entry, then those of the whole cluster. Working copies need no backup."""
+    yield None, tr("Shared volumes"), _list_shared(world, entries)
     for entry in entries:
-        yield entry, chain.from_iterable(member.claims for member in entry.members)
+        yield entry, entry.name, chain.from_iterable(member.claims for member in entry.members)
     claims = (claim for claim in seen(world.facts.volume_claims) if claim.has_volume)
-    yield None, (claim for claim in claims if claim.holds_own_data or not world.site.shows_gaps)
+    yield None, tr("Other volumes"), (claim for claim in claims if claim.holds_own_data or not world.site.shows_gaps)
+
+
+def _list_shared(world: World, entries: Sequence[Entry]) -> list[VolumeClaim]:
+    """Return the claims that several entries mount. Git may declare equal claims for different clusters."""
+    users = defaultdict[tuple[object, VolumeClaim], set[int]](set)
+    for position, entry in enumerate(entries):
+        for member in entry.members:
+            cluster = member.declared.application.cluster if member.declared and not world.has_cluster else None
+            for claim in member.claims:
+                users[cluster, claim].add(position)
+    return [claim for (_, claim), positions in users.items() if len(positions) > 1]
 
 
 def _find_common_backup(times: Sequence[datetime | None]) -> datetime | None:

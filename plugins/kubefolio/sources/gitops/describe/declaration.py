@@ -113,7 +113,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
             asked_for = tuple(volumes.list_unrendered(asked_for, rendered))
         claims += tuple(claim for claim in asked_for if (claim.namespace, claim.name) not in written)
     guessed = {hop(route.kind, route) for route in routes} - {hop(route.kind, route) for route in written_routes}
-    declared_network = read_network(build.objects, build.values, place)
+    declared_network = read_network(build.objects, build.values, place, build.unrendered)
     routes = follow_interceptor(routes, build.objects, place)
     mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
     makers = (item for item in build.objects if item.kind != "PersistentVolumeClaim")

@@ -18,7 +18,7 @@ from kubefolio.integrations.shared.entrances import hop
 from kubefolio.integrations.traefik.instances import INGRESS_CONTROLLER
 from kubefolio.sources.gitops.describe.network import Place, parse_declared, parse_object
 from kubefolio.sources.gitops.files import documents
-from kubefolio.sources.gitops.files.repository import Obj
+from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.images import of_objects
 from kubefolio.sources.gitops.render.operated import describes_program
 
@@ -31,8 +31,10 @@ _ENDPOINTS = ("Endpoints", "EndpointSlice")
 _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")
 
 
-def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> DeclaredNetwork:
-    """Return the Gateways, Services, tunnels and policies that an application's manifests and Helm values declare."""
+def read_network(
+    objects: Sequence[Obj], values: Sequence[Any], place: Place, unrendered: Sequence[UnrenderedChart] = ()
+) -> DeclaredNetwork:
+    """Return the Gateways, Services, tunnels and policies in an application's manifests, Helm values and patches."""
     facts = defaultdict[str, list[Any]](list)
     for obj in objects:
         for field, kind in _KINDS.items():
@@ -43,6 +45,7 @@ def read_network(objects: Sequence[Obj], values: Sequence[Any], place: Place) ->
             facts["services"] += _find_envoy_service(obj, objects, place.of(obj))
         if obj.kind == "ConfigMap":
             facts["tunnels"] += _find_tunnels(mapping(obj.body.get("data")), place.of(obj))
+    facts["tunnels"] += _find_patched_tunnels(unrendered, place)
     has_rendered_services = any(service.type != "ClusterIP" for service in facts["services"])
     has_rendered_tunnel = bool(facts["tunnels"])
     written = set(_list_hops(facts))
@@ -181,6 +184,14 @@ def _find_tunnels(data: Body, place: Place) -> Iterator[TunnelConfiguration]:
         for configuration in (section, *(_parse_file(place.fill(file)) for file in files)):
             if rules := cloudflare_tunnel.parse_rules(configuration, place.namespace):
                 yield TunnelConfiguration(text(place.namespace), text(place.name), rules)
+
+
+def _find_patched_tunnels(bases: Sequence[UnrenderedChart], place: Place) -> Iterator[TunnelConfiguration]:
+    """Yield cloudflared's ingress rules from the patches to the ConfigMaps of unrendered bases and charts."""
+    for base in bases:
+        own_place = place._replace(namespace=base.namespace or place.namespace)
+        for data in base.patched:
+            yield from _find_tunnels(mapping(data), own_place)
 
 
 def _parse_file(content: str) -> Body:

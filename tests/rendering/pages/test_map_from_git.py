@@ -1,0 +1,99 @@
+"""Where the map puts routes, tunnels and volumes that Git declares apart from their workloads."""
+
+import pytest
+import yaml
+from msgspec.structs import replace
+
+from kubefolio.facts.base import Reading
+from kubefolio.facts.factset import FactSet
+from kubefolio.model.applications import applications
+from kubefolio.model.zones import locate
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.exposure import place_applications
+from kubefolio.rendering.pages.map import draw_map
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
+from tests.rendering.pages.test_repository_pages import words
+from tests.scenarios import SITE
+from tests.scenarios.objects import found
+from tests.sources.gitops.conftest import write
+from tests.sources.gitops.manifests import application, in_folder
+
+RULES = """\
+tunnel: home
+ingress:
+- {hostname: wiki.example.com, service: "http://wiki.web.svc.cluster.local:80"}
+- service: http_status:404
+"""
+
+
+def manifest(version, kind, name, **fields):
+    return yaml.dump({"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}, explicit_start=True)
+
+
+def server(name, *claims):
+    volumes = [{"name": claim, "persistentVolumeClaim": {"claimName": claim}} for claim in claims]
+    pod = {"containers": [{"name": name, "image": f"example.org/{name}:1.0.0"}], "volumes": volumes}
+    template = {"metadata": {"labels": {"app": name}}, "spec": pod}
+    service = manifest("v1", "Service", name, spec={"selector": {"app": name}, "ports": [{"port": 80}]})
+    return manifest("apps/v1", "Deployment", name, spec={"template": template}) + service
+
+
+def volume(name, size):
+    return manifest("v1", "PersistentVolumeClaim", name, spec={"resources": {"requests": {"storage": size}}})
+
+
+def read_folders(root, files):
+    """Return the facts of a repository with an Argo CD Application for each folder."""
+    folders = {path.partition("/")[0] for path in files}
+    write(root, files | {f"argocd/{name}.yaml": application(name, in_folder(name)) for name in folders})
+    declared = read(GitopsSettings(url=str(root)), None).declared
+    reading = found(*declared)
+    from_git = Reading(reading.value, replace(reading.origin, source="gitops"))
+    return locate(FactSet(declared_applications=from_git))
+
+
+def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_none(tmp_path):
+    spec = {
+        "parentRefs": [{"name": "lan"}],
+        "hostnames": ["logs.example.com"],
+        "rules": [{"backendRefs": [{"name": "search", "port": 80}]}],
+    }
+    route = manifest("gateway.networking.k8s.io/v1", "HTTPRoute", "kibana", spec=spec)
+    files = {"kibana/route.yaml": route, "search/all.yaml": server("search"), "wiki/all.yaml": server("wiki")}
+    places = place_applications(applications(read_folders(tmp_path, files)), has_cluster=False)
+    shown = {title: sorted(member.name for member in members) for title, members in places.values()}
+    assert shown == {"With a route or open port": ["kibana", "search"], "No route in Git": ["wiki"]}
+
+
+@pytest.mark.parametrize(
+    ("kustomization", "is_public"),
+    [
+        ("resources: [all.yaml, BASE]\npatches: [path: map.yaml]", True),
+        ("resources: [all.yaml, BASE]\npatchesStrategicMerge: [map.yaml]", True),
+        ("resources: [all.yaml, BASE, map.yaml]", True),
+        ("resources: [all.yaml, BASE]\nconfigMapGenerator: [{name: rules, behavior: merge, files: [rules.txt]}]", True),
+        ("resources: [all.yaml, BASE]", False),
+        ("resources: [all.yaml, map.yaml]", False),
+    ],
+)
+def test_the_rules_of_a_tunnel_count_if_a_remote_base_can_run_it(tmp_path, kustomization, is_public):
+    files = {
+        "wiki/kustomization.yaml": kustomization.replace("BASE", "'https://git.example.org/ada/bases//tunnel'"),
+        "wiki/all.yaml": server("wiki"),
+        "wiki/map.yaml": manifest("v1", "ConfigMap", "rules", data={"config.yaml": RULES}),
+        "wiki/rules.txt": RULES,
+    }
+    (wiki,) = applications(read_folders(tmp_path, files))
+    assert (wiki.zone == "internet") is is_public
+
+
+def test_a_volume_that_several_applications_mount_is_drawn_as_shared(tmp_path):
+    files = {
+        "player/all.yaml": server("player", "films", "settings") + volume("films", "90Gi") + volume("settings", "5Gi"),
+        "subtitles/all.yaml": server("subtitles", "films"),
+    }
+    drawn = words(draw_map(World(read_folders(tmp_path, files), SITE), "index.md"))
+    assert "Shared volumes 90 GiB" in drawn
+    assert "player 5 GiB" in drawn
+    assert "95 GiB of declared volumes" in drawn
