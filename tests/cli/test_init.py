@@ -189,10 +189,10 @@ def test_the_menu_is_in_the_language_that_the_site_names_elsewhere(files):
 
 
 @pytest.mark.parametrize(("address", "warns"), [("a.example.org", False), ("b.example.org", True)])
-def test_an_address_that_differs_from_the_sites_own_gets_a_warning(address, warns):
-    write(SITES["block"])
-    run("init", "--from", "../my home.json", "--address", "a.example.org")
-    said = run("init", "--deploy", "pages", "--address", address)
+@pytest.mark.slow
+def test_an_address_that_differs_from_the_sites_own_gets_one_warning(address, warns):
+    write({"mkdocs.yml": "site_name: Lab\nsite_url: https://a.example.org/\n"})
+    said = run("init", "--from", "../my home.json", "--deploy", "pages", "--address", address)
     assert said.count("site_url stays https://a.example.org/.") == warns
     assert read_config(CONFIG)["site_url"] == "https://a.example.org/"
 

@@ -108,17 +108,20 @@ def lacks_address(config: Path) -> bool:
 
 
 def save_address(address: str) -> list[Finding]:
-    """Make an address the `site_url` of the site in this folder, unless it has one; return the change or a warning."""
-    if not address:
+    """Make an address the `site_url` of the site in this folder, unless it has one; return the change."""
+    if not address or not lacks_address(CONFIG):
         return []
     file = locate_config(CONFIG)
-    if not lacks_address(CONFIG):
-        kept = str(read_config(CONFIG)["site_url"] or "")
-        warning = f"site_url stays {kept}. To use {address}, change site_url in {file.name}"
-        is_other = kept and f"//{address}/".lower() not in f"{kept}/".lower()
-        return [Finding("warning", warning)] if is_other else []
     holder = file if file.suffix == ".toml" else find_holder(file, "site_url")
     return [_save(holder, ("site_url",), f"https://{address}/")]
+
+
+def warn_of_other_address(address: str) -> list[Finding]:
+    """Return a warning if the site in this folder keeps a `site_url` that differs from `--address`."""
+    kept = str(read_config(CONFIG).get("site_url") or "")
+    if not address or not kept or is_loopback(kept) or f"//{address}/".lower() in f"{kept}/".lower():
+        return []
+    return [Finding("warning", f"site_url stays {kept}. To use {address}, change it in {locate_config(CONFIG).name}")]
 
 
 def read_cluster_option(folder: Path) -> object:
