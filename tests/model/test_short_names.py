@@ -195,3 +195,12 @@ def test_a_hidden_namesake_breaks_no_link_with_a_namespace_and_brings_back_no_de
     home = site.read("site/index.html")
     assert "Public</a>, other<" in home
     assert "<span>blog</span>" not in home
+
+
+@pytest.mark.slow
+def test_a_hidden_namesake_breaks_no_link_to_an_alias_with_a_namespace(tmp_path):
+    names = {"alias": ["attic-media-quizzard"], "hide": ["cellar"]}
+    site = make_site(tmp_path, names, *deploy("cellar/blue-quizzard", "blue/quizzard"))
+    site.write("docs/index.md", "# Home\n\n[My game](app:media/quizzard)\n")
+    site.succeed("build")
+    assert "My game</a>" in site.read("site/index.html")

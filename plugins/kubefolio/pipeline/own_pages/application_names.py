@@ -59,12 +59,22 @@ class ApplicationNames:
         """Return the pages of all applications with a name, in any cluster."""
         *places, name = written.split("/")
         pages = self._pages.get(self.refer(name), [])
-        if not pages:  # a namespace tells a short name from an unpublished namesake
-            pages = [page for page in self._pages.get(name, []) if page.application.namespace in places]
+        if places and not pages:
+            pages = self._find_in_namespace(name, places[-1])
         for place in places:
             namespace = self._names.refer_exactly(place) if self._names else place
             pages = [page for page in pages if place == page.cluster or namespace == page.application.namespace]
         return pages
+
+    def _find_in_namespace(self, name: str, namespace: str) -> list[NamedPage]:
+        """Return the pages with a short name in one namespace, where an unpublished namesake elsewhere has no say."""
+        if not self._names:
+            return []
+        pages = []
+        for full_name in sorted(self._names.spellings.full_names.get(name, ())):
+            shown = self._names.refer_exactly(full_name)
+            pages += [page for page in self._pages.get(shown, ()) if page.application.name == shown]
+        return [page for page in pages if page.application.namespace == self._names.refer_exactly(namespace)]
 
     def find_for_note(self, name: str) -> list[NamedPage]:
         """Return the pages that show a note. A short name doesn't count if it may mean an unpublished application."""
