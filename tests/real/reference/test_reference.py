@@ -52,6 +52,8 @@ def test_names_and_addresses_are_among_the_first_three_results(variant, seed, bu
             paths = search(page, selectors, value)
             if not any(shows(site / path.strip("/") / "index.html", value) for path in paths):
                 misses.append(f"{value} led to {paths}")
+    if variant == "zensical" and [miss.split()[0] for miss in misses] == ["kubernetes"]:
+        pytest.xfail("Zensical ranks the pages about Kubernetes above the Service of that name")
     assert not misses, "\n".join(misses)
 
 
