@@ -13,12 +13,19 @@ from kubefolio.rendering.pages.exposure import place_applications
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from tests.engines.sites import SmallSite
 from tests.rendering.pages.test_repository_pages import words
 from tests.scenarios import SITE
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder
 
+ON_THE_LAN = {
+    "type": "LoadBalancer",
+    "loadBalancerIP": "192.168.1.9",
+    "selector": {"app": "wiki"},
+    "ports": [{"port": 80}],
+}
 RULES = """\
 tunnel: home
 ingress:
@@ -61,13 +68,14 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
     }
     route = manifest("gateway.networking.k8s.io/v1", "HTTPRoute", "kibana", spec=spec)
     files = {"kibana/route.yaml": route, "search/all.yaml": server("search"), "wiki/all.yaml": server("wiki")}
+    files["wiki/route.yaml"] = route.replace("kibana", "beside-a-workload")
     places = place_applications(applications(read_folders(tmp_path, files)), has_cluster=False)
     shown = {title: sorted(member.name for member in members) for title, members in places.values()}
     assert shown == {"With a route or open port": ["kibana", "search"], "No route in Git": ["wiki"]}
 
 
 @pytest.mark.parametrize(
-    ("kustomization", "is_public"),
+    ("kustomization", "may_run"),
     [
         ("resources: [all.yaml, BASE]\npatches: [path: map.yaml]", True),
         ("resources: [all.yaml, BASE]\npatchesStrategicMerge: [map.yaml]", True),
@@ -77,15 +85,15 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
         ("resources: [all.yaml, map.yaml]", False),
     ],
 )
-def test_the_rules_of_a_tunnel_count_if_a_remote_base_can_run_it(tmp_path, kustomization, is_public):
+def test_nothing_is_called_private_if_a_remote_base_may_run_a_tunnel(tmp_path, kustomization, may_run):
     files = {
         "wiki/kustomization.yaml": kustomization.replace("BASE", "'https://git.example.org/ada/bases//tunnel'"),
-        "wiki/all.yaml": server("wiki"),
+        "wiki/all.yaml": server("wiki") + manifest("v1", "Service", "lan", spec=ON_THE_LAN),
         "wiki/map.yaml": manifest("v1", "ConfigMap", "rules", data={"config.yaml": RULES}),
         "wiki/rules.txt": RULES,
     }
     (wiki,) = applications(read_folders(tmp_path, files))
-    assert (wiki.zone == "internet") is is_public
+    assert wiki.zone == ("unknown" if may_run else "network")
 
 
 def test_a_volume_that_several_applications_mount_is_drawn_as_shared(tmp_path):
@@ -97,3 +105,18 @@ def test_a_volume_that_several_applications_mount_is_drawn_as_shared(tmp_path):
     assert "Shared volumes 90 GiB" in drawn
     assert "player 5 GiB" in drawn
     assert "95 GiB of declared volumes" in drawn
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("hidden", "drawn"), [([], "Shared volumes 90 GiB"), (["zorblax"], "player 90 GiB")])
+def test_a_hidden_application_makes_no_volume_shared(tmp_path, hidden, drawn):
+    files = {
+        "player/all.yaml": server("player", "films") + volume("films", "90Gi"),
+        "zorblax/all.yaml": server("zorblax", "films"),
+    }
+    read_folders(tmp_path / "git", files)
+    site = SmallSite(tmp_path)
+    site.configure(sources={"gitops": {"url": str(tmp_path / "git")}}, only=["applications", "architecture"])
+    site.write("public.yml", yaml.dump({"names": {"others": "publish", "hide": hidden}}))
+    site.succeed("build")
+    assert drawn in words(site.read("site/architecture/index.html"))

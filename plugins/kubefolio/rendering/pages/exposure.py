@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from kubefolio.core.language import mark, tr, tr_known
@@ -66,9 +67,13 @@ def place_applications(applications: Sequence[Application], *, has_cluster: bool
 
 
 def has_route_or_address(application: Application) -> bool:
-    """Return whether an application has an address, or Git declares a route for it and no workload was read."""
-    declared = application.declared.application if application.declared else None
-    return application.has_address or bool(declared and declared.routes and not application.workloads)
+    """Return whether an application has an address, or runs nothing and declares the route to another one."""
+    if application.has_address:
+        return True
+    if not application.declared or application.images or application.charts:
+        return False
+    ways = chain.from_iterable(route.ways for route in application.declared.application.routes)
+    return any(way.through and way.zone != "inside" for way in ways)
 
 
 def list_access(application: Application, gateways: Mapping[str, Zone] | None = None) -> Iterator[Access]:  # noqa: ARG001

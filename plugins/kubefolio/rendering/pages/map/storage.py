@@ -129,13 +129,14 @@ def _list_claims(world: World, entries: Sequence[Entry]) -> Iterator[tuple[Entry
 
 
 def _list_shared(world: World, entries: Sequence[Entry]) -> list[VolumeClaim]:
-    """Return the claims that several entries mount. Git may declare equal claims for different clusters."""
+    """Return the claims that several visible entries mount. Git may declare equal claims for different clusters."""
     users = defaultdict[tuple[object, VolumeClaim], set[int]](set)
     for position, entry in enumerate(entries):
         for member in entry.members:
-            cluster = member.declared.application.cluster if member.declared and not world.has_cluster else None
-            for claim in member.claims:
-                users[cluster, claim].add(position)
+            declared = member.declared.application if member.declared and not world.has_cluster else None
+            for claim in () if member.is_hidden else member.claims:
+                if declared is None or claim.name in declared.mounts:
+                    users[declared and declared.cluster, claim].add(position)
     return [claim for (_, claim), positions in users.items() if len(positions) > 1]
 
 

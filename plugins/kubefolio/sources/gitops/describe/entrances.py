@@ -187,11 +187,10 @@ def _find_tunnels(data: Body, place: Place) -> Iterator[TunnelConfiguration]:
 
 
 def _find_patched_tunnels(bases: Sequence[UnrenderedChart], place: Place) -> Iterator[TunnelConfiguration]:
-    """Yield cloudflared's ingress rules from the patches to the ConfigMaps of unrendered bases and charts."""
+    """Yield a tunnel without rules for each unrendered base whose rules are patched: the outcome isn't known."""
     for base in bases:
-        own_place = place._replace(namespace=base.namespace or place.namespace)
-        for data in base.patched:
-            yield from _find_tunnels(mapping(data), own_place)
+        if any(_find_tunnels({"patches": list(base.patched)}, place)):
+            yield TunnelConfiguration(text(base.namespace or place.namespace), text(place.name), ())
 
 
 def _parse_file(content: str) -> Body:
