@@ -46,6 +46,7 @@ def test_every_command_has_help(name: str) -> None:
     assert run(name, "-h").exit_code == 0
 
 
+@pytest.mark.slow
 def test_start_up_imports_no_commands_and_snapshot_no_pages() -> None:
     code = (
         "import sys; from kubefolio.cli import load_command, main\n"
@@ -268,6 +269,7 @@ def test_rbac_only_allows_list_and_no_secrets() -> None:
     assert {"secrets", "configmaps", "*"} & {name for rule in rules for name in rule["resources"]} == set()
 
 
+@pytest.mark.slow
 def test_a_build_starts_without_what_few_sites_need() -> None:
     code = (
         "import sys, kubefolio.cli.build, kubefolio.engines.mkdocs.run\n"

@@ -141,6 +141,7 @@ def test_without_a_terminal_one_line_names_the_open_questions():
 
 
 @pytest.mark.parametrize("site", ["block", "tables", "list"])
+@pytest.mark.slow
 def test_the_line_that_doctor_prints_can_be_pasted(site):
     write(SITES[site])
     Path("docs").mkdir()
@@ -163,6 +164,7 @@ def test_a_new_site_has_no_path_that_only_this_computer_has(folder, source, save
 
 
 @pytest.mark.parametrize("site", ["new", "block", "tables"])
+@pytest.mark.slow
 def test_from_git_alone_init_offers_to_pull_charts(site, tmp_path):
     write(SITES[site])
     (tmp_path / "ops").mkdir()
@@ -197,6 +199,7 @@ def test_an_address_that_differs_from_the_sites_own_gets_one_warning(address, wa
     assert read_config(CONFIG)["site_url"] == "https://a.example.org/"
 
 
+@pytest.mark.slow
 def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_public_repositories():
     write(SITES["block"] | {"Dockerfile": "FROM python\nRUN mkdocs build\n"})
     subprocess.run(["git", "init", "--quiet"], check=True)
@@ -239,6 +242,7 @@ def git_server():
 
 @pytest.mark.parametrize("answers", [None, [""]], ids=["script", "Enter"])
 @pytest.mark.parametrize("site", ["new", "tables"])
+@pytest.mark.slow
 def test_the_repository_of_argo_cd_is_offered_without_its_password_and_not_contacted(site, answers, git_server):
     write(SITES[site])
     place = f"127.0.0.1:{git_server.getsockname()[1]}/lab.git"

@@ -65,6 +65,7 @@ def test_two_languages_can_be_used_in_parallel() -> None:
     assert current_language().code == "en"
 
 
+@pytest.mark.slow
 def test_same_facts_give_the_same_bytes_whatever_was_rendered_before() -> None:
     english, spanish = SITE, replace(SITE, language="es")
     first = render(edition("healthy"), spanish, LEDGER)

@@ -29,6 +29,7 @@ def test_nothing_that_markdown_takes_for_code_or_a_comment_counts_as_prose(exten
 
 
 @each_site
+@pytest.mark.slow
 def test_no_word_of_a_todo_or_of_its_footnotes_is_published(extensions):
     judge = Judge(extensions)
     for page in map(write_page, SEEDS):

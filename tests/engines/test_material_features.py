@@ -65,6 +65,7 @@ def test_the_suggested_policy_allows_the_fonts_of_a_library(tmp_path, tag):
     assert find_blocked(tmp_path, "", suggested) == {}
 
 
+@pytest.mark.slow
 def test_an_encrypted_page_has_no_readable_copy(tmp_path):
     site = write_site(tmp_path, (), look=True)
     site.write("encrypt.py", "def on_page_context(context, page, **_): page.content = page.content.encode().hex()")

@@ -139,6 +139,7 @@ def test_a_table_has_its_date_and_the_unit_that_was_read_into_a_target(tmp_path)
         assert not results.table.attrs  # or the theme's style for tables wouldn't apply
 
 
+@pytest.mark.slow
 def test_a_rows_title_may_be_a_link(tmp_path):
     titles = ("[Speed](../index.md)", "[Speed][home]", "Our [home]")
     rows = "".join(f"| {title} | < 1 h | [1](result:delivery.lead_time) |\n" for title in titles)
@@ -189,6 +190,7 @@ def test_only_days_with_a_value_are_drawn_and_the_others_are_not_known():
 HEADINGS = "| What | Target | Value |\n|--|--|--|\n"
 
 
+@pytest.mark.slow
 def test_good_days_are_only_counted_on_the_evidence_page(tmp_path):
     site = SmallSite(tmp_path)
     site.configure()

@@ -25,6 +25,7 @@ def _families() -> dict[str, Family]:
     return {each.name: each for each in (*machines, *reach_families(grid, cluster), *services)}
 
 
+@pytest.mark.slow
 def test_pods_use_most_of_what_the_nodes_use(families: dict[str, Family]) -> None:
     def add(name: str, place: int = -1) -> float:
         return sum(float(each.values[place]) for each in families[name].series if each.labels.get("mode") != "idle")

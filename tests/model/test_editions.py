@@ -99,6 +99,7 @@ def summarise_private(name):
         pytest.param("upstream", marks=pytest.mark.comparison),
     ],
 )
+@pytest.mark.slow
 def test_public_snapshot_gives_the_verdicts_and_measures_of_the_private_facts(cluster, decisions):
     saved = encode_snapshot(public(read_cluster(cluster), traffic="publish", **DECISIONS[decisions]))
     assert summarise(decode_snapshot(saved)) == summarise_private(cluster)

@@ -67,6 +67,7 @@ def judge_fixture(file):
 
 
 @pytest.mark.comparison
+@pytest.mark.slow
 def test_health_agrees_with_argo_cd():
     files = []
     for pattern in FIXTURES:

@@ -166,6 +166,7 @@ def test_parts_of_an_aliased_application_have_aliases(corrected):
 
 
 @pytest.mark.parametrize("entries", [*CORRECTIONS, {"merge": {"sessions": ("shop",)}}])
+@pytest.mark.slow
 def test_no_correction_shows_a_hidden_application(corrected, entries):
     facts = public(corrected(**entries), names=Choice(hide=("shop",), others="publish"))
     assert list_shown(facts) == ["gitea", "quokka", *([] if "merge" in entries else ["sessions"])]

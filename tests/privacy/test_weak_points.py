@@ -85,6 +85,7 @@ def render_cluster(deliver, protected, *, gaps):
 
 @pytest.mark.parametrize("deliver", [argo_cd, flux, by_hand])
 @pytest.mark.parametrize("protect", [network_policy, cilium_policy, volsync, k8up])
+@pytest.mark.slow
 def test_public_files_are_the_same_whichever_application_is_unprotected(deliver, protect):
     chance = random.Random(f"{deliver.__name__} {protect.__name__}")  # noqa: S311
     order = chance.sample(APPLICATIONS, len(APPLICATIONS))

@@ -104,6 +104,7 @@ def show_result(label, value, promql="up"):
         ("version", "v6.8.1"),
     ],
 )
+@pytest.mark.slow
 def test_a_chart_has_no_series_of_a_hidden_application(label, value):
     assert show_result(label, value).series == ()
 

@@ -127,6 +127,7 @@ def test_a_new_site_has_no_verdict(tmp_path, kind):
         ({"default_target": False, "measures": "measures.yml"}, ["99%"]),
     ],
 )
+@pytest.mark.slow
 def test_reliability_has_the_chosen_targets_and_an_older_site_keeps_the_default(tmp_path, options, targets):
     site = SmallSite(tmp_path)
     site.configure_small(only=["reliability"], **options)

@@ -83,6 +83,7 @@ def test_front_matter_claim_is_checked_and_on_the_evidence_page(tmp_path: Path) 
     ]
 
 
+@pytest.mark.slow
 def test_the_quorum_sentence_fails_and_stops_a_strict_build(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = write(tmp_path, '# A\n\n{{ claim("quorum") }}\n', QUORUM, strict=True)
     with caplog.at_level(logging.INFO), pytest.raises(Abort):

@@ -68,6 +68,7 @@ def test_recent_facts_give_no_warning(tmp_path: Path, caplog, hours: int, max_ag
         ("import os, yaml\n", "own()", True),
     ],
 )
+@pytest.mark.slow
 def test_own_macros_only_date_a_page_if_they_can_reach_the_data(tmp_path: Path, code, macro, says_age) -> None:
     write_old_site(tmp_path, 72)
     plugins = [{"kubefolio": {"snapshot": "facts.json", "look": True}}, "macros"]

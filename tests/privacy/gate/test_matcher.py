@@ -19,6 +19,7 @@ def test_overlapping_and_repeated_needles_are_all_found():
 
 @settings(derandomize=True, deadline=None, database=None, max_examples=200)
 @given(needles=NEEDLES, tail=st.lists(PIECES), are_few=st.booleans())
+@pytest.mark.slow
 def test_both_matchers_find_the_same_in_the_same_order(needles, tail, are_few):
     pytest.importorskip("ahocorasick_rs", reason="it has no wheel for this Python")
     text = b"".join(needles + tail)

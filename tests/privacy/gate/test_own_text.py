@@ -25,6 +25,7 @@ def find_leaks(folder, markdown, built, known=()):
     return trace(hits, open_own_files(folder / "mkdocs.yml", known, Decisions()), {"generated.html"})
 
 
+@pytest.mark.slow
 def test_a_hidden_name_that_our_code_has_too_stops_the_build_at_its_line(tmp_path):
     site = SmallSite(tmp_path)
     site.configure(snapshot="private.json")

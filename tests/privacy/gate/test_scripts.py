@@ -13,6 +13,7 @@ from tests.engines.mkdocs.test_plugins import build_site, write_site
 NGINX = Path(__file__).parents[3] / "nginx.conf"
 
 
+@pytest.mark.slow
 def test_an_unknown_inline_script_is_a_finding(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {}))
     page = site / "data/index.html"

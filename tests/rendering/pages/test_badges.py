@@ -100,6 +100,7 @@ def test_a_badge_of_no_measure_is_one_line() -> None:
 
 
 @pytest.mark.parametrize("world", BUILDERS)
+@pytest.mark.slow
 def test_facts_hold_what_the_pages_show(world: str) -> None:
     taken = World(scenario(world), SITE).measured
     document = json.loads(files(world)["facts.json"])

@@ -48,11 +48,13 @@ def diff(repository: GitFolder, *arguments: str) -> str:
 
 
 @pytest.mark.comparison
+@pytest.mark.slow
 def test_pull_request_comment_lists_new_internet_exposure(repository: GitFolder) -> None:
     assert diff(repository, "HEAD^1", "HEAD", "-o", "markdown") == COMMENT
 
 
 @pytest.mark.comparison
+@pytest.mark.slow
 def test_a_single_commit_is_compared_with_the_work_tree(repository: GitFolder) -> None:
     said = diff(repository, "HEAD~1")
     assert "Opened    grafana  Private network: grafana.stonegarden.dev → The internet: grafana.stonegarden.dev" in said

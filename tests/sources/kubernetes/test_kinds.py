@@ -95,6 +95,7 @@ def _items(file: Path, document: object) -> Iterator[tuple[str, dict[str, Any]]]
 
 
 @pytest.mark.comparison
+@pytest.mark.slow
 def test_objects_of_real_clusters_are_read() -> None:
     read = dict.fromkeys((kind.field for kind in KINDS), 0)
     for _file, document in _documents():
