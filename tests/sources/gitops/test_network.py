@@ -9,6 +9,7 @@ import pytest
 from kubefolio.facts.base import Missing
 from kubefolio.facts.values import Body
 from kubefolio.sources.gitops.describe import network, volumes
+from kubefolio.sources.gitops.describe.entrances import read_network
 from kubefolio.sources.gitops.describe.guesses.value_routes import read_route_values
 from kubefolio.sources.gitops.describe.main_images import find_main_images
 from kubefolio.sources.gitops.describe.network import Place
@@ -217,3 +218,28 @@ def test_any_custom_resource_may_have_pods_and_claims(kind: str, more: Body, nam
     claims = [(each.name, each.requested_bytes) for each in volumes.claims([obj], [], SHOP)]
     assert claims == [(name, 2 * GIBIBYTE) for name in names]
     assert find_main_images("shop", Build([obj])).images == (("example/desk:1.1.0",) if runs else ())
+
+
+BALANCER = {"type": "LoadBalancer", "loadBalancerIP": "10.0.0.9"}
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"server": {"serviceType": "LoadBalancer", "loadBalancerIP": "10.0.0.9"}},
+        {"services": {"api": {"type": "ClusterIP"}, "game": BALANCER}},
+        {"services": {"game": {"service": BALANCER}}},
+        {"managed": {"services": {"additional": [{"serviceTemplate": {"spec": BALANCER}}]}}},
+    ],
+)
+def test_values_ask_for_a_load_balancer_unless_their_section_is_off(values):
+    (service,) = read_network([], [values], SHOP).services
+    assert (service.type, service.external_addresses) == ("LoadBalancer", ("10.0.0.9",))
+    assert not read_network([], [{"part": values | {"enabled": False}}], SHOP).services
+
+
+def test_a_named_service_of_envoy_gets_its_gateways_address():
+    infrastructure = {"parametersRef": {"name": "shop"}, "annotations": {"lbipam.cilium.io/ips": "10.0.0.9"}}
+    proxy = manifest("EnvoyProxy", provider={"kubernetes": {"envoyService": {"name": "edge"}}})
+    (service,) = read_network([manifest("Gateway", infrastructure=infrastructure), proxy], [], SHOP).services
+    assert (service.name, service.requested_addresses) == ("edge", ("10.0.0.9",))

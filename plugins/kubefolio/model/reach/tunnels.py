@@ -145,13 +145,6 @@ def _add_answer(process: _Process, workload: Workload) -> _Process:
     return process._replace(answer=answer, lacks_answer=told.is_relied_on and not told.rules)
 
 
-def _list_in_remote_base(network: DeclaredNetwork) -> Iterator[_Process]:
-    """Yield the tunnels that an unread base may run. Git has rules for them, but doesn't show which are used."""
-    for tunnel in network.tunnels:
-        for forwarder in _recognise([cloudflare_tunnel.IMAGE], []):
-            yield _Process(forwarder, tunnel.namespace, tunnel.name, answer=replace(tunnel, rules=()))
-
-
 def _list_declared(facts: FactSet) -> Iterator[_Process]:
     for application in seen(facts.declared_applications):
         network = application.network or DeclaredNetwork()
@@ -159,11 +152,7 @@ def _list_declared(facts: FactSet) -> Iterator[_Process]:
         is_own_build = any("cloudflared" in image for image in images) and not _recognise(images, [])
         if network.tunnels and (application.tunnel or is_own_build):
             images.append(cloudflare_tunnel.IMAGE)
-        forwarders = list(_recognise(images, [chart.name for chart in application.charts]))
-        has_unread_base = application.is_rendered is False and not application.charts
-        if has_unread_base and not forwarders:
-            yield from _list_in_remote_base(network)
-        for forwarder in forwarders:
+        for forwarder in _recognise(images, [chart.name for chart in application.charts]):
             workloads = [workload for workload in network.forwarders if workload.tool in (forwarder.name, "")]
             for workload in workloads:
                 yield _Process(forwarder, workload.namespace, application.name, workload.has_replicas)

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from kubefolio.facts.exposure import Hop
 from kubefolio.facts.network import DeclaredForwarder, DeclaredNetwork, DeclaredTraefik, Service
 from kubefolio.facts.routing import TunnelConfiguration
-from kubefolio.facts.values import Body, dotted, mapping, nested, string, text
+from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string, text
 from kubefolio.facts.workloads import Owner
 from kubefolio.integrations import FORWARDERS, KINDS, cloudflare_tunnel, external_dns, tailscale
 from kubefolio.integrations.listeners import MERGED_CLASS
@@ -25,8 +25,9 @@ from kubefolio.sources.gitops.render.operated import describes_program
 _KINDS = {kind.field: kind for kind in KINDS if kind.field in DeclaredNetwork.__struct_fields__}
 _NONE = (0, "0")
 _HOSTNAME = "/hostname"
-_SERVICE_KEY = re.compile(r"service|serviceTemplate|(?P<part>[a-z]+)ServiceTemplate")
+_SERVICE_KEY = re.compile(r"services?|serviceTemplate|(?P<part>[a-z]+)ServiceTemplate")
 """Matches keys that configure a Service. For `webServiceTemplate`, operators add `-web` to the Service's name."""
+_OPEN_TYPES = ("LoadBalancer", "NodePort")
 _ENDPOINTS = ("Endpoints", "EndpointSlice")
 _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")
 
@@ -139,6 +140,9 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
     own_name = string(dotted(owner.spec, "infrastructure.parametersRef.name"))
     proxy = specs.get(("EnvoyProxy", own_name), {}) if own_name else of_class
     options = {"type": "LoadBalancer"} | mapping(dotted(proxy, "provider.kubernetes.envoyService"))
+    if options.get("name"):  # a tunnel may lead to that name, so the Service needs the Gateway's address
+        inherited = mapping(dotted(owner.spec, "infrastructure.annotations"))
+        options["annotations"] = inherited | mapping(options.get("annotations"))
     usual_name = f"envoy-{owner.name}" if is_class else f"envoy-{place.namespace}-{owner.name}"
     service = _parse_service(options, place._replace(name=string(options.get("name")) or usual_name))
     if service is None:
@@ -152,12 +156,17 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
 
 def _find_services(values: Body, place: Place) -> Iterator[Service]:
     """Yield the exposed Services, such as LoadBalancers, that Helm values or a custom resource's spec ask for."""
+    if values.get("serviceType") in _OPEN_TYPES:
+        options = {"type": values["serviceType"], "loadBalancerIP": values.get("loadBalancerIP")}
+        yield from filter(None, [_parse_service(options | {"annotations": values.get("serviceAnnotations")}, place)])
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False:
             continue
         match = _SERVICE_KEY.fullmatch(key)
+        if not match or key == "services":  # which may also be a chart's word for its components
+            for part in (section, *mappings(section.get("additional"))):
+                yield from _find_services(part, place)
         if not match:
-            yield from _find_services(section, place)
             continue
         own = place._replace(name=f"{place.name}-{match['part']}") if match["part"] else place
         by_name = [mapping(entry) for name, entry in section.items() if name not in ("metadata", "spec")]
@@ -171,10 +180,10 @@ def _parse_service(options: Body, place: Place) -> Service | None:
     annotations = mapping(options.get("annotations") or dotted(options, "metadata.annotations"))
     metadata = {"name": place.name, "annotations": _with_usual_prefix(annotations)}
     service: Service = parse_declared(_KINDS["services"], metadata, {"type": "LoadBalancer", **spec}, place)
-    if spec.get("type") not in ("LoadBalancer", "NodePort") and service.on_tailnet:
+    if spec.get("type") not in _OPEN_TYPES and service.on_tailnet:
         service = replace(service, dns_names=())
     has_address = service.external_addresses or service.requested_addresses or service.on_tailnet
-    return service if has_address or spec.get("type") in ("LoadBalancer", "NodePort") else None
+    return service if has_address or spec.get("type") in _OPEN_TYPES else None
 
 
 def _find_tunnels(data: Body, place: Place) -> Iterator[TunnelConfiguration]:
