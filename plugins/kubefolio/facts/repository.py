@@ -17,6 +17,8 @@ from kubefolio.facts.rendered import Rendered
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.track_record import TrackRecord
 
+UNREAD_BASE = "a remote base isn't read"
+"""Begins an entry of `DeclaredApplication.unknown`."""
 UNKNOWN_CLASS = Untrusted("?")
 """Of a claim or an Ingress that Git doesn't show in full. Without a class, it would get the default one."""
 

@@ -72,6 +72,7 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
     places = place_applications(applications(read_folders(tmp_path, files)), has_cluster=False)
     shown = {title: sorted(member.name for member in members) for title, members in places.values()}
     assert shown == {"With a route or open port": ["kibana", "search"], "No route in Git": ["wiki"]}
+    assert "No exposure found" not in draw_map(World(read_folders(tmp_path, files), SITE), "index.md")
 
 
 @pytest.mark.parametrize(
@@ -81,6 +82,7 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
         ("resources: [all.yaml, BASE]\npatchesStrategicMerge: [map.yaml]", True),
         ("resources: [all.yaml, BASE, map.yaml]", True),
         ("resources: [all.yaml, BASE]\nconfigMapGenerator: [{name: rules, behavior: merge, files: [rules.txt]}]", True),
+        ("resources: [all.yaml, BASE, map.yaml]\nhelmCharts: [{name: redis, repo: 'https://example.org'}]", True),
         ("resources: [all.yaml, BASE]", False),
         ("resources: [all.yaml, map.yaml]", False),
     ],
@@ -94,6 +96,22 @@ def test_nothing_is_called_private_if_a_remote_base_may_run_a_tunnel(tmp_path, k
     }
     (wiki,) = applications(read_folders(tmp_path, files))
     assert wiki.zone == ("unknown" if may_run else "network")
+
+
+def tunnel():
+    connector = server("tunnel").replace("example.org/tunnel", "cloudflare/cloudflared")
+    return connector + manifest("v1", "ConfigMap", "own", data={"config.yaml": RULES})
+
+
+def test_a_tunnel_in_a_remote_base_takes_nothing_off_the_internet(tmp_path):
+    files = {
+        "wiki/all.yaml": server("wiki"),
+        "tunnel/all.yaml": tunnel(),
+        "other/kustomization.yaml": "resources: ['https://git.example.org/a/b//tunnel']\npatches: [path: map.yaml]",
+        "other/map.yaml": manifest("v1", "ConfigMap", "rules", data={"config.yaml": RULES.replace("wiki", "blog")}),
+    }
+    zones = {each.name: each.zone for each in applications(read_folders(tmp_path, files))}
+    assert zones["wiki"] == "internet"
 
 
 def test_a_volume_that_several_applications_mount_is_drawn_as_shared(tmp_path):

@@ -15,6 +15,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import DeclaredNetwork
 from kubefolio.facts.proxies import Cloudflared
+from kubefolio.facts.repository import UNREAD_BASE, DeclaredApplication
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import FORWARDERS, cloudflare_tunnel
@@ -86,9 +87,19 @@ def list_tunnels(facts: FactSet) -> Tunnels:
             readable.append(Tunnel(hop, tuple(_follow_node_port(facts, rule) for rule in config.rules)))
         if len(own) < len(running) or any(not config.rules or _has_unclear_target(config) for config in own):
             hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
+    if not facts.deployments.was_asked and any(map(_may_run_unread_tunnel, seen(facts.declared_applications))):
+        (forwarder,) = _recognise([cloudflare_tunnel.IMAGE], [])
+        hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
     has_stopped = any(process.forwarder.has_rules_in_git and not process.is_running for process in processes)
     lacks_answer = any(process.lacks_answer for process in processes)
     return Tunnels(tuple(readable), hidden, has_stopped, lacks_answer, _find_sole_hop(processes))
+
+
+def _may_run_unread_tunnel(application: DeclaredApplication) -> bool:
+    """Return whether Git has rules for a tunnel that only an unread remote base of the application can run."""
+    if not (application.network and application.network.tunnels) or any(_list_processes(application)):
+        return False
+    return any(reason.startswith(UNREAD_BASE) for reason in application.unknown)
 
 
 def _find_sole_hop(processes: list[_Process]) -> tuple[Hop, ...]:
@@ -147,17 +158,21 @@ def _add_answer(process: _Process, workload: Workload) -> _Process:
 
 def _list_declared(facts: FactSet) -> Iterator[_Process]:
     for application in seen(facts.declared_applications):
-        network = application.network or DeclaredNetwork()
-        images: list[str] = list(application.images)
-        is_own_build = any("cloudflared" in image for image in images) and not _recognise(images, [])
-        if network.tunnels and (application.tunnel or is_own_build):
-            images.append(cloudflare_tunnel.IMAGE)
-        for forwarder in _recognise(images, [chart.name for chart in application.charts]):
-            workloads = [workload for workload in network.forwarders if workload.tool in (forwarder.name, "")]
-            for workload in workloads:
-                yield _Process(forwarder, workload.namespace, application.name, workload.has_replicas)
-            if not workloads:
-                yield _Process(forwarder, application.runs_in or application.namespace, application.name)
+        yield from _list_processes(application)
+
+
+def _list_processes(application: DeclaredApplication) -> Iterator[_Process]:
+    network = application.network or DeclaredNetwork()
+    images: list[str] = list(application.images)
+    is_own_build = any("cloudflared" in image for image in images) and not _recognise(images, [])
+    if network.tunnels and (application.tunnel or is_own_build):
+        images.append(cloudflare_tunnel.IMAGE)
+    for forwarder in _recognise(images, [chart.name for chart in application.charts]):
+        workloads = [workload for workload in network.forwarders if workload.tool in (forwarder.name, "")]
+        for workload in workloads:
+            yield _Process(forwarder, workload.namespace, application.name, workload.has_replicas)
+        if not workloads:
+            yield _Process(forwarder, application.runs_in or application.namespace, application.name)
 
 
 def is_tunnelled(way: Way) -> bool:

@@ -131,6 +131,8 @@ def _name_entrances(entry: Entry) -> str:
         return tr("Others")
     if all(is_only_entrance(member.ways) for member in entry.members):
         return tr("Gateways")
+    if all(has_route_or_address(member) and not member.has_address for member in entry.members):
+        return tr("Others")
     ways = chain.from_iterable(map(list_access, entry.members))
     return name_doors(sorted(way for way in ways if way.zone == entry.zone))
 

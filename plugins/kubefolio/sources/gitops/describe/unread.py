@@ -10,7 +10,14 @@ from typing import NamedTuple
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import SIGN_IN_PROXIES
 from kubefolio.facts.network import Backend, DeclaredNetwork
-from kubefolio.facts.repository import FLUX_ITSELF, DeclaredApplication, DeclaredApplicationSet, Unread, UnreadKind
+from kubefolio.facts.repository import (
+    FLUX_ITSELF,
+    UNREAD_BASE,
+    DeclaredApplication,
+    DeclaredApplicationSet,
+    Unread,
+    UnreadKind,
+)
 from kubefolio.facts.software import plain
 from kubefolio.facts.values import text
 from kubefolio.sources.gitops.describe.members import is_workload
@@ -41,7 +48,6 @@ from kubefolio.sources.gitops.follow.validity import INVALID
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
 
 GITOPS_SETS = "GitOpsSets"
-_REMOTE_BASE = "a remote base isn't read"
 _DEFINITIONS = re.compile(r"\bcrds?\b|gateway-api")
 _FLUX_MANIFESTS = re.compile(r"\bfluxcd/(flux2|flux-manifests|flux-operator-manifests)(\.git)?(/|$)")
 _SECRET_FILE = re.compile(r"secret[^/]*\.ya?ml$")
@@ -120,13 +126,13 @@ _CONTROLLERS = {
 def is_remote(application: DeclaredApplication) -> bool:
     """Return whether an application applies manifests from another repository, other than just CRDs."""
     about = " ".join([application.name, *(source.path for source in application.sources)])
-    reasons = [reason for reason in application.unknown if reason.startswith((OTHER_REPOSITORY, _REMOTE_BASE))]
+    reasons = [reason for reason in application.unknown if reason.startswith((OTHER_REPOSITORY, UNREAD_BASE))]
     return any(not _DEFINITIONS.search(f"{about} {reason}") for reason in reasons)
 
 
 def _lacks_only_flux(application: DeclaredApplication) -> bool:
     """Return whether all that wasn't read of an application are the manifests that Flux publishes of itself."""
-    lacking = [reason for reason in application.unknown if reason.startswith((_REMOTE_BASE, *HIDING_OBJECTS))]
+    lacking = [reason for reason in application.unknown if reason.startswith((UNREAD_BASE, *HIDING_OBJECTS))]
     if OTHER_REPOSITORY in application.unknown:
         lacking += (source.repository for source in application.sources)
     return bool(lacking) and all(map(_FLUX_MANIFESTS.search, lacking))

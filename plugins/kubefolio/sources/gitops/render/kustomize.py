@@ -11,6 +11,7 @@ from urllib.parse import parse_qsl
 
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import name_with_maker
+from kubefolio.facts.repository import UNREAD_BASE
 from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import (
@@ -154,7 +155,7 @@ class Kustomize:
         if REMOTE.search(entry):
             shown = repository_path(entry.removeprefix("git::"))
             self.repo.problem(file, 0, "not-read", f"a remote base belongs to another repository: {shown}")
-            build.unknown.append(f"a remote base isn't read: {shown}")
+            build.unknown.append(f"{UNREAD_BASE}: {shown}")
             maker, _, path = shown.partition("/")
             project = name_with_maker(maker, path.partition("/")[0].removesuffix(".git"))
             build.unrendered.append(describe_remote_base(entry, project, file))
