@@ -139,7 +139,7 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
         return
     own_name = string(dotted(owner.spec, "infrastructure.parametersRef.name"))
     proxy = specs.get(("EnvoyProxy", own_name), {}) if own_name else of_class
-    options = {"type": "LoadBalancer"} | mapping(dotted(proxy, "provider.kubernetes.envoyService"))
+    options: Body = {"type": "LoadBalancer"} | mapping(dotted(proxy, "provider.kubernetes.envoyService"))
     if options.get("name"):  # a tunnel may lead to that name, so the Service needs the Gateway's address
         inherited = mapping(dotted(owner.spec, "infrastructure.annotations"))
         options["annotations"] = inherited | mapping(options.get("annotations"))
