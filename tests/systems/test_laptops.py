@@ -127,7 +127,7 @@ def test_try_offers_a_menu_and_stops_at_ctrl_c(laptop):
         assert "Talos" in fetch(8771, "architecture/")
         console.press(CTRL_C)
         console.wait_for("Stopped. To make it yours")
-        assert console.finish() == 0
+        assert console.finish() == 0, console.shown.decode(errors="replace")
 
 
 def test_serve_shows_an_edit(laptop):

@@ -11,6 +11,8 @@ from watchdog import events
 from watchdog.observers import Observer
 from watchdog.observers.api import EventEmitter
 
+from kubefolio.engines.mkdocs.internals import run_at_shutdown
+
 if TYPE_CHECKING:
     from mkdocs.livereload import LiveReloadServer
 
@@ -25,6 +27,7 @@ def poll_at_file_events(server: LiveReloadServer) -> None:
     server.build_delay = _QUIET_S
     observer = Observer()
     observer.start()
+    run_at_shutdown(server, observer.stop)  # Windows can't remove a folder that's watched
     for poller in server.observer.emitters:
         if Path(poller.watch.path).is_dir():
             with suppress(OSError):  # the system's limit of watches is reached

@@ -54,6 +54,17 @@ def replace_builder(server: LiveReloadServer, builder: Callable[[], None]) -> No
     server.builder = builder
 
 
+def run_at_shutdown(server: LiveReloadServer, clean_up: Callable[[], None]) -> None:
+    """Call a function when the server stops watching its files."""
+    stop = server.observer.stop
+
+    def stop_and_clean_up() -> None:
+        stop()
+        clean_up()
+
+    server.observer.stop = stop_and_clean_up  # type: ignore[method-assign]
+
+
 def rebuild_when(server: LiveReloadServer, has_changed: Callable[[], bool]) -> None:
     """Rebuild whenever a function says so. The server's `watch` refuses a missing file, and forgets a removed one."""
 
