@@ -118,3 +118,15 @@ def test_a_hook_that_returns_nothing_leaves_the_page_as_it_is(site):
     site.write("looks.py", "def on_page_markdown(markdown, page, **_):\n    assert page.url is not None\n")
     site.succeed("build")
     assert "From a hook" in site.read("site/index.html")
+
+
+@pytest.mark.slow
+def test_properdocs_fills_in_a_measure(tmp_path):
+    """Its other cases only run at night."""
+    site = SmallSite(tmp_path, "properdocs")
+    site.configure(snapshot="saved.json")
+    save_facts(site)
+    site.write("docs/index.md", "# Home\n\nI have [7391](measure:nodes.total) nodes.\n")
+    site.succeed("build")
+    assert "7391" not in site.read("site/index.html")
+    assert "measure:nodes" not in site.read("site/index.html")

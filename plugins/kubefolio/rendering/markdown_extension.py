@@ -261,7 +261,8 @@ class _Links(Postprocessor):
 def _is_fragment(md: Markdown) -> bool:
     """Return whether a plugin converts a part of a page, such as a docstring. We get it again with the whole page."""
     steps = md.treeprocessors
-    return "mkdocstrings_ids" in steps or ("relpath" in steps and "mkdocs_extract_title" not in steps)
+    is_whole_page = "mkdocs_extract_title" in steps or "properdocs_extract_title" in steps
+    return "mkdocstrings_ids" in steps or ("relpath" in steps and not is_whole_page)
 
 
 def find_page(md: Markdown) -> tuple[str, str, Mapping[str, object]]:
