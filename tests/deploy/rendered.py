@@ -58,9 +58,9 @@ VARIANTS: dict[str, Manifest] = {
 """Name → the owner's values."""
 
 
-def render(name: str, **values: object) -> list[Manifest]:
-    """Return the manifests of a variant, with additional values."""
-    text = helm.template(CHART, {**VARIANTS[name], **values}, name=NAME, namespace=NAME)
+def render(name: str, *flags: str, **values: object) -> list[Manifest]:
+    """Return the manifests of a variant, with additional values and flags for Helm."""
+    text = helm.template(CHART, {**VARIANTS[name], **values}, *flags, name=NAME, namespace=NAME)
     return [manifest for manifest in yaml.load_all(text, yaml.CSafeLoader) if manifest]
 
 

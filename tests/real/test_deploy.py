@@ -36,6 +36,12 @@ def argocd() -> tuple[Manifest, Manifest]:
     return application, project
 
 
+def render_for(server: ApiServer, name: str) -> list[Manifest]:
+    """Return a variant's manifests for a server's version, or for 1.21, the oldest that the chart accepts."""
+    manifests = render(name, f"--kube-version=1.{max(server.minor_version, 21)}.0")
+    return [server.as_served(manifest) for manifest in manifests]
+
+
 def dry_run(server: ApiServer, manifests: list[Manifest]) -> list[tuple[str, str]]:
     """Return kind and name of the manifests that the server accepts."""
     text = yaml.safe_dump_all(manifests)
@@ -46,7 +52,7 @@ def dry_run(server: ApiServer, manifests: list[Manifest]) -> list[tuple[str, str
 
 @pytest.mark.parametrize("name", VARIANTS)
 def test_the_real_api_server_accepts_every_manifest(namespaces: ApiServer, name: str) -> None:
-    manifests = [namespaces.as_served(manifest) for manifest in render(name)]
+    manifests = render_for(namespaces, name)
     assert dry_run(namespaces, manifests) == sorted((one["kind"], one["metadata"]["name"]) for one in manifests)
 
 
@@ -78,7 +84,7 @@ def test_the_real_api_server_accepts_the_argo_cd_application(namespaces: ApiServ
 @pytest.mark.parametrize("name", ["image", "live", "live with cilium"])
 def test_the_site_passes_its_own_checks(namespaces: ApiServer, name: str) -> None:
     """Its manifests are stored in a real API server, read like any cluster, and checked."""
-    manifests = [namespaces.as_served(manifest) for manifest in render(name)]
+    manifests = render_for(namespaces, name)
     text = yaml.safe_dump_all([*AROUND, *manifests, application_of(manifests)])
     namespaces.create_many([NETWORK])
     namespaces.kubectl("apply", "--server-side", "--force-conflicts", "-f", "-", stdin=text)

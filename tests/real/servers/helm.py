@@ -40,9 +40,9 @@ def run(*arguments: str | Path, values: Mapping[str, object] | None = None, kube
     return result.stdout
 
 
-def template(chart: Path, values: Mapping[str, object], *, name: str, namespace: str) -> str:
+def template(chart: Path, values: Mapping[str, object], *flags: str, name: str, namespace: str) -> str:
     """Return the manifests of a chart as YAML documents."""
-    return run("template", name, chart, f"--namespace={namespace}", values=values)
+    return run("template", name, chart, f"--namespace={namespace}", *flags, values=values)
 
 
 def lint(chart: Path, values: Mapping[str, object]) -> str:
