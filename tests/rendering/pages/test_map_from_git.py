@@ -52,8 +52,8 @@ def volume(name, size):
 
 def read_folders(root, files):
     """Return the facts of a repository with an Argo CD Application for each folder."""
-    folders = {path.partition("/")[0] for path in files}
-    write(root, files | {f"argocd/{name}.yaml": application(name, in_folder(name)) for name in folders})
+    folders = {path.partition("/")[0] for path in files} - {"argocd"}
+    write(root, {f"argocd/{name}.yaml": application(name, in_folder(name)) for name in folders} | files)
     declared = read(GitopsSettings(url=str(root)), None).declared
     reading = found(*declared)
     from_git = Reading(reading.value, replace(reading.origin, source="gitops"))
@@ -96,6 +96,18 @@ def test_nothing_is_called_private_if_a_remote_base_may_run_a_tunnel(tmp_path, k
     }
     (wiki,) = applications(read_folders(tmp_path, files))
     assert wiki.zone == ("unknown" if may_run else "network")
+
+
+def test_nothing_is_called_private_if_another_repository_may_run_a_tunnel(tmp_path):
+    unit = yaml.safe_load(application("wiki", in_folder("wiki")))
+    unit["spec"]["sources"] = [unit["spec"].pop("source"), {"repoURL": "https://git.example.org/x/y", "path": "tunnel"}]
+    files = {
+        "argocd/wiki.yaml": yaml.dump(unit),
+        "wiki/all.yaml": server("wiki") + manifest("v1", "Service", "lan", spec=ON_THE_LAN),
+        "wiki/map.yaml": manifest("v1", "ConfigMap", "rules", data={"config.yaml": RULES}),
+    }
+    (wiki,) = applications(read_folders(tmp_path, files))
+    assert wiki.zone == "unknown"
 
 
 def tunnel():

@@ -96,10 +96,11 @@ def list_tunnels(facts: FactSet) -> Tunnels:
 
 
 def _may_run_unread_tunnel(application: DeclaredApplication) -> bool:
-    """Return whether Git has rules for a tunnel that only an unread remote base of the application can run."""
+    """Return whether Git has rules for a tunnel that only an unread source or base of the application can run."""
     if not (application.network and application.network.tunnels) or any(_list_processes(application)):
         return False
-    return any(reason.startswith(UNREAD_BASE) for reason in application.unknown)
+    has_unread_source = application.is_rendered is False and not application.charts
+    return has_unread_source or any(reason.startswith(UNREAD_BASE) for reason in application.unknown)
 
 
 def _find_sole_hop(processes: list[_Process]) -> tuple[Hop, ...]:

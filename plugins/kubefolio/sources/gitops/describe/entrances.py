@@ -157,15 +157,19 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
 def _find_services(values: Body, place: Place) -> Iterator[Service]:
     """Yield the exposed Services, such as LoadBalancers, that Helm values or a custom resource's spec ask for."""
     if values.get("serviceType") in _OPEN_TYPES:
-        options = {"type": values["serviceType"], "loadBalancerIP": values.get("loadBalancerIP")}
-        yield from filter(None, [_parse_service(options | {"annotations": values.get("serviceAnnotations")}, place)])
+        flat = {
+            "type": values["serviceType"],
+            "loadBalancerIP": values.get("loadBalancerIP"),
+            "annotations": values.get("serviceAnnotations"),
+        }
+        values = values | {"service": flat | mapping(values.get("service"))}
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False:
             continue
         match = _SERVICE_KEY.fullmatch(key)
         if not match or key == "services":  # which may also be a chart's word for its components
-            for part in (section, *mappings(section.get("additional"))):
-                yield from _find_services(part, place)
+            yield from _find_services(section, place)
+            yield from _find_additional_services(section, place)
         if not match:
             continue
         own = place._replace(name=f"{place.name}-{match['part']}") if match["part"] else place
@@ -173,6 +177,13 @@ def _find_services(values: Body, place: Place) -> Iterator[Service]:
         for options in (section, *by_name):
             if options.get("enabled") is not False and (service := _parse_service(options, own)):
                 yield service
+
+
+def _find_additional_services(section: Body, place: Place) -> Iterator[Service]:
+    """Yield the exposed Services in CloudNativePG's `managed.services.additional`."""
+    for entry in mappings(section.get("additional")):
+        if name := string(dotted(entry, "serviceTemplate.metadata.name")):
+            yield from _find_services(entry, place._replace(name=name))
 
 
 def _parse_service(options: Body, place: Place) -> Service | None:
