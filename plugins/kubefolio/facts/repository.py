@@ -17,8 +17,9 @@ from kubefolio.facts.rendered import Rendered
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.track_record import TrackRecord
 
+OTHER_REPOSITORY = "its source is another repository"
 UNREAD_BASE = "a remote base isn't read"
-"""Begins an entry of `DeclaredApplication.unknown`."""
+"""These two begin entries of `DeclaredApplication.unknown`."""
 UNKNOWN_CLASS = Untrusted("?")
 """Of a claim or an Ingress that Git doesn't show in full. Without a class, it would get the default one."""
 

@@ -101,6 +101,7 @@ def test_nothing_is_called_private_if_a_remote_base_may_run_a_tunnel(tmp_path, k
 def test_nothing_is_called_private_if_another_repository_may_run_a_tunnel(tmp_path):
     unit = yaml.safe_load(application("wiki", in_folder("wiki")))
     unit["spec"]["sources"] = [unit["spec"].pop("source"), {"repoURL": "https://git.example.org/x/y", "path": "tunnel"}]
+    unit["spec"]["sources"].append({"repoURL": "https://example.org", "chart": "redis", "targetRevision": "1.0.0"})
     files = {
         "argocd/wiki.yaml": yaml.dump(unit),
         "wiki/all.yaml": server("wiki") + manifest("v1", "Service", "lan", spec=ON_THE_LAN),

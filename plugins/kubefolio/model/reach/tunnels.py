@@ -15,7 +15,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import DeclaredNetwork
 from kubefolio.facts.proxies import Cloudflared
-from kubefolio.facts.repository import UNREAD_BASE, DeclaredApplication
+from kubefolio.facts.repository import OTHER_REPOSITORY, UNREAD_BASE, DeclaredApplication
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import FORWARDERS, cloudflare_tunnel
@@ -99,8 +99,7 @@ def _may_run_unread_tunnel(application: DeclaredApplication) -> bool:
     """Return whether Git has rules for a tunnel that only an unread source or base of the application can run."""
     if not (application.network and application.network.tunnels) or any(_list_processes(application)):
         return False
-    has_unread_source = application.is_rendered is False and not application.charts
-    return has_unread_source or any(reason.startswith(UNREAD_BASE) for reason in application.unknown)
+    return any(reason.startswith((OTHER_REPOSITORY, UNREAD_BASE)) for reason in application.unknown)
 
 
 def _find_sole_hop(processes: list[_Process]) -> tuple[Hop, ...]:

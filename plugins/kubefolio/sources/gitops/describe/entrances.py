@@ -157,12 +157,7 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
 def _find_services(values: Body, place: Place) -> Iterator[Service]:
     """Yield the exposed Services, such as LoadBalancers, that Helm values or a custom resource's spec ask for."""
     if values.get("serviceType") in _OPEN_TYPES:
-        flat = {
-            "type": values["serviceType"],
-            "loadBalancerIP": values.get("loadBalancerIP"),
-            "annotations": values.get("serviceAnnotations"),
-        }
-        values = values | {"service": flat | mapping(values.get("service"))}
+        values = values | {"service": _merge_flat_options(values)}
     for key, section in values.items():
         if not isinstance(section, dict) or section.get("enabled") is False:
             continue
@@ -177,6 +172,16 @@ def _find_services(values: Body, place: Place) -> Iterator[Service]:
         for options in (section, *by_name):
             if options.get("enabled") is not False and (service := _parse_service(options, own)):
                 yield service
+
+
+def _merge_flat_options(values: Body) -> Body:
+    """Return the `service` section of Helm values, with the options beside it, such as `serviceType`."""
+    section = mapping(values.get("service"))
+    return section | {
+        "type": values["serviceType"],
+        "loadBalancerIP": values.get("loadBalancerIP") or section.get("loadBalancerIP"),
+        "annotations": mapping(section.get("annotations")) | mapping(values.get("serviceAnnotations")),
+    }
 
 
 def _find_additional_services(section: Body, place: Place) -> Iterator[Service]:

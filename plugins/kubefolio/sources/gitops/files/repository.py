@@ -18,6 +18,7 @@ from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import GENERAL_CHARTS
+from kubefolio.facts.repository import OTHER_REPOSITORY as OTHER_REPOSITORY  # noqa: PLC0414
 from kubefolio.facts.repository import Chart, DocumentProblem, ProblemKind
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import Body, dotted, mapping, nested, string, text
@@ -37,8 +38,6 @@ from kubefolio.sources.gitops.files.git import NOT_READ
 from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.files.revisions import Revisions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
-
-OTHER_REPOSITORY = "its source is another repository"
 
 ARGO = "argoproj.io"
 FLUX_KUSTOMIZE = "kustomize.toolkit.fluxcd.io"
