@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 from datetime import UTC, date, datetime
 from importlib import import_module
 from importlib.metadata import version
@@ -25,8 +24,6 @@ def load_engine(name: str) -> Any:  # noqa: ANN401  # a module with `build_site`
         raise SettingsError(describe_missing(missing, (context and context.info_name) or "serve"))
     # Plugins that import `mkdocs` get ProperDocs from here on.
     import_module("properdocs.replacement" if name == "properdocs" else name)
-    if name == "properdocs":  # plugins still report their errors to MkDocs' log
-        logging.getLogger("mkdocs").parent = logging.getLogger(name)
     return import_module("kubefolio.engines.zensical.site" if name == "zensical" else "kubefolio.engines.mkdocs.run")
 
 

@@ -168,6 +168,8 @@ def _forward_log(on_log: OnLog, config_file: Path) -> Iterator[None]:
                 on_log(record.levelno, text)
 
     os.environ["NO_MKDOCS_2_WARNING"] = "1"
+    if MKDOCS != "mkdocs":  # plugins still report their errors to that logger
+        logging.getLogger("mkdocs").parent = logging.getLogger(MKDOCS)
     handler = Handler()
     loggers = [logging.getLogger(name) for name in (MKDOCS, "kubefolio")]
     before = [(logger.level, logger.propagate) for logger in loggers]
