@@ -317,11 +317,13 @@ def test_a_public_page_waits_for_the_build_once_the_facts_are_due_again(tmp_path
 def download(preview):
     """Return each file that the server has, without what names this server."""
     site = Path((preview.folder / "site-folder").read_text())
+    url = urlsplit(preview.url)
+    address = re.compile(f"{url.hostname}(:|%3A){url.port}".encode())  # the port's digits alone may be in any script
     files = {}
     for path in (file.relative_to(site).as_posix() for file in site.rglob("*") if file.is_file()):
         with urllib.request.urlopen(preview.url + quote(path), timeout=60) as answer:
             data = gzip.decompress(answer.read()) if path.endswith(".gz") else answer.read()
-        files[path] = _RELOADER.sub(b"", data).replace(b"%d" % urlsplit(preview.url).port, b"PORT")
+        files[path] = address.sub(b"ADDRESS", _RELOADER.sub(b"", data))
     return files
 
 
@@ -398,7 +400,8 @@ def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, monkeypatch,
     assert edited.keys() == fresh.keys()
     feeds = {path for path in fresh if path.startswith("feed_")}  # the RSS plugin keeps the pages of earlier builds
     for path in sorted(fresh.keys() - feeds):
-        assert edited[path].split(b"<") == fresh[path].split(b"<"), path
+        for start in range(0, len(fresh[path]) + 1, 2000):  # pytest needs minutes to explain a difference in megabytes
+            assert edited[path][start : start + 2000] == fresh[path][start : start + 2000], path
 
 
 @pytest.mark.parametrize("command", ["mkdocs serve", "kubefolio serve", "kubefolio serve --engine=properdocs"])
