@@ -200,6 +200,14 @@ def test_an_address_that_differs_from_the_sites_own_gets_one_warning(address, wa
 
 
 @pytest.mark.slow
+@pytest.mark.slow
+def test_init_fails_if_it_has_nothing_to_do_but_keep_another_address():
+    write(SITES["block"])
+    run("init", "--from", "../my home.json", answers=["2", "a.example.org", ""])
+    said = run("init", "--address", "b.example.org", answers=[], code=2)
+    assert "site_url stays https://a.example.org/." in said
+
+
 def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_public_repositories():
     write(SITES["block"] | {"Dockerfile": "FROM python\nRUN mkdocs build\n"})
     subprocess.run(["git", "init", "--quiet"], check=True)
