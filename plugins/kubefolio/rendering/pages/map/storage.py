@@ -15,6 +15,7 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
+from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import Stored
 from kubefolio.model.verdict import Stated
 from kubefolio.rendering.pages.base import World
@@ -133,11 +134,19 @@ def _list_shared(world: World, entries: Sequence[Entry]) -> list[VolumeClaim]:
     users = defaultdict[tuple[object, VolumeClaim], set[int]](set)
     for position, entry in enumerate(entries):
         for member in entry.members:
-            declared = member.declared.application if member.declared and not world.has_cluster else None
-            for claim in () if member.is_hidden else member.claims:
-                if declared is None or claim.name in declared.mounts:
-                    users[declared and declared.cluster, claim].add(position)
+            for cluster, claim in _list_mounted(world, member):
+                users[cluster, claim].add(position)
     return [claim for (_, claim), positions in users.items() if len(positions) > 1]
+
+
+def _list_mounted(world: World, application: Application) -> list[tuple[object, VolumeClaim]]:
+    """Return the claims that a visible application is known to mount, each after its cluster in Git."""
+    if application.is_hidden:
+        return []
+    if world.has_cluster or not application.declared:
+        return [(None, claim) for claim in application.claims]
+    declared = application.declared.application
+    return [(declared.cluster, claim) for claim in application.claims if claim.name in declared.mounts]
 
 
 def _find_common_backup(times: Sequence[datetime | None]) -> datetime | None:
