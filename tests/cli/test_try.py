@@ -141,7 +141,7 @@ def test_without_a_cluster_only_declared_hosts_are_shown(capsys: pytest.CaptureF
     show_exposure(applications(FactSet(declared_applications=found(*both))))
     said = capsys.readouterr().out
     assert "2 applications. 1 has a route or an open port." in said
-    assert re.search(" 1 With a route or open port +1 No route in Git", said)
+    assert re.search(" 1 With a route or open port +1 No route found", said)
 
 
 @pytest.mark.slow

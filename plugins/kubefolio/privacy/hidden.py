@@ -12,7 +12,6 @@ from typing import Any
 import msgspec
 from msgspec.structs import asdict, replace
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.editions import Mark
@@ -24,7 +23,7 @@ from kubefolio.facts.metrics import Series
 from kubefolio.facts.reference import Row
 from kubefolio.facts.storage import LonghornReplica, LonghornVolume, StorageClass, Volume, VolumeClaim
 from kubefolio.model.applications import Application, applications
-from kubefolio.model.reach.tunnels import HIDDEN_RULES
+from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
 from kubefolio.privacy.names import KIND, WORD, Names, ordinary
@@ -34,7 +33,6 @@ from kubefolio.privacy.transform import Step, Transform
 _VERSION = re.compile(r"\bv?\d+(?:\.\d+)+")
 _TOKEN = re.compile(rf"{ALIAS.pattern}|{KIND.pattern}|[\w.-]+\.io\b|{WORD.pattern}")
 """An alias, a kind, an API group or a word."""
-_SOME_TUNNEL = Missing(mark("a tunnel or a proxy may lead to any Service"), "undecidable")
 
 
 class HiddenApplications:
@@ -180,7 +178,7 @@ class HiddenApplications:
 
 def _unname_tunnel(way: Way) -> Way:
     """Return a way whose reason doesn't say which tunnel may open it."""
-    return replace(way, reason=_SOME_TUNNEL) if way.reason and way.reason.code == HIDDEN_RULES else way
+    return replace(way, reason=SOME_TUNNEL) if way.reason and way.reason.code == HIDDEN_RULES else way
 
 
 def _compile(steps: dict[Mark, Step]) -> Step:

@@ -8,6 +8,7 @@ from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import locate
+from kubefolio.rendering.pages.application.floors import list_floors
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import place_applications
 from kubefolio.rendering.pages.map import draw_map
@@ -71,7 +72,7 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
     files["wiki/route.yaml"] = route.replace("kibana", "beside-a-workload")
     places = place_applications(applications(read_folders(tmp_path, files)), has_cluster=False)
     shown = {title: sorted(member.name for member in members) for title, members in places.values()}
-    assert shown == {"With a route or open port": ["kibana", "search"], "No route in Git": ["wiki"]}
+    assert shown == {"With a route or open port": ["kibana", "search"], "No route found": ["wiki"]}
     assert "No exposure found" not in draw_map(World(read_folders(tmp_path, files), SITE), "index.md")
 
 
@@ -109,6 +110,7 @@ def test_nothing_is_called_private_if_another_repository_may_run_a_tunnel(tmp_pa
     }
     (wiki,) = applications(read_folders(tmp_path, files))
     assert wiki.zone == "unknown"
+    assert {way.reason.code for way in wiki.ways if way.reason} == {"a tunnel or a proxy may lead to any Service"}
 
 
 def tunnel():
@@ -151,3 +153,21 @@ def test_a_hidden_application_makes_no_volume_shared(tmp_path, hidden, drawn):
     site.write("public.yml", yaml.dump({"names": {"others": "publish", "hide": hidden}}))
     site.succeed("build")
     assert drawn in words(site.read("site/architecture/index.html"))
+
+
+@pytest.mark.parametrize("name", ["wikidb-cnpg", "wiki-db", "wiki-postgres", "wiki-pg"])
+def test_the_volumes_of_a_database_are_drawn_on_it(tmp_path, name):
+    spec = {"instances": 2, "imageName": "ghcr.io/cloudnative-pg/postgresql:16.6", "storage": {"size": "4Gi"}}
+    database = manifest("postgresql.cnpg.io/v1", "Cluster", name, spec=spec)
+    facts = read_folders(tmp_path, {"wiki/all.yaml": server("wiki", "pages") + volume("pages", "1Gi") + database})
+    (floor,) = list_floors(World(facts, SITE), *applications(facts))
+    assert {part.name: len(part.volumes) for part in floor.parts} == {"wiki": 1, "postgresql": 2}
+
+
+def test_a_program_in_a_custom_resource_is_not_taken_for_its_cache(tmp_path):
+    program = manifest("example.org/v1", "RenovateJob", "all", spec={"image": "ghcr.io/renovatebot/renovate:44.39.2"})
+    image = "ghcr.io/dragonflydb/dragonfly:v1.40.1"
+    cache = manifest("dragonflydb.io/v1alpha1", "Dragonfly", "renovate-dragonfly", spec={"image": image})
+    (jobs,) = applications(read_folders(tmp_path, {"renovate-jobs/all.yaml": program + cache}))
+    assert jobs.version == ""
+    assert "Dragonfly" not in str(jobs.software)

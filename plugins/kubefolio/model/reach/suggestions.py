@@ -16,7 +16,7 @@ from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, is_tailnet_ad
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
 from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME
 from kubefolio.model.reach.statements import format_option, name_entry
-from kubefolio.model.reach.tunnels import HIDDEN_RULES, list_tunnels
+from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL, list_tunnels
 from kubefolio.model.zones import survey_of
 
 _MAX_HOSTS = 8
@@ -88,7 +88,7 @@ def looks_private(way: Way) -> bool:
 
 
 def _is_behind_tunnel(way: Way) -> bool:
-    return way.reason is not None and way.reason.code == HIDDEN_RULES
+    return way.reason is not None and way.reason.code in (HIDDEN_RULES, SOME_TUNNEL.code)
 
 
 def _list_routes(located: FactSet) -> list[Route]:

@@ -23,6 +23,7 @@ from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, covers, is_pl
 from kubefolio.integrations.shared.entrances import Forwarder
 
 HIDDEN_RULES = mark("{tool} runs with rules that can't be read, and they may lead to any Service")
+SOME_TUNNEL = Missing(mark("a tunnel or a proxy may lead to any Service"), "undecidable")
 _FORWARDER_NAMES = frozenset(forwarder.name for forwarder in FORWARDERS)
 
 
@@ -88,8 +89,7 @@ def list_tunnels(facts: FactSet) -> Tunnels:
         if len(own) < len(running) or any(not config.rules or _has_unclear_target(config) for config in own):
             hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
     if not facts.deployments.was_asked and any(map(_may_run_unread_tunnel, seen(facts.declared_applications))):
-        (forwarder,) = _recognise([cloudflare_tunnel.IMAGE], [])
-        hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
+        hidden = hidden or SOME_TUNNEL
     has_stopped = any(process.forwarder.has_rules_in_git and not process.is_running for process in processes)
     lacks_answer = any(process.lacks_answer for process in processes)
     return Tunnels(tuple(readable), hidden, has_stopped, lacks_answer, _find_sole_hop(processes))

@@ -57,7 +57,7 @@ def place_applications(applications: Sequence[Application], *, has_cluster: bool
     if can_tell and len(unproven) > len(by_zone["inside"]):
         by_zone["inside"] += unproven
         by_zone["unknown"] = list(filter(has_route_or_address, by_zone["unknown"]))
-        names["inside"] = mark("No exposure found") if has_cluster else mark("No route in Git")
+        names["inside"] = mark("No exposure found") if has_cluster else mark("No route found")
     if all(map(has_route_or_address, by_zone["unknown"])):
         if not (by_zone["internet"] or by_zone["network"]):
             names["unknown"] = mark("With a route or open port")

@@ -9,8 +9,10 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.image import Image, parse_image
+from kubefolio.facts.kinship import is_store
 from kubefolio.facts.network import Service
 from kubefolio.facts.storage import VolumeClaim
+from kubefolio.facts.stores import STORES
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.model.applications import Application
 from kubefolio.model.ownership import key_of
@@ -124,12 +126,18 @@ def _list_declared_parts(application: Application) -> list[Part]:
 
 
 def _find_user(claim: str, parts: list[Part]) -> int:
-    """Return the index of the part that a claim is named after, else that of the application itself."""
+    """Return the index of the part that a claim is named after, else that of the application itself.
+
+    A store goes by several names: `notes-pg-1` and `notes-db-1` are PostgreSQL's.
+    """
     words = claim.split("-")
-    for index, part in enumerate(parts):
-        if plain(part.name) in words or part.name.partition("-")[0] in words:
-            return index
-    return 0
+    stores = [store for store in STORES if not set(store.words).isdisjoint(words)]
+    if not stores and is_store(claim):
+        stores = [store for store in STORES if store.role == "database"]
+    images = {image for store in stores for image in store.images}
+    users = [part for part in parts if part.name in images]
+    users += [part for part in parts if plain(part.name) in words or part.name.partition("-")[0] in words]
+    return parts.index(users[0]) if users else 0
 
 
 def _list_running_floors(world: World, application: Application, volumes: _Volumes) -> Iterator[Floor]:

@@ -22,6 +22,7 @@ from kubefolio.facts.kinship import (
 )
 from kubefolio.facts.repository import DeclaredSource
 from kubefolio.facts.software import find_known, list_publishers, plain
+from kubefolio.facts.values import string
 from kubefolio.sources.gitops.describe.container_choice import (
     choose_images,
     is_named_exactly,
@@ -128,12 +129,13 @@ def _may_run_more(name: str, build: Build) -> bool:
 def _list_lasting_containers(name: str, build: Build) -> list[Container]:
     """Return an application's long-running containers, including those that operators run for it.
 
-    If it has workloads too, an operator's image must match its name: PostgreSQL counts in `shop-postgresql`, not in
-    `shop`.
+    If it has workloads too, or is named after the image of another custom resource, an operator's image must match its
+    name: PostgreSQL counts in `shop-postgresql`, not in `shop`.
     """
     containers = list_containers(build.objects, LONG_RUNNING)
     operated = list_operated_containers(build.objects)
-    if containers or build.unrendered:
+    other_images = filter(None, (string(obj.spec.get("image")) for obj in build.objects if not find_operator(obj)))
+    if containers or build.unrendered or any(_is_in_name(image, name) for image in other_images):
         operated = [container for container in operated if _is_in_name(container.image, name)]
     return containers + operated + _list_custom_programs(name, build.objects)
 
