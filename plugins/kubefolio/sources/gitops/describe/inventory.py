@@ -26,8 +26,6 @@ from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
 _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
 """Charts that only create other objects from their values, and run no software."""
 _DEFINITIONS = re.compile(r"\bcrds?\b|-api$")
-_Companions = dict[bytes, tuple[Group, set[str]]]
-"""For each release, the objects and the files beside it that belong with it."""
 
 
 def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[DeclaredApplication, ...]:
@@ -39,7 +37,7 @@ def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[Declar
 
 
 def _divide_all(nodes: Sequence[Node], delivery: Delivery, shared_stores: Services) -> tuple[DeclaredApplication, ...]:
-    companions: _Companions = {}
+    companions: dict[bytes, Group] = {}
     applications: list[DeclaredApplication] = []
     for node in without_repeats(nodes, delivery):
         if node.obj.kind != "ApplicationSet":
@@ -48,14 +46,14 @@ def _divide_all(nodes: Sequence[Node], delivery: Delivery, shared_stores: Servic
 
 
 def _divide(
-    node: Node, companions: _Companions, delivery: Delivery, shared_stores: Services
+    node: Node, companions: dict[bytes, Group], delivery: Delivery, shared_stores: Services
 ) -> Iterator[DeclaredApplication]:
     """Yield an Application, Kustomization or HelmRelease as an application, then the applications split off from it.
 
     Objects that belong with a child release, such as its database, are put into `companions` for that release.
     """
-    beside, files = companions.get(delivery.key_of(node.obj)) or (Group("", "", ""), set())
-    build = dataclasses.replace(node.build, objects=node.build.objects + beside.objects, paths=node.build.paths | files)
+    beside = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
+    build = dataclasses.replace(node.build, objects=node.build.objects + beside.objects)
     whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), beside)
     groups, rest = _recall_groups(node, build, whole, delivery, shared_stores)
     own = next((group for group in groups if group.is_unit), None)
@@ -80,26 +78,13 @@ def _divide(
     is_in_one_place = len({group.namespace for group in groups}) == 1 and not node.children
     for group in others:
         if group.release:
-            companions[delivery.key_of(group.release)] = group, _list_files_beside(group, groups, node, delivery)
+            companions[delivery.key_of(group.release)] = group
             continue
         if whole.role == "app" and "stated" not in group.bonds:
             group.former_names.clear()  # it has only ever had the name of the whole
         if whole.role == "app" or (is_in_one_place and not is_collection(whole.name)):
             group.former_names.add(whole.name)
         yield _declare_part(group, dataclasses.replace(node, build=build), whole, delivery)
-
-
-def _list_files_beside(group: Group, groups: Sequence[Group], unit: Node, delivery: Delivery) -> set[str]:
-    """Return the files that change a release, apart from its own: those of its objects, and of its Kustomization.
-
-    A file that also declares something of another application is left out, since a commit may be about that one.
-    """
-    paths = {obj.file for obj in group.objects}
-    paths -= {obj.file for other in groups if other is not group for obj in other.objects}
-    paths -= {child.file for child in unit.children}
-    if len(groups) == len(unit.children) == 1 and len(delivery.repo.objects(unit.obj.file)) == 1:
-        paths.add(unit.obj.file)
-    return paths
 
 
 def _is_application(node: Node, unit: DeclaredApplication) -> bool:
