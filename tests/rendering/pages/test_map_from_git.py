@@ -113,6 +113,16 @@ def test_nothing_is_called_private_if_another_repository_may_run_a_tunnel(tmp_pa
     assert {way.reason.code for way in wiki.ways if way.reason} == {"a tunnel or a proxy may lead to any Service"}
 
 
+def test_nothing_is_called_private_if_jsonnet_may_run_a_tunnel(tmp_path):
+    files = {
+        "wiki/main.jsonnet": 'import "tunnel.libsonnet"',
+        "wiki/all.yaml": server("wiki") + manifest("v1", "Service", "lan", spec=ON_THE_LAN),
+        "wiki/map.yaml": manifest("v1", "ConfigMap", "rules", data={"config.yaml": RULES}),
+    }
+    (wiki,) = applications(read_folders(tmp_path, files))
+    assert wiki.zone == "unknown"
+
+
 def tunnel():
     connector = server("tunnel").replace("example.org/tunnel", "cloudflare/cloudflared")
     return connector + manifest("v1", "ConfigMap", "own", data={"config.yaml": RULES})
@@ -159,7 +169,8 @@ def test_a_hidden_application_makes_no_volume_shared(tmp_path, hidden, drawn):
 def test_the_volumes_of_a_database_are_drawn_on_it(tmp_path, name):
     spec = {"instances": 2, "imageName": "ghcr.io/cloudnative-pg/postgresql:16.6", "storage": {"size": "4Gi"}}
     database = manifest("postgresql.cnpg.io/v1", "Cluster", name, spec=spec)
-    facts = read_folders(tmp_path, {"wiki/all.yaml": server("wiki", "pages") + volume("pages", "1Gi") + database})
+    wiki = server("wiki", "wiki-sqlite-db") + volume("wiki-sqlite-db", "1Gi")
+    facts = read_folders(tmp_path, {"wiki/all.yaml": wiki + database})
     (floor,) = list_floors(World(facts, SITE), *applications(facts))
     assert {part.name: len(part.volumes) for part in floor.parts} == {"wiki": 1, "postgresql": 2}
 

@@ -228,6 +228,7 @@ BALANCER = {"type": "LoadBalancer", "loadBalancerIP": "10.0.0.9"}
     [
         {"server": {"serviceType": "LoadBalancer", "loadBalancerIP": "10.0.0.9"}},
         {"serviceType": "LoadBalancer", "loadBalancerIP": "10.0.0.9", "service": {"type": "", "loadBalancerIP": ""}},
+        {"serviceType": "NodePort", "service": BALANCER},
         {"services": {"api": {"type": "ClusterIP"}, "game": BALANCER}},
         {"services": {"game": {"service": BALANCER}}},
         {"serviceType": "LoadBalancer", "service": {"loadBalancerIP": "10.0.0.9"}},

@@ -99,6 +99,8 @@ def _may_run_unread_tunnel(application: DeclaredApplication) -> bool:
     """Return whether Git has rules for a tunnel that only an unread source or base of the application can run."""
     if not (application.network and application.network.tunnels) or any(_list_processes(application)):
         return False
+    if application.is_rendered is False and not application.charts:
+        return True
     return any(reason.startswith((OTHER_REPOSITORY, UNREAD_BASE)) for reason in application.unknown)
 
 

@@ -128,16 +128,17 @@ def _list_declared_parts(application: Application) -> list[Part]:
 def _find_user(claim: str, parts: list[Part]) -> int:
     """Return the index of the part that a claim is named after, else that of the application itself.
 
-    A store goes by several names: `notes-pg-1` and `notes-db-1` are PostgreSQL's.
+    `claim` is what follows the application's name. A store goes by several names: `-pg-1` and `-db-1` are PostgreSQL's.
     """
-    words = claim.split("-")
+    words = claim.lstrip("-").split("-")
+    named = [part for part in parts if plain(part.name) in words or part.name.partition("-")[0] in words]
+    if named and named[0] != parts[0]:
+        return parts.index(named[0])
     stores = [store for store in STORES if not set(store.words).isdisjoint(words)]
-    if not stores and is_store(claim):
+    if not stores and is_store(words[0]):
         stores = [store for store in STORES if store.role == "database"]
     images = {image for store in stores for image in store.images}
-    users = [part for part in parts if part.name in images]
-    users += [part for part in parts if plain(part.name) in words or part.name.partition("-")[0] in words]
-    return parts.index(users[0]) if users else 0
+    return next((index for index, part in enumerate(parts) if part.name in images), 0)
 
 
 def _list_running_floors(world: World, application: Application, volumes: _Volumes) -> Iterator[Floor]:

@@ -178,7 +178,7 @@ def _merge_flat_options(values: Body) -> Body:
     """Return the `service` section of Helm values, with the options beside it, such as `serviceType`."""
     section = mapping(values.get("service"))
     return section | {
-        "type": values["serviceType"],
+        "type": "LoadBalancer" if section.get("type") == "LoadBalancer" else values["serviceType"],
         "loadBalancerIP": values.get("loadBalancerIP") or section.get("loadBalancerIP"),
         "annotations": mapping(section.get("annotations")) | mapping(values.get("serviceAnnotations")),
     }
