@@ -12,6 +12,7 @@ from kubefolio.cli import main
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import Repository
 from kubefolio.model.applications import applications
+from kubefolio.rendering.pages.application.delivery import list_declared_facts
 from kubefolio.rendering.pages.application.source import find_forge
 from kubefolio.rendering.pages.application.storage import describe_volume, name_claim
 from kubefolio.rendering.pages.base import World
@@ -203,3 +204,16 @@ def test_about_this_data_says_that_a_shallow_clone_lacks_commits(tmp_path):
     repository.commit({"README.md": "Hello"}, "Add a README")
     repository.git("clone", "--quiet", "--depth=1", repository.root.as_uri(), str(tmp_path / "shallow"))
     assert says_that_commits_are_left_out(tmp_path / "shallow")
+
+
+def test_the_date_of_a_release_says_nothing_about_the_objects_beside_it(tmp_path):
+    repository = GitFolder(tmp_path)
+    files = {"films/ks.yaml": kustomization("films", "films/app"), "films/app/release.yaml": release("films")}
+    repository.commit(files, "Add films", "2026-01-05T10:00:00Z")
+    claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: films, namespace: web}\n"
+    repository.commit({"films/app/claim.yaml": claim}, "Add its volume", "2026-01-20T10:00:00Z")
+    in_git = read(GitopsSettings(url=str(tmp_path)), None)
+    facts = FactSet(declared_applications=found(*in_git.declared), history=found(in_git.history))
+    shown = dict(list_declared_facts(World(facts, SITE), *applications(facts)))
+    assert shown["HelmRelease last changed"].startswith("5 Jan")
+    assert "Last changed in Git" not in shown

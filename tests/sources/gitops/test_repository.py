@@ -18,7 +18,7 @@ from kubefolio.sources.gitops.files.git import explain_fetch
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import GitopsFacts, read
 from tests.sources.gitops.conftest import GitFolder, World, write
-from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, kustomization, of_chart, release
+from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, of_chart
 
 FILES = {"a.yaml": application("a", in_folder("svc")), "svc/d.yaml": DEPLOYMENT}
 
@@ -231,38 +231,6 @@ def test_history_has_the_last_changes(repository: GitFolder) -> None:
     assert (first.name, [commit.subject for commit in first.last[:2]]) == ("a", ["two", "one"])
     assert str(first.last_changed_at) == "2026-03-02 08:00:00+00:00"
     assert (second.name, [commit.subject for commit in second.last]) == ("b", ["start"])
-
-
-@pytest.mark.parametrize(
-    ("file", "changed"),
-    [
-        ("apps/films/app/release.yaml", {"films"}),
-        ("apps/films/app/claim.yaml", {"films"}),
-        ("apps/films/ks.yaml", {"films"}),
-        ("apps/films/README.md", set()),
-        ("apps/others.yaml", set()),
-        ("apps/office/claims.yaml", set()),
-        ("apps/office/notes.yaml", {"notes"}),
-    ],
-)
-def test_the_history_of_a_release_has_the_files_beside_it_that_are_only_its_own(repository, file, changed):
-    claim = "---\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: %s, namespace: web}\n"
-    files = {
-        "apps/films/ks.yaml": kustomization("films", "apps/films/app"),
-        "apps/films/README.md": "# Films\n",
-        "apps/films/app/release.yaml": release("films"),
-        "apps/films/app/claim.yaml": claim % "films",
-        "apps/others.yaml": kustomization("office", "apps/office") + "---\n" + kustomization("shop", "apps/shop"),
-        "apps/office/notes.yaml": release("notes") + claim % "wiki-uploads",
-        "apps/office/wiki.yaml": release("wiki"),
-        "apps/office/claims.yaml": claim % "notes" + claim % "wiki",
-        "apps/shop/release.yaml": release("shop"),
-    }
-    repository.commit(files, "start", "2026-01-05T10:00:00Z")
-    repository.commit({file: files[file] + "# more\n"}, "change", "2026-01-20T10:00:00Z")
-    history = read(GitopsSettings(url=str(repository.root)), None).history
-    last = {one.name: one.last[0].subject for one in history.applications if one.kind == "HelmRelease"}
-    assert last == {name: "change" if name in changed else "start" for name in ("films", "notes", "shop", "wiki")}
 
 
 def test_file_names_with_special_characters_are_read(repository: GitFolder) -> None:

@@ -81,7 +81,9 @@ def list_declared_facts(world: World, application: Application) -> Iterator[Deta
         yield Detail(tr("Storage"), describe_total_size(application))
     history = application.declared.history if application.declared else None
     if history and history.last_changed_at:
-        yield Detail(tr("Last changed in Git"), format_day(history.last_changed_at, world.observed_at))
+        is_of_release = history.kind == "HelmRelease"  # the objects beside it may have changed later
+        label = tr("HelmRelease last changed") if is_of_release else tr("Last changed in Git")
+        yield Detail(label, format_day(history.last_changed_at, world.observed_at))
 
 
 def warn_of_sync(application: Application) -> Iterator[Note]:

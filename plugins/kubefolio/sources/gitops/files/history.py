@@ -1,7 +1,7 @@
 """Read each application's last commits from the Git log."""
 
 import posixpath
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -12,7 +12,6 @@ from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import ApplicationHistory, Commit, DeclaredApplication, History, MonthlyChanges
 from kubefolio.facts.urls import strip_credentials_in
 from kubefolio.sources.gitops.files import git
-from kubefolio.sources.gitops.files.folders import list_parents
 
 FIELD = "\x1f"
 RECORD = "\x1e"
@@ -33,8 +32,6 @@ def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplic
     for index, application in enumerate(applications):
         for path in application.paths:
             owners.setdefault(path, set()).add(index)
-    for index, path in _list_paths_of_parents(applications):
-        owners.setdefault(path, set()).add(index)
     touched: list[list[Commit]] = [[] for _ in applications]
     known: dict[str, frozenset[int]] = {}
     times = []
@@ -55,27 +52,6 @@ def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplic
         last_commit_at=max(times, default=None),
         months=_count_by_month(times),
     )
-
-
-def _list_paths_of_parents(applications: Sequence[DeclaredApplication]) -> Iterator[tuple[int, Untrusted]]:
-    """Yield each application's index with the paths of the Flux Kustomization that applies no other application.
-
-    A file or folder in which a third one is declared is left out, since a commit may be about that one.
-    """
-    by_name = defaultdict[str, list[int]](list)
-    declared_in = defaultdict[str, set[int]](set)
-    for index, application in enumerate(applications):
-        by_name[f"{application.kind}/{application.name}"].append(index)
-        for path in (application.file, *list_parents(application.file)):
-            declared_in[path or "."].add(index)
-    children = Counter(application.parent for application in applications)
-    for index, application in enumerate(applications):
-        namesakes = by_name[application.parent]
-        if len(namesakes) != 1 or children[application.parent] != 1:
-            continue
-        parent = applications[namesakes[0]]
-        if parent.kind == "Kustomization" and not parent.is_application:
-            yield from ((index, path) for path in parent.paths if declared_in[path] <= {index, *namesakes})
 
 
 def _summarise(application: DeclaredApplication, commits: list[Commit]) -> ApplicationHistory:
