@@ -317,8 +317,8 @@ def test_a_public_page_waits_for_the_build_once_the_facts_are_due_again(tmp_path
 def download(preview):
     """Return each file that the server has, without what names this server."""
     site = Path((preview.folder / "site-folder").read_text())
-    url = urlsplit(preview.url)
-    address = re.compile(f"{url.hostname}(:|%3A){url.port}".encode())  # the port's digits alone may be in any script
+    numbers = re.findall(r"\d+", urlsplit(preview.url).netloc)
+    address = re.compile(r"(?:[.:]|%3A|&#\d+;)".join(numbers).encode())  # the port's digits alone may be in any script
     files = {}
     for path in (file.relative_to(site).as_posix() for file in site.rglob("*") if file.is_file()):
         with urllib.request.urlopen(preview.url + quote(path), timeout=60) as answer:
