@@ -59,6 +59,13 @@ def pytest_runtest_logfinish() -> None:
     gc.collect(1)
 
 
+@pytest.hookimpl(specname="pytest_runtest_setup")
+def pytest_runtest_setup_nightly(item: pytest.Item) -> None:
+    """Free all garbage before a nightly test: the sites of such long tests reach the oldest generation."""
+    if item.get_closest_marker("nightly"):
+        gc.collect()
+
+
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """Skip comparisons that lack their data. As it's done in one place, pytest reports them in one line."""
     if item.get_closest_marker("comparison") and not CASES.is_dir():
