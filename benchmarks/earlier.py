@@ -57,7 +57,7 @@ def measure_against(report: Report, commit: str, sizes: Iterable[int], folder: P
             rows = [("This checkout", ours, theirs), (f"`{commit}`", theirs, None)]
             report.table(f"Building {size} applications, {edition}, compared with an earlier commit", rows)
             what = f"Build {size:,} applications, {edition}: CPU"
-            report.hold(share(f"{what}, against the earlier commit", aim, ours.cpu_s, theirs.cpu_s))
+            report.hold(share(f"{what}, against our commit `{commit}`", aim, ours.cpu_s, theirs.cpu_s))
 
 
 def export_commit(commit: str, source: Path) -> Path:

@@ -31,7 +31,7 @@ def hold_usage(report: Report, commit: str, applications: int, ours: Figure, the
     """Add the line about Prometheus' CPU time."""
     report.say(f"Prometheus' CPU: this checkout {ours.show('s', 2)}, `{commit}` {theirs.show('s', 2)}")
     what = f"Read the usage of {applications:,} applications: Prometheus' CPU"
-    report.hold(share(f"{what}, against the earlier commit", CPU_AIM, ours, theirs))
+    report.hold(share(f"{what}, against our commit `{commit}`", CPU_AIM, ours, theirs))
 
 
 def _measure_reading(source: Path, url: str, now: int, applications: int) -> float:
