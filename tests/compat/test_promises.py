@@ -1,0 +1,57 @@
+"""What the README of 1.6.0's site promises still holds."""
+
+import re
+
+import pytest
+import yaml
+
+from tests.compat.sites import FOLDER, copy_site, run
+from tests.deploy.rendered import CHART, NAME, workloads_of
+from tests.real.servers import helm
+
+pytestmark = pytest.mark.xdist_group("promises")
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    folder = copy_site("1.6.0", tmp_path_factory.mktemp("released"))
+    result = run("build", "-C", folder)
+    assert result.exit_code == 0, result.output
+    return folder / "site"
+
+
+def find_files(folder, text):
+    return [file for file in folder.rglob("*") if file.is_file() and text in file.read_bytes()]
+
+
+@pytest.mark.slow
+def test_private_files_stay_out_of_the_public_site(site):
+    assert len(find_files(site.parent / "docs", b"ONLYPRIVATE")) == 6
+    assert find_files(site, b"ONLYPRIVATE") == []
+    assert (site / "household/guests/index.html").is_file()
+
+
+@pytest.mark.slow
+def test_links_lists_notes_and_the_introduction_are_shown(site):
+    reference = (site / "reference/index.html").read_text("utf-8")
+    links = re.findall(r'<a href="../applications/homelab-jellyfin/">([a-z ]+)</a>', reference)
+    assert links[:3] == ["short name", "full name", "namespace"]
+    assert "A link to a private page is only text" in reference
+    assert all("<table" in section for section in reference.split("<h2")[1:8])
+    assert "Films for the whole house" in (site / "applications/homelab-jellyfin/index.html").read_text("utf-8")
+    assert "Three machines on a shelf" in (site / "architecture/index.html").read_text("utf-8")
+
+
+@pytest.mark.slow
+def test_the_lists_in_the_readme_are_up_to_date(tmp_path):
+    result = run("readme", "--check", "-C", copy_site("1.6.0", tmp_path))
+    assert result.exit_code == 0, result.output
+    assert "2 regions up to date" in result.output
+
+
+@pytest.mark.parametrize(("file", "replicas"), [("values.yaml", 2), ("private/values.yaml", 1)])
+def test_the_chart_takes_the_released_values(file, replicas):
+    values = yaml.safe_load((FOLDER / "1.6.0/source/deploy" / file).read_bytes())
+    manifests = yaml.safe_load_all(helm.template(CHART, values, name=NAME, namespace=NAME))
+    (workload,) = workloads_of(list(filter(None, manifests)))
+    assert workload["spec"]["replicas"] == replicas
