@@ -37,7 +37,8 @@ def test_links_lists_notes_and_the_introduction_are_shown(site):
     links = re.findall(r'<a href="../applications/homelab-jellyfin/">([a-z ]+)</a>', reference)
     assert links[:3] == ["short name", "full name", "namespace"]
     assert "A link to a private page is only text" in reference
-    assert all("<table" in section for section in reference.split("<h2")[1:8])
+    lists = re.findall(r'</h2>\s*<div class="kf-refs"', reference)
+    assert len(lists) == 7
     assert "Films for the whole house" in (site / "applications/homelab-jellyfin/index.html").read_text("utf-8")
     assert "Three machines on a shelf" in (site / "architecture/index.html").read_text("utf-8")
 
