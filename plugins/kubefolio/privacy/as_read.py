@@ -28,4 +28,4 @@ def unescape_json(data: bytes) -> bytes:
 def compile_with_markup(value: str) -> re.Pattern[str]:
     """Return a pattern for a value with tags, emphasis, borders of cells or line breaks between its characters."""
     characters = (re.escape(character) for character in value if not re.fullmatch(_MARKUP, character))
-    return re.compile(f"{_MARKUP}*+".join(characters), re.IGNORECASE)
+    return re.compile(f"(?>{_MARKUP}*)".join(characters), re.IGNORECASE)

@@ -43,7 +43,7 @@ _LINKS = {"stylesheet": "style-src", "icon": "img-src", "manifest": "manifest-sr
 _IN_TAG = r"""(?:[^>"'\s]++|\s|"[^"]*"|'[^']*')"""
 _MAY_LOAD = re.compile(
     r"<(?:!--.*?-->|(script|style|textarea)\b.*?</\1\s*>"
-    rf"|(?:link|image|\w{_IN_TAG}*?\s(?:src\w*|data|action|poster|style|on\w+|data-md-component)\s*=){_IN_TAG}*+>)",
+    rf"|(?:link|image|\w{_IN_TAG}*?\s(?:src\w*|data|action|poster|style|on\w+|data-md-component)\s*=)(?>{_IN_TAG}*)>)",
     re.DOTALL | re.IGNORECASE,
 )
 """The elements that are worth parsing, and those whose content isn't HTML."""
