@@ -3,19 +3,25 @@
 import posixpath
 import re
 from collections.abc import Iterable
+from html import unescape
 
 from markupsafe import Markup
 
 from kubefolio.core.language import tr
 from kubefolio.rendering.components.encode import encode, fill
+from kubefolio.rendering.components.masking import mask, unmask
 
 SLOT = "<!-- own words -->"
 """Their place in the template of a page."""
 _HEADING = re.compile(r"(</?h)([1-6])(?=[ >])")
 _TOP_LEVEL = 3
 """Of the headings in a note, below the heading "Notes"."""
+_LINK_ATTRIBUTES = ("href", "src", "srcset", "poster", "data")
 _TAG = re.compile(r"<[a-zA-Z][^>]*>")
-_RELATIVE_LINK = re.compile(r"""(\s(?:href|src|srcset|poster|data)=["']?|\d[wx],\s*)(?![\w+.-]+:|[/&])([^"'#?\s>]+)""")
+_ATTRIBUTE = re.compile(rf"""(\s({"|".join(_LINK_ATTRIBUTES)})=(["'])?)((?(3).*?(?=\3)|[^\s>]+))""", re.DOTALL)
+_PATH = re.compile(r"^(?:[^?#\s\x02]|(?<=&)#)+(?![^?#\s])")
+"""A URL up to its query or anchor, unless it has a placeholder of Markdown's."""
+_ABSOLUTE = re.compile(r"[\w+.-]+:|[/#?]")
 
 
 def lower_headings(note: str) -> str:
@@ -27,12 +33,28 @@ def lower_headings(note: str) -> str:
 def move_links(html: str, old_folder: str, new_folder: str) -> str:
     """Return HTML whose relative links lead to the same files from another folder."""
 
-    def move(link: re.Match[str]) -> str:
-        before, path = link.groups()
-        moved = posixpath.relpath(f"/{old_folder}{path}", f"/{new_folder}")
-        return f"{before}{moved}/" if path.endswith("/") else f"{before}{moved}"
+    def move(attribute: re.Match[str]) -> str:
+        return attribute[1] + move_attribute(attribute[2], attribute[4], old_folder, new_folder)
 
-    return _TAG.sub(lambda tag: _RELATIVE_LINK.sub(move, tag[0]), html)
+    return _TAG.sub(lambda tag: _ATTRIBUTE.sub(move, tag[0]), html)
+
+
+def move_attribute(name: str, value: str, old_folder: str, new_folder: str) -> str:
+    """Return the value of an HTML attribute, with its relative links starting from another folder."""
+
+    def move(path: re.Match[str]) -> str:
+        plain = unmask(path[0])  # from a cluster, so it may be a whole URL
+        if _ABSOLUTE.match(unescape(plain)):  # entities may hide a scheme, as in Markdown's links to mailboxes
+            return path[0]
+        if plain != path[0]:
+            return str.__str__(mask(_PATH.sub(move, plain)))
+        moved = posixpath.relpath(posixpath.join("/", old_folder, plain), f"/{new_folder}")
+        return f"{moved}/" if plain.endswith("/") else moved
+
+    if name not in _LINK_ATTRIBUTES:
+        return value
+    urls = re.split(r",\s+|(?<=\d[wx]),", value) if name == "srcset" else [value]
+    return ", ".join(_PATH.sub(move, url) for url in urls)
 
 
 def render_page_list(pages: Iterable[tuple[str, str, bool]]) -> Markup:
