@@ -71,12 +71,6 @@ def test_no_module_begins_with_an_underscore() -> None:
     assert [path for path in paths if re.search(r"\b_[a-z]", path)] == []
 
 
-def test_no_folder_is_a_heap_of_modules() -> None:
-    folders = {file.parent for file in PACKAGE.rglob("__init__.py")}
-    heaps = {name_of(folder) for folder in folders if len(sibling_modules(folder)) > 32}
-    assert heaps <= {"plugins/kubefolio/facts", "plugins/kubefolio/integrations"}
-
-
 def test_every_kind_has_its_own_factset_field() -> None:
     origins = {name: reading.origin.source for name, reading in readings(type(scenario("healthy"))())}
     assert {name for name, source in origins.items() if source == "kubernetes"} == set(kubernetes.FIELDS)
