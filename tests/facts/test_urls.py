@@ -1,8 +1,10 @@
-"""Credentials are removed from URLs, and nothing else."""
+"""Credentials are removed from URLs, and nothing else. A repository's URL is split as Git splits it."""
+
+import subprocess
 
 import pytest
 
-from kubefolio.facts.urls import strip_credentials, strip_credentials_in
+from kubefolio.facts.urls import split_git_url, strip_credentials, strip_credentials_in
 from kubefolio.sources.gitops.files.git import find_error_line
 
 
@@ -35,3 +37,12 @@ def test_a_variable_port_is_no_password():
 def test_a_url_that_git_quotes_has_no_password(user):
     told = "fatal: unable to access 'https://{}git.example.org/ops/': URL rejected"
     assert find_error_line(told.format(user).encode()) == told.format("")
+
+
+@pytest.mark.parametrize("url", ["git@a.org:12/b", "git@a.org:/srv/b", "work:b", "ssh://me@a.org:22/b", "./a.org:b"])
+def test_a_repository_has_the_host_and_path_that_git_would_use(url):
+    printed = subprocess.check_output(["git", "fetch-pack", "--diag-url", url], encoding="utf-8")  # doesn't connect
+    told = dict(line.removeprefix("Diag: ").split("=") for line in printed.splitlines())
+    ours = split_git_url(f"{url}.git/")
+    assert (ours.hostname or "") == told.get("userandhost", "").rpartition("@")[2]
+    assert ours.path.lstrip("/") == told["path"].lstrip("/")

@@ -50,3 +50,5 @@ OF_WORKLOAD = (
     '"workload", "$1", "workload", "(.+)-[0-9]{8,}"))'
 )
 BY_WORKLOAD = f"sum by (namespace, workload, workload_type) (sum by (namespace, pod) (METRIC) {OF_WORKLOAD})"
+
+SCP = re.compile(r"^(?:[\w.-]+@)?([\w.-]+):(?!/)(.+)$")

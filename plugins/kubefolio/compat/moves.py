@@ -272,6 +272,12 @@ MOVED_NAMES = {
     "cli.serve": {
         "cli.terminal.port": "PORT",
     },
+    "cli.terminal.output": {
+        "compat.unused": "is_uvx",
+    },
+    "sources.gitops.files.checkout": {
+        "compat.constants": "SCP",
+    },
     "cli.try_": {
         "compat.constants": "COLUMNS",
     },

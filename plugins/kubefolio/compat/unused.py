@@ -75,3 +75,10 @@ class ScannerMethods:
 
         hits, matched = self.search_file(file)
         return [hit.finding for hit in hits[:MAX_IN_FILE]], len(hits), matched
+
+
+def is_uvx() -> bool:
+    """Return whether uvx runs this, from a temporary environment."""
+    from kubefolio.cli.terminal.installation import is_temporary  # noqa: PLC0415
+
+    return is_temporary()

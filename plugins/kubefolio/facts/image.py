@@ -5,7 +5,7 @@ from functools import cached_property, lru_cache
 from itertools import filterfalse
 
 from kubefolio.core.frozen import frozen
-from kubefolio.facts.urls import strip_credentials
+from kubefolio.facts.urls import split_git_url
 
 _MANY = 16_384
 """Images to remember. A build goes through all in turn, so a cache that's too small never has one."""
@@ -89,16 +89,10 @@ def _list_spellings(repositories: tuple[str, ...]) -> frozenset[str]:
     return frozenset((*map(flatten, repositories), *filterfalse(_COMMON_NAME.fullmatch, names)))
 
 
-_ADDRESS = re.compile(r"[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*(?P<path>[^?#]*)", re.DOTALL)
-_HOST = re.compile(r"(?:[^/@]*@)?[^/:@]+:(?:\d+(?:/|$))?(?P<path>.*)", re.DOTALL)
-"""`git@host:path`, or `host:5000/path` for a registry."""
+_BARE_HOST = re.compile(r"[^/@:]+:\d+(?:/|$)|[^/:]*[^/:.]\.[^/:]*/")
+"""How a registry's address begins: `host:5000` or `example.org/`."""
 
 
 def repository_path(url: str) -> str:
     """Return the path of a repository's URL without its host, which may be private."""
-    url = strip_credentials(url)
-    head, slash, rest = url.partition("/")
-    path = rest if slash and "." in head.strip(".") else url
-    if match := _ADDRESS.match(url) or _HOST.fullmatch(url):
-        path = match["path"]
-    return path.strip("/").removesuffix(".git")
+    return split_git_url(f"//{url}" if _BARE_HOST.match(url) else url).path.strip("/")

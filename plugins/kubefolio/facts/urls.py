@@ -1,6 +1,7 @@
-"""Remove credentials from URLs."""
+"""Remove credentials from URLs, and split those of Git."""
 
 import re
+from urllib.parse import SplitResult, urlsplit
 
 from kubefolio.facts.base import Untrusted
 
@@ -32,3 +33,17 @@ IN_TEXT = re.compile(
 def strip_credentials_in(text: str) -> Untrusted:
     """Remove users and passwords from all URLs in a text."""
     return Untrusted(IN_TEXT.sub(r"\1", text))
+
+
+_SCP = re.compile(r"^(?![a-zA-Z]:)(?:[^/@]*@)?(\[[^]/]*\]|[^/:@]+):(?!//)/?")
+"""Git's short form for SSH, `user@host:`, which a drive of Windows is not."""
+
+
+def split_git_url(url: str) -> SplitResult:
+    """Return the parts of a repository's URL, without credentials, query and `.git`. A folder only has a path."""
+    url = strip_credentials(url.strip().removeprefix("git::"))
+    url = url.rstrip("/").removesuffix(".git").rstrip("/")
+    try:
+        return urlsplit(_SCP.sub(r"ssh://\1/", url))
+    except ValueError:  # a host with a stray bracket
+        return urlsplit("")

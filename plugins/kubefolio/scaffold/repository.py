@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.programs import run as run  # noqa: PLC0414  # released here
-from kubefolio.facts.urls import strip_credentials
+from kubefolio.facts.urls import split_git_url
 
 REGISTRIES = {"github.com": "ghcr.io", "gitlab.com": "registry.gitlab.com"}
 """Container registry of each code host; others, such as Forgejo, use their own host."""
@@ -85,12 +85,11 @@ def to_https(remote: str) -> str:
 
     It stays an SSH URL if its host is an alias that stands for no domain.
     """
-    url = remote.rstrip("/").removesuffix(".git")
-    url = re.sub(r"^(?:[^@/:]+@)?([\w.-]{2,}):(?!//)/?", r"ssh://\1/", url)
-    ssh = re.fullmatch(r"ssh://(?:[^@/]+@)?(\w[\w.-]*)(?::\d+)?(/.*)", url)
+    url = split_git_url(remote)
+    ssh = re.fullmatch(r"(\w[\w.-]*)(?::\d+)?", url.netloc) if url.scheme == "ssh" else None
     if ssh and (host := _find_web_host(ssh[1].lower())):
-        url = f"https://{host}{ssh[2]}"
-    return strip_credentials(url)
+        return f"https://{host}{url.path}"
+    return url.geturl()
 
 
 def _find_web_host(alias: str) -> str:

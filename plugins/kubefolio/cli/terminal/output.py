@@ -14,7 +14,7 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.terminal.finding import Finding, Level
-from kubefolio.cli.terminal.installation import is_temporary, name_program
+from kubefolio.cli.terminal.installation import name_program
 from kubefolio.core.errors import KubefolioError, LedgerError, PublishError, SettingsError, SourceError
 from kubefolio.core.progress import listen
 from kubefolio.core.terminal import plain, plain_lines
@@ -30,7 +30,6 @@ __all__ = [
     "choose",
     "count",
     "exit_code",
-    "is_uvx",
     "mark_commands",
     "read_key",
     "shorten",
@@ -149,11 +148,6 @@ def add_uvx(text: str) -> str:
     if is_line_of_a_file or "uvx --from" in text:  # which names its own packages
         return text
     return re.sub(rf"(?<!`)kubefolio(?= (?:{COMMANDS})\b)", lambda _: shlex.join(name_program()), text)
-
-
-def is_uvx() -> bool:
-    """Return whether uvx runs this, from a temporary environment."""
-    return is_temporary()
 
 
 def mark_commands(text: str) -> str:

@@ -13,13 +13,13 @@ from kubefolio.core.language import tr
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Repository
+from kubefolio.facts.urls import split_git_url
 from kubefolio.model.applications import Application
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.pages.parts import Detail
 
-_WEB_URL = re.compile(r"(?P<scheme>https?)://(?P<host>[\w.-]+(?::\d+)?)/(?P<path>[\w.~%/-]+)")
-_SSH_URL = re.compile(r"(?:ssh://)?(?:[\w.-]+@)?(?:ssh\.)?(?P<host>[\w.-]+)(?::\d+/|[:/])(?P<path>[\w~][\w.~%/-]+)")
+_WEB_URL = re.compile(r"https?://[\w.-]+(?::\d+)?/[\w.~%/-]+")
 _NO_WEB_HOST = re.compile(r"^[^.]+$|\.svc\b|^git-codecommit\.")
 _FORGEJO = re.compile("codeberg|gitea|forgejo")
 _SLASH = encode("/")
@@ -44,12 +44,13 @@ def find_forge(facts: FactSet) -> Forge:
 
 
 def _find_address(repository: Repository) -> str:
-    url = (repository.remote or repository.url).rstrip("/").removesuffix(".git")
-    match = _WEB_URL.fullmatch(url) or _SSH_URL.fullmatch(url)
-    if not match or _NO_WEB_HOST.search(match["host"]):
+    url = split_git_url(repository.remote or repository.url)
+    if url.scheme == "ssh":
+        url = url._replace(scheme="https", netloc=re.sub(r"^ssh\.|:\d+$", "", url.netloc))
+    home = url.geturl()
+    host = url.netloc
+    if not _WEB_URL.fullmatch(home) or _NO_WEB_HOST.search(host):
         return ""
-    host = match["host"]
-    home = f"{match.groupdict().get('scheme', 'https')}://{host}/{match['path']}"
     revision = quote(repository.ref or "HEAD")
     if host.endswith(("dev.azure.com", "visualstudio.com")):
         return f"{home}?path=/" if "/_git/" in home else ""

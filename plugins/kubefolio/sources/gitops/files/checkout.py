@@ -20,6 +20,7 @@ from msgspec.structs import replace
 from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import DocumentProblem, ProblemKind, Repository
+from kubefolio.facts.urls import split_git_url
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.budget import MAX_FILE_BYTES
 from kubefolio.sources.gitops.files.git import NOT_READ
@@ -280,18 +281,10 @@ def origin(folder: Path) -> tuple[str, ...]:
     return tuple(line.split(maxsplit=1)[1] for line in printed.decode(errors="replace").splitlines() if " " in line)
 
 
-SCP = re.compile(r"^(?:[\w.-]+@)?([\w.-]+):(?!/)(.+)$")
-
-
 def normal(url: str) -> str:
     """Return host and path of a Git URL, whatever its protocol, user or port."""
-    bare = url.strip().split("?")[0].rstrip("/").removesuffix(".git").rstrip("/")
-    if "://" in bare:
-        bare = bare.split("://", 1)[1].rsplit("@", 1)[-1]
-        host, _, path = bare.partition("/")
-        return f"{host.split(':')[0].lower()}/{path.lower()}"
-    match = SCP.match(bare)
-    return f"{match[1]}/{match[2]}".lower() if match else bare.lower()
+    parts = split_git_url(url)
+    return f"{parts.hostname or ''}{parts.path}".lower()
 
 
 def repository_name(normalised: str) -> str:
@@ -339,7 +332,7 @@ class OwnRepository:
     def url(self) -> str:
         """Return the repository's remote, else the URL by which its manifests refer to it; empty if unknown."""
         urls = (url for address, url in self._urls.items() if address in self.own)
-        return next((url for url in urls if url.startswith(("https://", "http://", "ssh://")) or SCP.match(url)), "")
+        return next((url for url in urls if split_git_url(url).scheme in ("https", "http", "ssh")), "")
 
     def exists(self, path: str) -> bool:
         """Return whether a path is in the repository. Of `apps/*` or `apps/{{name}}`, only `apps` is checked."""

@@ -153,7 +153,7 @@ class Kustomize:
     def elsewhere(self, file: str, entry: str, build: Build) -> None:
         entry = locate_in_submodule(self.repo, file, entry) or entry
         if REMOTE.search(entry):
-            shown = repository_path(entry.removeprefix("git::"))
+            shown = repository_path(entry)
             self.repo.problem(file, 0, "not-read", f"a remote base belongs to another repository: {shown}")
             build.unknown.append(f"{UNREAD_BASE}: {shown}")
             maker, _, path = shown.partition("/")
