@@ -1,8 +1,9 @@
-"""Our pages in other themes: with instant navigation, and in other fonts. Chromium is the judge."""
+"""Our pages in other themes: with instant navigation, in other fonts and in the dark. Chromium is the judge."""
 
 from __future__ import annotations
 
 import re
+from importlib import resources
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,7 @@ from tests.real.servers.chromium import settle
 from tests.real.servers.ports import free_port
 from tests.rendering.pages.test_environments import world_of
 from tests.scenarios.objects import U, found
+from tests.scenarios.small_example import SMALL, write_small_example
 
 PAGES = (
     *("architecture", "applications", "applications/immich", "dependencies", "delivery"),
@@ -24,6 +26,18 @@ PAGES = (
 FEATURES = ["navigation.instant", "navigation.instant.progress", "navigation.indexes", "navigation.tracking"]
 MATERIAL = {"name": "material", "font": False, "features": FEATURES}
 OVERLAPS = Path(__file__).with_name("overlaps.js").read_text("utf-8")
+THEME_WITHOUT_SCHEME = """<!doctype html><meta charset="utf-8">
+<style>.night { background: #414558; color: #f8f8f2 }</style>
+{% for path in config.extra_css %}<link rel="stylesheet" href="{{ path | url }}">{% endfor %}
+<body><main>{{ page.content }}</main></body>"""
+"""It loads no script, and its dark mode has Dracula's grey."""
+FAINT_TEXTS = """async () => {
+    const ours = {include: ["[class^=kf-]"], exclude: ["tbody tr:nth-child(n + 6)"]};
+    const found = await axe.run(ours, {runOnly: ["color-contrast"], resultTypes: ["violations", "incomplete"]});
+    const undecided = found.incomplete.flatMap(rule => rule.nodes);
+    const invisible = undecided.filter(node => node.any[0].data?.messageKey === "equalRatio");
+    return [...found.violations.flatMap(rule => rule.nodes), ...invisible].map(node => node.html);
+}"""
 
 
 def build(folder, engine, port, pages, theme=MATERIAL, **options):
@@ -123,3 +137,19 @@ def test_labels_and_notices_have_room_in_a_wide_font(tmp_path, theme, serve_site
                 assert page.locator(".zone").evaluate_all("all => all.every(z => z.scrollWidth <= z.clientWidth + 1)")
             notice = page.locator(".kf-notice").first.bounding_box()
             assert page.locator("h1").bounding_box()["y"] - notice["y"] - notice["height"] >= 16
+
+
+def test_our_colours_follow_a_theme_that_sets_no_colour_scheme(tmp_path, serve_site, browser):
+    port = free_port()
+    SmallSite(tmp_path).write("theme/main.html", THEME_WITHOUT_SCHEME)
+    write_small_example(tmp_path)
+    pages = ["architecture", "applications/immich", "delivery"]
+    site = build(tmp_path, "mkdocs", port, pages, {"name": None, "custom_dir": "theme"}, **SMALL)
+    url = serve_site(site, port=port).url
+    with browser.page(dark=True) as page:
+        page.add_init_script((resources.files("axe_playwright_python") / "axe.min.js").read_text("utf-8"))
+        for name in pages:
+            assert page.goto(f"{url}/cluster/{name}/").ok
+            assert page.evaluate(FAINT_TEXTS) == [], name
+            page.evaluate("document.body.classList.add('night')")
+            assert page.evaluate(FAINT_TEXTS) == [], name

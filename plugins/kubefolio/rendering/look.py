@@ -28,12 +28,15 @@ _COMMENT = re.compile(r"/\*.*?\*/\s*", re.DOTALL)
 _INDENTATION = re.compile(r"\n +")
 _REM = re.compile(r"(?<![\w.-])(-?[\d.]+)rem\b(?![^;{}]*\{)")
 """A length in a declaration, not in a query."""
+_COLOUR_TOKEN = re.compile(r"--kf-(?P<name>[\w-]+): (?P<pair>light-dark\(#(?P<light>\w{6}), #(?P<dark>\w{6})\));")
 _BREAKPOINT = re.compile(r"@media (?:screen and )?\((?P<bound>min|max)-width: (?P<em>[\d.]+)r?em\)(?= \{)")
 _EM_PX = 16
 _MARGINS_PX = 88
 """By how much a column may be narrower than the window that a layout was made for."""
 _FILES = package_path("assets")
 _OURS = '[class^="kf-"]:not(.kf-left, .kf-center, .kf-right)'
+_BRIGHTER = 1.14
+"""Our dark colours are made for nearly black paper. Times this, they have enough contrast on a theme's dark grey."""
 _HUE_TURNS = (0, 150, 285, 75, 220)
 """By how many degrees each series of a chart differs from the accent; from indigo, 150 gives orange."""
 _SERIES = (
@@ -91,13 +94,15 @@ def _join(kind: str, *names: str) -> str:
 def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
     """Return CSS that only applies to generated HTML, and that the site's own theme can't override."""
     inside = f":is({_OURS}, {_OURS} *):not(#_)"
-    css = f"""{_follow_theme(tokens.replace("color-scheme: light dark;", ""))}
+    tokens = tokens.replace("color-scheme: light dark;", "")
+    tokens = _COLOUR_TOKEN.sub(_follow_text, tokens)
+    css = f"""{_follow_theme(tokens)}
 :is(th, td).kf-center.kf-center.kf-center {{ text-align: center; }}
 :is(th, td).kf-right.kf-right.kf-right {{ text-align: end; }}
 {inside}, {inside}::before, {inside}::after {{ all: revert-layer; }}
 @layer kubefolio {{
 :where({_OURS}) {{
---kf-paper: var(--md-default-bg-color, Canvas);
+--kf-paper: var(--kf-canvas, var(--md-default-bg-color, Canvas));
 --kf-font-text: var(--md-text-font-family, sans-serif);
 --kf-font-code: var(--md-code-font-family, monospace);
 &:where(ul, ol, dl, figure) {{ margin: 0; padding: 0; list-style: none; }}
@@ -112,6 +117,22 @@ def _scope_to_generated(tokens: str, elements: str, pages: str) -> str:
 """
     css = _BREAKPOINT.sub(_query_column, css)
     return _REM.sub(lambda length: f"calc({length[1]} * var(--kf-rem))", css)
+
+
+def _follow_text(token: re.Match[str]) -> str:
+    """Return a colour token that takes its dark value where the text is light.
+
+    Where `guest.css` doesn't define `--kf-is-dark`, the token follows `color-scheme`.
+    """
+    in_light = bytes.fromhex(token["light"])
+    in_dark = [min(round(channel * _BRIGHTER), 255) for channel in bytes.fromhex(token["dark"])]
+    pairs = zip(in_light, in_dark, strict=True)
+    channels = " ".join(f"calc({light} + {dark - light} * var(--kf-is-dark))" for light, dark in pairs)
+    name = token["name"]
+    return (
+        f"--kf-by-text-{name}: rgb(from currentColor {channels} / 1);\n"
+        f"--kf-{name}: var(--kf-by-text-{name}, {token['pair']});"
+    )
 
 
 def _follow_theme(tokens: str) -> str:
