@@ -16,26 +16,36 @@ workflow:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
+# On the Python of benchmarks/counts.json.
 test:
   stage: test
+  image: docker.io/library/python:3.11.7-slim-bookworm
+  parallel:
+    matrix:
+      - STAGE: [checks, test, test-slow, test-servers]
+  timeout: 90m
   rules:
     - if: $CI_PIPELINE_SOURCE != "schedule"
   before_script:
     - apt-get update -qq && apt-get install -qq --yes --no-install-recommends make git openssl >/dev/null
   script:
-    - .ci/run
+    - .ci/run "$STAGE"
 
 # On a schedule, for which one a night is enough: all tests, load and pixels included, with the newest versions that
 # pyproject.toml allows.
 newest:
   stage: test
+  parallel:
+    matrix:
+      - STAGE: [checks, test, test-slow, test-servers, test-nightly]
+  timeout: 5h # test-nightly runs one test at a time, for hours
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   before_script:
     - apt-get update -qq && apt-get install -qq --yes --no-install-recommends make git openssl >/dev/null
   script:
     - make newest
-    - make lint test test-slow test-servers test-nightly
+    - make "$STAGE"
 
 # Other engines than MkDocs: a failure is seen, and stops nothing.
 engines:

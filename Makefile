@@ -1,7 +1,7 @@
 # Everything is one command from a fresh clone. The virtual environment is .venv; nothing is installed elsewhere, but for
 # the servers of the tests: pinned ones go into ~/.cache/kubefolio-tests, and Debian's are installed if you are root.
 .DEFAULT_GOAL := help
-.PHONY: new-venv engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs lint format example world generated messages reference schemas benchmark counts fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
+.PHONY: new-venv engines help serve manual guide build quick mutations test test-all test-slow test-servers test-nightly servers basic-servers programs checks lint format example world generated messages reference schemas benchmark counts fuzz screenshots lighthouse clean lint-deploy published dist image-test node-test systems-test pin-images lock newest audit sbom
 
 escape_spaces = $(subst $() ,\ ,$(1))
 # Of the Pythons in the first argument, the first that is new enough and has the module in the second.
@@ -19,8 +19,7 @@ PIP_WHEEL = $(shell $(BIN)/python -c 'import ensurepip, pathlib, sysconfig; \
   print(max(pathlib.Path(sysconfig.get_config_var("WHEEL_PKG_DIR") or ensurepip.__path__[0]).rglob("pip-*.whl")))')
 ADDRESS ?= 127.0.0.1:8000
 PYTEST := $(BIN)/python -m pytest --maxprocesses 4 --dist loadgroup --no-loadscope-reorder
-# The markers of the tests that `make test` leaves to `make test-servers`.
-WITH_SERVERS := real and not main_job
+OWN_TESTS = -p tests.stages --stage=$@ --ignore tests/image
 
 # Banners of the theme about other projects.
 export NO_MKDOCS_2_WARNING := 1
@@ -56,17 +55,17 @@ mutations: .venv/test ## see how many of 40 random mistakes the quick tests noti
 	$(BIN)/python -m tests.mutations $(SEED)
 
 test: .venv/test basic-servers ## run the short tests of every package, and the main job on a real control plane
-	$(PYTEST) -n logical -m 'not nightly and not ($(WITH_SERVERS)) and not slow' --ignore tests/image --ignore tests/isolated
+	$(PYTEST) -n logical $(OWN_TESTS)
 
-test-all: ## run all that a change must pass: lint, a strict build, test, test-slow and test-servers
+test-all: ## run all that a change must pass: checks, test, test-slow and test-servers
 	CI=$(CI) .ci/run
 
 test-slow: .venv/test basic-servers ## run the longer tests that need no server, such as most builds of a site
-	$(PYTEST) -n logical -m 'not nightly and not ($(WITH_SERVERS)) and slow'
+	$(PYTEST) -n logical $(OWN_TESTS)
 
 # Twice as many workers as cores: these tests wait for their servers.
 test-servers: .venv/test servers ## run the other tests: on Kubernetes, Argo CD, Traefik, Prometheus, nginx and Chromium
-	$(PYTEST) -n $$((2 * $$(getconf _NPROCESSORS_ONLN))) -m 'not nightly and ($(WITH_SERVERS))'
+	$(PYTEST) -n $$((2 * $$(getconf _NPROCESSORS_ONLN))) $(OWN_TESTS)
 
 test-nightly: .venv/test servers ## run the tests of load, timing and pixels, on a machine that does nothing else
 	$(BIN)/python -m pytest -m nightly
@@ -81,6 +80,8 @@ basic-servers: .venv/test ## get only the servers and programs of make test
 
 programs: .venv/test ## download Kubernetes, Helm, Argo CD, Traefik and the other pinned programs into ~/.cache/kubefolio-tests
 	@$(BIN)/python -m tests.real.servers.pinned
+
+checks: lint build lint-deploy ## run all checks that aren't tests: lint, a strict build and lint-deploy
 
 lint: .venv/test ## check format, lint, types and import rules
 	$(BIN)/ruff format --check .

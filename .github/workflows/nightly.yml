@@ -10,9 +10,15 @@ concurrency:
   cancel-in-progress: true
 jobs:
   newest:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [checks, test, test-slow, test-servers, test-nightly]
     runs-on: ubuntu-24.04
-    container: docker.io/library/python:3.13-slim@sha256:8d9d0b8bcf6506481eae4907c18f5e3e7902e629f5f6d684f9e7c32e85e3ddf0
-    timeout-minutes: 60
+    container:
+      image: docker.io/library/python:3.13-slim@sha256:8d9d0b8bcf6506481eae4907c18f5e3e7902e629f5f6d684f9e7c32e85e3ddf0
+      options: --init # reaps the processes that tests kill
+    timeout-minutes: 300 # test-nightly runs one test at a time, for hours
     permissions:
       contents: read
     steps:
@@ -21,9 +27,11 @@ jobs:
         with:
           persist-credentials: false
       # The checkout belongs to the runner's user, not to the container's.
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: make newest
-      - run: make lint test test-slow test-servers test-nightly
+      - run: make "$STAGE"
+        env:
+          STAGE: ${{ matrix.stage }}
 
   # The oldest and the newest Python, without root: tests of servers that only Debian's packages bring are skipped.
   python:
@@ -31,8 +39,9 @@ jobs:
       fail-fast: false
       matrix:
         python: ["3.11", "3.15"]
+        stage: [test, test-slow, test-servers]
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     permissions:
       contents: read
     steps:
@@ -42,8 +51,11 @@ jobs:
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
           python-version: ${{ matrix.python }}
-      - run: make test test-slow test-servers CI=
-      - run: .venv/bin/python -m pytest -m nightly tests/test_wheel.py
+      - run: make "$STAGE" CI=
+        env:
+          STAGE: ${{ matrix.stage }}
+      - if: matrix.stage == 'test'
+        run: .venv/bin/python -m pytest -m nightly tests/test_wheel.py
 
   # The newest release of each engine has to build the same site.
   engines:
@@ -74,7 +86,7 @@ jobs:
         with:
           python-version: "3.13"
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx redis-server
+      - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx prometheus redis-server
       - run: make programs
       - run: tests/isolated/enter .venv/bin/python -m pytest -m nightly tests/isolated
 

@@ -9,11 +9,17 @@ concurrency:
   group: test-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  # In Debian, where the tests install the servers that they run.
+  # In Debian, where the tests install the servers that they run, and on the Python of benchmarks/counts.json.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [checks, test, test-slow, test-servers]
     runs-on: ubuntu-24.04
-    container: docker.io/library/python:3.13-slim@sha256:8d9d0b8bcf6506481eae4907c18f5e3e7902e629f5f6d684f9e7c32e85e3ddf0
-    timeout-minutes: 30
+    container:
+      image: docker.io/library/python:3.11.7-slim-bookworm
+      options: --init # reaps the processes that tests kill
+    timeout-minutes: 60
     permissions:
       contents: read
     steps:
@@ -22,8 +28,10 @@ jobs:
         with:
           persist-credentials: false
       # The checkout belongs to the runner's user, not to the container's.
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run "$STAGE"
+        env:
+          STAGE: ${{ matrix.stage }}
 
   # Argo CD and Traefik run in a network namespace, which a container can't make.
   isolated:
@@ -39,7 +47,7 @@ jobs:
         with:
           python-version: "3.13"
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx redis-server
+      - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx prometheus redis-server
       - run: make programs
       - run: tests/isolated/enter .venv/bin/python -m pytest tests/isolated
 

@@ -56,7 +56,7 @@ def test_permissions_are_set_per_job_only(name) -> None:
         assert job["permissions"]["contents"] in {"read", "write"}
         if "uses" in job:  # a workflow of ours, with jobs of its own
             continue
-        assert job["timeout-minutes"] <= 60
+        assert job["timeout-minutes"] <= (300 if name == "nightly.yml" else 60)
         assert all(step["with"]["persist-credentials"] is False for step in job["steps"] if "checkout" in str(step))
 
 
