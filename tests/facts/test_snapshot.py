@@ -42,7 +42,7 @@ def test_same_facts_give_the_same_bytes(name: str) -> None:
 @pytest.mark.parametrize("field", FIELDS)
 @settings(max_examples=6, deadline=None)
 @given(data=st.data())
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_snapshot_round_trips_any_facts(field: str, data: st.DataObject) -> None:
     facts = msgspec.structs.replace(FactSet(), **{field: data.draw(reading_of(FIELDS[field]))})
     assert decode_snapshot(encode_snapshot(facts)) == facts
