@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
+from functools import cache
 from hashlib import sha256
 
 from tests.real.month import story
@@ -27,6 +28,7 @@ def match_host(host: str) -> str:
     return f"Host(`{host}`)"
 
 
+@cache
 def _label_router(application: str, route: str, host: str) -> str:
     digest = sha256(match_host(host).encode()).hexdigest()[:20]
     name = f"{application}-{route}-{digest}@kubernetescrd"
@@ -243,12 +245,13 @@ class Copy:
     def write(self, number: int) -> str:
         """Return the samples in the OpenMetrics format."""
         scrape = self.exporter.start(self.month)
+        own_label = f'{COPY}="{number}"'
         lines = []
         for minute in range(self.exporter.first_scrape, self.kept.stop, SCRAPE_MIN):
             samples = list(scrape(minute))  # counters go on while nobody looks
             if minute in self.kept and self.month.is_scraped(minute):
-                time_s = _START_S + minute * 60
-                lines += [f'{name}{{{labels},{COPY}="{number}"}} {value} {time_s}\n' for name, labels, value in samples]
+                ending = f" {_START_S + minute * 60}\n"
+                lines += [f"{name}{{{labels},{own_label}}} {value}{ending}" for name, labels, value in samples]
         return "".join(lines)
 
 

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from functools import cached_property
 
 HOUR = 60
 DAY = 24 * HOUR
@@ -154,10 +155,18 @@ class Month:
             return range(END)
         return range(self.shop_created, self.shop_deleted.start if self.shop_deleted else END)
 
+    @cached_property
+    def _unscraped_minutes(self) -> frozenset[int]:
+        cuts = (range(cut.start, cut.stop + self.late_node_min) for cut in self.power_cuts)
+        return frozenset(self.prometheus_down).union(*self.prometheus_restarts, *cuts)
+
+    @cached_property
+    def _cut_off_minutes(self) -> frozenset[int]:
+        return frozenset(self.provider_down).union(*self.power_cuts)
+
     def is_scraped(self, minute: int) -> bool:
         """Return whether Prometheus runs."""
-        cuts = (range(cut.start, cut.stop + self.late_node_min) for cut in self.power_cuts)
-        return not any(minute in gap for gap in (self.prometheus_down, *self.prometheus_restarts, *cuts))
+        return minute not in self._unscraped_minutes
 
     def find_boot(self, minute: int) -> int:
         """Return when the first nodes last booted."""
@@ -165,7 +174,7 @@ class Month:
 
     def is_cut_off(self, minute: int) -> bool:
         """Return whether no request reaches the gateway."""
-        return any(minute in period for period in (self.provider_down, *self.power_cuts))
+        return minute in self._cut_off_minutes
 
     def list_applications(self, now: int) -> list[str]:
         """Return the applications that exist at some time."""

@@ -15,8 +15,8 @@ from tests.real.servers.ports import LOOPBACK, free_port
 from tests.real.servers.process import answers, run_tool, running, wait_until
 from tests.real.servers.programs import find_program
 
-_IN_FEW_BLOCKS = "--max-block-duration=8760h"
-"""Backfills a month in a tenth of a second, where blocks of two hours take ten seconds."""
+_IN_FEW_BLOCKS = "--max-block-duration=39366h"
+"""The longest that promtool allows. It reads all samples again for each block that their times reach into."""
 
 
 @dataclass(frozen=True)
