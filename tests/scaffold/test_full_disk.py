@@ -4,6 +4,7 @@ import os
 import resource
 import subprocess
 from contextlib import chdir
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -34,6 +35,7 @@ def prepare(parent, kind):
     return folder
 
 
+@cache
 def list_keys(content):
     """Return the keys at the top of a YAML file, which must be whole."""
     return {key.value for key, _ in yaml.compose(content).value}

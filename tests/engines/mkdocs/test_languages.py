@@ -43,7 +43,6 @@ def read(site: Path, page: str) -> str:
     return (site / page / "index.html").read_text("utf-8")
 
 
-@pytest.mark.slow
 def test_each_language_has_its_pages_and_lang_attribute(site: Path) -> None:
     english, spanish = read(site, ""), read(site, "es")
     assert '<html lang="en"' in english

@@ -32,7 +32,6 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return build(tmp_path_factory.mktemp("notes"), {"apps/immich.md": NOTE})
 
 
-@pytest.mark.slow
 def test_note_is_on_its_applications_page(site: Path) -> None:
     page = (site / "applications/immich/index.html").read_text("utf-8")
     assert page.index("is healthy") < page.index('id="notes"')
