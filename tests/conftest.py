@@ -26,6 +26,8 @@ GROUPS = (
     ("stage", "apiserver", "bare_apiserver"),
 )
 """Fixtures of the session that take long to make, those with the longest tests first."""
+LONG_FOLDERS = ("month", "manual")
+"""Each keeps one worker busy for minutes. Started late, it would run on while the others have nothing to do."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -35,7 +37,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         fixtures = set(getattr(item, "fixturenames", ()))
         used = [rank for rank, group in enumerate(GROUPS) if fixtures.intersection(group)]
         ranks[item.path] = min([ranks.get(item.path, len(GROUPS)), *used])
-    items.sort(key=lambda item: (ranks[item.path], item.path.parent.name != "real"))
+    items.sort(key=lambda item: item.path.parent.name != "real")
+    items.sort(key=lambda item: (ranks[item.path], item.path.parent.name not in LONG_FOLDERS))
     for item in items:
         rank = ranks[item.path]
         name = GROUPS[rank][0] if rank < len(GROUPS) else item.path.stem
@@ -102,6 +105,7 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
         patch.setenv("UV_CACHE_DIR", os.environ.get("UV_CACHE_DIR", str(CACHE.with_name("uv"))))
         patch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
         patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("owner")))
+        patch.delenv("KUBERNETES_SERVICE_HOST", raising=False)  # on a runner in a pod, its cluster would be read
         patch.setenv("GOGC", "400")  # Prometheus, Helm and kubectl spend memory instead of collecting garbage
         yield
 
