@@ -89,7 +89,7 @@ def _list_spellings(repositories: tuple[str, ...]) -> frozenset[str]:
     return frozenset((*map(flatten, repositories), *filterfalse(_COMMON_NAME.fullmatch, names)))
 
 
-_BARE_HOST = re.compile(r"[^/@:]+:\d+(?:/|$)|[^/:]*[^/:.]\.[^/:]*/")
+_BARE_HOST = re.compile(r"[^/@:]+:\d+(?:/|$)|(?=[^/:]*/)\.*[^/:.]+\.")
 """How a registry's address begins: `host:5000` or `example.org/`."""
 
 
