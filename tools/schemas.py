@@ -115,6 +115,7 @@ def build_options() -> Schema:
     sources = schemas["SourcesSettings"]["properties"]
     del options["public"]  # it's in public.yml
     del options["presumed"]
+    del options["cluster_names"]
     for name in SHORT_FORM:
         sources[name]["anyOf"].append({"type": "string"})
     for name, kind in (("sources", "SourcesSettings"), ("portfolio", "Profile")):

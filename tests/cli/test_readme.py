@@ -141,7 +141,7 @@ def test_a_diagram_only_goes_stale_with_the_architecture(repository, marker):
     ("words", "code", "problem"),
     [
         ("applications=cillium", 2, "unknown application 'cillium'. Did you mean 'cilium'?"),
-        ("applications=zorblat", 2, "unknown application 'zorblat'. Correct it, or publish it"),
+        ("applications=zorblat", 2, "one of these applications isn't public. Correct it, or publish it"),
         ("view=node", 2, "unknown view 'node'. Did you mean 'nodes'?"),
         ("view=nodes applications=cilium", 2, "the view 'nodes' shows no applications"),
         ("view=nodes", 3, "diagram: Git doesn't list nodes"),

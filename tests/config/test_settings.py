@@ -274,7 +274,8 @@ def test_a_snapshot_replaces_all_sources(tmp_path: Path) -> None:
 
 def test_one_of_several_clusters_is_chosen_by_its_name() -> None:
     clusters = {"home": {"snapshot": "home.json", "id": "x"}, "edge": {"sources": {"gitops": "infra"}}}
-    assert above({"clusters": clusters}, **{"from": "home"}) == parse_settings({"snapshot": "home.json"}, HERE)
+    expected = parse_settings({"snapshot": "home.json", "cluster_names": ["home", "edge"]}, HERE)
+    assert above({"clusters": clusters}, **{"from": "home"}) == expected
     with pytest.raises(SettingsError, match="Choose one: --from home or --from edge"):
         above({"clusters": clusters}, prometheus="http://p")
 

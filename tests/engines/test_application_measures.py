@@ -64,14 +64,15 @@ def test_links_macros_claims_targets_and_badges_show_an_application_by_its_publi
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["wombat", "gitae"], ids=["hidden", "misspelt"])
-def test_an_application_that_the_site_does_not_list_has_no_value_and_no_name(tmp_path, name):
+@pytest.mark.parametrize(("name", "is_wrong"), [("wombat", False), ("gitae", True)], ids=["hidden", "misspelt"])
+def test_an_application_that_the_site_does_not_list_has_no_value_and_no_name(tmp_path, name, is_wrong):
     site = write_site(tmp_path, f"# Home\n\nIt runs [7.7](measure:version@{name}).\n")
 
     built = site.run("build")
     build(load_config(str(tmp_path / "mkdocs.yml"), strict=False))
 
-    assert f"docs/index.md:3: version@{name}: this site lists no such application" in built.output
-    assert f"version@{name}: this site lists no such application" in site.run("check").output
+    for output in (built.output, site.run("check").output):
+        assert (f"unknown application '{name}'. Did you mean 'gitea'?" in output) == is_wrong
+    assert (built.code, name in built.output) == (is_wrong, is_wrong)
     assert "It runs not measured." in BeautifulSoup(site.read("site/index.html"), "html.parser").get_text()
     assert not any(name.encode() in data for data in SmallSite(tmp_path / "site").read_all().values())

@@ -149,7 +149,7 @@ def test_one_build_names_every_place_with_an_old_name(tmp_path, engine):
     output = site.refuse("build")
     places = set(re.findall(r"docs/(\S+): .*Did you mean '?immich", output))
     assert places == {"a.md:1", "a.md:3", "a.md:5", "b.md:2", "b.md:6", "projects/a.md:4", "apps/imich.md"}
-    assert "docs/b.md:4: application '' isn't in the cluster" in output
+    assert "docs/b.md:4: unknown application ''" in output
 
 
 def test_links_follow_aliases_and_clusters_and_leave_hidden_applications_out(tmp_path, engine):

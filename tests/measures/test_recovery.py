@@ -1,5 +1,6 @@
 """Backups, restores and WAL archiving as numbers, and what the history keeps of them."""
 
+from dataclasses import replace as replace_field
 from datetime import timedelta
 
 import pytest
@@ -7,12 +8,13 @@ from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.base import Missing
-from kubefolio.facts.past.history import History, State
+from kubefolio.facts.past.history import History, State, rename
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.recording.history import read_history, write_history
+from kubefolio.pipeline.recording.states import take_state
 from tests.model.backup_objects import CNPG, volsync, volume
-from tests.model.manifests import thing
+from tests.model.manifests import deployment, thing
 
 
 def ago(**time):
@@ -117,6 +119,25 @@ def test_record_that_was_edited_by_hand_is_ignored():
 )
 def test_wait_for_archiving_is_the_setting_plus_the_time_of_failure(databases, text):
     assert measure("databases.recovery_point", *databases).text == text
+
+
+def test_namesakes_each_have_their_own_record():
+    objects = []
+    for namespace, hours in (("shop", 9), ("club", 2)):
+        labels = {"app.kubernetes.io/instance": "wiki"}
+        wiki = deployment(f"{namespace}/wiki", labels=labels)
+        claim = thing("v1", "PersistentVolumeClaim", f"{namespace}/data", {}, status={"phase": "Bound"}, labels=labels)
+        (source,) = volsync()
+        source["metadata"]["namespace"] = namespace
+        source |= {"spec": {"sourcePVC": "data"}, "status": {"lastSyncTime": ago(hours=hours)}}
+        objects += [wiki, claim, source]
+    names = ("backups.recovery_point@shop/wiki", "backups.recovery_point@club/wiki")
+    state = take_state(read_objects(objects), replace_field(CATALOGUE, mentioned=names))
+
+    gaps = {key.partition("@")[2]: value for key, value in state.backups.items() if "gap_s@" in key}
+    assert gaps == {"shop/wiki": "32400 32400", "club/wiki": "7200 7200"}
+    shown = rename(state, lambda name: "" if name == "club" else name)
+    assert [name for name in shown.measures if "@" in name] == [names[0]]
 
 
 def test_application_has_the_values_of_its_own_volumes_and_databases():

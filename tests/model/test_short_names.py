@@ -153,7 +153,7 @@ def test_a_shared_short_name_publishes_neither_a_hidden_application_nor_its_note
 def test_a_link_by_a_name_that_two_could_have_is_told_both(tmp_path):
     site = make_site(tmp_path, {}, *deploy("office/attic-office-quizzard", "attic/office/quizzard"))
     site.write("docs/index.md", "# Home\n\n[My game](app:quizzard)\n")
-    assert "app:media/attic-media-quizzard or app:office/attic-office-quizzard" in site.run("build").output
+    assert "Write media/attic-media-quizzard or office/attic-office-quizzard" in site.run("build").output
 
 
 @pytest.mark.slow

@@ -30,7 +30,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.pipeline.edition import Edition
-from kubefolio.pipeline.own_pages.application_measures import find_unknown_applications
+from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
 from kubefolio.pipeline.own_pages.mentions import find_mentions
 from kubefolio.pipeline.own_pages.written import read_pages
 from kubefolio.pipeline.rules import WITHOUT_CLUSTER
@@ -158,8 +158,11 @@ def _find_unknown_references(claims: Collection[str], site: OwnSite) -> Iterator
                 continue
             problem = suggest(kind, name, claims) if kind == "claim" else explain_unknown(name, measured)
             yield Finding("error", problem, "Claims", page, line_at(text, reference.start()))
-    for place, problem in find_unknown_applications(CONFIG, site.settings.claims, measured):
+    names = site.measured.open_names()
+    for place, problem in judge_measured_applications(CONFIG, site.settings.claims, measured, names):
         yield Finding("error", problem, "Claims", place.file, place.line)
+    for doubt in names.describe_unmatched():
+        yield Finding("warning", doubt, "Claims")
 
 
 def _has_failed(verdict: Verdict) -> bool:

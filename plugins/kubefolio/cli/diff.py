@@ -140,10 +140,12 @@ class Side(NamedTuple):
 
 
 def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
-    facts = state_applications(facts, settings.applications)
+    facts = state_applications(facts, settings.applications, clusters=settings.cluster_names)
     facts = state_exposure(facts, settings.exposure)
     name_filter = choose_name_filter(settings, facts, ignore)
-    return state_dependencies(facts, settings.dependencies, may_be_old=True, name_filter=name_filter)
+    return state_dependencies(
+        facts, settings.dependencies, may_be_old=True, name_filter=name_filter, clusters=settings.cluster_names
+    )
 
 
 def _read_both(settings: Settings, *names: str | None) -> list[Side]:

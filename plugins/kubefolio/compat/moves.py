@@ -250,6 +250,21 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "pipeline.own_pages.application_measures": {
+        "compat.lookups": "find_unknown_applications",
+    },
+    "pipeline.own_pages.application_names": {
+        "compat.lookups": "spell_choices",
+    },
+    "privacy.applications.spellings": {
+        "compat.lookups": "Spellings",
+    },
+    "rendering.diagram.views": {
+        "compat.lookups": "list_unknown_names",
+    },
+    "rendering.portfolio.projects": {
+        "compat.lookups": "list_unknown",
+    },
     "integrations.shared.backends": {
         "compat.backends": "drop_wrong_ports",
     },
@@ -628,6 +643,10 @@ OLD_METHODS = {
     "measures.availability.objective": {"Objective": "measures.availability.summaries.SummaryQueries"},
     "model.failure.daemons": {"StorageDaemons": "compat.unused.DaemonMethods"},
     "model.failure.losses": {"Loss": "compat.unused.LossMethods"},
+    "pipeline.own_pages.application_names": {"ApplicationNames": "compat.lookups.ApplicationNamesMethods"},
+    "pipeline.stated.name_filter": {"NameFilter": "compat.lookups.NameFilterMethods"},
+    "privacy.names": {"Names": "compat.lookups.NamesMethods"},
+    "rendering.portfolio.blocks": {"Portfolio": "compat.lookups.PortfolioMethods"},
     "privacy.gate": {"Scanner": "compat.unused.ScannerMethods"},
     "rendering.pages.base": {"World": "compat.world.WorldMethods"},
 }

@@ -68,6 +68,7 @@ def apply_overrides(options: Mapping[str, Any], overrides: Overrides) -> dict[st
     if "clusters" in given:
         clusters = {str(name): cluster for name, cluster in merged["clusters"].items()}
         merged |= {"sources": None, "snapshot": None, **clusters[given["clusters"]], "clusters": None, "id": None}
+        merged["cluster_names"] = list(dict.fromkeys((given["clusters"], *clusters)))
     if merged.get("clusters") and given:
         names = " or ".join(f"--from {name}" for name in merged["clusters"])
         raise SettingsError(f"mkdocs.yml has several clusters. Choose one: {names}")

@@ -171,6 +171,8 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Files in docs/ that only the private site has: a pattern on each line, as in MkDocs' `exclude_docs`."""
     default_target: bool = True
     """Whether an availability that has no target in `portfolio.targets` is judged against 99.9%."""
+    cluster_names: tuple[str, ...] = ()
+    """No option: in the settings for one of several clusters, its name and then those of the others."""
 
     @property
     def hardware_by_cluster(self) -> Hardware:
@@ -199,6 +201,7 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         return msgspec.structs.replace(
             self,
             clusters={},
+            cluster_names=tuple(dict.fromkeys((name, *self.clusters))),
             sources=cluster.sources,
             snapshot=cluster.snapshot,
             max_age=cluster.max_age or self.max_age,

@@ -28,6 +28,8 @@ class Cluster:
     """False if nothing was recorded before this build."""
     last_states: tuple[State, ...] = ()
     """The history's last two states, before this build replaced today's."""
+    has_real_names: bool = True
+    """Whether this build read the real name of every application, and so can tell that a name is wrong."""
 
 
 Fleet = tuple[Cluster, ...]

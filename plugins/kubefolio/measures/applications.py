@@ -13,7 +13,8 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.measures.base import Measure, Measurement, Value, Windowed
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application
+from kubefolio.model.lookup import index_listed, spell_out
 from kubefolio.model.verdict import NotKnown
 
 _Default = TypeVar("_Default")
@@ -42,11 +43,8 @@ VERSION = Measure(
 
 
 def _find_application(facts: FactSet, name: str) -> Application:
-    """Return the application that has this name, or had it before a regrouping; or raise NotReadError."""
-    listed = [known for known in applications(facts) if not known.is_hidden]
-    named = [application for application in listed if application.name == name]
-    named = named or [application for application in listed if name in application.former_names]
-    named = named or [application for application in listed if name in application.abbreviations]
+    """Return the application with this spelling, or raise NotReadError."""
+    named = index_listed(facts).get(name, [])
     if len(named) != 1:
         raise NotReadError(NAMESAKES if named else NOT_LISTED)
     return named[0]
@@ -70,8 +68,7 @@ def narrow(measure: Measure, facts: FactSet, name: str) -> Measure:
     application = attempt(lambda: _find_application(facts, name))
     if isinstance(application, Missing):
         return replace(measure, id=f"{measure.id}@{_NAMELESS}", compute=compute)
-    if name in application.abbreviations and name not in application.former_names:
-        name = application.name
+    name = spell_out(index_listed(facts), name)
     subject = _as_message(measure.application_title or measure.title)
     title = Message("{title} ({application})", title=subject, application=application.short_name)
     definition = Message(

@@ -1,6 +1,6 @@
 """Measures of several clusters: those of each one as `name/measure`, and sums."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
 
@@ -14,9 +14,11 @@ from kubefolio.measures.base import Bounds, Measurement, format_value
 SUMS = tuple(measure.id for measure in MEASURES if measure.adds_up)
 
 Taken = Mapping[str, Measurement]
+_FindCluster = Callable[[str], str]
+"""Returns the cluster of an application that the owner names."""
 
 
-def measure_fleet(clusters: Mapping[str, Taken]) -> dict[str, Measurement]:
+def measure_fleet(clusters: Mapping[str, Taken], find_cluster: _FindCluster = lambda _: "") -> dict[str, Measurement]:
     """Return all measures of a site, given those of each cluster; a single one has no name."""
     if "" in clusters:
         return Measurements(clusters[""], clusters[""].get)
@@ -30,13 +32,14 @@ def measure_fleet(clusters: Mapping[str, Taken]) -> dict[str, Measurement]:
         parts = {name: taken[id_] for name, taken in clusters.items()}
         if not any(part.measure.is_owners for part in parts.values()):
             sums[id_] = _sum(parts)
-    return Measurements(sums | own, partial(_find_in_cluster, clusters))
+    return Measurements(sums | own, partial(_find_in_cluster, clusters, find_cluster))
 
 
-def _find_in_cluster(clusters: Mapping[str, Taken], name: str) -> Measurement | None:
+def _find_in_cluster(clusters: Mapping[str, Taken], find_cluster: _FindCluster, name: str) -> Measurement | None:
     parts = parse_measure_name(name)
-    measurement = clusters.get(parts.cluster, {}).get(parts.in_cluster)
-    return _named(parts.cluster, measurement) if measurement else None
+    cluster = parts.cluster or (parts.application and find_cluster(parts.application))
+    measurement = clusters.get(cluster, {}).get(parts.in_cluster)
+    return _named(cluster, measurement) if measurement else None
 
 
 def _named(cluster: str, measurement: Measurement) -> Measurement:

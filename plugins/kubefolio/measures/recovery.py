@@ -32,6 +32,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.data.backup_gaps import Gap, Timeline, find_timeline
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.data.restores import recall_restores, record_restores
+from kubefolio.model.lookup import index_listed, spell_alone
 
 _MINUTE = timedelta(minutes=1)
 _WINDOW = timedelta(days=DAYS)
@@ -53,8 +54,13 @@ def _find_time(reading: Reading[Any]) -> datetime:
     return need(reading.origin.observed_at or _NO_TIME).replace(microsecond=0)
 
 
-def _name_key(key: str, application: Application | None) -> str:
-    return f"{key}@{application.name}" if application else key
+def _name_suffix(facts: FactSet, application: Application | None) -> str:
+    """Return what the keys of an application's record end with. Namesakes each have their own."""
+    if application is None:
+        return ""
+    index = index_listed(facts)
+    has_namesake = len(index.get(application.name, ())) > 1
+    return f"@{spell_alone(index, application) if has_namesake else application.name}"
 
 
 def _list_timelines(facts: FactSet, application: Application | None) -> list[Timeline | None]:
@@ -62,9 +68,9 @@ def _list_timelines(facts: FactSet, application: Application | None) -> list[Tim
     return [find_timeline(facts, claim) for claim in claims if claim.holds_own_data]
 
 
-def _read_gap(record: Values, day: date, application: Application | None) -> Bounds:
+def _read_gap(record: Values, day: date, suffix: str) -> Bounds:
     """Return the minutes of the longest gap that ended on a day, or was open then."""
-    least, _, most = str(record.get(_name_key(f"{day} gap_s", application))).partition(" ")
+    least, _, most = str(record.get(f"{day} gap_s{suffix}")).partition(" ")
     return Bounds(int(least) / 60, int(most) / 60) if least.isdecimal() and most.isdecimal() else Bounds(0, 0)
 
 
@@ -75,8 +81,9 @@ def _record_gaps(record: Values, facts: FactSet, application: Application | None
     known = [timeline for timeline in timelines if timeline]
     if not known or find_backups(facts).unread:
         return timelines
-    seen_at = read_time(record, _name_key("gaps_until", application))
-    saved_then = read_time(record, _name_key("saved_until", application))
+    suffix = _name_suffix(facts, application)
+    seen_at = read_time(record, f"gaps_until{suffix}")
+    saved_then = read_time(record, f"saved_until{suffix}")
     gaps = []
     for timeline in known:
         saved_until = max(timeline.saved_until, saved_then or timeline.saved_until)  # its last backup may have expired
@@ -85,14 +92,14 @@ def _record_gaps(record: Values, facts: FactSet, application: Application | None
         gaps.extend(timeline.list_gaps(seen_at or timeline.known_since, saved_then or timeline.known_since))
     for gap in gaps:
         if now - gap.ended_at < _WINDOW:
-            earlier = _read_gap(record, gap.ended_at.date(), application)
+            earlier = _read_gap(record, gap.ended_at.date(), suffix)
             least_s = round(max(earlier.low * 60, gap.least.total_seconds()))
             most_s = round(max(earlier.high * 60, gap.most.total_seconds()))
-            record[_name_key(f"{gap.ended_at.date()} gap_s", application)] = f"{least_s} {most_s}"
-    record.setdefault(_name_key("gaps_from", application), max(timeline.known_since for timeline in known).isoformat())
+            record[f"{gap.ended_at.date()} gap_s{suffix}"] = f"{least_s} {most_s}"
+    record.setdefault(f"gaps_from{suffix}", max(timeline.known_since for timeline in known).isoformat())
     if all(timelines) and not facts.volume_claims.gap() and now >= (seen_at or now):
-        record[_name_key("gaps_until", application)] = now.isoformat()
-        record_latest(record, _name_key("saved_until", application), min(timeline.saved_until for timeline in known))
+        record[f"gaps_until{suffix}"] = now.isoformat()
+        record_latest(record, f"saved_until{suffix}", min(timeline.saved_until for timeline in known))
     return timelines
 
 
@@ -117,10 +124,11 @@ def _measure_gap(recorded: Values | None, facts: FactSet, application: Applicati
     now = _find_time(facts.volume_claims)
     record = dict(recorded or {})
     timelines = _record_gaps(record, facts, application)
-    days = [_read_gap(record, now.date() - timedelta(days=age), application) for age in range(DAYS)]
+    suffix = _name_suffix(facts, application)
+    days = [_read_gap(record, now.date() - timedelta(days=age), suffix) for age in range(DAYS)]
     least = max(day.low for day in days)
     most = max(day.high for day in days)
-    since = read_time(record, _name_key("gaps_from", application))
+    since = read_time(record, f"gaps_from{suffix}")
     unread = next(iter(find_backups(facts).unread.values()), None)
     if not since or not (most or any(timelines)):
         return unread or (_NOT_BACKED_UP if timelines else _NO_VOLUME)

@@ -43,7 +43,7 @@ from kubefolio.pipeline.generate import render
 from kubefolio.pipeline.inputs import WatchedFiles, describe_inputs, stamp
 from kubefolio.pipeline.newcomers import announce_newcomers
 from kubefolio.pipeline.own_pages.addresses import list_main_pages, list_post_addresses
-from kubefolio.pipeline.own_pages.application_measures import find_unknown_applications
+from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
 from kubefolio.pipeline.own_pages.cross_links import CrossLinks
 from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
 from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake, list_macro_mistakes
@@ -61,7 +61,7 @@ from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.pipeline.scan import find_leaks, judge_hidden_software, judge_leaks, render_in_each_language
 from kubefolio.pipeline.signing import announce_signature, sign_facts
 from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
-from kubefolio.privacy.aliases import if_public, key_path
+from kubefolio.privacy.aliases import key_path
 from kubefolio.privacy.findings import Leak, conceal_paths
 from kubefolio.privacy.gate import Exempt, Report
 from kubefolio.privacy.photos import strip_positions
@@ -70,7 +70,6 @@ from kubefolio.rendering.components.encode import encode, fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, DATA, EVIDENCE, METRICS, Places
 from kubefolio.rendering.components.notice import Site, frame_page
 from kubefolio.rendering.components.prose import MeasureInProse
-from kubefolio.rendering.diagram.views import list_unknown_names
 from kubefolio.rendering.look import MONO_MARKS, PAGE_SCRIPTS, list_versions
 from kubefolio.rendering.macros.jinja_extension import LANGUAGE_VARIABLE, WITHHELD_VARIABLE
 from kubefolio.rendering.macros.variables import wrap_facts
@@ -306,13 +305,15 @@ class Content:
         self.results = (self.measured, result)
         self.site = dataclasses.replace(result.site, places=self._choose_places(written, find_file))
         self.portfolio = result.portfolio
-        self._reference = ReferenceBlocks(self.measured, lambda text: self.report([Problem(Severity.ADVICE, text)]))
         verdicts = check_claims(result.claims, self.measured.measurements)
         self.prose.verdicts = {verdict.claim.id: verdict for verdict in verdicts}
         severity = Severity.FAULT if self.policy.is_serving else Severity.ADVICE  # a preview shows faults on the page
         self.report(Problem(severity, text) for text in pages.list_broken())
         self._generate(result.claims)
         self.links = CrossLinks(self.measured, written, {file.path for file in self.made}, self.moved, self.prose)
+        self._reference = ReferenceBlocks(
+            self.measured, lambda text: self.report([Problem(Severity.ADVICE, text)]), self.links.names
+        )
         self.prose.relink = self._relink
         self.prose.private = self.links.find_read_from(self._private.paths)
         has_data_macros = may_own_macros_read_facts(self.config_file)
@@ -420,14 +421,15 @@ class Content:
 
     def check_pages(self) -> None:
         """Report failed claims, and mistakes in the hand-written pages."""
-        unknown = find_unknown_applications(
-            self.config_file, self.settings.claims, self.prose.measured, self.links.names.suggest
+        unknown = judge_measured_applications(
+            self.config_file, self.settings.claims, self.prose.measured, self.links.names
         )
         outdated = self.profile.problems(self.portfolio.today)
         mistakes = (*outdated, *self.prose.warnings, *(f"{place}: {text}" for place, text in unknown))
         verdicts = list(self.prose.verdicts.values())
         problems = [*rules.judge_pages(mistakes), *rules.judge_claims(verdicts, is_demo=self.edition.facts.example)]
         problems += [Problem(Severity.FAULT if mistakes else Severity.ADVICE, text) for text in self.links.doubts]
+        problems += [Problem(Severity.ADVICE, text) for text in self.links.names.describe_unmatched()]
         if not self.edition.facts.example and (demo := list_demo_files(self.config_file.parent)):
             problems = rules.fold_demo(problems, demo)
         self.report([*problems, *(Problem(Severity.ADVICE, text) for text in self.prose.advice)])
@@ -584,10 +586,9 @@ class Content:
         names = (
             applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
         )
-        names = [if_public(self.refer(name)) or name for name in names]
-        for problem in list_unknown_names(portfolio.world, names):
+        for problem in filter(None, map(self.links.names.judge, names)):
             self.prose.warnings.append(describe_macro_mistake(self.config_file, portfolio.current_file, problem))
-        return portfolio.diagram(view, names, page)
+        return portfolio.diagram(view, list(map(self.refer, names)), page)
 
 
 def walk_nav(nav: object, section: str = "") -> Iterator[tuple[str, str, str]]:

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import dataclasses
 import secrets
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
+from functools import cached_property
 from pathlib import Path
 
 import msgspec
@@ -24,7 +25,17 @@ from kubefolio.pipeline.callbacks import Warn
 from kubefolio.pipeline.options import PrivacyOptions, PublishingOptions
 from kubefolio.pipeline.stated.name_filter import NameFilter
 from kubefolio.pipeline.stated.statements import add_statements
-from kubefolio.privacy.aliases import ALIAS, EXAMPLE_KEY, has_key, read_key, read_table, table_path, write_table
+from kubefolio.privacy.aliases import (
+    ALIAS,
+    EXAMPLE_KEY,
+    has_key,
+    is_hidden,
+    read_key,
+    read_table,
+    table_path,
+    write_table,
+)
+from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.privacy.decisions import EVERYTHING, Decisions
 from kubefolio.privacy.hosts import LISTS, Publisher, url_host
 from kubefolio.privacy.key_check import check_key
@@ -39,6 +50,7 @@ from kubefolio.sources.kubernetes.signing import sign
 
 _INVISIBLE = dict.fromkeys(map(ord, "\ufeff\u200b\u200e\u200f\u2060"))
 """The byte order mark, and what comes along with pasted text: with one of these, a private value would never match."""
+_WILDCARDS = frozenset("*?[")
 
 
 @frozen
@@ -80,19 +92,46 @@ class Edition:
         """Return the cluster's signature of this content."""
         return sign(cluster, content, Publisher(self.decisions))
 
+    @cached_property
+    def spellers(self) -> dict[str, Speller]:
+        """What looks up the names of applications, by cluster."""
+        return {cluster.name: Speller(cluster, self.names) for cluster in self.clusters}
+
+    def refer(self, written: str, *, withholds_shared: bool = False) -> str:
+        """Return how this edition spells an application's name, in the first cluster that lists it."""
+        unlisted = written
+        for cluster, speller in self.spellers.items():
+            spelling = speller.refer(written, withholds_shared=withholds_shared)
+            if spelling in speller.index:
+                return f"{cluster}/{spelling}" if cluster and written.startswith(f"{cluster}/") else spelling
+            if is_hidden(spelling):
+                unlisted = spelling
+        return unlisted
+
     def adapt(self, catalogue: Catalogue) -> Catalogue:
         """Return the catalogue with this edition's names of applications, and a label that fits its probes."""
         catalogue = catalogue.labelled_for([cluster.facts for cluster in self.clusters])
-        if self.names:
-            catalogue = replace(catalogue, refer=self.names.refer)
+        catalogue = replace(catalogue, refer=self.refer)
         standard = catalogue.scorer.standard
-        if not self.names or not standard.exemptions:
+        if not standard.exemptions:
             return catalogue
         exemptions = tuple(
-            msgspec.structs.replace(exemption, applications=self.names.show_patterns(exemption.applications))
+            msgspec.structs.replace(exemption, applications=tuple(self._spell_patterns(exemption.applications)))
             for exemption in standard.exemptions
         )
         return replace(catalogue, scorer=Scorer(replace(standard, exemptions=exemptions)))
+
+    def _spell_patterns(self, patterns: Iterable[str]) -> Iterator[str]:
+        """Yield an exemption's entries for this edition. A page lists unused ones, so what may be private goes."""
+        has_real_names = all(cluster.has_real_names for cluster in self.clusters)
+        for pattern in patterns:
+            spelling = self.refer(pattern)
+            if not self.names or any(spelling in speller.index for speller in self.spellers.values()):
+                yield spelling
+            elif has_real_names or _WILDCARDS.intersection(pattern) or pattern in self.names.list_titles():
+                yield from self.names.show_patterns([pattern])
+            elif is_hidden(spelling):  # it counts in the totals
+                yield spelling
 
 
 def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Edition:
@@ -110,7 +149,13 @@ def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Edit
 def make_name_filter(settings: PublishingOptions, facts: FactSet, warn: Warn) -> NameFilter:
     """Return what keeps the private names of these facts out of messages about the owner's statements."""
     divided = msgspec.structs.replace(facts, splits=settings.applications.splits)
-    return NameFilter(lambda: make_redactor(settings, (divided,), warn).names)
+
+    def find_names() -> Names:
+        redactor = make_redactor(settings, (divided,), warn)
+        redactor.record_spellings(divided)
+        return redactor.names
+
+    return NameFilter(find_names)
 
 
 def refuse_unapproved(public: FactSet, names: Names) -> None:

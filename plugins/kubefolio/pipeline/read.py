@@ -48,6 +48,7 @@ from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.pipeline.recording.recorder import Recorder
 from kubefolio.pipeline.recording.traffic import keep_traffic
 from kubefolio.pipeline.stated.name_filter import ALL_NAMES, NameFilter
+from kubefolio.pipeline.stated.stated_names import has_real_names
 from kubefolio.pipeline.stated.statements import add_statements
 from kubefolio.privacy.redact import Redactor
 
@@ -138,7 +139,9 @@ def _prepare(read: _Unredacted, redactor: Redactor | None, software: tuple[Softw
         if facts.pods.origin.from_snapshot:
             facts = msgspec.structs.replace(facts, forecast=fallback.forecast)
         if (facts.declared_applications if has_only_git(facts) else facts.pods).origin.from_snapshot:
-            facts = msgspec.structs.replace(facts, reference=fallback.reference, identities=fallback.identities)
+            facts = msgspec.structs.replace(
+                facts, reference=fallback.reference, identities=fallback.identities, spellings=fallback.spellings
+            )
     facts = msgspec.structs.replace(facts, software=(*software, *facts.software))
     return replace(read.cluster, facts=facts)
 
@@ -192,7 +195,14 @@ def _read_cluster(
     facts = state(facts, warn=warn, name_filter=choose_name_filter(own, facts, warn))
     if fallback:
         fallback = state(fallback, may_be_old=True, name_filter=choose_name_filter(own, fallback, warn))
-    cluster = Cluster(name, facts, read_duration(own.max_age), own.sources.is_live, is_site_starting=is_starting)
+    cluster = Cluster(
+        name,
+        facts,
+        read_duration(own.max_age),
+        own.sources.is_live,
+        is_site_starting=is_starting,
+        has_real_names=has_real_names(facts),
+    )
     read = _Unredacted(cluster, fallback)
     if name:
         try:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import stat
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -21,10 +22,11 @@ from kubefolio.pipeline.content import Content
 from kubefolio.rendering.components.notice import site_of
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.rendering.diagram.text import with_html_entities
-from kubefolio.rendering.diagram.views import list_unknown_names
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.readme.regions import END, START, Region, blank_fences, fill_regions, find_regions
 from kubefolio.rendering.readme.tables import render_table
+
+_NOT_PUBLIC = "one of these applications isn't public. Correct it, or publish it: kubefolio review --all"
 
 
 @frozen
@@ -90,10 +92,14 @@ def _render(region: Region, content: Content, place: str) -> str:
     cluster = clusters[name]
     _refuse_unread(cluster)
     world = World(cluster.facts, site_of(cluster, content.site))
-    if unknown := list(list_unknown_names(world, region.request.applications)):
-        raise SettingsError("\n".join(f"{place}: {problem}" for problem in unknown))
+    names = content.measured.open_names()
+    written = region.request.applications
+    unlisted = [each for each in written if not (names.find(each, name) and names.is_public(each))]
+    if unlisted and not isinstance(world.applications, Missing):  # the table says why they weren't read
+        raise SettingsError("\n".join(f"{place}: {names.judge(each, name) or _NOT_PUBLIC}" for each in unlisted))
+    request = replace(region.request, applications=tuple(map(content.edition.spellers[name].refer, written)))
     with use_language(content.site.language):
-        table = attempt(lambda: render_table(world, region.request))
+        table = attempt(lambda: render_table(world, request))
     if isinstance(table, Missing):
         lines = [f"{place}: {region.request.table}: {table.missing}"]
         if world.unread_notice:  # it names no private file, since the log of CI may be public

@@ -27,6 +27,7 @@ from kubefolio.measures.fleet import measure_fleet
 from kubefolio.pipeline.edition import Edition, choose_cluster
 from kubefolio.pipeline.inputs import read_if_there
 from kubefolio.pipeline.own_pages.application_measures import record_mentioned
+from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders
 from kubefolio.pipeline.own_pages.stories import OwnPages
 from kubefolio.pipeline.own_pages.written import read_ledger
@@ -75,6 +76,10 @@ class MeasuredSite:
     """The cluster that the portfolio is about."""
     measurements: Mapping[str, Measurement]
     measurements_by_cluster: Mapping[str, Mapping[str, Measurement]]
+
+    def open_names(self) -> ApplicationNames:
+        """Return a lookup for the names of applications, which keeps track of those that it couldn't judge."""
+        return ApplicationNames(self.edition, self.site.places.folder, self.subject.name)
 
 
 @frozen
@@ -142,15 +147,15 @@ def set_up(
 def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> MeasuredSite:
     """Put the facts into a site. A measure is taken when it's first used."""
     catalogue = edition.adapt(setup.catalogue)
-    with use_language(setup.site.language):
-        by_cluster = {
-            cluster.name: measure_on_demand(cluster.facts, catalogue, cluster.past) for cluster in edition.clusters
-        }
-        measurements = by_cluster.get("") or measure_fleet(by_cluster)
     subject = choose_cluster(edition.clusters, setup.profile.cluster)
-    everyday = {refer(edition, name): words for name, words in setup.profile.everyday.items()}
-    if names := edition.names:
-        everyday = {names.withhold_unpublished(name): words for name, words in everyday.items()}
+    with use_language(setup.site.language):
+        by_cluster = {}
+        for cluster in edition.clusters:
+            of_cluster = replace(catalogue, refer=edition.spellers[cluster.name].refer)
+            by_cluster[cluster.name] = measure_on_demand(cluster.facts, of_cluster, cluster.past)
+        find_cluster = ApplicationNames(edition, "", subject.name).find_cluster
+        measurements = by_cluster.get("") or measure_fleet(by_cluster, find_cluster)
+    everyday = {edition.refer(name, withholds_shared=True): words for name, words in setup.profile.everyday.items()}
     publisher = Publisher(edition.decisions) if edition.names else None
     labels = Labels(*edition.clusters)
     site = replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher, labels=labels)
@@ -184,7 +189,10 @@ def read_written(
     claims = targets + read_ledger(measured.config_file.parent, measured.settings.claims, pages.list_paths(), original)
     projects = pages.list_projects(profile.projects)
     incidents = pages.list_incidents(profile.incidents)
-    world = world_of(measured.subject, measured.site, claims, measured.measurements)
+    worlds = {
+        each.name: world_of(each, measured.site, claims, measured.measurements) for each in measured.edition.clusters
+    }
+    world = replace(worlds.pop(measured.subject.name), others=tuple(worlds.values()))
     portfolio = Portfolio(
         world, profile, projects, name, pages.find_link, incidents, pages.list_posts, address, pages.find_front
     )
@@ -207,4 +215,4 @@ def _locate_targets(config_file: Path) -> Iterator[Place]:
 
 def refer(edition: Edition, name: str) -> str:
     """Return the name or alias of an application in an edition."""
-    return edition.names.refer(name) if edition.names else name
+    return edition.refer(name)

@@ -13,7 +13,6 @@ from kubefolio.facts.software import list_publishers
 from kubefolio.model.grouping.lineage import Descent
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
-from kubefolio.privacy.applications.spellings import Spellings
 from kubefolio.privacy.columns import LONGEST_PRIVATE
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.hosts import LISTS, URL, WELL_KNOWN, is_address_of_host
@@ -182,9 +181,10 @@ class Names:
         self.key = aliases.code("the key of these aliases").replace("name", "key")
         """The fingerprint of the alias key."""
         self.show = remember_recent(self._show)
-        self.spellings = Spellings()
+        self.spellings: dict[str, str] = {}
+        """What redaction made of the real spellings of applications, where it changed them."""
         self._aliases = aliases
-        self._code = cache(aliases.code)
+        self.code = cache(aliases.code)
         self._suffixes = _list_suffixes(found["objects"])
         self._says_nothing = remember_recent(self._is_common)
         self._is_common_word = remember_recent(self._is_ordinary_or_software)
@@ -363,27 +363,8 @@ class Names:
         return [name for name, parts in self.own.items() if not ("/" in name and any(map(ALIAS.fullmatch, parts)))]
 
     def refer(self, name: str) -> str:
-        """Return the public name of an application that the owner mentions, by its full or its short name."""
-        meant = self.spellings.full_names.get(name, {name})
-        if len(meant) == 1:
-            return self.refer_exactly(min(meant))
-        if name in meant:  # another one's short name mustn't take its place
-            return self.withhold_unpublished(self.refer_exactly(name))
-        if meant.isdisjoint(self.spellings.of_published):
-            return self._aliases.alias(key_of(name), "hidden")
-        return self.refer_exactly(name)
-
-    def withhold_unpublished(self, name: str) -> str:
-        """Return a name from `refer`, or an alias that no page has if the name may mean an unpublished application."""
-        return self._aliases.alias(key_of(name), "hidden") if self._may_mean_unpublished(name) else name
-
-    def _may_mean_unpublished(self, name: str) -> bool:
-        """Return whether a name that has no alias may mean an unpublished application, and is no public full name."""
-        return (
-            name in self.spellings.of_unpublished
-            and name not in self.spellings.of_published
-            and self.refer_exactly(name) == name
-        )
+        """Return the public form of any spelling of an application whose real name was read."""
+        return self.spellings.get(name) or self.refer_exactly(name)
 
     def refer_exactly(self, name: str) -> str:
         """Return the public name of a namespace that the owner mentions, or of an application by its full name."""
@@ -423,7 +404,7 @@ class Names:
 
     def alias_of(self, name: str) -> str:
         """Return the alias by which `public.yml` refers to a name."""
-        return as_listed(name) if ALIAS.fullmatch(name) else self._code(key_of(name))
+        return as_listed(name) if ALIAS.fullmatch(name) else self.code(key_of(name))
 
     def is_approved(self, name: str) -> bool:
         """Return whether a name is approved, or public already. `alias` and `hide` win over both."""

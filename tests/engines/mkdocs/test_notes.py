@@ -51,7 +51,7 @@ def test_note_has_no_page_of_its_own(site: Path) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "hint"),
-    [("imich", "Did you mean immich.md?"), ("zzz", "Rename it like its application's page")],
+    [("imich", "Did you mean 'immich'?"), ("zzz", "Use its name on the Applications page")],
 )
 def test_note_without_an_application_is_reported(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, name: str, hint: str
@@ -59,7 +59,7 @@ def test_note_without_an_application_is_reported(
     site = build(tmp_path, {f"apps/{name}.md": "Lost words.\n"})
     warnings = [record.getMessage() for record in caplog.records if record.levelname == "WARNING"]
     assert len(warnings) == 1
-    assert f"docs/apps/{name}.md: no application has this name" in warnings[0]
+    assert f"docs/apps/{name}.md: unknown application '{name}'" in warnings[0]
     assert hint in warnings[0]
     assert not any("Lost words" in page.read_text("utf-8") for page in site.rglob("*.html"))
 

@@ -51,10 +51,7 @@ def test_a_project_shows_its_applications_state_and_the_list_only_problems(usual
 def test_an_unknown_application_is_a_warning(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     build_site(write(tmp_path, "lokki"))
     warnings = [one.getMessage() for one in caplog.records if one.levelno == logging.WARNING]
-    assert any(
-        "docs/projects/watch.md:5: application 'lokki' isn't in the cluster. Did you mean 'loki'?" in w
-        for w in warnings
-    )
+    assert any("docs/projects/watch.md:5: unknown application 'lokki'. Did you mean 'loki'?" in w for w in warnings)
 
 
 def test_an_unknown_block_stops_the_build(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:

@@ -52,21 +52,20 @@ def portfolio(name: str, *projects: Project) -> Portfolio:
 
 def test_state_of_a_project_is_that_of_its_worst_application() -> None:
     here = world()
-    states = {name: str(one[0].health) for name, one in here.by_name.items()}
+    states = {name: str(one[0].health) for name, one in here.by_full_name.items()}
     live = read_status(here, project(*states), "projects/a/")
     healthy = sum(state == "Healthy" for state in states.values())
     assert str(live.state.text) == f"{healthy} of {len(states)} healthy"  # type: ignore[union-attr]
 
 
-def test_an_unknown_application_is_reported_with_a_suggestion() -> None:
-    assert portfolio("healthy", project("webb")).problems() == (
-        "docs/projects/a.md: application 'webb' isn't in the cluster. Did you mean 'web'?",
-    )
+def test_an_application_that_is_named_in_two_ways_counts_once() -> None:
+    here = world()
+    (web,) = here.by_name["web"]
+    assert len(read_status(here, project("web", f"{web.namespace}/web"), "").parts) == 1
 
 
-def test_unread_applications_are_neither_unknown_nor_healthy() -> None:
+def test_unread_applications_are_not_healthy() -> None:
     broken = portfolio("missing", project("webb"))
-    assert broken.problems() == ()
     assert "kf-state" not in broken.cards("")
 
 

@@ -12,7 +12,6 @@ from kubefolio.core.language import use_language
 from kubefolio.engines.zensical.source import Source
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.own_pages.notes import name_note
-from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.markdown_extension import KubefolioExtension, find_page, folder_of
 from kubefolio.rendering.own_words import SLOT, lower_headings, move_links, render_own_words
 
@@ -25,7 +24,7 @@ def keep_pages_of_notes(content: Content) -> None:
     made = {file.path for file in content.made}
     for path in tuple(notes.paths):
         has_free_address = f"{path.removesuffix('.md')}/index.md" not in made
-        if has_free_address and if_public(content.refer(name_note(path))):
+        if has_free_address and content.links.names.is_public(name_note(path)):
             notes.paths.remove(path)
 
 

@@ -107,8 +107,8 @@ def _rename_measure(show: Callable[[str], str], name: str) -> str:
     _, measure, application = parse_measure_name(name)
     if not application:
         return name
-    public_name = show(application)
-    return f"{measure}@{public_name}" if public_name else ""
+    public_names = [show(part) for part in application.split("/")]  # it may follow its namespace
+    return f"{measure}@{'/'.join(public_names)}" if all(public_names) else ""
 
 
 def _rename_group(values: Values, show: Callable[[str], str], *, has_versions: bool) -> Values:

@@ -98,6 +98,8 @@ def _check(
     changed = dict(standard.thresholds)
     gitops = application.gitops if application.workloads else None  # it doesn't list what operators create
     gap = find_unread_workload(application.namespace, gitops, context.facts)
+    names = (application.name, *application.former_names)
+    spellings = (*names, *(f"{application.namespace}/{name}" for name in names))
     for rule in rules:
         subject = replace(usual, thresholds=changed[rule.id]) if rule.id in changed else usual
         try:
@@ -107,7 +109,7 @@ def _check(
         settled = "pass" if rule.id == "metrics" else "fail"  # the outcome for which one workload is enough
         if gap and finding.outcome != settled:
             finding = Finding("unknown", gap.missing, gap.cause)
-        exemptions = (standard.exemption(name, rule.id) for name in (application.name, *application.former_names))
+        exemptions = (standard.exemption(spelling, rule.id) for spelling in spellings)
         exempt = next(filter(None, exemptions), None) if finding.outcome == "fail" else None
         findings[rule.id] = Finding("exempt", exempt.reason) if exempt else finding
     return findings

@@ -29,14 +29,16 @@ class Exemption(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Applications that don't need to pass some checks, and why."""
 
     applications: tuple[str, ...]
-    """Names; may contain `*`."""
+    """Names, each alone or as `NAMESPACE/NAME`; may contain `*`."""
     rules: tuple[str, ...]
     """IDs of checks; `*` for all."""
     reason: str
 
     def covers(self, application: str, rule: str) -> bool:
         named = rule in self.rules or "*" in self.rules
-        return named and any(fnmatchcase(application, pattern) for pattern in self.applications)
+        # `media*` is about names, and doesn't cover the namespace `media`.
+        patterns = (pattern for pattern in self.applications if ("/" in pattern) == ("/" in application))
+        return named and any(fnmatchcase(application, pattern) for pattern in patterns)
 
 
 class StandardFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
 
@@ -14,19 +14,15 @@ from kubefolio.core.page_text import blank_code, blank_todos
 from kubefolio.core.text import line_at
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Catalogue, Measurement
-from kubefolio.measures.applications import NAMESAKES, NOT_LISTED
+from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.own_pages.written import LEDGER, list_pages, read_written
 
-_NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w.-]*\w")
+_NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w./-]*\w")
 """Matches an email address too, but no measure has its name."""
 _COMMENT = re.compile(r"(?m)(^| )#.*")
-_ADVICE = {
-    NOT_LISTED: "Write its name as the Applications page shows it in your preview",
-    NAMESAKES: "Rename one with the 'applications' option",
-}
 
 
-def _find_names(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, str]]:
+def list_mentioned(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, str]]:
     """Yield each name like `version@immich` in the settings, the claims and the pages, with its place."""
     if not config_file.is_file():
         return
@@ -44,20 +40,15 @@ def _find_names(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, 
 
 def record_mentioned(catalogue: Catalogue, config_file: Path, ledger: str | None) -> Catalogue:
     """Return the catalogue with the mentioned measures, for the history. Those of all applications would swell it."""
-    names = {parse_measure_name(name).in_cluster for _, name in _find_names(config_file, ledger)}
+    names = {parse_measure_name(name).in_cluster for _, name in list_mentioned(config_file, ledger)}
     return replace(catalogue, mentioned=tuple(sorted(names)))
 
 
-def find_unknown_applications(
-    config_file: Path,
-    ledger: str | None,
-    measured: Mapping[str, Measurement],
-    suggest: Callable[[str], str] = lambda _name: "",
+def judge_measured_applications(
+    config_file: Path, ledger: str | None, measured: Mapping[str, Measurement], names: ApplicationNames
 ) -> Iterator[tuple[Place, str]]:
-    """Yield the place and a message for each measure whose application can't be told."""
-    for place, name in _find_names(config_file, ledger):
-        taken = measured.get(name)
-        for reason, advice in _ADVICE.items():
-            if taken and taken.value == reason:
-                question = suggest(name.rpartition("@")[2]) if reason == NOT_LISTED else ""
-                yield place, f"{name}: {reason.missing}. {question or advice}"
+    """Yield the place and a message for each measure whose application is unknown or ambiguous."""
+    for place, name in list_mentioned(config_file, ledger):
+        parts = parse_measure_name(name)
+        if name in measured and (problem := names.judge(parts.application, parts.cluster, needs_one=True)):
+            yield place, problem

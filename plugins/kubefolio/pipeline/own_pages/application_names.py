@@ -1,15 +1,16 @@
 """Find the pages of the applications that the owner names, whatever this edition calls them."""
 
-from collections import defaultdict
-from collections.abc import Sequence
-from difflib import get_close_matches
+from collections.abc import Iterable
 from functools import cached_property
 from typing import NamedTuple
 
-from kubefolio.facts.base import Missing
+from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.model.applications import Application
+from kubefolio.model.lookup import spell_alone
 from kubefolio.pipeline.edition import Edition
-from kubefolio.privacy.aliases import ALIAS, is_hidden
+from kubefolio.pipeline.stated.name_filter import ALL_NAMES, NameFilter
+from kubefolio.privacy.aliases import KEY, if_public, is_hidden
+from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.pages.base import World
 
@@ -29,92 +30,98 @@ class NamedPage(NamedTuple):
 
 
 class ApplicationNames:
-    """Looks up names like `wiki`, `NAMESPACE/wiki`, `CLUSTER/wiki` and `CLUSTER/NAMESPACE/wiki`."""
+    """Looks up the spellings of `model.lookup` for one build, and says what's wrong with those that fail."""
 
     def __init__(self, edition: Edition, prefix: str, subject: str) -> None:
         """Take the facts, the `prefix` option, and the name of the cluster that the portfolio is about."""
-        self._names = edition.names
+        self._edition = edition
         self._worlds = {cluster.name: World(cluster.facts) for cluster in edition.clusters}
         self._prefix = prefix
         self._subject = subject
+        self._unmatched: set[str] = set()
 
     @cached_property
-    def _pages(self) -> dict[str, list[NamedPage]]:
-        pages = defaultdict(list)
-        for cluster, world in self._worlds.items():
-            root = self._prefix + (f"{CLUSTERS}{cluster}/" if cluster else "")
-            for name, applications in world.by_name.items():
-                for application in applications:
-                    page = NamedPage(f"{root}{world.application_pages[application]}index.md", cluster, application)
-                    pages[name].append(page)
-                    if name == application.name != page.folder:
-                        pages[page.folder].append(page)
-        return dict(pages)
+    def filter(self) -> NameFilter:
+        """What keeps private names out of messages."""
+        names = self._edition.names
+        return NameFilter(lambda: names) if names else ALL_NAMES
 
     def refer(self, name: str) -> str:
         """Return the name or alias of an application in this edition."""
-        return self._names.refer(name) if self._names else name
+        return self._edition.refer(name)
 
-    def find_all(self, written: str) -> list[NamedPage]:
+    def mask_path(self, path: str) -> str:
+        """Return a page's path for a log. A note is named after its application, whose name may be private."""
+        stem, dot, suffix = path.partition(".")
+        return f"{self.filter.mask(stem)}{dot}{suffix}"
+
+    def find_all(self, written: str, *, withholds_shared: bool = False) -> list[NamedPage]:
         """Return the pages of all applications with a name, in any cluster."""
-        *places, name = written.split("/")
-        pages = self._pages.get(self.refer(name), [])
-        if places and not pages:
-            pages = self._find_in_namespace(name, places[-1])
-        for place in places:
-            namespace = self._names.refer_exactly(place) if self._names else place
-            pages = [page for page in pages if place == page.cluster or namespace == page.application.namespace]
-        return pages
-
-    def _find_in_namespace(self, name: str, namespace: str) -> list[NamedPage]:
-        """Return the pages with a short name in one namespace, where an unpublished namesake elsewhere has no say."""
-        if not self._names:
-            return []
         pages = []
-        for full_name in sorted(self._names.spellings.full_names.get(name, ())):
-            shown = self._names.refer_exactly(full_name)
-            pages += [page for page in self._pages.get(shown, ()) if page.application.name == shown]
-        return [page for page in pages if page.application.namespace == self._names.refer_exactly(namespace)]
+        for cluster, speller in self._edition.spellers.items():
+            root = self._prefix + (f"{CLUSTERS}{cluster}/" if cluster else "")
+            for application in speller.index.get(speller.refer(written, withholds_shared=withholds_shared), ()):
+                address = self._worlds[cluster].application_pages[application]
+                pages.append(NamedPage(f"{root}{address}index.md", cluster, application))
+        return pages
 
     def find_for_note(self, name: str) -> list[NamedPage]:
         """Return the pages that show a note. A short name doesn't count if it may mean an unpublished application."""
-        pages = self.find_all(name)
-        if self._names and name in self._names.spellings.of_unpublished:
-            return [page for page in pages if self.refer(name) not in page.application.abbreviations]
-        return pages
+        return self.find_all(name, withholds_shared=True)
 
-    def find(self, written: str) -> list[NamedPage]:
-        """Return the pages with a name in the portfolio's cluster, or else in the others."""
+    def find(self, written: str, cluster: str = "") -> list[NamedPage]:
+        """Return the pages with a name in this cluster. By default, in the portfolio's, or else in the others."""
         pages = self.find_all(written)
-        return [page for page in pages if page.cluster == self._subject] or pages
+        preferred = [page for page in pages if page.cluster == (cluster or self._subject)]
+        return preferred if preferred or cluster else pages
 
-    def is_wrong(self, written: str) -> bool:
-        """Return whether no application has a name. One that's hidden or wasn't read may have it."""
-        if self.find_all(written) or is_hidden(self.refer(written.rpartition("/")[2])):
-            return False
-        place = written.partition("/")[0]
-        worlds = [self._worlds[place]] if place in self._worlds else self._worlds.values()
-        return not any(isinstance(world.applications, Missing) for world in worlds)
+    def find_cluster(self, written: str) -> str:
+        """Return the cluster that has the application with a name, or else the portfolio's."""
+        return next((page.cluster for page in self.find(written)), self._subject)
 
-    def suggest(self, written: str, form: str = "'{}'") -> str:
-        """Return a question with the likely name, or nothing. It has no private name, since a log may be public."""
-        name = written.rpartition("/")[2].lower()
-        real_names = self._names.list_titles() if self._names else ()
-        known = sorted(each for each in {*self._pages, *real_names} if self.refer(each) in self._pages)
-        likely = get_close_matches(name, known, n=1, cutoff=0.8)
-        likely += [each for each in known if f"-{name}-" in f"-{each}-" or f"-{each}-" in f"-{name}-"]
-        likely += [each for each, pages in self._pages.items() if f"/{name}:" in str(pages[0].application.images)]
-        likely += get_close_matches(name, known, n=1)
-        if not likely:
-            return ""
-        shown = self.refer(likely[0])
-        question = f"Did you mean {form.format(shown)}?"
-        return f"{question} That's an alias. To see the name: kubefolio serve" if ALIAS.search(shown) else question
+    def is_public(self, written: str) -> bool:
+        """Return whether a name is known to be no unpublished application's."""
+        return bool(if_public(self.refer(written)) and (self.find_all(written) or self.is_wrong(written)))
 
+    def is_wrong(self, written: str, cluster: str = "") -> bool:
+        """Return whether no application has a name. Only a build that read all real names can tell."""
+        has_real_names = all(speller.cluster.has_real_names for speller in self._list_spellers(written, cluster))
+        return has_real_names and not self._is_known(written, cluster)
 
-def spell_choices(pages: Sequence[NamedPage]) -> str:
-    """Return the links that tell some namesakes apart."""
-    names = [f"{page.cluster}/{page.application.namespace}/{page.application.name}" for page in pages]
-    if len(set(names)) < len(names):
-        names = [f"{page.cluster}/{page.folder}" for page in pages]
-    return " or ".join(f"app:{name.lstrip('/')}" for name in names)
+    def _is_known(self, written: str, cluster: str) -> bool:
+        spellings = (speller.refer(written) for speller in self._list_spellers("", cluster))
+        return bool(self.find(written, cluster)) or is_hidden(*spellings)
+
+    def _list_spellers(self, written: str, cluster: str) -> list[Speller]:
+        """Return those of the clusters in which a name should be."""
+        spellers = self._edition.spellers
+        named = cluster or written.rpartition("/")[0].partition("/")[0]
+        return [spellers[named]] if named in spellers else list(spellers.values())
+
+    def judge(self, written: str, cluster: str = "", *, needs_one: bool = False) -> str:
+        """Return what's wrong with a name, or nothing. One that can't be judged is kept for `describe_unmatched`."""
+        pages = self.find(written, cluster)
+        if needs_one and len(pages) > 1:
+            return self.filter.explain_namesakes(written, map(self._spell_alone, pages))
+        spellers = self._list_spellers(written, cluster)
+        if self.is_wrong(written, cluster):
+            return self.filter.explain_unknown_application(written, *(speller.index for speller in spellers))
+        is_read = all(speller.index for speller in spellers)  # an unread source has its own warning
+        if is_read and not self._is_known(written, cluster):
+            self._unmatched.add(written)
+        return ""
+
+    def _spell_alone(self, page: NamedPage) -> str:
+        spelling = spell_alone(self._edition.spellers[page.cluster].index, page.application)
+        return f"{page.cluster}/{spelling}" if page.cluster else spelling
+
+    def describe_unmatched(self) -> Iterable[str]:
+        """Yield one line about the names that this build could neither find nor call wrong. They may be private."""
+        if not self._unmatched:
+            return
+        is_private = self._edition.names is None
+        which = ", ".join(sorted(self._unmatched)) if is_private or is_owners_terminal() else len(self._unmatched)
+        yield (
+            f"this data doesn't list some applications that your files name ({which}), so they're left out. "
+            f"Private ones need {KEY} and a current snapshot. To check the spelling, build from the cluster"
+        )

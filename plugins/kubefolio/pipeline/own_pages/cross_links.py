@@ -11,7 +11,7 @@ from markupsafe import Markup
 from kubefolio.core.language import use_language
 from kubefolio.core.page_text import blank_code, blank_todos
 from kubefolio.core.text import line_at
-from kubefolio.pipeline.own_pages.application_names import ApplicationNames, NamedPage, spell_choices
+from kubefolio.pipeline.own_pages.application_names import NamedPage
 from kubefolio.pipeline.own_pages.links import resolve_link, rewrite_html_links, rewrite_links
 from kubefolio.pipeline.own_pages.notes import Moved, Notes, name_note
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders
@@ -20,7 +20,6 @@ from kubefolio.pipeline.own_pages.page_macros import list_shown_applications
 from kubefolio.pipeline.own_pages.stories import SiteFile
 from kubefolio.pipeline.own_pages.written import read_title, split_front
 from kubefolio.pipeline.steps import MeasuredSite
-from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, NOTES, relative
 from kubefolio.rendering.components.masking import unmask
 from kubefolio.rendering.markdown_extension import Prose, folder_of
@@ -44,11 +43,13 @@ class CrossLinks:
         self._made = made
         self._moved = moved
         self._prose = prose
-        self.names = ApplicationNames(measured.edition, self._places.folder, measured.subject.name)
+        self.names = measured.open_names()
         self.notes = Notes(self._written, made, self.names, self._places, moved)
         self._notes_by_link = {link: note for note in self.notes.paths for link in (note, name_original(note))}
         self.doubts: list[str] = []
-        """Unknown names that may not be meant for us. On their own, they stop no build."""
+        """Unknown names that may not be meant for us, or that nothing shows. On their own, they stop no build."""
+        for problem in filter(None, map(self.names.judge, self._profile.everyday)):
+            self.doubts.append(f"portfolio.everyday: {problem}")
         self.about = defaultdict[str, list[SiteFile]](list)
         """The owner's pages about an application, by the path of the application's page."""
         for page in written:
@@ -75,26 +76,23 @@ class CrossLinks:
         is_project = path.startswith(self._profile.projects)
         for name in map(str, listed if isinstance(listed, list) else ()):
             yield from self.names.find(name) if is_project else self.names.find_all(name)
-            if self.names.is_wrong(name):
+            if problem := self.names.judge(name):
                 # Outside of projects, another plugin may own this key.
                 told = self._prose.warnings if is_project else self.doubts
                 place = self._locate(path, rf"(?ms)^applications.*?(?<![\w-]){re.escape(name)}")[0]
-                told.append(f"{place}: {self._describe_unknown(name)}")
+                told.append(f"{place}: {problem}")
         for name in list_shown_applications(text):
             yield from self.names.find(name)
         name = name_note(path)
-        if path.startswith(NOTES) and if_public(self.names.refer(name)):  # else the link would give an alias away
+        if path.startswith(NOTES) and self.names.is_public(name):  # else the link would give an alias away
             yield from self.names.find_all(name)
 
     def _locate(self, path: str, pattern: str) -> list[str]:
         """Return file and line of each match in a page; only the file if a macro or a snippet wrote the text."""
-        file = f"docs/{self._name_source(path)}"
+        source = self._name_source(path)
+        file = f"docs/{self.names.mask_path(source) if path in self.notes.paths else source}"
         text = blank_code(blank_todos(self._written[path].content_string)) if path in self._written else ""
         return [f"{file}:{line_at(text, match.end())}" for match in re.finditer(rf"{pattern}(?![\w-])", text)] or [file]
-
-    def _describe_unknown(self, name: str) -> str:
-        hint = self.names.suggest(name) or "Use a name from the Applications page"
-        return f"application '{name}' isn't in the cluster. {hint}"
 
     def render_list(self, path: str, address: str) -> Markup:
         """Return the links to the owner's pages about the application whose page has this path and address."""
@@ -143,11 +141,6 @@ class CrossLinks:
         pages = self.names.find(name)
         if len(pages) == 1:
             return pages[0].path if pages[0].path in self._made else None
-        if pages:
-            problem = f"several applications are called '{name}'. Write {spell_choices(pages)}"
-        elif self.names.is_wrong(name):
-            problem = self._describe_unknown(name)
-        else:
-            return None
-        self._prose.warnings += [f"{place}: {problem}" for place in self._locate(path, re.escape(target))]
+        if problem := self.names.judge(name, needs_one=True):
+            self._prose.warnings += [f"{place}: {problem}" for place in self._locate(path, re.escape(target))]
         return None

@@ -45,9 +45,8 @@ class Notes:
         for page in pages:
             if page not in self.by_page or page.endswith(f"/{names.refer(name_note(path))}/index.md"):
                 self.by_page[page] = path
-        if not pages and names.is_wrong(name):
-            hint = names.suggest(name, "{}.md") or "Rename it like its application's page, or remove it"
-            self.mistakes.append(f"docs/{path}: no application has this name, so the note isn't shown. {hint}")
+        if not pages and (problem := names.judge(name)):
+            self.mistakes.append(f"docs/{names.mask_path(path)}: {problem}")
 
     def find_page(self, path: str) -> str | None:
         """Return the page that shows a note; None if none does."""

@@ -24,7 +24,7 @@ def list_shown_applications(markdown: str) -> list[str]:
         return []
     names: list[str] = []
     for block in _BLOCK.finditer(" ".join(list_macros(blank_code(blank_todos(markdown))))):
-        options = {key: re.findall(r"[\w.-]+", value) for key, value in _ARGUMENT.findall(block["arguments"])}
+        options = {key: re.findall(r"[\w./-]+", value) for key, value in _ARGUMENT.findall(block["arguments"])}
         places = [options[key] for key in ("cluster", "namespace") if options.get(key)]
         shown = options.get("name" if block["kind"] == "application" else "application", [])
         names += map("/".join, product(*places, shown))

@@ -15,7 +15,8 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.reference import LISTINGS
-from kubefolio.pipeline.steps import MeasuredSite, refer
+from kubefolio.pipeline.own_pages.application_names import ApplicationNames
+from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.aliases import if_public, is_hidden
 from kubefolio.rendering.components.encode import fill
 from kubefolio.rendering.pages.base import World, world_of
@@ -33,8 +34,9 @@ _Warn = Callable[[str], None]
 class ReferenceBlocks:
     """Renders those blocks for one build. A name that the cluster lacks is a warning, so a renaming freezes no site."""
 
-    def __init__(self, measured: MeasuredSite, advise: _Warn) -> None:
+    def __init__(self, measured: MeasuredSite, advise: _Warn, names: ApplicationNames | None = None) -> None:
         self._measured = measured
+        self._names = names or measured.open_names()
         self._advise = advise
 
     @cached_property
@@ -65,9 +67,8 @@ class ReferenceBlocks:
         with use_language(world.site.language):
             if names and isinstance(world.applications, Missing):
                 return frame_tables((), [tr("The applications couldn't be read.")])
-            names = self._resolve("application", names, world.by_name, warn)
-            namespaces = self._resolve("namespace", namespaces, _list_namespaces(world) if namespaces else (), warn)
-            chosen = [application for name in names for application in world.by_name.get(name, ())]
+            chosen = self._find_applications(world, names, warn)
+            namespaces = [self._find_namespace(world, namespace, warn) for namespace in namespaces]
             if is_list:
                 return _render_list(
                     world, block, page, chosen if names else None, namespaces=namespaces, columns=columns
@@ -83,20 +84,29 @@ class ReferenceBlocks:
         if cluster:
             _check_known("cluster", [cluster], self._worlds)
             return self._worlds[cluster]
-        names = [refer(self._measured.edition, name) for name in applications]
-        worlds = list(self._worlds.values())
-        return next((world for world in worlds if any(name in world.by_name for name in names)), worlds[0])
+        homes = {page.cluster for name in applications for page in self._names.find(name)}
+        first = next((name for name in self._worlds if name in homes), self._measured.subject.name)
+        return self._worlds[first]
 
-    def _resolve(self, kind: str, written: Sequence[str], known: Collection[str], warn: _Warn) -> list[str]:
-        """Return names as this edition has them, and warn of each that's neither known nor hidden."""
-        names = list(written)
-        if public := self._measured.edition.names:
-            names = list(map(public.refer if kind == "application" else public.refer_exactly, written))
-        for as_written, name in zip(written, names, strict=True):
-            if known and name not in known and not is_hidden(name):
-                problem = suggest(kind, as_written, filter(if_public, known))
-                warn(problem if problem.endswith("?") else f"{problem}. Correct it, or remove the block")
-        return names
+    def _find_applications(self, world: World, names: Sequence[str], warn: _Warn) -> list[Application]:
+        """Return a cluster's applications with these names, and warn of each name that's wrong."""
+        speller = self._measured.edition.spellers[world.site.cluster]
+        chosen: list[Application] = []
+        for name in names:
+            chosen += world.by_name.get(speller.refer(name), ())
+            if problem := self._names.judge(name, world.site.cluster):
+                warn(problem)
+        return chosen
+
+    def _find_namespace(self, world: World, written: str, warn: _Warn) -> str:
+        """Return a namespace as this edition has it, and warn if it's neither known nor hidden."""
+        speller = self._measured.edition.spellers[world.site.cluster]
+        known = _list_namespaces(world)
+        namespace = speller.refer_to_namespace(written, known)
+        if known and speller.cluster.has_real_names and namespace not in known and not is_hidden(namespace):
+            problem = suggest("namespace", self._names.filter.mask(written), filter(if_public, known))
+            warn(problem if problem.endswith("?") else f"{problem}. Correct it, or remove the block")
+        return namespace
 
 
 def _split(option: object) -> list[str]:

@@ -51,7 +51,8 @@ def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: 
         if name.cluster in ("", cluster):
             shown = name._replace(application=name.application and catalogue.refer(name.application))
             chosen.add(shown.in_cluster)
-            recovered.update([shown.application] if name.id.startswith(_RECOVERY) else ())
+            if name.id.startswith(_RECOVERY):  # the record only has the namespace of a namesake
+                recovered.update((shown.application, shown.application.rpartition("/")[2]))
 
     @cache
     def is_public(group: str, key: str) -> bool:

@@ -36,6 +36,7 @@ from kubefolio.pipeline.recording.public_history import (
     may_be_committed,
 )
 from kubefolio.pipeline.rules import judge_sources, list_blockers
+from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.privacy.key_check import describe_changed_key
 
 
@@ -112,7 +113,8 @@ def record_state(
     cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, config_file: Path
 ) -> None:
     """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
-    catalogue = edition.adapt(catalogue)
+    name = next(iter(settings.cluster_names), "")  # `snapshot` reads one of several clusters as if it were the only one
+    catalogue = replace(edition.adapt(catalogue), refer=Speller(replace(cluster, name=name), edition.names).refer)
     is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
     path = Path(settings.history)
     had_conflict = is_in_conflict(path)

@@ -1,10 +1,10 @@
 """Look up the names in the `applications` option, before redaction replaces them."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
+from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import Correction, StatedApplications
@@ -12,13 +12,18 @@ from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application, applications
 from kubefolio.pipeline.callbacks import Fault, Warn, ignore
 from kubefolio.pipeline.stated.name_filter import NO_NAMES, NameFilter
+from kubefolio.pipeline.stated.stated_names import StatedNames, has_real_names
 from kubefolio.privacy.aliases import ALIAS
 
 _Place = tuple[str, str]
 
 
 def state_applications(
-    facts: FactSet, stated: StatedApplications, warn: Warn = ignore, name_filter: NameFilter = NO_NAMES
+    facts: FactSet,
+    stated: StatedApplications,
+    warn: Warn = ignore,
+    name_filter: NameFilter = NO_NAMES,
+    clusters: Sequence[str] = (),
 ) -> FactSet:
     """Return the facts with the owner's corrections. A public snapshot keeps those whose names have aliases."""
     if stated == StatedApplications():
@@ -28,8 +33,11 @@ def state_applications(
     if isinstance(known, Missing):
         return replace(facts, splits=stated.splits)
     aliased = [correction for correction in facts.corrections if ALIAS.search(repr(correction))]
-    may_be_aliased = aliased or any(ALIAS.search("/".join(_place(application))) for application in known)
-    corrector = _Corrector(known, ignore, NO_NAMES) if may_be_aliased else _Corrector(known, warn, name_filter)
+    if aliased or any(ALIAS.search("/".join(_place(application))) for application in known):
+        warn = ignore  # an entry may name a workload or an image that has an alias
+        name_filter = NO_NAMES
+    names = StatedNames(known, name_filter, clusters, is_complete=has_real_names(facts))
+    corrector = _Corrector(known, names, warn, name_filter)
     for name, parts in stated.split.items():
         corrector.check_split(name, parts)
     for name, new_name in stated.rename.items():
@@ -49,36 +57,26 @@ def _place(application: Application) -> _Place:
 class _Corrector:
     """Collects corrections, and warns of those that can't apply."""
 
-    def __init__(self, known: Sequence[Application], warn: Warn, name_filter: NameFilter) -> None:
+    def __init__(self, known: Sequence[Application], names: StatedNames, warn: Warn, name_filter: NameFilter) -> None:
         self.corrections: dict[_Place, Correction] = {}
         self._known = known
         self._send = warn
         self._name_filter = name_filter
-        self._named = defaultdict[str, list[Application]](list)
-        self._successors = defaultdict[str, list[Application]](list)
+        self._names = names
+        self._taken = set(map(_place, known))
         self._merged_into: dict[Application, Application] = {}
-        self._copies = defaultdict[_Place, list[Application]](list)
-        former_names = {name for application in known for name in application.former_names}
-        for application in known:
-            copies = self._copies[_place(application)]
-            is_copy = bool(copies) and copies[0].environments != application.environments
-            first = copies[0] if is_copy else application  # it stands for those in other environments
-            copies.append(application)
-            if not is_copy:
-                self._named[application.name].append(application)
-                self._named["/".join(_place(application))].append(application)
-            placed = [f"{application.namespace}/{name}" for name in application.abbreviations]
-            short_names = [name for name in (*application.abbreviations, *placed) if name not in former_names]
-            for name in (*application.former_names, *short_names):
-                if first not in self._successors[name]:
-                    self._successors[name].append(first)
 
     def _find(self, name: str, option: str, key: str = "") -> Application | None:
-        matches = self._named.get(name) or self._successors.get(name, [])
-        if len(matches) == 1:
-            return self._merged_into.get(matches[0], matches[0])
-        self._warn(option, key, self._name_filter.explain_places(name, map(_place, matches), map(_place, self._known)))
-        return None
+        try:
+            meant = [each for each in self._names.find(name) if isinstance(each, Application)]
+        except SettingsError as error:
+            self._warn(option, key, str(error))
+            return None
+        return self._merged_into.get(meant[0], meant[0]) if meant else None
+
+    def _list_copies(self, application: Application) -> list[Application]:
+        """Return an application in each of its environments."""
+        return [other for other in self._known if _place(other) == _place(application)]
 
     def _warn(self, option: str, key: str, problem: str) -> None:
         self._send(Fault(f"applications.{self._name_filter.locate(option, key)}: {problem}"))
@@ -98,7 +96,7 @@ class _Corrector:
 
     def check_split(self, name: str, parts: Sequence[str]) -> None:
         """Warn of parts that haven't become applications."""
-        done = {part.name for part in self._successors.get(name.rpartition("/")[2], ())}
+        done = {part.name for part in self._known if name.rpartition("/")[2] in part.former_names}
         lacking = [part for part in parts if part not in done]
         if lacking and (whole := self._find(name, "split")):
             names: list[str] = [workload.name for workload in whole.workloads]
@@ -112,11 +110,12 @@ class _Corrector:
         application = self._find(name, "rename")
         if application is None or application.name == new_name:
             return
-        if any(other.namespace == application.namespace for other in self._named.get(new_name, ())):
+        if (application.namespace, new_name) in self._taken:
             self._warn("rename", name, f"another application is called '{self._name_filter.mask(new_name)}'. Use merge")
             return
         self._change(application, name=new_name)
-        self._named[new_name].append(application)
+        self._taken.add((application.namespace, new_name))
+        self._names.add(application, new_name)
 
     def merge(self, name: str, others: Sequence[str]) -> None:
         """Make other applications, with what was merged into them, a part of one."""
@@ -135,7 +134,7 @@ class _Corrector:
             return
         images: dict[str, str] = {}
         for part in (application, *self._list_merged(application)):
-            for copy in self._copies[_place(part)]:
+            for copy in self._list_copies(part):
                 images |= {parse_image(image).repository: image for image in copy.images}
         for repository, image in images.items():
             if f"/{repository}".endswith(f"/{parse_image(wanted).repository}"):

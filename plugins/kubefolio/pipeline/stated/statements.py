@@ -22,9 +22,14 @@ def add_statements(
     name_filter: NameFilter = NO_NAMES,
 ) -> FactSet:
     """Return the facts with all statements. Old facts may lack what those name; unattended, that only warns."""
-    facts = state_applications(facts, stated.applications, warn, name_filter)
+    facts = state_applications(facts, stated.applications, warn, name_filter, stated.cluster_names)
     facts = state_exposure(facts, stated.exposure)
     facts = state_backups(facts, stated.backups)
     return state_dependencies(
-        facts, stated.dependencies, may_be_old=may_be_old, warn=warn if is_unattended else None, name_filter=name_filter
+        facts,
+        stated.dependencies,
+        may_be_old=may_be_old,
+        warn=warn if is_unattended else None,
+        name_filter=name_filter,
+        clusters=stated.cluster_names,
     )

@@ -1,28 +1,129 @@
-"""The real names by which the owner's pages may refer to applications."""
+"""Translate the real names in the owner's files into those of the public edition.
 
-from collections import defaultdict
+Public facts have no private name, so redaction records what each such spelling became, as a pair of keyed hashes.
+Every public build reads those pairs, whether its facts come from the cluster or from a snapshot, so all agree.
+Without the alias key, the pairs say nothing.
+"""
 
+from collections.abc import Callable, Collection, Iterator
+from functools import cached_property
+
+from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.fleet import Cluster
+from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
+from kubefolio.model.lookup import Index, index_by_name, index_listed, is_short, list_readings, spell_alone, spell_out
+from kubefolio.privacy.aliases import is_hidden
+from kubefolio.privacy.applications.belongings import list_applications
+from kubefolio.privacy.names import Names
+
+_Show = Callable[[str], str]
+_NAMESPACE = "{}/"
+"""How a namespace is recorded."""
+_SHARED = "{}?"
+"""Recorded for a published application's short name that an unpublished one has too."""
 
 
-class Spellings:
-    """The full and short names of the applications in all clusters."""
+def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[str, str], ...]:
+    """Return the pairs of hashes for facts that are being redacted, and tell `names` what each spelling became."""
+    pairs = dict(facts.spellings)
+    for spelling, shown in _list_translations(facts, show):
+        names.spellings[spelling] = shown or _conceal(names, spelling)
+        pairs[_hash(names, spelling)] = _hash(names, shown)
+    return tuple(sorted(pairs.items()))
 
-    def __init__(self) -> None:
-        self.full_names = defaultdict[str, set[str]](set)
-        """The full names for which each name or abbreviation can stand."""
-        self.of_published: set[str] = set()
-        """The full names of the published applications."""
-        self.of_unpublished: set[str] = set()
-        """All full and short names of the applications that are hidden or have an alias."""
 
-    def add(self, application: Application, *, is_published: bool) -> None:
-        """Note an application's names."""
-        for name in application.abbreviations:
-            self.full_names[name].add(application.name)
-        for name in (application.name, *application.former_names):
-            self.full_names[name].add(name)
-        if is_published:
-            self.of_published.add(application.name)
-        else:
-            self.of_unpublished.update((application.name, *application.abbreviations))
+def _list_translations(facts: FactSet, show: _Show) -> Iterator[tuple[str, str]]:
+    """Yield real spellings with their public ones, which are empty for what's hidden."""
+    known = [application for application in list_applications([facts]) if not application.is_hidden]
+    known = [each for each in known if "/" not in f"{each.namespace}{each.name}"]  # no spelling can have such a name
+    hidden = {each for each in known if is_hidden(*map(show, (each.namespace, each.name, *each.former_names)))}
+    published = {each for each in known if each not in hidden and show(each.name) == each.name}
+    index = index_by_name(known)
+    for spelling, meant in index.items():
+        shown = "" if hidden.issuperset(meant) else _translate(index, spelling, published, show)
+        if shown != spelling:
+            yield spelling, shown
+        if is_short(spelling, meant[0]) and 0 < len(published.intersection(meant)) < len(meant):
+            yield _SHARED.format(spelling), ""
+    namespaces = {namespace.name for namespace in seen(facts.namespaces)} | {each.namespace for each in known}
+    of_hidden = {application.namespace for application in hidden}
+    for namespace in namespaces:
+        if show(namespace) != namespace or namespace in of_hidden:
+            yield _NAMESPACE.format(namespace), _NAMESPACE.format(show(namespace))
+
+
+def _translate(index: Index, spelling: str, published: set[Application], show: _Show) -> str:
+    """Return the public form of a spelling, or nothing if it could mean one unpublished application or another."""
+    meant = index[spelling]
+    namespace, slash, name = spelling.rpartition("/")
+    if is_short(spelling, meant[0]):
+        # An application with an alias has no short name, and unpublished ones have no say in those of others.
+        full_names = {application.name for application in published.intersection(meant) or meant}
+        if len(full_names) == 1:
+            name = show(full_names.pop())
+        elif published.isdisjoint(meant):
+            return ""
+    elif name in (meant[0].name, *meant[0].former_names):
+        name = show(name)
+    elif (placed := spell_alone(index, meant[0])).rpartition("/")[2] != name:  # a folder may change with the edition
+        return _translate(index, placed, published, show)
+    elif meant[0] not in published:
+        return ""
+    return f"{show(namespace)}{slash}{name}"
+
+
+def _hash(names: Names, spelling: str) -> str:
+    """Return a keyed hash that has nothing to do with the alias of the same name."""
+    return names.code(f"spelling:{spelling}").removeprefix("name-")
+
+
+def _conceal(names: Names, spelling: str) -> str:
+    """Return the alias that a name has when it's hidden, which no listed application has."""
+    return names.alias_of(spelling.rpartition("/")[2]).replace("name-", "hidden-")
+
+
+class Speller:
+    """Says how one cluster's facts spell what the owner wrote."""
+
+    def __init__(self, cluster: Cluster, names: Names | None) -> None:
+        """Take a cluster as an edition has it. The private edition has no `names`."""
+        self.cluster = cluster
+        self._names = names
+        self._recorded = dict(cluster.facts.spellings)
+
+    @cached_property
+    def index(self) -> Index:
+        """The listed applications by spelling; empty if they weren't read."""
+        index = attempt(lambda: index_listed(self.cluster.facts))
+        return {} if isinstance(index, Missing) else index
+
+    @cached_property
+    def _by_hash(self) -> dict[str, str]:
+        return {_hash(self._names, spelling): spelling for spelling in self.index} if self._names else {}
+
+    def refer(self, written: str, *, withholds_shared: bool = False) -> str:
+        """Return a key of `index`; a hidden alias if only hidden applications are meant; or else what was written.
+
+        `withholds_shared` is for the owner's words about an application, which must not go to its published namesake.
+        """
+        for spelling in list_readings(written, self.cluster.name):
+            if names := self._names:
+                if withholds_shared and _hash(names, _SHARED.format(spelling)) in self._recorded:
+                    return _conceal(names, spelling)
+                if target := self._recorded.get(_hash(names, spelling)):
+                    return self._by_hash.get(target) or _conceal(names, spelling)
+            if spelling in self.index:
+                return spell_out(self.index, spelling)
+        return written
+
+    def refer_to_namespace(self, written: str, known: Collection[str]) -> str:
+        """Return the one of the known namespaces that's meant; a hidden alias; or else what was written."""
+        if not self._names or written in known:
+            return written
+        target = self._recorded.get(_hash(self._names, _NAMESPACE.format(written)))
+        if not target:
+            return self._names.refer_exactly(written)
+        meant = (namespace for namespace in known if _hash(self._names, _NAMESPACE.format(namespace)) == target)
+        return next(meant, _conceal(self._names, written))

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
-from collections import Counter
 from functools import lru_cache
 from html import escape, unescape
 from posixpath import normpath
@@ -12,10 +10,7 @@ from typing import Literal, get_args
 
 from kubefolio.core.frozen import frozen
 from kubefolio.model.applications import Application
-
-_SAFE = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
-_OURS = re.compile(r".*-[0-9a-f]{8}")
-"""The format of `_unique`: a name that already looks like this could be another application's URL."""
+from kubefolio.model.lookup import can_be_folder, hash_folder, name_folders
 
 ARCHITECTURE = "architecture/"
 APPLICATIONS = "applications/"
@@ -136,28 +131,13 @@ def relative(source: str, target: str) -> str:
 
 def application_pages(applications: tuple[Application, ...]) -> dict[Application, str]:
     """Return the URL of each application's page: its name, made unique if several have the same."""
-    first_copies = {application.key: application for application in reversed(applications)}
-    names = Counter(application.name for application in first_copies.values())
-    pages = {}
-    for listed in applications:
-        clear = names[listed.name] == 1 and _SAFE.fullmatch(listed.name) and not _OURS.fullmatch(listed.name)
-        if first_copies[listed.key] is listed:
-            pages[listed] = f"{APPLICATIONS}{listed.name}/" if clear else namesake_page(listed.key)
-        else:
-            pages[listed] = namesake_page((*listed.environments, *listed.key))
-    return pages
+    return {application: f"{APPLICATIONS}{folder}/" for application, folder in name_folders(applications).items()}
 
 
 def namesake_page(identity: tuple[str, ...]) -> str:
     """Return the URL of an application whose name isn't enough."""
-    return f"{APPLICATIONS}{_unique('/'.join(identity))}/"
+    return f"{APPLICATIONS}{hash_folder(*identity)}/"
 
 
 def team_page(team: str) -> str:
-    return f"{TEAMS}{team if _SAFE.fullmatch(team) and not _OURS.fullmatch(team) else _unique(team)}/"
-
-
-def _unique(identity: str) -> str:
-    """Return a folder name for any text: safe in a URL, and unique through a hash."""
-    words = re.sub(r"[^a-z0-9]+", "-", identity.lower()).strip("-")[:48].strip("-")
-    return f"{words}-{hashlib.sha256(identity.encode()).hexdigest()[:8]}"
+    return f"{TEAMS}{team if can_be_folder(team) else hash_folder(team)}/"

@@ -9,7 +9,6 @@ from dataclasses import replace
 from functools import partial
 
 from kubefolio.core.language import format_number, tr, trn
-from kubefolio.core.spelling import suggest
 from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.gaps import check_complete
@@ -48,23 +47,12 @@ def draw_diagram(world: World, view: str = "ways", names: Collection[str] = ()) 
     running = find_software(world)
     if view == "stack":
         return _draw_stack(world, running)
-    chosen = list(dict.fromkeys(application for name in names for application in world.by_name.get(name, ())))
+    chosen = list(dict.fromkeys(each for name in names for home, each in world.find(name) if home is world))
     if chosen:
         return _fit(partial(_draw_chosen, world, chosen, running))
     if names:
         raise NotReadError(_NONE_FOUND)
     return _fit(partial(_draw_ways, world, running))
-
-
-def list_unknown_names(world: World, names: Iterable[str]) -> Iterator[str]:
-    """Yield a message for each name that no application has in this edition."""
-    if isinstance(world.applications, Missing):
-        return
-    known = list(filter(if_public, world.by_name))
-    for name in names:
-        if name not in world.by_name:
-            problem = suggest("application", name, known)
-            yield problem if problem.endswith("?") else f"{problem}. Correct it, or publish it: kubefolio review --all"
 
 
 def _fit(draw: Callable[[int], Diagram]) -> Diagram:

@@ -33,6 +33,7 @@ from kubefolio.model.data.storage import Storage
 from kubefolio.model.dependencies import Dependencies, Dependency, find_dependencies
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.grouping.short_names import shorten_recorded
+from kubefolio.model.lookup import find_named, index_listed
 from kubefolio.model.ownership import Key
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods_with_runs
@@ -72,6 +73,8 @@ class World:
     """Folder of the pages about these facts, like `clusters/home/`."""
     is_handwritten: bool = False
     """Whether it's for the owner's pages, which may name any measure."""
+    others: tuple[World, ...] = ()
+    """The site's other clusters, whose applications the owner's pages may name too."""
     _audited: FactSet = field(init=False, repr=False)
 
     def __post_init__(self) -> None:
@@ -189,12 +192,14 @@ class World:
 
     @cached_property
     def by_name(self) -> Mapping[str, list[Application]]:
-        """Applications by all names that the owner may write. A full name wins over another one's abbreviation."""
-        named: dict[str, list[Application]] = {}
-        for application in self._visible:
-            for name in application.abbreviations:
-                named.setdefault(name, []).append(application)
-        return {**named, **self.by_full_name}
+        """Applications by all spellings that the owner may write."""
+        return {} if isinstance(self.applications, Missing) else index_listed(self.facts)
+
+    def find(self, spelling: str) -> list[tuple[World, Application]]:
+        """Return the applications that the owner names, each with its cluster: this one, or else the others."""
+        if own := find_named(self.by_name, spelling, self.site.cluster):
+            return [(self, application) for application in own]
+        return [found for other in self.others for found in other.find(spelling)]
 
     def shorten(self, name: str) -> str:
         """Return what pages call the application with this full name, even if only the history knows it."""

@@ -43,7 +43,7 @@ from kubefolio.rendering.portfolio.home import (
 from kubefolio.rendering.portfolio.incident_charts import draw_bars
 from kubefolio.rendering.portfolio.incidents import Incident, say_day
 from kubefolio.rendering.portfolio.profile import Profile
-from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, Project, list_unknown, read_status
+from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, Project, read_status
 from kubefolio.rendering.portfolio.skills import Entry, list_outcomes, list_skills
 from kubefolio.rendering.portfolio.track_record import build_chart
 from kubefolio.rendering.portfolio.written import join_texts, read_heading, split_texts
@@ -197,11 +197,12 @@ class Portfolio:
         except ValueError as error:
             raise PageError(str(error)) from error
         is_section = self.find_front(self.current_file).get("prose") is False
+        world = next((home for name in applications for home, _ in self.world.find(name)), self.world)
         with use_language(self.world.site.language):
-            diagram = attempt(lambda: draw_diagram(self.world, view, applications))
+            diagram = attempt(lambda: draw_diagram(world, view, applications))
             if isinstance(diagram, Missing):
                 return self._render("diagram", is_section=is_section, unread=tr_known(diagram.missing))
-            figure = write_html(diagram, self.world, page)
+            figure = write_html(diagram, world, page)
             return self._render("diagram", is_section=is_section, unread="", figure=figure)
 
     def _render_entries(self, heading: str, entries: tuple[Entry, ...]) -> Markup:
@@ -309,13 +310,6 @@ class Portfolio:
         code = draw_code(f"{self.site_url}{evidence}") if self.site_url and evidence else ""
         parts = {"profile": self.profile, "name": self.name, "sheet": sheet, "photo": photo}
         return self._render("cv", **parts, site=self.site_url, code=code, evidence=relative(page, EVIDENCE))
-
-    def problems(self) -> tuple[str, ...]:
-        """Return a line for each outdated option, and for each application that isn't in the cluster."""
-        unknown = (
-            f"docs/{project.file}: {line}" for project in self.projects for line in list_unknown(self.world, project)
-        )
-        return (*self.profile.problems(self.today), *unknown)
 
     def _render(self, template: str, **context: object) -> Markup:
         """Return a block's HTML without empty lines, since Markdown would end it there."""

@@ -224,8 +224,8 @@ def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
     running = []
     if profile.everyday:
         for name, words in profile.everyday.items():
-            if name in world.by_name:
-                running.append(_running(world, world.by_name[name][-1], words))
+            if found := world.find(name):
+                running.append(_running(*found[-1], words))
     else:
         for application in sorted(world.conditions, key=lambda application: bool(ALIASED.search(application.name))):
             if find_group(application) == "people" and not is_switched_off(application):

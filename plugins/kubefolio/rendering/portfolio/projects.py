@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import difflib
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any, TypeVar
 
@@ -159,20 +158,10 @@ def read_status(world: World, project: Project, page: str) -> Status:
     names = project.front.applications
     if names and isinstance(world.applications, Missing):
         return Status(world.applications)
+    homes = {application: home for name in names for home, application in world.find(name)}
     parts = []
-    for name in names:
-        for application in world.by_name.get(name, ()):
-            link = relative(page, world.application_pages[application])
-            state = world.conditions[application].state
-            parts.append(Part(application.short_name, link, state, label_version(application)))
+    for application, home in homes.items():
+        link = relative(page, home.application_pages[application])
+        state = home.conditions[application].state
+        parts.append(Part(application.short_name, link, state, label_version(application)))
     return Status(tuple(parts))
-
-
-def list_unknown(world: World, project: Project) -> Iterator[str]:
-    """Yield a line for each application of a project that isn't in the cluster, with the closest known name."""
-    if isinstance(world.applications, Missing):
-        return
-    for name in project.front.applications:
-        if name not in world.by_name:
-            close = difflib.get_close_matches(name, world.by_name, n=1)
-            yield f"application '{name}' isn't in the cluster" + (f". Did you mean '{close[0]}'?" if close else "")
