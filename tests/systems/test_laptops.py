@@ -64,6 +64,12 @@ def need(*folders):
         pytest.skip(f"needs root, and {', '.join(folders)} in {CACHE}")
 
 
+def list_offline_variables(wheels):
+    """Return the variables with which pip and uv install only from a folder."""
+    sources = [f"{tool}_FIND_LINKS={wheels}" for tool in ("PIP", "UV")]
+    return [*sources, "PIP_NO_INDEX=1", "PIP_CONFIG_FILE=/dev/null", "UV_OFFLINE=1", "UV_NO_CONFIG=1"]
+
+
 @pytest.fixture(scope="module")
 def windows(tmp_path_factory):
     """Return Wine, with kubefolio from a clone that has the settings of Git for Windows."""
@@ -96,8 +102,7 @@ def newest():
         run("git", "clone", "--no-hardlinks", ROOT, home / "clone")
         run("chown", "--recursive", USER, home)
         path = f"PATH={home}/python-3.9/bin:{home}/python-3.15/bin:/usr/bin:/bin"
-        offline = [f"{tool}_FIND_LINKS={home}/wheels-3.15" for tool in ("PIP", "UV")]
-        offline += ["PIP_NO_INDEX=1", "PIP_CONFIG_FILE=/dev/null", "UV_OFFLINE=1", "UV_NO_CONFIG=1"]
+        offline = list_offline_variables(home / "wheels-3.15")
         user = ("setpriv", "--reuid", USER, "--regid", USER, "--clear-groups")
         shell = (*user, "env", "--ignore-environment", f"HOME={home}", "LANG=C", "TERM=xterm", path, *offline)
         laptop = Laptop(home, shell, (home / "clone/.venv/bin/python",))
