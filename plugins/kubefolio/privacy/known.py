@@ -318,14 +318,25 @@ def spellings(known: KnownValue) -> Iterator[bytes]:
         address = ipaddress.ip_address(value)
     except ValueError:
         return
-    yield address.exploded.encode()
-    yield address.compressed.encode()
-    if address.version == 4:  # noqa: PLR2004
-        octets = value.split(".")
-        yield "-".join(octets).encode()
-        yield (".".join(reversed(octets)) + ".in-addr").encode()
+    if isinstance(address, ipaddress.IPv6Address):
+        yield from map(str.encode, _spell_ipv6(address))
+        return
+    octets = value.split(".")
+    yield "-".join(octets).encode()
+    yield (".".join(reversed(octets)) + ".in-addr").encode()
+
+
+def _spell_ipv6(address: ipaddress.IPv6Address) -> Iterator[str]:
+    """Yield the long and short forms of an address. `ipaddress` writes zones and mapped IPv4 differently by version."""
+    padded = address.packed.hex(":", 2)
+    groups = [f"{int(group, 16):x}" for group in padded.split(":")]
+    yield padded
+    yield ":".join(groups)
+    if address.ipv4_mapped:
+        yield f"::ffff:{address.ipv4_mapped}"
+        yield f"::ffff:{groups[-2]}:{groups[-1]}"
     else:
-        yield ":".join(f"{int(group, 16):x}" for group in address.exploded.split(":")).encode()
+        yield ipaddress.IPv6Address(padded).compressed
 
 
 def base64_forms(value: bytes) -> Iterator[bytes]:
