@@ -53,6 +53,7 @@ def test_times_are_converted_to_utc(text):
     ("text", "advice"),
     [
         ("25:10", "isn't a time"),
+        ("2026-11-08 24:00", "isn't a time"),
         ("3:10 CST", "unknown time zone"),
         ("2026-10-25 02:30 Europe/Madrid", "the clocks changed"),
         ("08/11/2026 03:10", "2026-08-11 or 2026-11-08"),

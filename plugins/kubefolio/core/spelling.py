@@ -93,7 +93,7 @@ def read_date(text: str) -> date:
     """Parse `2027-03-01`, `1.3.2027`, `25/12/2027`, or a date with an English or Spanish month."""
     dates = set()
     with suppress(ValueError):
-        return datetime.fromisoformat(text).date()
+        return _read_iso(text).date()
     for year, month, day in _list_readings(tidy(text).lower()):
         with suppress(ValueError):
             dates.add(date(int(year), int(month), int(day)))
@@ -102,6 +102,13 @@ def read_date(text: str) -> date:
     if not dates:
         raise ValueError(f"'{text[:40]}' isn't a date. Write it as in 2027-03-01")
     return dates.pop()
+
+
+def _read_iso(text: str) -> datetime:
+    """Parse ISO 8601 without the hour 24, which only Python 3.14 and later accept."""
+    if re.search(r"\d[Tt ]24", text):
+        raise ValueError(text)
+    return datetime.fromisoformat(text)
 
 
 def _list_readings(text: str) -> list[tuple[str, str, str]]:
@@ -131,7 +138,7 @@ def _find_month(word: str) -> str:
 def read_time(text: str, day: date) -> datetime:
     """Return a time in UTC. Without a date it's on `day`, and without a zone it's in UTC."""
     with suppress(ValueError, OverflowError):
-        moment = datetime.fromisoformat(text)
+        moment = _read_iso(text)
         return moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC)
     problem = f"'{text[:60]}' isn't a time. Write it as in {day} 03:10"
     match = _TIME.fullmatch(tidy(text))

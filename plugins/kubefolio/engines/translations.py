@@ -6,9 +6,9 @@ its title, and some pages, such as a blog's categories, are only in one language
 
 from __future__ import annotations
 
-import gzip
 import html
 import re
+import zlib
 from collections.abc import Mapping, Sequence
 from functools import partial
 from itertools import permutations
@@ -59,4 +59,4 @@ def _write(file: Path, content: bytes) -> None:
     """Write a file, and the packed copy that MkDocs makes of a sitemap."""
     file.write_bytes(content)
     if (packed := file.with_name(f"{file.name}.gz")).exists():
-        packed.write_bytes(gzip.compress(content, mtime=0))
+        packed.write_bytes(zlib.compress(content, 9, wbits=31))  # `gzip` writes another header from Python 3.13
