@@ -1,11 +1,32 @@
 """Every Python that kubefolio accepts gives the same result."""
 
 import ast
+import math
 import re
+import subprocess
+import sys
 
 import pytest
 
-from tests.installing import ROOT
+from kubefolio.core.arithmetic import exact_sum
+from kubefolio.measures.expression import parse_expression
+from kubefolio.pipeline.read import read_example
+from tests.compat.sites import ALIAS_KEY, copy_site
+from tests.installing import ROOT, UV, run
+from tests.real.servers.programs import find_program
+
+NOTES = """# Notes
+
+I run three machines.
+TODO: move the key from under the flowerpot.
+
+- Nightly backups
+- TODO: test a restore
+- A battery for thunderstorms
+
+> A quote
+TODO: oil the hinges.
+"""
 
 POSSESSIVE = r"(?:[*+?]|\{[\d,]+\})\+"
 POSSESSIVE_GROUP = re.compile(rf"(?:^|(?<!\()\)){POSSESSIVE}(?![*+?])")
@@ -49,3 +70,50 @@ def test_no_pattern_has_a_possessive_group():
     for file in list_sources():
         found += [f"{file}:{line}" for line in find_possessive_groups(file.read_text("utf-8"))]
     assert found == [], "write (?>(?:…)*) instead of (?:…)*+"
+
+
+@pytest.mark.parametrize(
+    ("numbers", "total"),
+    [([0.1] * 10, "1.0"), ([1e16, 1, -1e16], "1.0"), ([1, 2], "3"), ([], "0"), ([math.inf, -math.inf], "nan")],
+)
+def test_a_sum_is_rounded_once_and_keeps_its_type(numbers, total):
+    assert repr(exact_sum(iter(numbers))) == total
+
+
+@pytest.mark.parametrize(("function", "value"), [("sum", 1.0), ("avg", 0.1)])
+def test_the_sums_of_an_expression_are_rounded_once(function, value):
+    evaluate = parse_expression(f"{function}(not_null(`{[0.1] * 10}`, nodes[].capacity.cpu_cores))")
+    assert evaluate(read_example()) == value
+
+
+def install_on_system_python(wheel, environment):
+    """Return the Python of a new environment, which has Debian's Python with kubefolio."""
+    system = find_program("/usr/bin/python3")
+    if subprocess.run([system, "-c", "import tomllib"], capture_output=True, check=False).returncode:
+        pytest.skip(f"{system} is older than 3.11")
+    run(*UV, "venv", "--python", system, environment)
+    run(*UV, "pip", "install", "--python", environment, "--require-hashes", "-r", ROOT / "requirements/site.txt")
+    run(*UV, "pip", "install", "--python", environment, "--no-deps", wheel)
+    return environment / "bin/python"
+
+
+def build_site(python, folder):
+    """Return the files of a site with aliases and notes, built with an empty cache."""
+    source = copy_site("1.6.0", folder)
+    (source / "docs/projects/notes.md").write_text(NOTES)
+    variables = {"KUBEFOLIO_ALIAS_KEY": ALIAS_KEY, "XDG_CACHE_HOME": str(folder), "SOURCE_DATE_EPOCH": "1795348800"}
+    run(python, "-m", "kubefolio", "build", "-C", source, **variables)
+    site = source / "site"
+    return {file.relative_to(site).as_posix(): file.read_bytes() for file in site.rglob("*") if file.is_file()}
+
+
+@pytest.mark.slow
+def test_debians_python_builds_the_same_bytes(wheel, tmp_path):
+    debians = build_site(install_on_system_python(wheel, tmp_path / "venv"), tmp_path / "debians")
+    ours = build_site(sys.executable, tmp_path / "ours")
+    assert [name for name in sorted(debians | ours) if debians.get(name) != ours.get(name)] == []
+    notes = debians["projects/notes/index.html"]
+    assert b"thunderstorms" in notes
+    assert b"TODO" not in notes
+    assert b"Private application 1" in debians["applications/index.html"]
+    assert not re.search(rb'href="[^"]*Private application', debians["applications/index.html"])

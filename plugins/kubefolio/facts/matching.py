@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 
 from msgspec.structs import replace
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
@@ -117,7 +118,7 @@ def _add_containers(pod: Pod, by_container: Mapping[str, Point], at: datetime) -
     labels = [(Untrusted("namespace"), pod.namespace), (Untrusted("pod"), pod.name)]
     if len(values) < expected and "" not in by_container:  # an owner's query may be about whole pods
         labels.append(PARTIAL)
-    return Series(tuple(labels), (Point(at, float(f"{sum(values):.12g}")),))
+    return Series(tuple(labels), (Point(at, float(f"{exact_sum(values):.12g}")),))
 
 
 def _index_unique(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:

@@ -7,6 +7,7 @@ from typing import Literal
 import msgspec
 from msgspec.structs import astuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.editions import Public
 from kubefolio.facts.exposure import Backend
@@ -115,7 +116,7 @@ def _add(first: Tally, second: Tally) -> Tally:
     caveats = Caveats(*(left + right for left, right in pairs))
     rates = None
     if first.outage_rates and second.outage_rates:
-        quiet, busy = (round(sum(pair), 4) for pair in zip(first.outage_rates, second.outage_rates, strict=True))
+        quiet, busy = (round(exact_sum(pair), 4) for pair in zip(first.outage_rates, second.outage_rates, strict=True))
         rates = (quiet, busy)
     requests = first.requests + second.requests
     return Tally(first.day, requests, errors, first.timed + second.timed, seconds, caveats, rates)

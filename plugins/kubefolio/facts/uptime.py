@@ -10,6 +10,7 @@ from typing import Literal
 import msgspec
 from msgspec.structs import replace
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import NOT_RECORDED, Missing, Untrusted
 from kubefolio.facts.editions import AliasedHost, Private, Public
 
@@ -123,12 +124,12 @@ def time_of(minute: int) -> datetime:
 
 def count_observed(spans: Iterable[Span]) -> float:
     """Return the number of minutes that are known; if half of the services had data, a minute counts half."""
-    return sum(span.coverage * span.minutes for span in spans)
+    return exact_sum(span.coverage * span.minutes for span in spans)
 
 
 def average(spans: Sequence[Span]) -> float:
     """Return the share of the observed time that was up; there must be some."""
-    return round(1 - sum(span.down_min for span in spans) / count_observed(spans), 12)
+    return round(1 - exact_sum(span.down_min for span in spans) / count_observed(spans), 12)
 
 
 def join(spans: Iterable[Span]) -> Timeline:

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from ipaddress import IPv4Network, IPv6Network, collapse_addresses, ip_network
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Clients
 from kubefolio.facts.factset import FactSet, once
@@ -173,7 +174,7 @@ def _is_within(network: _Network, others: Iterable[_Network]) -> bool:
 
 def _is_short_block_list(networks: Sequence[_Network]) -> bool:
     public = [network for network in _join(networks) if classify_clients([str(network)]) != "private"]
-    share = sum(0.5**network.prefixlen for network in public)
+    share = exact_sum(0.5**network.prefixlen for network in public)
     return share <= _MAX_BLOCKED_SHARE
 
 

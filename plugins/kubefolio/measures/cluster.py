@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from operator import attrgetter
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.cluster import Node, PodUsage
 from kubefolio.facts.factset import FactSet
@@ -174,12 +175,12 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
 
     def of_nodes(field: str) -> Callable[[FactSet], float]:
         read: Callable[[Node], float | Missing] = attrgetter(f"{field}.{suffix}")
-        return lambda facts: sum(need(read(node)) for node in _list_real_nodes(facts) if node.adds_capacity)
+        return lambda facts: exact_sum(need(read(node)) for node in _list_real_nodes(facts) if node.adds_capacity)
 
     def requested(facts: FactSet) -> float:
         left_out = {"", *(node.name for node in seen(facts.nodes) if not node.adds_capacity)}
         pods = (pod for pod in facts.pods.known if pod.node not in left_out and pod.phase not in FINISHED)
-        return sum(sorted(map(request, pods)))  # the last digit depends on the order, and aliases change that
+        return exact_sum(map(request, pods))
 
     def used(facts: FactSet) -> float:
         by_node: dict[str, float | Missing] = {usage.name: getattr(usage, suffix) for usage in facts.node_usage.known}
@@ -188,7 +189,7 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         nodes = _list_real_nodes(facts)
         if any(node.name not in by_node or node.is_down for node in nodes):
             raise NotReadError(Missing("metrics-server has not measured every node", "not-reported"))
-        return sum(need(by_node[node.name]) for node in nodes)
+        return exact_sum(need(by_node[node.name]) for node in nodes)
 
     def used_by(facts: FactSet, application: Application) -> float:
         read: Callable[[PodUsage], float] = attrgetter(suffix)
@@ -196,7 +197,7 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         running = [(pod.namespace, pod.name) for pod in _list_pods(facts, application) if pod.phase == "Running"]
         if any(pod not in by_pod for pod in running):
             raise NotReadError(Missing("metrics-server has not measured every pod", "not-reported"))
-        return sum(by_pod[pod] for pod in running)
+        return exact_sum(by_pod[pod] for pod in running)
 
     capacity = of_nodes("capacity")
     allocatable = of_nodes("allocatable")

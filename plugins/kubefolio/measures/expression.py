@@ -14,9 +14,11 @@ from typing import Any, Literal, NewType, Union, get_args, get_origin, get_type_
 
 import msgspec
 from jmespath.exceptions import JMESPathError
+from jmespath.functions import Functions, signature
 from jmespath.parser import Parser
-from jmespath.visitor import TreeInterpreter
+from jmespath.visitor import Options, TreeInterpreter
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, NotReadError, Origin, Reading, collect_origins, need
 from kubefolio.facts.factset import FactSet, once, readings
@@ -109,8 +111,23 @@ class _FieldError(Exception):
     """The facts have no such field; the text names the closest one."""
 
 
+class _Functions(Functions):
+    """JMESPath's functions, with sums that are the same on every Python."""
+
+    @signature({"types": ["array-number"]})
+    def _func_sum(self, numbers: list[float]) -> float:
+        return exact_sum(numbers)
+
+    @signature({"types": ["array-number"]})
+    def _func_avg(self, numbers: list[float]) -> float | None:
+        return exact_sum(numbers) / len(numbers) if numbers else None
+
+
 class _Interpreter(TreeInterpreter):
     """Evaluates an expression on facts, without copying them."""
+
+    def __init__(self) -> None:
+        super().__init__(Options(custom_functions=_Functions()))
 
     def visit_field(self, node: Any, value: Any) -> Any:  # noqa: ANN401
         name = node["value"]

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import Message, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.measure_name import parse_measure_name
@@ -70,7 +71,7 @@ def _sum(parts: Mapping[str, Measurement]) -> Measurement:
     origins = tuple(origin for _, part_origins in known for origin in part_origins)
     if len(missing) == len(parts):
         return Measurement(measure, next(iter((unread or missing).values())), origins)
-    value = sum(value for value, _ in known)
+    value = exact_sum(value for value, _ in known)
     if unread:
         least = Message(
             "at least {least}, without {names}", least=format_value(value, measure.unit), names=", ".join(unread)

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -75,7 +76,7 @@ def index_peaks(
         result = answer_beside(facts, catalogue, f"workload.{resource}_peak", f"workload.{resource}")
         for application, of_workloads in group_series(result, owners).items():
             points = [series.points[-1] for series in of_workloads]
-            containers = sum(series.points[-1].value for series in counted.get(application, ()))
+            containers = exact_sum(series.points[-1].value for series in counted.get(application, ()))
             peaks[application, resource] = Peaks(points, containers != 1, minutes)
     return peaks
 
@@ -98,7 +99,7 @@ def index_restarts(
             continue
         week = count_week(application.pods, counted.get(application, ()), watched_since if points else None, now)
         if not counters.series:  # an older snapshot, or an owner's query
-            estimate = round(sum(point.value for point in points))
+            estimate = round(exact_sum(point.value for point in points))
             week = Restarts(estimate, None, is_partial=True) if estimate > week.number else week
         says_nothing = week.is_of_current_pods or (week.is_partial and not week.number)
         if application.pods or not says_nothing:

@@ -8,6 +8,7 @@ from math import inf
 from statistics import median_low
 from typing import NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import collect_origins
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
@@ -50,7 +51,7 @@ class Sums(NamedTuple):
 
 def add_up(parts: Iterable[Sums]) -> Sums:
     """Return the sum of each field."""
-    return Sums(*map(sum, zip(*parts, strict=True)))
+    return Sums(*map(exact_sum, zip(*parts, strict=True)))
 
 
 class Outages:
@@ -100,7 +101,7 @@ class Outages:
 def count_down(timeline: Timeline) -> Counter[date]:
     """Return the minutes down on each day."""
     days = split(timeline, DAY_MIN).items()
-    return Counter({time_of(start).date(): round(sum(span.down_min for span in spans)) for start, spans in days})
+    return Counter({time_of(start).date(): round(exact_sum(span.down_min for span in spans)) for start, spans in days})
 
 
 @once
@@ -227,5 +228,5 @@ def _list_rates(served: Served, observed: Mapping[date, int], down: Counter[date
 def _find_usual_seconds(served: Served) -> float:
     """Return how long a good answer took. A failure is no fast answer, so it counts as at least that."""
     timed = sum(tally.timed - tally.known_caveats.failed for tally in served.tallies)
-    seconds = sum(tally.seconds - tally.known_caveats.failed_seconds for tally in served.tallies)
+    seconds = exact_sum(tally.seconds - tally.known_caveats.failed_seconds for tally in served.tallies)
     return seconds / timed if timed > 0 else 0

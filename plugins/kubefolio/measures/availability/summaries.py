@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 from functools import cached_property
 from itertools import pairwise, starmap
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
@@ -109,8 +110,8 @@ def list_days(facts: FactSet, objective: Watched) -> tuple[Day, ...]:
         days.append(Day((end - timedelta(days=1)).date(), DAY_MIN, measured, shares.get(end)))
     today = [((run.end - max(run.start, midnight + _MINUTE)).total_seconds() / 60, run.share) for run in runs]
     today = [(length, share) for length, share in today if length > 0]
-    measured = sum(length for length, _ in today)
-    share = sum(length * share for length, share in today) / measured if measured else None
+    measured = exact_sum(length for length, _ in today)
+    share = exact_sum(length * share for length, share in today) / measured if measured else None
     return (*days, Day(midnight.date(), round((now - midnight).total_seconds() / 60), measured, share))
 
 

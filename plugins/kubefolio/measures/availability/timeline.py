@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 
 import msgspec
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import NO_SERIES
@@ -83,7 +84,7 @@ def _cut_downtime(objective: Watched, down: Timeline, uptime: Uptime, days: int)
     """Return the window of something without a probe if it surely missed its target, or raise NotReadError."""
     end = minute_of(uptime.until)
     spans = clip(down, end - days * DAY_MIN, end)
-    down_min = sum(span.down_min for span in spans)
+    down_min = exact_sum(span.down_min for span in spans)
     window = Window(objective, days, time_of(end), 0, down_min, time_of(end - days * DAY_MIN))
     if window.left_min >= 0:
         raise NotReadError(_NOT_PROBED)

@@ -7,6 +7,7 @@ from math import ceil
 
 from msgspec.structs import replace
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Namespaced, Untrusted, need
 from kubefolio.facts.cluster import Node
@@ -185,7 +186,7 @@ def add_room(facts: FactSet, lost: Node, stranded: Sequence[Pod]) -> Applied | N
 
     rivals = scheduler.pods_by_node[lost.name] + scheduler.pods_by_node[""]
     most_gibibytes = ceil(sum(pod.memory_request_bytes for pod in rivals) / _GIB)
-    most_cores = ceil(sum(pod.cpu_request_cores for pod in rivals))
+    most_cores = ceil(exact_sum(pod.cpu_request_cores for pod in rivals))
     fewest = count_stranded(most_gibibytes, most_cores)
     if fewest == len(stranded):
         return None

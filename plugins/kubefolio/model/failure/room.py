@@ -3,6 +3,7 @@
 from collections.abc import Container, Iterable
 from typing import NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet
@@ -52,4 +53,5 @@ def _belongs_to_node(pod: Pod) -> bool:
 
 def _add_requests(pods: Iterable[Pod]) -> Amounts:
     pods = list(pods)
-    return Amounts(sum(pod.cpu_request_cores for pod in pods), sum(pod.memory_request_bytes for pod in pods))
+    cores = exact_sum(pod.cpu_request_cores for pod in pods)
+    return Amounts(cores, sum(pod.memory_request_bytes for pod in pods))

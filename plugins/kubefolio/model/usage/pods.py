@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.matching import PARTIAL
 from kubefolio.facts.merge import seen
@@ -64,14 +65,14 @@ class PodMeter:
             return None
         lacks_pods = len(memory) < len(running) or 0 < len(cores) < len(running)
         is_partial = self._has_warnings or lacks_pods or not self._incomplete.isdisjoint(keys)
-        return CurrentUsage("Prometheus", sum(cores) if cores else None, sum(memory), is_partial)
+        return CurrentUsage("Prometheus", exact_sum(cores) if cores else None, exact_sum(memory), is_partial)
 
     def _read_metrics_server(self, running: list[Pod]) -> CurrentUsage | None:
         keys = [(pod.namespace, pod.name) for pod in running]
         measured = [self._reported[key] for key in keys if key in self._reported]
         if not measured:
             return None
-        cores = sum(pod.cpu_cores for pod in measured)
+        cores = exact_sum(pod.cpu_cores for pod in measured)
         memory = sum(pod.memory_bytes for pod in measured)
         return CurrentUsage("metrics-server", cores, memory, len(measured) < len(running))
 

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.metrics import Series
 from kubefolio.facts.workloads import Pod
 
@@ -48,7 +49,7 @@ def count_week(
             if counter["latest"] <= pod.restarts:  # what remains is of earlier pods with its name
                 counter["highest"] -= counter["latest"]
     gone = [counter for counter in by_pod.values() if counter["highest"] > 0]
-    of_gone = sum(max(0, counter["highest"] - counter["earlier"]) for counter in gone)
+    of_gone = exact_sum(max(0, counter["highest"] - counter["earlier"]) for counter in gone)
     is_partial |= not has_whole_week and any(counter["earlier"] for counter in gone)
     since = min(filter(None, (watched_since, *(pod.started_at for pod in pods))), default=start)
     is_unwatched = not has_whole_week and since != watched_since

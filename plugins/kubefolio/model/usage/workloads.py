@@ -9,6 +9,7 @@ from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from operator import attrgetter
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, QueryResult, Series
@@ -62,8 +63,8 @@ class WorkloadMeter:
             reachable = sum(pod.node not in self._silent_nodes for pod in by_workload[key])
             covered += min(reachable, self._counts.get(key, reachable))  # older snapshots have no counts
         has_cores = all(key in self._cores for key in measured)
-        cores = sum(self._cores[key] for key in measured) if has_cores else None
-        memory = sum(self._bytes[key] for key in measured)
+        cores = exact_sum(self._cores[key] for key in measured) if has_cores else None
+        memory = exact_sum(self._bytes[key] for key in measured)
         lacks_workloads = any(expected[key] and key in self._bytes for key in by_workload.keys() - measured)
         is_partial = self._has_warnings or lacks_workloads or covered < len(running)
         return CurrentUsage("Prometheus", cores, memory, is_partial)

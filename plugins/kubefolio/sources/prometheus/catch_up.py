@@ -7,6 +7,7 @@ from math import ceil
 from statistics import median_low
 from typing import NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import API_SERVERS
@@ -86,7 +87,8 @@ class Counters:
             for series in result.series:
                 labels = defaultdict[str, str](str, series.labels)
                 field = labels["part"].partition(" ")[0]
-                counts[labels["instance"], labels["destination"], field] += sum(point.value for point in series.points)
+                growth = exact_sum(point.value for point in series.points)
+                counts[labels["instance"], labels["destination"], field] += growth
             if counts:
                 return counts
         return {}
@@ -124,7 +126,7 @@ class Counters:
 
 def add_growth(parts: Collection[Growth]) -> Growth | None:
     """Return the sum of some counters' growth; None without any."""
-    return Growth(*map(sum, zip(*parts, strict=True))) if parts else None
+    return Growth(*map(exact_sum, zip(*parts, strict=True))) if parts else None
 
 
 def close_gaps(timeline: Timeline, asked: range, grow: Grow) -> Timeline:

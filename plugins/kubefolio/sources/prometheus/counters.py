@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import HOUR_MIN, LOOKBACK_MIN, Span, Timeline, clip, list_gaps, overlay, time_of
@@ -51,7 +52,7 @@ class _Counters:
             return counts
         for series in result.series:
             endpoint = tuple(label for label in series.labels if label[0] != "success")
-            checks = sum(point.value for point in series.points)
+            checks = exact_sum(point.value for point in series.points)
             failed = 0 if ("success", "true") in series.labels else checks
             count = counts.get(endpoint, _Count())
             counts[endpoint] = _Count(count.checks + checks, count.failed + failed)

@@ -6,6 +6,7 @@ from datetime import UTC, date, datetime, time
 from functools import cache
 from itertools import pairwise
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import PROBE_LABELS
 from kubefolio.facts.traffic import TRAFFIC, WINDOW_DAYS
@@ -50,7 +51,7 @@ class GatewayMinutes:
         query = Query("checks", f"count_over_time(probe_success[{end - start}m])", PROBE_LABELS["probe_success"])
         checks = Counter[str]()
         for series in ask_whole(self._store, query, time_of(end)):
-            checks[parse_probe(series.labels).host] += round(sum(point.value for point in series.points))
+            checks[parse_probe(series.labels).host] += round(exact_sum(point.value for point in series.points))
         return checks
 
     def read_caught_up(self) -> Iterator[tuple[date, int]]:

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.merge import seen
@@ -94,7 +95,7 @@ class LeftOut:
         If the owner chose the probes, the others' downtime only lowers what's surely up.
         """
         spans = []
-        down_counts = combine(self._down.values(), lambda shares: sum(1 - share for share in shares))
+        down_counts = combine(self._down.values(), lambda shares: exact_sum(1 - share for share in shares))
         for outage in down_counts:
             services = bisect_right(self._beginnings, outage.start)  # later ones mustn't dilute it
             part = outage.share / max(services, outage.share + 1)

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator
 from datetime import UTC, date, datetime, time, timedelta
 from functools import cache, partial
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
@@ -136,11 +137,11 @@ def _build_tally(day: date, meter: Meter, count: Callable[..., float], *, has_ti
     requests = sum(round(count(selector)) for selector in meter.requests)
     errors = count(meter.errors) + (count(meter.timed, meter.other_errors) if meter.other_errors else 0)
     timed = round(count(meter.timed)) if has_time else 0
-    failed = round(sum(count(meter.timed, matchers) for matchers in meter.failures))
-    failed_seconds = sum(count(meter.duration, matchers) for matchers in meter.failures) * meter.unit_s
+    failed = round(exact_sum(count(meter.timed, matchers) for matchers in meter.failures))
+    failed_seconds = exact_sum(count(meter.duration, matchers) for matchers in meter.failures) * meter.unit_s
     unanswered = count(meter.unclear)
     if meter.abandoned:
-        unanswered += sum(count(selector, meter.abandoned) for selector in meter.requests)
+        unanswered += exact_sum(count(selector, meter.abandoned) for selector in meter.requests)
         if waited_s := count(meter.duration, meter.abandoned) * meter.unit_s:  # it's only enough for so many hangs
             unanswered -= max(0, count(meter.timed, meter.abandoned) - waited_s / _PATIENCE_S)
     else:

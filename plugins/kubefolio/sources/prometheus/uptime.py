@@ -6,6 +6,7 @@ from itertools import chain
 
 from msgspec.structs import replace
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.metrics import NOT_A_SHARE, SEVERAL_SERIES, Point, Query, QueryResult, Series
 from kubefolio.facts.past.uptime_history import Memory
@@ -105,7 +106,7 @@ def _read_single(collected: Collected) -> Timeline:
     """Return the only series of an objective, or raise QueryError."""
     pieces = list(chain.from_iterable(collected.series.values()))
     spans = combine(pieces, min)
-    if count_observed(spans) < sum(map(count_observed, pieces)):
+    if count_observed(spans) < exact_sum(map(count_observed, pieces)):
         raise QueryError(SEVERAL_SERIES, "Put avg() or min() around the query")
     return spans
 

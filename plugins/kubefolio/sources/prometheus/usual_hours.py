@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, 
 from datetime import UTC, date, datetime, time
 from functools import cache
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, Uptime, clip, combine, list_gaps, minute_of, time_of
@@ -58,7 +59,7 @@ class UsualHours:
         for other in nearest[:_COMPARED_DAYS]:
             rates = self._rates_on(other).get(account, {})
             if down.keys() <= rates.keys() - _count_slots(timelines, other).keys():
-                yield sum(rates[slot] * minutes for slot, minutes in down.items()) / down.total()
+                yield exact_sum(rates[slot] * minutes for slot, minutes in down.items()) / down.total()
 
     def _read_rates(self, day: date) -> Mapping[Hashable, Mapping[int, float]]:
         """Return each account's requests per minute in each slot of a day that has data."""

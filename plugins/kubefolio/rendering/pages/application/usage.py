@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Point
@@ -78,4 +79,4 @@ def _list_marks(resource: Resource, pods: Sequence[Pod]) -> Iterator[Mark]:
         yield Mark("requested", requested, tr("Requested {amount}", amount=resource.format(requested)))
     limits = [size.cpu_limit if resource is CPU else size.memory_limit for pod in pods for size in pod.sizes]
     if limits and all(limits) and all(pod.sizes for pod in pods):
-        yield Mark("limit", sum(limits), tr("Limit {amount}", amount=resource.format(sum(limits))))
+        yield Mark("limit", exact_sum(limits), tr("Limit {amount}", amount=resource.format(exact_sum(limits))))

@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
@@ -139,7 +140,7 @@ def _describe_node(node: Node, pods_by_node: Mapping[str, list[Pod]] | None, usu
     pods = pods_by_node.get(node.name, [])
     return replace(
         row,
-        cpu=_format_share(sum(pod.cpu_request_cores for pod in pods), node.allocatable.cpu_cores, site),
+        cpu=_format_share(exact_sum(pod.cpu_request_cores for pod in pods), node.allocatable.cpu_cores, site),
         memory=_format_share(sum(pod.memory_request_bytes for pod in pods), node.allocatable.memory_bytes, site),
         pods=str(len(pods)),
     )

@@ -9,6 +9,7 @@ from functools import partial
 import msgspec
 from markupsafe import Markup
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.files import package_path
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr
@@ -78,7 +79,7 @@ class Badge:
 
     def measure(self, text: str) -> int:
         """Return the width of a text as this style shows it."""
-        return round(sum(_WIDTHS.get(letter, 0.63) for letter in self.spell(text)) * _FONT_SIZE)
+        return round(exact_sum(_WIDTHS.get(letter, 0.63) for letter in self.spell(text)) * _FONT_SIZE)
 
 
 def build_files(world: World) -> tuple[File, ...]:

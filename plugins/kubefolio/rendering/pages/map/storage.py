@@ -10,6 +10,7 @@ from itertools import chain
 from math import log
 from typing import Literal
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
@@ -108,7 +109,7 @@ def _list_tree_maps(world: World, entries: Sequence[Entry]) -> Iterator[TreeMap]
         for coverage, size in sizes.items():
             blocks[coverage].append(Block(entry, name, size))
 
-    whole = sum(map(_add_sizes, blocks.values()))
+    whole = exact_sum(map(_add_sizes, blocks.values()))
     for coverage in _ORDER:
         if size := _add_sizes(blocks[coverage]):
             yield TreeMap(
@@ -167,7 +168,7 @@ def _find_coverage(world: World, stored: Stored) -> Coverage:
 
 
 def _add_sizes(blocks: Iterable[Block]) -> float:
-    return sum(block.size for block in blocks)
+    return exact_sum(block.size for block in blocks)
 
 
 def _percent(part: float, whole: float) -> int:

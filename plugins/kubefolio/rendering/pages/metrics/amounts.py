@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import format_percent, mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.workloads import Pod
@@ -34,7 +35,7 @@ class Resource(NamedTuple):
     def add_requests(self, pods: Iterable[Pod]) -> float:
         """Return what those pods request that hold a place on a node. Requests for disk space aren't read."""
         field = f"{self.name}_request_{self.unit}"
-        return sum(getattr(pod, field, 0) for pod in pods if pod.node and not pod.is_finished)
+        return exact_sum(getattr(pod, field, 0) for pod in pods if pod.node and not pod.is_finished)
 
     def format(self, amount: float, *, is_partial: bool = False) -> str:
         """Return an amount with its unit, as a lower bound if it's partial. A little CPU isn't rounded to 0."""
@@ -70,7 +71,7 @@ def add_amounts(amounts: Sequence[Amount | None]) -> Amount | None:
     if not measured:
         return None
     is_partial = len(measured) < len(amounts) or any(amount.is_partial for amount in measured)
-    return Amount(sum(amount.value for amount in measured), is_partial)
+    return Amount(exact_sum(amount.value for amount in measured), is_partial)
 
 
 class Bar(NamedTuple):

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
@@ -158,7 +159,7 @@ class Breakdown:
             self._note(tr("Some of these pods are on nodes that the totals leave out."))
         if is_counted:
             return None
-        rest = total.amount - sum(_read_values(parts, resource))
+        rest = total.amount - exact_sum(_read_values(parts, resource))
         if rest < 0 and self._is_usage:
             self._note(_explain_excess(resource, self._ranking))
             return Bar("")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import Stored
 from kubefolio.model.usage.pods import list_running
@@ -87,7 +88,7 @@ def _read_data(world: World, applications: Sequence[Application]) -> _Column:
     for application in applications:
         volumes = list_measured_volumes(world, application)
         if measured := [volume.own_bytes for volume in volumes if volume.own_bytes is not None]:
-            column[application] = Amount(sum(measured), len(measured) < len(application.claims))
+            column[application] = Amount(exact_sum(measured), len(measured) < len(application.claims))
     return column
 
 

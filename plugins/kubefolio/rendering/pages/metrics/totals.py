@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import NO_SERIES, Point
@@ -137,7 +138,7 @@ def _read_week(world: World, resource: Resource) -> tuple[Point, ...]:
 def _add_amounts(load: NodeLoad, resource: Resource) -> Total | None:
     left_out = {name for name, node in load.nodes.items() if not node.adds_capacity}
     amounts = {name: amount for name, amount in load.read_amounts(resource).items() if name not in left_out}
-    amount = sum(amounts.values())
+    amount = exact_sum(amounts.values())
     is_partial = load.lacks_pods if load.source == "requests" else not load.nodes
     if not amounts or (is_partial and not amount):
         return None
@@ -156,7 +157,7 @@ def _add_amounts(load: NodeLoad, resource: Resource) -> Total | None:
 def _add_sizes(load: NodeLoad, resource: Resource, names: Collection[str]) -> float:
     """Return what some nodes have together; 0 unless it's known of each."""
     sizes = [load.find_size(name, resource) for name in names]
-    return sum(sizes) if all(sizes) else 0
+    return exact_sum(sizes) if all(sizes) else 0
 
 
 def _describe(load: NodeLoad, resource: Resource, share: float, names: Collection[str]) -> Total:
@@ -167,7 +168,7 @@ def _describe(load: NodeLoad, resource: Resource, share: float, names: Collectio
         return Total(Bar(format_share(share, "Prometheus"), share), coverage=coverage)
     bar = Bar(resource.format(share * size), share)
     if not load.lacks_pods:
-        amount = sum(resource.add_requests(load.pods[name]) for name in sorted(names))
+        amount = exact_sum(resource.add_requests(load.pods[name]) for name in names)
         requested = load.describe_requested(resource, amount, size)
         bar = bar._replace(mark=requested.length or 0, requested=requested.text)
     return Total(bar, resource.format(size), coverage, amount=share * size, nodes=frozenset(names))

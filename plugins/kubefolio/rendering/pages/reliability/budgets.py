@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import day_and_month, format_percent, tr, tr_known, trn
 from kubefolio.facts.base import Missing
@@ -154,9 +155,9 @@ def _list_spans(window: Window, outages: Sequence[Outage]) -> list[_Span]:
     for outage in outages:
         if outage.is_measured and outage.end > start:
             inside = clip(window.timeline, minute_of(outage.start), minute_of(outage.end))
-            down_min = sum(span.down_min for span in inside) if inside else outage.down_min
+            down_min = exact_sum(span.down_min for span in inside) if inside else outage.down_min
             spans.append(_Span(down_min, f"{day_and_month(max(start, outage.start))}: {describe_minutes(down_min)}"))
-    unexplained = window.down_min - sum(span.minutes for span in spans)
+    unexplained = window.down_min - exact_sum(span.minutes for span in spans)
     if unexplained >= 1:
         spans.append(_Span(unexplained, describe_minutes(unexplained)))
     return spans

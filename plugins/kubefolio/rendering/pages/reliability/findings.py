@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import format_percent, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
@@ -50,7 +51,7 @@ def _find_full_nodes(world: World) -> Iterator[Note]:
             used_bytes[at].append(share_then * size)
     if len(sizes) <= 1:
         return
-    totals = [sum(by_worker) for by_worker in used_bytes.values() if len(by_worker) == len(sizes)]
+    totals = [exact_sum(by_worker) for by_worker in used_bytes.values() if len(by_worker) == len(sizes)]
     needed = max(totals, default=0)
     left = sum(sizes) - max(sizes)
     if needed > left:
@@ -105,8 +106,8 @@ def _find_restarts(world: World) -> Iterator[Note]:
     counts = {}
     for application, (_cpu, _memory, restarts) in world.usage.items():
         if not isinstance(restarts.points, Missing):
-            counts[application] = sum(point.value for point in restarts.points[-_STEPS_PER_DAY:])
-    total = sum(counts.values())
+            counts[application] = exact_sum(point.value for point in restarts.points[-_STEPS_PER_DAY:])
+    total = exact_sum(counts.values())
     if total < FEW:
         return
     worst = max(counts, key=lambda application: counts[application])

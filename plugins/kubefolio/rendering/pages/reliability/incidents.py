@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import day_and_month, month, tr, tr_known
 from kubefolio.measures.availability import Objective, Outage
@@ -99,11 +100,11 @@ def _describe_effect(incident: _Incident) -> str:
 
 
 def _describe_outages(outages: Sequence[Outage]) -> str:
-    minutes = sum((outage.end - outage.start).total_seconds() / 60 - outage.pause_min for outage in outages)
+    minutes = exact_sum((outage.end - outage.start).total_seconds() / 60 - outage.pause_min for outage in outages)
     length = describe_minutes(minutes)
     if not outages[0].is_measured:
         return tr("no data for {time}, counted neither as up nor as down", time=length)
-    is_total = round(sum(outage.down_min for outage in outages)) >= round(minutes)
+    is_total = round(exact_sum(outage.down_min for outage in outages)) >= round(minutes)
     if is_total and any(outage.is_off for outage in outages):
         return tr("down for {time}, until the first node booted", time=length)
     if any(outage.may_be_longer for outage in outages):

@@ -12,6 +12,7 @@ from functools import partial, reduce
 from typing import NoReturn
 from urllib.parse import quote_plus, urlsplit
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.version_ranges import parse_range
 from kubefolio.core.versions import VersionNumber, parse_semver
 from kubefolio.sources.gitops.files import documents
@@ -504,7 +505,7 @@ FUNCTIONS: dict[str, Callable[..., Plain]] = {
     "mod": lambda a, b: int(math.fmod(to_int(a), to_int(b))),
     "max": lambda *vs: max(map(to_int, vs)),
     "min": lambda *vs: min(map(to_int, vs)),
-    "addf": lambda *vs: sum(map(to_float, vs)),
+    "addf": lambda *vs: exact_sum(map(to_float, vs)),
     "subf": lambda *vs: reduce(operator.sub, map(to_float, vs)),
     "mulf": lambda *vs: math.prod(map(to_float, vs)),
     "divf": lambda *vs: reduce(operator.truediv, map(to_float, vs)),
