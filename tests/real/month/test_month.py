@@ -14,7 +14,7 @@ from tests.real.month.rows import EXEMPT, GROUPS, ROWS
 from tests.real.month.site import running_site
 from tests.real.month.story import DAY, GOOD, HOUR, at
 
-pytestmark = pytest.mark.xdist_group("month")
+pytestmark = [pytest.mark.xdist_group("month"), pytest.mark.timeout(900)]  # the first test stores all samples
 UPTIME_ROWS = [row for row in ROWS if row.measure.startswith(("probes.availability", "api.availability"))]
 each_row = pytest.mark.parametrize("row", ROWS, ids=lambda row: row.measure)
 each_event = pytest.mark.parametrize("event", EVENTS, ids=lambda event: event.name)

@@ -45,7 +45,7 @@ def running_prometheus(directory: Path, openmetrics: str | Path, *flags: str) ->
     data, config = directory / "data", directory / "prometheus.yml"
     config.write_text("global: {}\n", encoding="utf-8")
     backfill: list[str | Path] = [promtool, "tsdb", "create-blocks-from", "openmetrics", _IN_FEW_BLOCKS]
-    run_tool([*backfill, _as_file(openmetrics, directory), data])
+    run_tool([*backfill, _as_file(openmetrics, directory), data], timeout_s=600)
     port = free_port()
     url = f"http://{LOOPBACK}:{port}"
     command: list[str | Path] = [
