@@ -39,7 +39,12 @@ objects: alias
 readmes: hide
 audit: hide
 """
-_CLOCK = "import time_machine\ntime_machine.travel({timestamp}, tick=False).start()\n"
+_CLOCK = """\
+import sys
+sys.modules["pytest"] = None  # time_machine would import it for each command
+import time_machine
+time_machine.travel({timestamp}, tick=False).start()
+"""
 _LOCAL_GIT = '#!/bin/sh\nGIT_ALLOW_PROTOCOL=file exec "{git}" "$@"\n'
 """A Git that contacts no host. The shell can't set that variable, because kubefolio clears Git's environment."""
 _GIT_CONFIG = "[user]\nname = Robin Example\nemail = robin@example.net\n[init]\ndefaultBranch = main\n"

@@ -16,7 +16,8 @@ UNFOLD = """() => {
     return document.fonts.ready;
 }"""
 WIDTHS = (390, 1440)
-SEEDS = (*range(4), *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(4, 28)))
+SEEDS = [pytest.param(seed, marks=() if seed in (0, 3) else pytest.mark.nightly) for seed in range(28)]
+"""The two for each change give a private site in Spanish, and a public one in English."""
 MAX_APPLICATION_PAGES = 8
 REPOSITORIES = (
     *((1, 4), (4, 30), (8, 150)),
