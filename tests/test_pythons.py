@@ -1,6 +1,7 @@
 """Every Python that kubefolio accepts gives the same result."""
 
 import ast
+import gzip
 import math
 import re
 import subprocess
@@ -112,6 +113,7 @@ def test_debians_python_builds_the_same_bytes(wheel, tmp_path):
     debians = build_site(install_on_system_python(wheel, tmp_path / "venv"), tmp_path / "debians")
     ours = build_site(sys.executable, tmp_path / "ours")
     assert [name for name in sorted(debians | ours) if debians.get(name) != ours.get(name)] == []
+    assert gzip.decompress(ours["sitemap.xml.gz"]) == ours["sitemap.xml"]
     notes = debians["projects/notes/index.html"]
     assert b"thunderstorms" in notes
     assert b"TODO" not in notes

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import html
 import re
-import zlib
 from collections.abc import Mapping, Sequence
 from functools import partial
 from itertools import permutations
 from pathlib import Path
 from urllib.parse import quote, unquote, urljoin, urlsplit
+
+from kubefolio.engines.sitemap import repack_sitemap
 
 Addresses = Mapping[str, Mapping[str, str]]
 """By the folder of each language, empty for the main one: the addresses of its pages by their paths in docs/."""
@@ -48,15 +49,9 @@ def link_translations(site: Path, site_url: str, addresses: Addresses, pages: Se
         built = file.read_bytes().decode("utf-8", "surrogateescape")
         corrected = _LINK.sub(partial(correct, file=file), built) if "hreflang" in built else built
         if corrected != built:
-            _write(file, corrected.encode("utf-8", "surrogateescape"))
+            file.write_bytes(corrected.encode("utf-8", "surrogateescape"))
+            repack_sitemap(file)
 
 
 def _exists(page: Path) -> bool:
     return page.is_file() or (page / "index.html").is_file()
-
-
-def _write(file: Path, content: bytes) -> None:
-    """Write a file, and the packed copy that MkDocs makes of a sitemap."""
-    file.write_bytes(content)
-    if (packed := file.with_name(f"{file.name}.gz")).exists():
-        packed.write_bytes(zlib.compress(content, 9, wbits=31))  # `gzip` writes another header from Python 3.13

@@ -21,6 +21,7 @@ from kubefolio.config.mkdocs_yml import GATE_PLUGIN, PLUGIN
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.plugin import KubefolioPlugin
 from kubefolio.engines.mkdocs.problems import stop_on_error
+from kubefolio.engines.sitemap import repack_sitemap
 from kubefolio.rendering.components.icons import is_icon
 
 log = open_log(__name__)
@@ -80,6 +81,7 @@ class GatePlugin(BasePlugin[GateConfig]):
     @event_priority(-100)  # after all plugins that write files
     def on_post_build(self, *, config: MkDocsConfig) -> None:
         """Scan every file of the site, unless it's a language of another site, whose gate does it."""
+        repack_sitemap(Path(config.site_dir, "sitemap.xml"))
         if self.whole:
             main_gate, folder = self.whole
             main_gate.expected += tuple(f"{folder}{uri}" for uri in self.expected)
