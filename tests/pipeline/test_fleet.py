@@ -91,8 +91,9 @@ def test_one_cluster_beside_several_is_refused() -> None:
 def test_cluster_settings_equal_those_of_a_single_cluster() -> None:
     given = {"clusters": {"home": {"snapshot": "a", "max_age": "2h"}, "lab": {"sources": {"kubernetes": "lab"}}}}
     settings = parse_settings(given, HERE)
-    assert settings.of_cluster("home") == parse_settings({"snapshot": "a", "max_age": "2h"}, HERE)
-    assert settings.of_cluster("lab") == parse_settings({"sources": {"kubernetes": "lab"}}, HERE)
+    home, lab = given["clusters"].values()
+    assert settings.of_cluster("home") == parse_settings(home | {"cluster_names": ["home", "lab"]}, HERE)
+    assert settings.of_cluster("lab") == parse_settings(lab | {"cluster_names": ["lab", "home"]}, HERE)
 
 
 def test_totals_add_up_the_clusters() -> None:

@@ -73,6 +73,10 @@ class Aliases:
             letters += ALPHABET[index]
         return f"{kind}-{letters}" + (".example" if kind in HOSTS else "")
 
+    def fingerprint(self, value: str) -> str:
+        """Return a keyed hash of a value, which can't be matched with its alias."""
+        return hmac.digest(self._key, f"fingerprint:{value}".encode("utf-8", "replace"), hashlib.sha256).hex()[:10]
+
     def table(self) -> dict[str, str]:
         """Return all aliases with their values, except for secrets."""
         return {alias: value for alias, value in sorted(self._values.items()) if value}

@@ -183,8 +183,9 @@ class Names:
         self.show = remember_recent(self._show)
         self.spellings: dict[str, str] = {}
         """What redaction made of the real spellings of applications, where it changed them."""
+        self.fingerprint = aliases.fingerprint
         self._aliases = aliases
-        self.code = cache(aliases.code)
+        self._code = cache(aliases.code)
         self._suffixes = _list_suffixes(found["objects"])
         self._says_nothing = remember_recent(self._is_common)
         self._is_common_word = remember_recent(self._is_ordinary_or_software)
@@ -404,7 +405,7 @@ class Names:
 
     def alias_of(self, name: str) -> str:
         """Return the alias by which `public.yml` refers to a name."""
-        return as_listed(name) if ALIAS.fullmatch(name) else self.code(key_of(name))
+        return as_listed(name) if ALIAS.fullmatch(name) else self._code(key_of(name))
 
     def is_approved(self, name: str) -> bool:
         """Return whether a name is approved, or public already. `alias` and `hide` win over both."""

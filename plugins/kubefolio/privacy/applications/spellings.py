@@ -1,6 +1,6 @@
 """Translate the real names in the owner's files into those of the public edition.
 
-Public facts have no private name, so redaction records what each such spelling became, as a pair of keyed hashes.
+Public facts have no private name, so redaction records what each such spelling became, as a pair of fingerprints.
 Every public build reads those pairs, whether its facts come from the cluster or from a snapshot, so all agree.
 Without the alias key, the pairs say nothing.
 """
@@ -26,11 +26,11 @@ _SHARED = "{}?"
 
 
 def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[str, str], ...]:
-    """Return the pairs of hashes for facts that are being redacted, and tell `names` what each spelling became."""
+    """Return the pairs for facts that are being redacted, and tell `names` what each spelling became."""
     pairs = dict(facts.spellings)
     for spelling, shown in _list_translations(facts, show):
         names.spellings[spelling] = shown or _conceal(names, spelling)
-        pairs[_hash(names, spelling)] = _hash(names, shown)
+        pairs[names.fingerprint(spelling)] = names.fingerprint(shown)
     return tuple(sorted(pairs.items()))
 
 
@@ -40,8 +40,11 @@ def _list_translations(facts: FactSet, show: _Show) -> Iterator[tuple[str, str]]
     known = [each for each in known if "/" not in f"{each.namespace}{each.name}"]  # no spelling can have such a name
     hidden = {each for each in known if is_hidden(*map(show, (each.namespace, each.name, *each.former_names)))}
     published = {each for each in known if each not in hidden and show(each.name) == each.name}
+    unchanged = {each for each in published if facts.edition == "public" and show(each.namespace) == each.namespace}
     index = index_by_name(known)
     for spelling, meant in index.items():
+        if unchanged.issuperset(meant):  # a public snapshot only needs pairs for what was made private since
+            continue
         shown = "" if hidden.issuperset(meant) else _translate(index, spelling, published, show)
         if shown != spelling:
             yield spelling, shown
@@ -74,11 +77,6 @@ def _translate(index: Index, spelling: str, published: set[Application], show: _
     return f"{show(namespace)}{slash}{name}"
 
 
-def _hash(names: Names, spelling: str) -> str:
-    """Return a keyed hash that has nothing to do with the alias of the same name."""
-    return names.code(f"spelling:{spelling}").removeprefix("name-")
-
-
 def _conceal(names: Names, spelling: str) -> str:
     """Return the alias that a name has when it's hidden, which no listed application has."""
     return names.alias_of(spelling.rpartition("/")[2]).replace("name-", "hidden-")
@@ -100,8 +98,8 @@ class Speller:
         return {} if isinstance(index, Missing) else index
 
     @cached_property
-    def _by_hash(self) -> dict[str, str]:
-        return {_hash(self._names, spelling): spelling for spelling in self.index} if self._names else {}
+    def _by_fingerprint(self) -> dict[str, str]:
+        return {self._names.fingerprint(spelling): spelling for spelling in self.index} if self._names else {}
 
     def refer(self, written: str, *, withholds_shared: bool = False) -> str:
         """Return a key of `index`; a hidden alias if only hidden applications are meant; or else what was written.
@@ -110,10 +108,10 @@ class Speller:
         """
         for spelling in list_readings(written, self.cluster.name):
             if names := self._names:
-                if withholds_shared and _hash(names, _SHARED.format(spelling)) in self._recorded:
+                if withholds_shared and names.fingerprint(_SHARED.format(spelling)) in self._recorded:
                     return _conceal(names, spelling)
-                if target := self._recorded.get(_hash(names, spelling)):
-                    return self._by_hash.get(target) or _conceal(names, spelling)
+                if target := self._recorded.get(names.fingerprint(spelling)):
+                    return self._by_fingerprint.get(target) or _conceal(names, spelling)
             if spelling in self.index:
                 return spell_out(self.index, spelling)
         return written
@@ -122,8 +120,8 @@ class Speller:
         """Return the one of the known namespaces that's meant; a hidden alias; or else what was written."""
         if not self._names or written in known:
             return written
-        target = self._recorded.get(_hash(self._names, _NAMESPACE.format(written)))
+        target = self._recorded.get(self._names.fingerprint(_NAMESPACE.format(written)))
         if not target:
             return self._names.refer_exactly(written)
-        meant = (namespace for namespace in known if _hash(self._names, _NAMESPACE.format(namespace)) == target)
+        meant = (namespace for namespace in known if self._names.fingerprint(_NAMESPACE.format(namespace)) == target)
         return next(meant, _conceal(self._names, written))
