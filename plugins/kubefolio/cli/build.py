@@ -157,8 +157,8 @@ def _saying_that_it_stopped(content: Content) -> Iterator[None]:
     except KubefolioError as error:
         code = show_error(error)
         step = "Correct what's marked above, and build again"
-        is_only_strict = not list_blockers(content.reported, replace(content.policy, is_strict=False))
-        if is_only_strict and str(error).splitlines() == list_blockers(content.reported, content.policy):
+        is_only_strict = not list_blockers(content.log.reported, replace(content.policy, is_strict=False))
+        if is_only_strict and str(error).splitlines() == list_blockers(content.log.reported, content.policy):
             step += ", or go on in spite of it with --no-strict"
         click.echo(f"\n  The build stopped, and changed nothing. {step}.", err=True)
         click.get_current_context().exit(code)

@@ -464,6 +464,13 @@ MOVED_NAMES = {
         "pipeline.reading.live": "GITOPS_FIELDS MAX_TEXT",
         "pipeline.read": "NO_SNAPSHOT",
     },
+    "pipeline.content": {
+        "pipeline.own_pages.menus": "translate_titles walk_nav",
+        "rendering.components.notice": "BANNER NO_INDEX",
+    },
+    "pipeline.inputs": {
+        "core.files": "read_if_there",
+    },
     "pipeline.read": {
         "pipeline.recording.recorder": "is_worth_recording may_record record_state",
     },
@@ -643,7 +650,9 @@ OLD_METHODS = {
     "measures.availability.objective": {"Objective": "measures.availability.summaries.SummaryQueries"},
     "model.failure.daemons": {"StorageDaemons": "compat.unused.DaemonMethods"},
     "model.failure.losses": {"Loss": "compat.unused.LossMethods"},
+    "pipeline.content": {"Content": "compat.results._ResultMethods"},
     "pipeline.own_pages.application_names": {"ApplicationNames": "compat.lookups.ApplicationNamesMethods"},
+    "pipeline.own_pages.cross_links": {"CrossLinks": "compat.results._LinkMethods"},
     "pipeline.stated.name_filter": {"NameFilter": "compat.lookups.NameFilterMethods"},
     "privacy.names": {"Names": "compat.lookups.NamesMethods"},
     "rendering.portfolio.blocks": {"Portfolio": "compat.lookups.PortfolioMethods"},

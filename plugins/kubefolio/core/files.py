@@ -113,3 +113,11 @@ def cache_folder() -> Path:
 def tried_file() -> Path:
     """Return the file that remembers the sources of the last `kubefolio try`."""
     return cache_folder() / "tried"
+
+
+def read_if_there(file: Path) -> bytes | None:
+    """Return the content of a file; None if it can't be read."""
+    try:
+        return file.read_bytes()
+    except (OSError, ValueError):
+        return None

@@ -1,15 +1,10 @@
 """The address that a built site gives as its own."""
 
-from __future__ import annotations
-
 import os
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
+from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.rules import Problem, Severity
-
-if TYPE_CHECKING:
-    from kubefolio.pipeline.content import Content
 
 _UNKNOWN = (
     "the site has no public address in 'site_url', so its sitemap is empty and links to it get no picture. "

@@ -1,27 +1,117 @@
-"""The options and files that a preview depends on, and whether they have changed."""
+"""What a preview keeps between its builds, and whether the options and files behind that have changed."""
 
 from __future__ import annotations
 
+import gc
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar, cast
 
 import msgspec
 
+from kubefolio.claims import Ledger
 from kubefolio.config.load import PATH_OPTIONS
 from kubefolio.config.mkdocs_yml import list_inherited
 from kubefolio.config.settings import Settings
+from kubefolio.core.frozen import frozen
+from kubefolio.core.owner_file import read_duration
 from kubefolio.measures import Catalogue
+from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.generate import render
 from kubefolio.pipeline.own_pages.written import LEDGER
+from kubefolio.pipeline.reading.track_record import wants_track_record
+from kubefolio.pipeline.rules import Problem
+from kubefolio.pipeline.steps import MeasuredSite, Setup, measure_site
+from kubefolio.privacy.aliases import key_path
 from kubefolio.privacy.decisions import FILE
+from kubefolio.rendering.pages.base import File
 from kubefolio.sources.kubernetes.kubeconfig import list_kubeconfig_files
+
+_T = TypeVar("_T")
 
 _ONLY_FOR_PAGES = (
     "badges claims engine hardware look measures network old_facts only portfolio prefix redirects refresh standard "
     "private_docs waves"
 )
 """Options that the facts don't depend on. A change to any other one, also a future one, reads the sources again."""
+
+
+@frozen
+class SiteFacts:
+    """What the sources gave. Unless the site is private, it's redacted."""
+
+    edition: Edition
+    read_at: datetime | None
+    problems: tuple[Problem, ...] = ()
+    """Those of the sources, which each build that shows these facts reports."""
+
+
+class KeptResults:
+    """The results of the slow steps of the last build. A preview uses each again until its inputs change."""
+
+    def __init__(self) -> None:
+        self._facts: SiteFacts | None = None
+        self._read_from: object = None
+        self._is_expired = False
+        self._results: dict[str, tuple[object, object]] = {}
+
+    def read(self, setup: Setup, read_sources: Callable[[], SiteFacts], *, is_preview: bool) -> SiteFacts:
+        """Return the kept facts if a preview may show them again, or else new ones."""
+        inputs = _describe_reading(setup) if is_preview else None
+        if is_preview and self._facts:
+            if self._were_read_from(inputs, setup.settings):
+                return self._facts
+            gc.collect()  # a preview runs for hours, and nothing else frees the facts of earlier builds
+        self._facts = read_sources()
+        self._read_from = (inputs, _stamp_key(setup.settings))  # only now, since reading may create the key
+        self._is_expired = False
+        return self._facts
+
+    def has_facts_for(self, measured: MeasuredSite) -> bool:
+        """Return whether the next build of this site would show the kept facts again."""
+        return self._were_read_from(_describe_reading(measured), measured.settings)
+
+    def _were_read_from(self, inputs: object, settings: Settings) -> bool:
+        return self.has_recent_facts(settings) and self._read_from == (inputs, _stamp_key(settings))
+
+    def has_recent_facts(self, settings: Settings) -> bool:
+        """Return whether the facts were read within the `refresh` time."""
+        if self._is_expired or not (self._facts and self._facts.read_at):
+            return False
+        return datetime.now(UTC) < self._facts.read_at + read_duration(settings.refresh)
+
+    def expire(self) -> None:
+        """Let the next build read the sources again."""
+        self._is_expired = True
+
+    def measure(self, setup: Setup, facts: SiteFacts) -> MeasuredSite:
+        """Return a site with its facts. A kept one has the measures that earlier builds have taken."""
+        inputs = (setup, facts.edition, facts.read_at)
+        return self._recall("measured", inputs, partial(measure_site, *inputs))
+
+    def render(self, measured: MeasuredSite, claims: Ledger) -> tuple[File, ...]:
+        """Return the generated files of a site."""
+        inputs = (measured.edition, measured.site, claims)
+        render_all = partial(render, measured.edition.clusters, measured.site, claims, measured.measurements_by_cluster)
+        return self._recall("rendered", inputs, render_all)
+
+    def _recall(self, name: str, inputs: object, step: Callable[[], _T]) -> _T:
+        last_inputs, result = self._results.get(name, (None, None))
+        if inputs != last_inputs:
+            result = step()
+            self._results[name] = (inputs, result)
+        return cast("_T", result)
+
+
+def _describe_reading(site: Setup | MeasuredSite) -> object:
+    return describe_inputs(site.settings, site.catalogue), wants_track_record(site.settings, site.config_file)
+
+
+def _stamp_key(settings: Settings) -> object:
+    return stamp(key_path(settings.aliases))
 
 
 def stamp(path: Path) -> object:
@@ -41,14 +131,6 @@ def _stamp_file(file: Path) -> tuple[int, int] | None:
     except (OSError, ValueError):
         return None
     return status.st_mtime_ns, status.st_size
-
-
-def read_if_there(file: Path) -> bytes | None:
-    """Return the content of a file; None if it can't be read."""
-    try:
-        return file.read_bytes()
-    except (OSError, ValueError):
-        return None
 
 
 def describe_inputs(settings: Settings, catalogue: Catalogue) -> object:

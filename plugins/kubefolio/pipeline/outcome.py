@@ -26,8 +26,8 @@ def sum_up(content: Content) -> BuildRecord:
         readable={name: list_readable_kinds(facts) for name, facts in shown.items()},
         claims_failed=sum(verdict.stops or verdict.claim.is_result for verdict in missed),
         sources_failed=sum(len(_find_failed_sources(cluster.facts)) for cluster in clusters),
-        problems=len({problem.text for problem in content.reported if problem.stops(STRICT)}),
-        warnings=sum(not isinstance(text, Uncounted) for text in content.list_warnings()),
+        problems=len({problem.text for problem in content.log.reported if problem.stops(STRICT)}),
+        warnings=sum(not isinstance(text, Uncounted) for text in content.log.list_warnings()),
         is_public=not content.site.is_private,
         is_site_starting=any(cluster.is_site_starting for cluster in clusters),
     )

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from enum import IntEnum
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import describe
+from kubefolio.config.demo import list_demo_files
 from kubefolio.core.errors import PublishError
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
@@ -17,12 +18,17 @@ from kubefolio.facts.problems import failed_sources, list_failed_queries, list_p
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Remark
 from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
+from kubefolio.pipeline.own_pages.cross_links import CrossLinks
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
+from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.gate import SHOWN, Report, summarise
 from kubefolio.rendering.components.notice import Site, describe_old_facts, has_old_dump
 from kubefolio.rendering.components.unread import explain_no_applications
+from kubefolio.rendering.markdown_extension import Prose
+from kubefolio.rendering.portfolio.blocks import Portfolio
 
 WITHOUT_CLUSTER = (
     "Where the cluster is out of reach, as in CI, add --from snapshot.json. To save that file: kubefolio snapshot"
@@ -62,6 +68,32 @@ class Problem:
         return self.severity is Severity.FAULT and policy.is_strict
 
 
+ReportProblems = Callable[[Iterable[Problem]], None]
+"""Called with the problems that a step finds. It raises a PublishError if one of them stops the build."""
+
+
+class ProblemLog:
+    """The problems of one build, with those of its translations."""
+
+    def __init__(self, on_problem: Callable[[Problem], None] | None = None) -> None:
+        """Take a function that gets each problem as soon as it's known."""
+        self.on_problem = on_problem
+        self.reported: tuple[Problem, ...] = ()
+
+    def add(self, problems: Iterable[Problem], policy: Policy) -> None:
+        """Take note of each problem once, and raise a PublishError if the build has one that stops it."""
+        new = [problem for problem in dict.fromkeys(problems) if problem not in self.reported]
+        self.reported = (*self.reported, *new)
+        if self.on_problem:
+            for problem in new:
+                self.on_problem(problem)
+        enforce(self.reported, policy)
+
+    def list_warnings(self) -> tuple[str, ...]:
+        """Return the texts of all problems that are more than notes."""
+        return tuple(dict.fromkeys(problem.text for problem in self.reported if problem.severity > Severity.NOTE))
+
+
 def list_blockers(problems: Iterable[Problem], policy: Policy) -> list[str]:
     """Return the reasons why a site with these problems must not be published."""
     blockers = [problem for problem in problems if problem.stops(policy)]
@@ -82,6 +114,14 @@ def judge_warning(text: str, policy: Policy) -> Problem:
         return Problem(Severity.NOTE, text)
     is_counted = isinstance(text, Fault) and policy.stays_online
     return Problem(Severity.FAULT if is_counted else Severity.ADVICE, text)
+
+
+def judge_data(edition: Edition, site: Site, old_facts: str) -> Iterator[Problem]:
+    """Yield failed sources, undecided names and old facts; `old_facts` is the option of that name."""
+    yield from judge_sources(edition)
+    yield from judge_names(edition)
+    yield from judge_audit(edition)
+    yield from judge_age(edition.clusters, site, old_facts)
 
 
 def judge_sources(edition: Edition) -> Iterator[Problem]:
@@ -180,6 +220,28 @@ def judge_pages(mistakes: Iterable[str]) -> Iterator[Problem]:
     """Yield the mistakes on pages that can still be shown, such as a broken link."""
     for mistake in mistakes:
         yield Problem(Severity.FAULT, mistake)
+
+
+def judge_front_matter(mistakes: Iterable[str], policy: Policy) -> Iterator[Problem]:
+    """Yield the mistakes in front matter. They stop no build, but a preview only shows faults on their page."""
+    severity = Severity.FAULT if policy.is_serving else Severity.ADVICE
+    return (Problem(severity, mistake) for mistake in mistakes)
+
+
+def judge_written(measured: MeasuredSite, portfolio: Portfolio, prose: Prose, links: CrossLinks) -> list[Problem]:
+    """Return the failed claims, and the mistakes in the owner's pages once they're rendered."""
+    config_file = measured.config_file
+    is_demo = measured.edition.facts.example
+    unknown = judge_measured_applications(config_file, measured.settings.claims, prose.measured, links.names)
+    mistakes = [*measured.profile.problems(portfolio.today), *prose.warnings]
+    mistakes += (f"{place}: {text}" for place, text in unknown)
+    problems = [*judge_pages(mistakes), *judge_claims(list(prose.verdicts.values()), is_demo=is_demo)]
+    # A doubt stops no build by itself, but is listed with the mistakes that do.
+    problems += (Problem(Severity.FAULT if mistakes else Severity.ADVICE, doubt) for doubt in links.doubts)
+    problems += (Problem(Severity.ADVICE, text) for text in links.names.describe_unmatched())
+    if not is_demo and (demo := list_demo_files(config_file.parent)):
+        problems = fold_demo(problems, demo)
+    return [*problems, *(Problem(Severity.ADVICE, text) for text in prose.advice)]
 
 
 def fold_demo(problems: Sequence[Problem], demo: Collection[str]) -> list[Problem]:

@@ -7,26 +7,85 @@ from itertools import chain
 from pathlib import Path
 
 from kubefolio.claims import Ledger
+from kubefolio.config.settings import Settings
 from kubefolio.core.language import list_languages
+from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.pipeline.callbacks import Uncounted
+from kubefolio.pipeline.content_security import judge_blocked, show_to_scan
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
+from kubefolio.pipeline.newcomers import announce_newcomers
 from kubefolio.pipeline.own_pages.mentions import find_mentions, split_by_mention
 from kubefolio.pipeline.own_pages.own_texts import open_own_files, read_inputs, read_own_texts, read_prose
-from kubefolio.pipeline.rules import Problem, Severity, judge_scan
+from kubefolio.pipeline.own_pages.unchecked import find_unchecked
+from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.rules import Problem, ReportProblems, Severity, judge_pages, judge_scan
 from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.coincidences import find_in_inputs, list_coincidences
 from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decoding import list_files
-from kubefolio.privacy.findings import Finding, Leak
+from kubefolio.privacy.findings import Finding, Leak, conceal_paths
 from kubefolio.privacy.gate import OWN, Exempt, Report, Search, is_generated, search_site
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import ORDER
+from kubefolio.privacy.photos import strip_positions
 from kubefolio.privacy.tracing import is_accepted, report_leaks, trace
 from kubefolio.privacy.unapproved import drop_our_words
 from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.portfolio.portrait import scale_down
+from kubefolio.rendering.portfolio.profile import Profile
 
 _FROM_CLUSTER = (*ORDER, "name")
+
+
+def check_built(
+    measured: MeasuredSite, claims: Ledger, policy: Policy, built: Path, expected: Sequence[str], report: ReportProblems
+) -> None:
+    """Report private data, missing files and unchecked claims in a built site. Each report may stop the build."""
+    report(list(_prepare_photos(built, measured.profile)))  # first, so that the scan gets them as they're published
+    if measured.site.is_private:
+        report([Problem(Severity.NOTE, "the private site isn't scanned")])
+    else:
+        report(_judge_private_data(measured, claims, policy, built, expected))
+    report(judge_pages(find_unchecked(built, measured.config_file)))
+    report(judge_blocked(measured, policy, built, expected))
+    if policy.leaves_traces and not measured.site.is_private:
+        report(judge_hidden_software(measured))
+        for cluster in measured.edition.clusters:  # last: this remembers them as public, so nothing may stop the build
+            report(Problem(Severity.ADVICE, text) for text in announce_newcomers(cluster, measured.config_file))
+
+
+def _prepare_photos(built: Path, profile: Profile) -> Iterator[Problem]:
+    """Remove the GPS positions from all photos, and scale the owner's down. Yield a note for each change."""
+    for photo in strip_positions(built):
+        yield Problem(Severity.NOTE, f"{photo}: removed the GPS position")
+    if not profile.photo:
+        return
+    for folder in (built, *built.glob("*/")):  # each language has a copy
+        portrait = folder / profile.photo.file
+        is_in_site = portrait.is_file() and portrait.resolve().is_relative_to(built.resolve())
+        if is_in_site and scale_down(portrait):
+            text = f"{portrait.relative_to(built)}: scaled down to the size in which pages show it"
+            yield Problem(Severity.NOTE, text)
+
+
+def _judge_private_data(
+    measured: MeasuredSite, claims: Ledger, policy: Policy, built: Path, expected: Sequence[str]
+) -> Iterator[Problem]:
+    """Return what the scan of a public site finds. Only the owner's terminal gets the private values themselves."""
+    pages = render_in_each_language(measured, measured.site, claims)
+    with show_to_scan(built, measured.settings.content_security_policy):
+        report, leaks = find_leaks(measured, built, expected, pages)
+    if is_owners_terminal() and not policy.stays_online:
+        leaks = [leak.reveal() for leak in leaks]
+    else:
+        leaks = conceal_paths(leaks)
+    return judge_leaks(measured, report, leaks, expected, policy.served)
+
+
+def drop_accepted(report: Report, leaks: Sequence[Leak], settings: Settings) -> Report:
+    """Return the report of a scan without what the owner publishes on purpose, and without private paths."""
+    return report_leaks(report, conceal_paths(leaks), settings.public.text if settings.public else ())
 
 
 def find_leaks(

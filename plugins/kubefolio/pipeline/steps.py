@@ -1,4 +1,4 @@
-"""The steps from a site's files to its pages. Each takes the result of the one before, and returns a frozen value."""
+"""The steps from a site's files to its pages. Each returns a frozen value, and `Content` has their order."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ import yaml
 from kubefolio.claims import Ledger, Place
 from kubefolio.config.mkdocs_yml import find_options, read_config
 from kubefolio.config.settings import Settings, choose_texts
+from kubefolio.core.files import read_if_there
 from kubefolio.core.frozen import frozen
 from kubefolio.core.git_ignore import ignore_leftovers
 from kubefolio.core.language import ENGLISH, use_language
@@ -25,7 +26,6 @@ from kubefolio.measures import Catalogue, load_catalogue, measure_on_demand
 from kubefolio.measures.base import Measurement
 from kubefolio.measures.fleet import measure_fleet
 from kubefolio.pipeline.edition import Edition, choose_cluster
-from kubefolio.pipeline.inputs import read_if_there
 from kubefolio.pipeline.own_pages.application_measures import record_mentioned
 from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders

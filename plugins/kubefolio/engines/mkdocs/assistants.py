@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files
@@ -15,6 +16,7 @@ from kubefolio.engines.mkdocs.home_map import split_at_map
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.other_plugins import find_encrypting
 from kubefolio.engines.mkdocs.theme import language_of
+from kubefolio.pipeline.content import Content
 from kubefolio.rendering.portfolio.seo import LLMS
 
 log = open_log(__name__)
@@ -55,6 +57,14 @@ _TEXTS |= {
     "\n\n- ": "\n- ",
     "|\n\n|": "|\n|",
 }
+
+
+def add_summaries(files: Files, config: MkDocsConfig, content: Content) -> None:
+    """Add `llms.txt` and the feed, unless the owner has such a file, or our pages are only a part of the site."""
+    texts = content.build_summaries(config.nav, files.get_file_from_path, config.site_description or "")
+    for path, text in texts.items():
+        if text and not (content.is_guest or Path(config.docs_dir, path).exists()):
+            files.append(generate_file(config, path, text))
 
 
 def add_markdown(files: Files, config: MkDocsConfig) -> None:

@@ -12,18 +12,24 @@ from typing import Any
 from jinja2 import ChoiceLoader, DictLoader, Environment
 from markdown.extensions.toc import nest_toc_tokens, slugify, unique
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.structure.files import File, Files
+from mkdocs.exceptions import PluginError
+from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import get_toc
 
-from kubefolio.config.mkdocs_yml import list_inherited
+from kubefolio.config.mkdocs_yml import PLUGIN, list_inherited
 from kubefolio.core.language import use_language
+from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.internals import run_first
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.theme import language_of
+from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.empty_pages import prune_nav
 from kubefolio.pipeline.inputs import stamp
+from kubefolio.pipeline.own_pages.menus import walk_nav
 from kubefolio.rendering.components.encode import decode_punctuation, encode, replace_invisible
+from kubefolio.rendering.components.links import is_listed_elsewhere
 from kubefolio.rendering.markdown_extension import folder_of
 from kubefolio.rendering.own_words import SLOT, lower_headings, move_links, render_own_words
 from kubefolio.rendering.pages.base import Document
@@ -125,6 +131,34 @@ class GeneratedPage(Page):
 
 class ListedPage(GeneratedPage):
     """A generated page that another one lists, and the owner's navigation doesn't. There may be thousands."""
+
+
+def add_pages(files: Files, config: MkDocsConfig, content: Content) -> bool:
+    """Add the generated files, never in place of the owner's. Return whether the owner's `nav` names one of them."""
+    links = content.links
+    config.nav = prune_nav(links.notes.replace_in_nav(config.nav), links.notes.paths)
+    named = {path: title for _, title, path in walk_nav(config.nav)}
+    notes = {page: files.get_file_from_path(note) for page, note in links.notes.by_page.items()}
+    for path in links.notes.paths:
+        files.remove(files.src_uris[path])
+    content.prose.warnings += links.notes.mistakes
+    taken = {file.dest_uri: file.src_uri for file in files}
+    for generated in content.made:
+        # As bytes, which no system changes: facts.json may be signed.
+        data = generated if isinstance(generated, Document) else generated.content.encode()
+        file = generate_file(config, generated.path, data)
+        file.dest_uri = f"{content.places.above}{file.dest_uri}"
+        if theirs := taken.get(file.dest_uri):
+            raise PluginError(f"{PLUGIN}: a generated page would replace docs/{theirs}. Rename yours")
+        is_listed = is_listed_elsewhere(generated.path, content.places.folder)
+        if isinstance(generated, Document):
+            kind = ListedPage if is_listed and generated.path not in named else GeneratedPage
+            page = kind(named.get(generated.path) or None, file, config, generated, notes.get(generated.path))
+            page.list_pages = links.render_list if generated.path in links.about else None
+        if is_listed or (config.nav and generated.path not in named):
+            file.inclusion = InclusionLevel.NOT_IN_NAV
+        files.append(file)
+    return any(generated.path in named for generated in content.made)
 
 
 def find_source(page: Page | None) -> File | None:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import PurePosixPath
 
+from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure import StructureItem
-from mkdocs.structure.files import File, Files
+from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Link, Navigation, Section
 from mkdocs.structure.pages import Page
 from mkdocs.utils import dirname_to_title
@@ -14,6 +15,7 @@ from mkdocs.utils import dirname_to_title
 from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.engines.mkdocs.internals import link_pages, place_below
 from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.empty_pages import prune_nav
 from kubefolio.pipeline.menu import list_menu_pages, list_pages_to_add, name_section
 from kubefolio.rendering.components.links import APPLICATIONS, ENVIRONMENTS, is_listed_elsewhere
 
@@ -28,6 +30,21 @@ def find_listing(file: File, content: Content) -> str:
         if folder and file.src_uri.startswith(folder) and file.name != "index":
             return f"{folder}index.md"
     return ""
+
+
+def keep_listed_out(written: Iterable[File], content: Content) -> None:
+    """Tell MkDocs that a page which another one lists, such as a project, needn't be in the navigation."""
+    for file in written:
+        if find_listing(file, content):
+            file.inclusion = InclusionLevel.NOT_IN_NAV
+
+
+def leave_out_empty(files: Files, config: MkDocsConfig, empty: Collection[str]) -> None:
+    """Take the pages with nothing to show out of the owner's `nav`."""
+    if config.nav:
+        config.nav = prune_nav(config.nav, empty)
+        for file in filter(None, map(files.get_file_from_path, empty)):
+            file.inclusion = InclusionLevel.NOT_IN_NAV
 
 
 def arrange(nav: Navigation, files: Files, content: Content, empty: Collection[str] = ()) -> None:

@@ -10,67 +10,49 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
 from jinja2 import Environment
-from markupsafe import Markup
 from mkdocs.config.base import Config, ConfigErrors, ConfigWarnings
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.plugins import BasePlugin, event_priority
-from mkdocs.structure.files import File, Files, InclusionLevel
+from mkdocs.structure.files import Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
 
 from kubefolio.compat.addresses import upgrade_links, upgrade_nav
 from kubefolio.config.mkdocs_yml import GATE_PLUGIN, LANGUAGES_PLUGIN, PLUGIN
-from kubefolio.core.errors import PublishError
 from kubefolio.core.git_ignore import compile_only_installed_code
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.core.progress import report_progress
-from kubefolio.core.terminal import plain
 from kubefolio.engines.enter_key import EnterKey
 from kubefolio.engines.mkdocs import home_map, internals, other_plugins
-from kubefolio.engines.mkdocs.assistants import add_markdown
+from kubefolio.engines.mkdocs.assistants import add_markdown, add_summaries
 from kubefolio.engines.mkdocs.files import generate_file
-from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, ListedPage, find_ids
+from kubefolio.engines.mkdocs.generated import GeneratedPage, KeptPages, add_pages, find_ids
 from kubefolio.engines.mkdocs.hints import list_hints
 from kubefolio.engines.mkdocs.log import open_log
+from kubefolio.engines.mkdocs.look import add_look, apply_look
 from kubefolio.engines.mkdocs.mistakes import keep_building_after_mistakes
-from kubefolio.engines.mkdocs.navigation import add_section, arrange, find_listing, tidy_section
+from kubefolio.engines.mkdocs.navigation import add_section, arrange, keep_listed_out, leave_out_empty, tidy_section
 from kubefolio.engines.mkdocs.optional_files import OptionalFiles
 from kubefolio.engines.mkdocs.preview_log import PreviewLog
-from kubefolio.engines.mkdocs.problems import log_problem, stop_on_error
-from kubefolio.engines.mkdocs.shared_blocks import share_blocks
-from kubefolio.engines.mkdocs.theme import (
-    SEARCH,
-    add_mermaid,
-    add_templates,
-    add_versions,
-    drop_unused,
-    find_worker,
-    keep_compiled,
-    language_of,
-    translate_templates,
-)
+from kubefolio.engines.mkdocs.problems import log_problem, report_invalid_references, stop_on_error
+from kubefolio.engines.mkdocs.theme import SEARCH, drop_unused, language_of
 from kubefolio.engines.mkdocs.unpublished import exclude_unpublished
-from kubefolio.engines.unused_options import UNUSED, name_unstyled, name_unused_metadata
 from kubefolio.pipeline.address import choose_address
-from kubefolio.pipeline.content import Content, walk_nav
-from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages, prune_nav
+from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages
 from kubefolio.pipeline.own_pages.todos import drop_todos
 from kubefolio.pipeline.publish.leftover import describe_private_leftover
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.privacy.gate import parse_exempt
 from kubefolio.rendering import markdown_extension
-from kubefolio.rendering.components.links import Places, is_listed_elsewhere
-from kubefolio.rendering.look import SCRIPT, STYLESHEET, list_versions
-from kubefolio.rendering.macros.anchors import Anchors
-from kubefolio.rendering.macros.jinja_extension import FactsExtension
+from kubefolio.rendering.components.links import Places
+from kubefolio.rendering.look import STYLESHEET
 from kubefolio.rendering.macros.unmasking import unmask_html, unmask_metadata, unmask_title
-from kubefolio.rendering.macros.variables import list_filters
-from kubefolio.rendering.markdown_extension import folder_of
-from kubefolio.rendering.pages.base import Document
-from kubefolio.rendering.portfolio.seo import build_head, draw_cards
+from kubefolio.rendering.markdown_extension import Prose, folder_of
+from kubefolio.rendering.portfolio.seo import draw_cards
 
 if TYPE_CHECKING:
     from mkdocs.livereload import LiveReloadServer
@@ -133,7 +115,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         with stop_on_error():
             self._begin(config)
             config.site_url = config.site_url and choose_address(self.content, config.site_url)
-            self._check_gate(config)
+            _check_gate(config, self.content, is_publishing=self._publishes)
             self.content.check_data()
         config.nav = upgrade_nav(
             config.nav, Path(config.docs_dir), self.content.moved, has_metrics=self.content.has_metrics
@@ -142,33 +124,19 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         for extension in (markdown_extension, home_map):
             if extension.__name__ not in config.markdown_extensions:
                 config.markdown_extensions.append(extension.__name__)
-        config.mdx_configs[markdown_extension.__name__] = {"prose": self.content.prose}
-        self._add_look(config)
-        if "i18n" not in config.plugins:  # it copies the theme for each language
-            internals.skip_listing_icons(config)
+        _offer_prose(config, self.content.prose)
+        add_look(config, self.content)
         other_plugins.arrange_events(config)
         other_plugins.share_macros(config, self.content)
         if macros := config.plugins.get("macros"):
-            internals.hide_pages(config, [macros], ListedPage)  # it would compile each title
-            internals.allow_percent_in_macro_errors()
-            internals.raise_macro_errors(is_wanted=self.is_serving)
-            macros.env.add_extension(FactsExtension)
-            macros.env.add_extension(Anchors)
-            macros.env.filters = list_filters(self.content.site.language) | macros.env.filters
-            macros.register_variables(self.content.list_variables(lambda: folder_of(macros.page.url)))
-            macros.register_macros(
-                self.content.list_macros(lambda: folder_of(macros.page.url), lambda: macros.page.file.src_uri)
-            )
-            if self.is_serving:
-                self.content.watched.add_macros(self.content.config_file.parent, Path(config.docs_dir), macros.config)
-                self._macros_package = Path(macros.config["module_name"]).name
+            self._macros_package = Path(macros.config["module_name"]).name
         return config
 
     def _begin(self, config: MkDocsConfig) -> None:
         """Tell the content how MkDocs builds this site, and let it read settings and facts."""
         content = self.content
         content.policy = dataclasses.replace(content.policy, is_strict=bool(config.strict), is_serving=self.is_serving)
-        content.listen(lambda problem: log_problem(problem, stops=problem.stops(content.policy)))
+        content.log.on_problem = lambda problem: log_problem(problem, stops=problem.stops(content.policy))
         gate = config.plugins.get(GATE_PLUGIN)
         language = language_of(config)
         above = ""
@@ -178,7 +146,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
                 above = f"{language}/"
         content.places = Places(index="" if config.use_directory_urls else "index.html", above=above)
         if self._key.was_pressed():
-            content.expire()
+            content.kept.expire()
         started_at = datetime.now(UTC)
         content.begin(
             Path(config.config_file_path or "mkdocs.yml"),
@@ -194,84 +162,26 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if read_at and read_at < started_at and not content.given:
             log.info(self._key.format_cache_notice(read_at, read_at + read_duration(content.settings.refresh)))
 
-    def _check_gate(self, config: MkDocsConfig) -> None:
-        """Object to a site that could be published unscanned; `kubefolio build` adds the gate itself."""
-        content = self.content
-        if self._publishes and content.site.is_private:
-            raise PluginError(f"{PLUGIN}: gh-deploy would publish private data. Remove 'edition: private'")
-        needs_gate = not (content.site.is_private or content.given or content.edition.facts.example)
-        if needs_gate and GATE_PLUGIN not in config.plugins:
-            text = f"nothing scans this site for private data. Add {GATE_PLUGIN} as the last plugin"
-            content.report([Problem(Severity.ERROR if self._publishes else Severity.ADVICE, text)])
-
-    def _add_look(self, config: MkDocsConfig) -> None:
-        if not self.content.site.look:
-            config.extra_css.insert(0, f"{self.content.places.folder}{STYLESHEET}")
-            config.extra_javascript.append(f"{self.content.places.folder}{SCRIPT}")
-            if not self.content.is_guest:
-                config.extra.setdefault("scope", "/")  # else an inline script of Material differs on every page
-        else:
-            self._report_unused(add_templates(config))
-            if "encryptcontent" in config.plugins:
-                self.content.report([Problem(Severity.ADVICE, "encryptcontent's password form needs 'look: false'")])
-
-    def _report_unused(self, names: str) -> None:
-        if names:
-            self.content.report([Problem(Severity.ADVICE, f"{names}: {UNUSED}")])
-
     def on_files(self, files: Files, *, config: MkDocsConfig) -> Files:
         """Check the claims, read the projects, and add the generated pages."""
+        content = self.content
         written = list(files.documentation_pages(inclusion=InclusionLevel.is_in_serve))
-        for file in written:
-            if find_listing(file, self.content):
-                file.inclusion = InclusionLevel.NOT_IN_NAV
+        translated = getattr(config.plugins.get(LANGUAGES_PLUGIN), "translated", ())
+        keep_listed_out(written, content)
         with stop_on_error():
-            self.content.finish(written, files.get_file_from_path, config.site_name, config.site_url or "")
-        with use_language(self.content.site.language):
-            self._add_pages(files, config)
-            self._leave_out_empty(written, files, config)
+            content.finish(written, files.get_file_from_path, config.site_name, config.site_url or "", translated)
+        _offer_prose(config, content.prose)  # again, now with the claims
+        with use_language(content.site.language):
+            if self.is_serving or not content.is_guest:  # a preview copies and scans them for each saved page
+                drop_unused(files, config, own_page=content.site.look)
+            self._has_written_menu = add_pages(files, config, content)
+            self._empty = find_empty_pages(content, written)
+            leave_out_empty(files, config, self._empty)
             other_plugins.link_languages(files, config)
-            if not (self.is_serving or self.content.is_guest):
-                for path, card in draw_cards(self.content.portfolio):
+            if not (self.is_serving or content.is_guest):
+                for path, card in draw_cards(content.portfolio):
                     files.append(generate_file(config, path, card))
         return files
-
-    def _add_pages(self, files: Files, config: MkDocsConfig) -> None:
-        """Add the generated pages; a page that a person wrote is never replaced."""
-        if self.is_serving or not self.content.is_guest:  # a preview copies and scans them for each saved page
-            drop_unused(files, config, own_page=self.content.site.look)
-        links = self.content.links
-        config.nav = prune_nav(links.notes.replace_in_nav(config.nav), links.notes.paths)
-        named = {path: title for _, title, path in walk_nav(config.nav)}
-        self._has_written_menu = any(generated.path in named for generated in self.content.made)
-        notes = {page: files.get_file_from_path(note) for page, note in links.notes.by_page.items()}
-        for path in links.notes.paths:
-            files.remove(files.src_uris[path])
-        self.content.prose.warnings += links.notes.mistakes
-        taken = {file.dest_uri: file.src_uri for file in files}
-        for generated in self.content.made:
-            # As bytes, which no system changes: facts.json may be signed.
-            data = generated if isinstance(generated, Document) else generated.content.encode()
-            file = generate_file(config, generated.path, data)
-            file.dest_uri = f"{self.content.places.above}{file.dest_uri}"
-            if theirs := taken.get(file.dest_uri):
-                raise PluginError(f"{PLUGIN}: a generated page would replace docs/{theirs}. Rename yours")
-            is_listed = is_listed_elsewhere(generated.path, self.content.places.folder)
-            if isinstance(generated, Document):
-                kind = ListedPage if is_listed and generated.path not in named else GeneratedPage
-                page = kind(named.get(generated.path) or None, file, config, generated, notes.get(generated.path))
-                page.list_pages = links.render_list if generated.path in links.about else None
-            if is_listed or (config.nav and generated.path not in named):
-                file.inclusion = InclusionLevel.NOT_IN_NAV
-            files.append(file)
-
-    def _leave_out_empty(self, written: list[File], files: Files, config: MkDocsConfig) -> None:
-        """Take the pages with nothing to show out of the owner's `nav`."""
-        self._empty = find_empty_pages(self.content, written)
-        if config.nav:
-            config.nav = prune_nav(config.nav, self._empty)
-            for file in filter(None, map(files.get_file_from_path, self._empty)):
-                file.inclusion = InclusionLevel.NOT_IN_NAV
 
     def on_nav(self, nav: Navigation, *, config: MkDocsConfig, files: Files) -> Navigation:  # noqa: ARG002
         """Store the navigation, and give the generated pages their place in it."""
@@ -305,7 +215,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         """Report invalid references, and lay out the page if it has no text yet: Markdown skips an empty one."""
         if not html and self.content.portfolio.is_laid_out(page.file.src_uri):
             html = self.content.prose.render("", folder_of(page.file.url), page.file.src_uri, in_parts=True)
-        self._report_invalid_references()
+        report_invalid_references(self.content.prose, is_serving=self.is_serving)
         if isinstance(page.title, str) and unmask_title(page.title) != page.title:
             page.title = unmask_title(page.title)
         if not isinstance(page, GeneratedPage):
@@ -314,17 +224,6 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         if drawing and page.present_anchor_ids is not None:  # MkDocs didn't see them
             page.present_anchor_ids |= find_ids(drawing)
         return html
-
-    def _report_invalid_references(self) -> None:
-        """Stop a build at the invalid references of a page. A preview logs them, and shows them on that page."""
-        prose = self.content.prose
-        if self.is_serving:
-            for line in dict.fromkeys(prose.errors):
-                log.error(line)
-            prose.errors.clear()
-        elif prose.errors:
-            mistakes = PublishError("\n".join(map(plain, dict.fromkeys((*prose.errors, *prose.warnings)))))
-            raise PluginError(str(mistakes)) from mistakes
 
     def _unmask(self, page: Page) -> None:
         """Unmask what other plugins take from a page. A feed makes its abstract from the Markdown."""
@@ -367,11 +266,6 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             return ""
         return self.content.mark(output) if template_name.endswith(".html") else output
 
-    def _describe(self, page: Page, config: MkDocsConfig) -> Markup:
-        title = page.meta.get("title") or page.title
-        text = page.meta.get("description") or config.site_description
-        return build_head(self.content.portfolio, page.url, str(title or ""), str(text or ""))
-
     def on_env(self, env: Environment, *, config: MkDocsConfig, files: Files) -> Environment:
         """Check the pages before any is written, and set the variables of the theme."""
         with stop_on_error():
@@ -380,43 +274,17 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             page.markdown = markdown
         self._masked.clear()
         report_progress("applying the theme")
-        translate_templates(env, config)
-        add_mermaid(files, config, look=self.content.site.look, folder=self.content.site.places.folder)
-        if self.content.site.look or self.is_serving:
-            keep_compiled(env)
-        if self.content.site.look:
-            share_blocks(env, config, self._nav, files)
-            other_plugins.share_look(env, config)
-            own_pages = [file.page for file in files if file.page and not file.generated_by]
-            self._report_unused(name_unstyled({page.file.src_uri: page.content or "" for page in own_pages}))
-            usual_pages = (page for page in own_pages if not self.content.portfolio.is_laid_out(page.file.src_uri))
-            self._report_unused(name_unused_metadata({page.file.src_uri: page.meta for page in usual_pages}))
-        else:
-            add_versions(config, list_versions(self.content.made))
-        env.globals["kubefolio"] = {
-            "head": lambda page: self._describe(page, config) if page else "",  # the 404 page has no metadata
-            **self.content.list_data(),
-            "search_index": "search/search_index.json",
-            "search_worker": find_worker(files, config),
-        }
-        texts = self.content.build_summaries(config.nav, files.get_file_from_path, config.site_description or "")
-        for path, text in texts.items():
-            if text and not (self.content.is_guest or Path(config.docs_dir, path).exists()):
-                files.append(generate_file(config, path, text))
+        apply_look(env, config, self._nav, files, self.content)
+        add_summaries(files, config, self.content)
         if self.is_serving:
             self._kept.reuse(env, config, self._nav, files, self.content.list_data())
             if not self._is_dirty:
                 self.built = internals.Built(config, files, self._nav, env)
-        if self._publishes_markdown:
+        if not (self.is_serving or self.content.site.is_private or self.content.is_guest):
             add_markdown(files, config)
         if not (self.is_serving or "i18n" in config.plugins):  # the next page, or language, may use others
             self._optional.hold_back(files, with_languages=SEARCH in config.plugins and not self.content.is_guest)
         return env
-
-    @property
-    def _publishes_markdown(self) -> bool:
-        """Whether each page gets a copy in Markdown, for AI assistants."""
-        return not (self.is_serving or self.content.site.is_private or self.content.is_guest)
 
     def _list_built(self) -> list[internals.Built]:
         """Return the last build of each language; none if one of them can't be used again."""
@@ -461,3 +329,18 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
 
         internals.replace_builder(server, PreviewBuilder(server, build, self.content, self._list_built, self._log))
         return server
+
+
+def _check_gate(config: MkDocsConfig, content: Content, *, is_publishing: bool) -> None:
+    """Object to a site that could be published unscanned; `kubefolio build` adds the gate itself."""
+    if is_publishing and content.site.is_private:
+        raise PluginError(f"{PLUGIN}: gh-deploy would publish private data. Remove 'edition: private'")
+    needs_gate = not (content.site.is_private or content.given or content.edition.facts.example)
+    if needs_gate and GATE_PLUGIN not in config.plugins:
+        text = f"nothing scans this site for private data. Add {GATE_PLUGIN} as the last plugin"
+        content.report([Problem(Severity.ERROR if is_publishing else Severity.ADVICE, text)])
+
+
+def _offer_prose(config: MkDocsConfig, prose: Prose) -> None:
+    """Tell our Markdown extension what pages can refer to. Other plugins may hold its options, so those stay."""
+    config.mdx_configs.setdefault(markdown_extension.__name__, {})["prose"] = prose

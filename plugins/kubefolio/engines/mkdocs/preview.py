@@ -15,6 +15,7 @@ from mkdocs.exceptions import Abort, ConfigurationError
 from mkdocs.utils import clean_directory
 
 from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN
+from kubefolio.core.files import read_if_there
 from kubefolio.core.garbage import making_lasting_objects
 from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.file_events import poll_at_file_events
@@ -26,7 +27,6 @@ from kubefolio.engines.mkdocs.preview_log import PreviewLog
 from kubefolio.engines.mkdocs.problems import warn_and_go_on
 from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, is_complete, read_inputs, render_saved
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.inputs import read_if_there
 from kubefolio.pipeline.scan import adds_private_text
 from kubefolio.privacy.decoding import list_files
 
@@ -147,12 +147,13 @@ class PreviewBuilder:
         content = self._content
         if content.site.is_private:
             return
-        if not content.has_recent_facts:  # newer facts may have other private values
+        if not content.kept.has_recent_facts(content.settings):  # newer facts may have other private values
             raise NeedsBuildError("the data is due to be read again")
         for page, html in replaced.items():
             path = page.relative_to(self._site).as_posix()
-            is_suspect = adds_private_text(content.edition, html, page.read_bytes())
-            if is_suspect and not content.may_serve(self._site, [path]):
+            if not adds_private_text(content.edition, html, page.read_bytes()):
+                continue
+            if not content.kept.has_facts_for(content.measured) or content.scan(self._site, (), only=[path]).total:
                 raise NeedsBuildError("the saved page may have private data")
 
     def _copy_site(self) -> None:

@@ -13,6 +13,7 @@ from kubefolio.core.errors import KubefolioError, PublishError
 from kubefolio.core.terminal import plain
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.pipeline.rules import Problem, Severity
+from kubefolio.rendering.markdown_extension import Prose
 
 log = open_log(__name__)
 
@@ -32,6 +33,17 @@ def log_problem(problem: Problem, *, stops: bool) -> None:
         log.error(problem.text)
     else:
         log.warning(problem.text)
+
+
+def report_invalid_references(prose: Prose, *, is_serving: bool) -> None:
+    """Stop a build at the invalid references of a page. A preview logs them, and shows them on that page."""
+    if is_serving:
+        for line in dict.fromkeys(prose.errors):
+            log.error(line)
+        prose.errors.clear()
+    elif prose.errors:
+        mistakes = PublishError("\n".join(map(plain, dict.fromkeys((*prose.errors, *prose.warnings)))))
+        raise PluginError(str(mistakes)) from mistakes
 
 
 @contextmanager

@@ -80,7 +80,7 @@ def build_site(config_file: Path, site: Path, content: Content | None = None) ->
 
 def _report_warnings(content: Content, warnings: Iterable[str]) -> None:
     """Report the warnings of MkDocs and other plugins, such as a broken link. The content knows its own."""
-    ours = {plain(problem.text) for problem in content.reported}
+    ours = {plain(problem.text) for problem in content.log.reported}
     content.report(judge_pages([plain(line) for line in warnings if line not in ours]))
 
 

@@ -20,22 +20,24 @@ from kubefolio.pipeline.own_pages.written import spell_patterns
 
 def exclude_unpublished(config: MkDocsConfig, content: Content) -> None:
     """Have MkDocs exclude the files that this build leaves out, and take them out of menus and redirects."""
-    ours = GitIgnoreSpec.from_lines(spell_patterns(content.unpublished))
+    left_out = content.left_out
+    ours = GitIgnoreSpec.from_lines(spell_patterns(left_out.unpublished))
     config.exclude_docs = config.exclude_docs + ours if config.exclude_docs else ours
-    config.nav = prune_nav(config.nav, content.unpublished | content.withheld)
-    if not content.withheld:
+    config.nav = prune_nav(config.nav, left_out.unpublished | left_out.withheld)
+    if not left_out.withheld:
         return
     if redirects := config.plugins.get("redirects"):
-        redirects.config["redirect_maps"] = prune_menu(redirects.config["redirect_maps"], content.withheld)
+        redirects.config["redirect_maps"] = prune_menu(redirects.config["redirect_maps"], left_out.withheld)
     run_first(config, "files", lambda files, config: _remove_private(files, config, content))
-    run_first(config, "nav", lambda _nav, files, **_: _unlink_posts(files, content))
+    run_first(config, "nav", lambda _nav, files, **_: _unlink_posts(files, left_out.withheld))
 
 
 def _remove_private(files: Files, config: MkDocsConfig, content: Content) -> None:
     """Remove the private files before any plugin sees them: some also use files that are excluded."""
-    for file in filter(None, map(files.get_file_from_path, content.withheld)):
+    withheld = content.left_out.withheld
+    for file in filter(None, map(files.get_file_from_path, withheld)):
         files.remove(file)
-    for path, text in prune_menu_files(Path(config.docs_dir), read_config(content.config_file), content.withheld):
+    for path, text in prune_menu_files(Path(config.docs_dir), read_config(content.config_file), withheld):
         if menu := files.get_file_from_path(path):
             pruned = Path(tempfile.mkdtemp(prefix="kubefolio-"), Path(path).name)
             weakref.finalize(menu, shutil.rmtree, pruned.parent, ignore_errors=True)
@@ -43,15 +45,13 @@ def _remove_private(files: Files, config: MkDocsConfig, content: Content) -> Non
             menu.abs_src_path = str(pruned)
 
 
-def _unlink_posts(files: Files, content: Content) -> None:
+def _unlink_posts(files: Files, withheld: frozenset[str]) -> None:
     """Remove private pages from the `links` of the blog's posts."""
 
     def prune(items: list[Any]) -> list[Any]:
         for section in (item for item in items if item.is_section):
             section.children = prune(section.children)
-        return [
-            item for item in items if (item.children if item.is_section else prune_menu(item.url, content.withheld))
-        ]
+        return [item for item in items if (item.children if item.is_section else prune_menu(item.url, withheld))]
 
     for file in files:
         options: Any = getattr(file.page, "config", None)

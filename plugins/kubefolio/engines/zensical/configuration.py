@@ -32,6 +32,7 @@ HEAD = """{%- from "kubefolio/zensical.html" import kubefolio, _ with context -%
 def write_configuration(project: Project, folder: Path, main_url: str) -> None:
     """Write `mkdocs.yml` and the theme into a folder; `main_url` is the site's address in its main language."""
     own = project.config
+    unpublished = project.content.left_out.unpublished
     theme = {**project.theme, "custom_dir": "theme"}
     extra = dict(own.get("extra") or {})
     if not project.content.is_guest:
@@ -42,7 +43,7 @@ def write_configuration(project: Project, folder: Path, main_url: str) -> None:
         "site_url": project.url or None,
         "strict": False,  # the pipeline's rules decide
         "watch": [],
-        "exclude_docs": "\n".join((str(own.get("exclude_docs") or ""), *spell_patterns(project.content.unpublished))),
+        "exclude_docs": "\n".join((str(own.get("exclude_docs") or ""), *spell_patterns(unpublished))),
         "docs_dir": name_docs(own),
         "site_dir": "site",
         "markdown_extensions": prepare_extensions(project, folder),

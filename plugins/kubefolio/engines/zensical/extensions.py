@@ -34,7 +34,7 @@ def prepare_plugins(project: Project, folder: Path) -> list[Entry]:
         if name == "macros":
             options.update(_prepare_macros(options, project, folder))
         if name == "redirects":
-            options["redirect_maps"] = prune_menu(options.get("redirect_maps") or {}, project.content.withheld)
+            options["redirect_maps"] = prune_menu(options.get("redirect_maps") or {}, project.content.left_out.withheld)
         if name in GIT_PLUGINS:
             generated = [file.path for file in project.content.made if file.path.endswith(".md")]
             options["exclude"] = [*options.get("exclude", ()), *generated]

@@ -15,9 +15,9 @@ from kubefolio.engines.zensical.pages import write_docs
 from kubefolio.engines.zensical.source import Source, find_address, read_pages
 from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.pipeline.address import choose_address
-from kubefolio.pipeline.content import Content, translate_titles
+from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.empty_pages import find_empty_pages, prune_nav
-from kubefolio.pipeline.own_pages.menus import prune_menu_files
+from kubefolio.pipeline.own_pages.menus import prune_menu_files, translate_titles
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.privacy.gate import parse_exempt
 
@@ -56,17 +56,17 @@ class Language:
         if unused and self.content.site.look:
             self.content.report([Problem(Severity.ADVICE, f"{unused}: {UNUSED}")])
         nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved, has_metrics=self.content.has_metrics)
-        nav = prune_nav(nav, self.content.unpublished | self.content.withheld)
+        nav = prune_nav(nav, self.content.left_out.unpublished | self.content.left_out.withheld)
         self.nav = translate_titles(nav, extra.get("nav_titles") or {})
         blog = read_options(file, "blog") or read_options(file, "material/blog")
-        self.written = read_pages(self.docs, self.code, self.codes, blog, self.content.unpublished)
-        for path, text in prune_menu_files(self.docs, self.config, self.content.withheld):
+        self.written = read_pages(self.docs, self.code, self.codes, blog, self.content.left_out.unpublished)
+        for path, text in prune_menu_files(self.docs, self.config, self.content.left_out.withheld):
             if path in self.written:
                 self.written[path].content_string = text
-        self.content.prose.original = main.code if main else ""
-        self.content.prose.translated = frozenset(path for path, page in self.written.items() if page.is_translated)
-        self.content.finish(list(self.written.values()), self.find_file, str(self.config.get("site_name")), self.url)
-        self.empty = find_empty_pages(self.content, list(self.written.values()))
+        pages = list(self.written.values())
+        translated = [page.src_uri for page in pages if page.is_translated]
+        self.content.finish(pages, self.find_file, str(self.config.get("site_name")), self.url, translated)
+        self.empty = find_empty_pages(self.content, pages)
         keep_pages_of_notes(self.content)
         notes = self.content.links.notes
         self.content.links.doubts += notes.mistakes

@@ -57,14 +57,15 @@ class Page:
 def write_docs(project: Project, docs: Path) -> None:
     """Write all pages and files of a project into a folder."""
     content = project.content
+    left_out = content.left_out
     _refuse_replacing(project)
 
     def list_skipped(folder: str, names: list[str]) -> list[str]:
         below = Path(folder).relative_to(project.docs)
-        return [name for name in names if name.endswith(".md") or (below / name).as_posix() in content.unpublished]
+        return [name for name in names if name.endswith(".md") or (below / name).as_posix() in left_out.unpublished]
 
     shutil.copytree(project.docs, docs, ignore=list_skipped, dirs_exist_ok=True)
-    for path, text in prune_menu_files(project.docs, project.config, content.withheld):
+    for path, text in prune_menu_files(project.docs, project.config, left_out.withheld):
         write_if_changed(docs / path, text)
     for path in list_unpublished(content.config_file, shows_drafts=True):  # pages may include an excluded one
         if (project.docs / path).is_file():
@@ -136,8 +137,8 @@ def _prepare(project: Project, file: Source, hooks: Sequence[Hook]) -> Page:
     """Return one of the owner's pages with the texts of its front matter, as the hooks leave it."""
     front, markdown = split_front(file.content_string)
     page = Page(file, drop_todos(front), markdown)
-    if "links" in front and project.content.withheld:  # of a post
-        page.meta["links"] = prune_menu(front["links"], project.content.withheld)
+    if "links" in front and project.content.left_out.withheld:  # of a post
+        page.meta["links"] = prune_menu(front["links"], project.content.left_out.withheld)
     if file in project.notes.values():  # search finds it on the generated page
         page.meta["search"] = {"exclude": True}
     portfolio = project.content.portfolio
@@ -165,7 +166,8 @@ def _write_page(project: Project, docs: Path, page: Page) -> None:
         "listing": _find_listing(project, page.file),
     }
     # Zensical checks the links in the front matter too.
-    above = unlink_drafts(f"---\n{dump_yaml(front, flow=True)}---\n", page.file.src_uri, project.content.unpublished)
+    above = f"---\n{dump_yaml(front, flow=True)}---\n"
+    above = unlink_drafts(above, page.file.src_uri, project.content.left_out.unpublished)
     write_if_changed(docs / page.file.src_uri, above + page.markdown)
 
 

@@ -97,7 +97,8 @@ def log_mistakes(config_file: Path, docs: Path, on_log: Callable[[int, str], Non
 def remove_gone(project: Path, before: Language, now: Language) -> None:
     """Remove the pages that are gone. Zensical stops for good if one vanishes before it has read it."""
     gone = _list_paths(before) - _list_paths(now)
-    gone |= (now.content.unpublished & now.content.withheld) - before.content.withheld  # with their attachments
+    private = now.content.left_out.unpublished & now.content.left_out.withheld  # pages, with their attachments
+    gone |= private - before.content.left_out.withheld
     if gone:
         _wait_until_idle()
     for path in gone:

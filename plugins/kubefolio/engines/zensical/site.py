@@ -51,7 +51,7 @@ def build_site(file: Path, site: Path, content: Content | None = None) -> tuple[
             link_translations(project / "site", languages[0].url, addresses)
         content.check_site(project / "site", _list_expected(languages))
         shutil.copytree(project / "site", site, dirs_exist_ok=True)
-    return content.list_warnings()
+    return content.log.list_warnings()
 
 
 def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket | None = None) -> None:
@@ -61,7 +61,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
         on_log(logging.INFO if problem.severity is Severity.NOTE else logging.WARNING, problem.text)
 
     content = Content(Policy(is_serving=True))
-    content.listen(log_problem)
+    content.log.on_problem = log_problem
     key = EnterKey()
     key.read(content.watched)
     with new_project(file) as project:
@@ -84,7 +84,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                 times = _read_times(file.parent, shown.docs)
                 if content.watched.have_changed() or times != before:
                     if key.was_pressed():
-                        shown.content.expire()
+                        shown.content.kept.expire()
                     shown = _write_again(file, project, shown, on_log)
             raise PublishError("Zensical has stopped")
         command.silence()

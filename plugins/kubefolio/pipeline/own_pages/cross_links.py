@@ -1,10 +1,8 @@
 """Links between the owner's pages and those of applications, in both directions."""
 
-import os
 import re
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
-from pathlib import Path
+from collections.abc import Iterator, Sequence
 
 from markupsafe import Markup
 
@@ -17,7 +15,7 @@ from kubefolio.pipeline.own_pages.notes import Moved, Notes, name_note
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders
 from kubefolio.pipeline.own_pages.page_files import name_original
 from kubefolio.pipeline.own_pages.page_macros import list_shown_applications
-from kubefolio.pipeline.own_pages.stories import SiteFile
+from kubefolio.pipeline.own_pages.stories import SiteFile, name_source
 from kubefolio.pipeline.own_pages.written import read_title, split_front
 from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, NOTES, relative
@@ -57,14 +55,8 @@ class CrossLinks:
             for path in subjects if page.src_uri not in self.notes.paths else ():
                 self.about[path].append(page)
 
-    def find_read_from(self, files: Collection[str]) -> frozenset[str]:
-        """Return the paths of the pages that are read from one of these files in docs/."""
-        return frozenset(path for path in self._written if files and self._name_source(path) in files)
-
     def _name_source(self, path: str) -> str:
-        """Return the file in docs/ that a page is read from: `about.es.md` for `about.md` in Spanish."""
-        source = self._written[path].abs_src_path if path in self._written else None
-        return Path(os.path.relpath(source, self._docs)).as_posix() if source else path
+        return name_source(self._written[path], self._docs) if path in self._written else path
 
     def _list_subjects(self, page: SiteFile) -> Iterator[NamedPage]:
         """Yield the applications that a page names in its front matter, in a block, or with its path."""

@@ -68,3 +68,25 @@ def _prune_list(markdown: str, paths: Collection[str], folder: str) -> str:
             continue
         depth_below = len(item["indent"])
     return "\n".join(reversed(kept))
+
+
+def walk_nav(nav: object, section: str = "") -> Iterator[tuple[str, str, str]]:
+    """Yield section, title and path of each page of a navigation, as YAML gives it."""
+    if not isinstance(nav, list):
+        return
+    for item in nav:
+        entries = item if isinstance(item, dict) else {"": item}
+        for title, target in entries.items():
+            if isinstance(target, list):
+                yield from walk_nav(target, section or title)
+            else:
+                yield section, title, str(target)
+
+
+def translate_titles(nav: object, titles: Mapping[str, str]) -> Any:  # noqa: ANN401  # as YAML gives it
+    """Return a navigation with its titles translated, where `titles` has a translation."""
+    if isinstance(nav, list):
+        return [translate_titles(item, titles) for item in nav]
+    if isinstance(nav, dict):
+        return {titles.get(title, title): translate_titles(item, titles) for title, item in nav.items()}
+    return nav

@@ -31,13 +31,13 @@ class PrivateFiles:
     def __init__(self, config_file: Path, unpublished: Collection[str], patterns: str = "") -> None:
         """Take `mkdocs.yml`, the drafts and excluded pages, and patterns besides those of its `private_docs`."""
         self._base = config_file.parent
-        self._config = read_config(config_file)
-        self._plugins = {name.removeprefix("material/"): each for name, each in list_plugins(self._config).items()}
+        self.config = read_config(config_file)
+        self._plugins = {name.removeprefix("material/"): each for name, each in list_plugins(self.config).items()}
         self._locales = [each.get("locale") for each in mappings((self._plugins.get("i18n") or {}).get("languages"))]
-        self._docs = self._base / str(self._config.get("docs_dir") or "docs")
-        self._files = set(list_docs(self._docs))
+        self.docs = self._base / str(self.config.get("docs_dir") or "docs")
+        self._files = set(list_docs(self.docs))
         self._unpublished = unpublished
-        self._links_by_name = links_by_name(self._config)
+        self._links_by_name = links_by_name(self.config)
         options = self._plugins.get(PLUGIN) or read_options(config_file)  # zensical.toml may leave them to mkdocs.yml
         self._patterns = f"{patterns}\n{options.get('private_docs') or ''}".splitlines()
         self.mistakes = set[str]()
@@ -65,7 +65,7 @@ class PrivateFiles:
                 continue
             problem = f"private_docs: '{pattern}' matches no file"
             words = re.split(r"[\s,\"']+", pattern.partition("#")[0].replace("\\", "/"))
-            for meant in (word.removeprefix("./").removeprefix(f"{self._docs.name}/") for word in words):
+            for meant in (word.removeprefix("./").removeprefix(f"{self.docs.name}/") for word in words):
                 if self._match([meant]):
                     raise SettingsError(f"{problem}. Write {meant} on a line of its own, below 'private_docs: |'")
             yield f"{problem}. Correct it, or remove it"
@@ -86,7 +86,7 @@ class PrivateFiles:
         fallbacks = [untranslated, *_spell_addresses(untranslated)] if untranslated != path else []
         translated = [f"{code}/{address}" for code in (*ours, *self._locales) for address in fallbacks or addresses]
         addresses += (path, *fallbacks, *translated)
-        site_url = str(self._config.get("site_url") or "")
+        site_url = str(self.config.get("site_url") or "")
         roots = filter(None, (site_url, urlsplit(site_url).path.strip("/")))
         absolute = [posixpath.normpath(f"{root}/{address}") for root in roots for address in addresses]
         by_name = [f"*/{posixpath.basename(path)}"] if self._links_by_name else []
@@ -109,7 +109,7 @@ class PrivateFiles:
             sources.append(posixpath.join(folder, meta_file))
         for source in (source for source in sources if source in self._files):
             is_meta = source.endswith(meta_file)
-            text = read_leniently(self._docs / source)
+            text = read_leniently(self.docs / source)
             try:
                 mark = read_private_mark(f"---\n{text.removeprefix('---')}\n---\n" if is_meta else text)
             except TextError as error:
@@ -122,11 +122,11 @@ class PrivateFiles:
 
     def _find_copies(self) -> Iterator[str]:
         """Yield the translations and backups of private pages, and the symbolic links to private files."""
-        real_files = {os.path.realpath(self._docs / path) for path in self.paths}
+        real_files = {os.path.realpath(self.docs / path) for path in self.paths}
         for path in self._files - self.paths:
             page = _PAGE_OR_COPY.fullmatch(path.removesuffix(".bak"))
             originals = self._list_originals(page[1]) if page else ()
-            if self.paths.intersection(originals) or os.path.realpath(self._docs / path) in real_files:
+            if self.paths.intersection(originals) or os.path.realpath(self.docs / path) in real_files:
                 yield path
 
     def _list_originals(self, path: str) -> Iterator[str]:
@@ -143,7 +143,7 @@ class PrivateFiles:
 
     def _find_used(self) -> set[str]:
         """Return the files that only private pages use, and note each private file that a public page includes."""
-        uses = FileUses(self._base, self._docs, self._config, self._files)
+        uses = FileUses(self._base, self.docs, self.config, self._files)
         others = self._files.difference(self.paths, self._unpublished, _FOUND_BY_NAME)
         included = uses.list_included(self.paths)
         used = {path for path in others.intersection(included) if not self._is_whole_page(path)}
@@ -152,7 +152,7 @@ class PrivateFiles:
 
         public = self._files.difference(self.paths, self._unpublished, used)
         public.update(self._list_templates(), uses.appended)
-        public.update(set(uses.find_links(str(self._config), "", map(posixpath.basename, used))) & used)
+        public.update(set(uses.find_links(str(self.config), "", map(posixpath.basename, used))) & used)
         public |= uses.list_linked(public, used)
         included = uses.list_included(public)
         for path in self.paths.intersection([*included, *uses.appended]):
@@ -165,14 +165,14 @@ class PrivateFiles:
 
     def _is_whole_page(self, path: str) -> bool:
         """Return whether a file has front matter or a title, unlike a fragment that's only there to be included."""
-        return path.endswith(PAGE_SUFFIXES) and bool(_WHOLE_PAGE.search(blank_code(read_leniently(self._docs / path))))
+        return path.endswith(PAGE_SUFFIXES) and bool(_WHOLE_PAGE.search(blank_code(read_leniently(self.docs / path))))
 
     def _list_templates(self) -> list[str]:
-        theme = self._config.get("theme")
+        theme = self.config.get("theme")
         if not isinstance(theme, dict) or not theme.get("custom_dir"):
             return []
         folder = self._base / str(theme["custom_dir"])
-        return [os.path.relpath(folder / path, self._docs) for path in list_docs(folder)]
+        return [os.path.relpath(folder / path, self.docs) for path in list_docs(folder)]
 
 
 def _spell_addresses(path: str) -> list[str]:

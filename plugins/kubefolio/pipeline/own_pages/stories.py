@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 from pathlib import Path
@@ -41,6 +42,11 @@ class SiteFile(Protocol):
 
 FindFile = Callable[[str], SiteFile | None]
 """Returns the file at a path below docs/."""
+
+
+def name_source(page: SiteFile, docs: Path) -> str:
+    """Return the file in docs/ that a page is read from: `about.es.md` for `about.md` in Spanish."""
+    return Path(os.path.relpath(page.abs_src_path, docs)).as_posix() if page.abs_src_path else page.src_uri
 
 
 class OwnPages:

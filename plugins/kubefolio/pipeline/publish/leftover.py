@@ -2,10 +2,10 @@
 
 from pathlib import Path
 
-from kubefolio.pipeline.inputs import read_if_there
+from kubefolio.core.files import read_if_there
 
 _MARKS = (b"noindex, nofollow", b"kf-demo")
-"""What `Content.mark` adds, in any language. A build's record won't do: `mkdocs build` leaves the old one there."""
+"""What `mark_if_private` adds, in any language. A build's record won't do: `mkdocs build` leaves the old one there."""
 
 
 def describe_private_leftover(site: Path) -> str:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from markupsafe import Markup
 
-from kubefolio.core.language import ENGLISH, tr, tr_known
+from kubefolio.core.language import ENGLISH, tr, tr_known, use_language
 from kubefolio.facts.factset import FactSet, observation_times, readings
 from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.facts.gaps import list_permitted_namespaces, list_skipped
@@ -18,7 +19,7 @@ from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.privacy.gate import Exempt
 from kubefolio.privacy.hosts import Publisher
-from kubefolio.rendering.components.encode import encode, format_span, format_time, sentence
+from kubefolio.rendering.components.encode import encode, fill, format_span, format_time, sentence
 from kubefolio.rendering.components.hardware import Hardware
 from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.links import CLUSTERS, DATA, Places, relative
@@ -30,6 +31,8 @@ STANDS_IN = State("Unreachable, showing its last snapshot", "bad")
 PARTLY = State("Partly read", "warn")
 SNAPSHOT = State("Snapshot", "good")
 CHECKED = State("Checked", "good")
+NO_INDEX = '<head>\n<meta name="robots" content="noindex, nofollow">'
+BANNER = '<aside class="kf-demo"><div class="kf-in"><p><strong>{}</strong> {}</p></div></aside>'
 
 
 @dataclass(frozen=True)
@@ -204,6 +207,17 @@ def frame_page(clusters: Fleet, site: Site, page: str) -> tuple[Markup, Markup]:
     notices = tuple(notice for cluster in clusters for notice in _notices_of(cluster, site))
     times = sorted(time for cluster in clusters for time in observation_times(cluster.facts))
     return render_notices(notices, link), render_times(times, link)
+
+
+def mark_if_private(html: str, site: Site) -> str:
+    """Add a banner and `noindex` to a whole page of the private site."""
+    if not site.is_private:
+        return html
+    with use_language(site.language):
+        preview = sentence("To see what visitors get: <code>kubefolio serve --public</code>")
+        notice = str(fill(BANNER, tr("This site has private data. Don't publish it."), preview))
+    html = html.replace("<head>", NO_INDEX, 1)
+    return re.sub(r"<body[^>]*>", lambda body: body[0] + notice, html)
 
 
 def _notices_of(cluster: Cluster, site: Site) -> Iterable[Markup]:

@@ -23,8 +23,8 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import package_path, write_together
 from kubefolio.core.frozen import frozen
 from kubefolio.core.yaml_nodes import child
-from kubefolio.pipeline.content import walk_nav
 from kubefolio.pipeline.menu import name_section
+from kubefolio.pipeline.own_pages.menus import walk_nav
 from kubefolio.rendering.components.links import ENVIRONMENTS
 from kubefolio.rendering.pages import MENU
 from kubefolio.scaffold.join import toml_file, yaml_file

@@ -1,0 +1,79 @@
+"""Generate the pages of a site, and fit them in among the owner's."""
+
+import re
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+
+from kubefolio.claims import Ledger
+from kubefolio.compat.addresses import (
+    Moved,
+    build_redirects,
+    give_way_to_own_lists,
+    give_way_to_own_metrics,
+    redirect_moved,
+)
+from kubefolio.core.errors import SourceError
+from kubefolio.facts.fleet import Fleet
+from kubefolio.pipeline.inputs import KeptResults
+from kubefolio.pipeline.own_pages.stories import FindFile, SiteFile
+from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.rules import Problem, ReportProblems, Severity
+from kubefolio.pipeline.signing import announce_signature, sign_facts
+from kubefolio.pipeline.steps import MeasuredSite
+from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.pages.base import File
+
+
+def choose_places(site: Site, clusters: Fleet, written: Sequence[SiteFile], find_file: FindFile) -> Site:
+    """Return a site whose reference lists and Metrics page leave the owner's files their addresses."""
+    paths = {page.src_uri for page in written}
+    # A translation, such as `metrics.es.md`, is known by its URL.
+    paths |= {f"{page.url.removeprefix(site.places.above)}index.md" for page in written}
+
+    def is_owners(path: str) -> bool:
+        return path in paths or (path.endswith(".html") and find_file(path) is not None)
+
+    places = give_way_to_own_lists(site.places, clusters, is_owners)
+    places = give_way_to_own_metrics(places, clusters, is_owners)
+    return replace(site, places=places)
+
+
+def generate_pages(
+    measured: MeasuredSite, claims: Ledger, policy: Policy, kept: KeptResults, report: ReportProblems
+) -> tuple[Site, tuple[File, ...]]:
+    """Return the site and its generated files. Both only speak of a signature if the cluster has given one."""
+    signer = measured.settings.sources.kubernetes
+    has_gate = measured.site.exceptions is not None
+    if signer and signer.signed_by and has_gate and policy.leaves_traces:
+        signed_site = announce_signature(measured.site)
+        files = kept.render(replace(measured, site=signed_site), claims)
+        try:
+            return signed_site, (*files, sign_facts(files, signed_site.places.folder, measured.edition, signer))
+        except SourceError as error:
+            if not policy.stays_online:
+                raise
+            report([Problem(Severity.ERROR, str(error))])
+    return measured.site, kept.render(measured, claims)
+
+
+def give_way(
+    generated: Sequence[File], written: Sequence[SiteFile], notes: Collection[str], report: ReportProblems
+) -> tuple[File, ...]:
+    """Return the generated files without those at the address of an owner's page. A note takes no address."""
+    paths = [page.src_uri for page in written if page.src_uri not in notes]
+    taken = {re.sub(r"(/index|/README)?\.md$", "/index.md", path): path for path in paths}
+    for page in (taken[file.path] for file in generated if file.path in taken):
+        report([Problem(Severity.ERROR, f"docs/{page} is in the place of a generated page. Rename yours")])
+    return tuple(file for file in generated if file.path not in taken)
+
+
+def add_redirects(
+    measured: MeasuredSite, generated: Sequence[File], written: Sequence[SiteFile], moved: Moved
+) -> tuple[File, ...]:
+    """Return the generated files, and a redirect at each former address of a page that's still free."""
+    paths = {file.path for file in generated} | {page.src_uri for page in written}
+    redirects = list(redirect_moved(moved, paths))
+    if measured.settings.redirects:
+        redirects += build_redirects(measured.edition.clusters, paths, measured.site.places.folder)
+    one_for_each_address = {file.path: file for file in redirects}
+    return (*generated, *one_for_each_address.values())
