@@ -96,7 +96,7 @@ def test_a_variable_in_place_of_an_amount_costs_only_that_amount(tmp_path):
     assert read_rows(facts, "images")[0].endswith("wiki:1.2.3 | 0.5 CPU")
 
 
-@pytest.mark.parametrize("release", SNAPSHOTS)
+@pytest.mark.parametrize("release", ["0.1.0", "1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0"])
 def test_an_old_snapshot_lists_what_it_has_and_says_what_it_did_not_record(release):
     facts = read_snapshot(SNAPSHOTS[release])
     assert len(read_rows(facts, "services")) >= 4
