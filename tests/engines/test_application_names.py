@@ -157,6 +157,7 @@ def test_what_builds_on_the_laptop_builds_in_ci_and_in_the_pod(seed, engine, tmp
         site.succeed("review", "--yes")
         logs = [site.succeed("build", "--into", str(tmp_path / "pod")), site.succeed("snapshot")]
         logs.append(site.succeed("build", "-d", str(tmp_path / "laptop")))
+        assert "has a name" not in site.succeed("check")
     logs.append(site.succeed("build", "--from", "snapshot.json", "-d", str(tmp_path / "ci")))
     monkeypatch.delenv("KUBEFOLIO_ALIAS_KEY")
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "runner"))
@@ -264,7 +265,11 @@ def test_with_several_clusters_every_spelling_works_everywhere(tmp_path):
     write_cluster(tmp_path / "lab.json", WIKIS[1:])
     for number, spelling in enumerate(spellings):
         write_pages(site, number, [spelling], spelling)
+    site.write("docs/apps/club/wiki.md", "Minutes of the club.\n")
     site.succeed("build", "--private")
+    for address in ("apps/club/wiki", "clusters/lab/applications/club-wiki"):
+        assert "Minutes of the club." in read_page(tmp_path / "site", address)[0]
+    assert "Minutes" not in read_page(tmp_path / "site", "clusters/home/applications/family-wiki")[0]
     for number, app in enumerate([*[WIKIS[2]] * 4, WIKIS[1], WIKIS[0]]):
         page = f"../../clusters/{'home' if app.namespace == 'family' else 'lab'}/applications/{app.name}/"
         for use in ("link", "block", "projects"):
@@ -301,7 +306,7 @@ def test_no_name_is_called_unknown_while_the_applications_are_unread(tmp_path):
 
 @pytest.mark.parametrize(
     ("entry", "exempt"),
-    [("jellyfin", ["media"]), ("club/wiki", ["club"]), ("family/*", ["family"]), ("club*", ["club"]), ("*/", [])],
+    [("jellyfin", ["media"]), ("club/wiki", ["club"]), ("club*", ["club"]), ("f*/*", [])],
 )
 def test_an_exemption_takes_the_same_spellings(entry, exempt):
     facts = read_objects([item for app in WIKIS for item in app.objects])
@@ -311,3 +316,47 @@ def test_an_exemption_takes_the_same_spellings(entry, exempt):
         score for score in score_all(facts, standard).scores if Finding("exempt", "old") in score.findings.values()
     ]
     assert [score.application.namespace for score in scores] == exempt
+
+
+def build_three_ways(site, monkeypatch):
+    """Yield the log and the files of a build from real names, and from the snapshot with and without the key."""
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY.decode())
+    site.succeed("snapshot")
+    for source, has_key in (("private.json", True), ("snapshot.json", True), ("snapshot.json", False)):
+        if not has_key:
+            monkeypatch.delenv("KUBEFOLIO_ALIAS_KEY")
+        log = site.succeed("build", "--no-strict", "--from", source)
+        yield " ".join(log.split()), b"".join(SmallSite(site.folder / "site").read_all().values())
+
+
+def test_the_note_of_a_hidden_application_goes_to_no_namesake_in_any_build(tmp_path, monkeypatch, caplog):
+    site = SmallSite(tmp_path)
+    site.configure(snapshot="private.json", only=["applications"], max_age="36500d")
+    objects = [*deploy("cellar/wiki", "wiki"), *WIKIS[1].objects, *App("media", "quizzard", "1.1").objects]
+    write_snapshot(read_objects(objects), tmp_path / "private.json")
+    site.write("public.yml", "audit: hide\nnames: {others: publish, alias: [media-quizzard], hide: [cellar]}\n")
+    site.write("docs/apps/wiki.md", "Grandma's recipes.\n")
+    site.write("docs/apps/quizzard.md", "---\napplications: [club/nothing]\n---\nA game.\n")
+    site.write("docs/index.md", "# Home\n\nTODO: describe media-quizzard.\n")
+    for log, files in build_three_ways(site, monkeypatch):
+        assert b"recipes" not in files
+        assert "quizzard" not in log
+    assert "left out: " in caplog.text
+    assert "quizzard" not in caplog.text
+
+
+def test_a_short_name_follows_the_portfolio_and_takes_no_note_from_another_cluster(tmp_path):
+    site = SmallSite(tmp_path)
+    clusters = {name: {"snapshot": f"{name}.json"} for name in ("attic", "home", "lab")}
+    site.configure(clusters=clusters, only=["applications"], max_age="36500d", portfolio={"cluster": "lab"})
+    for name, app in zip(clusters, [App("cellar", "wiki", "9.9"), *WIKIS], strict=False):
+        write_cluster(tmp_path / f"{name}.json", [app])
+    site.write("public.yml", "audit: hide\nnames: {others: publish, hide: [cellar]}\n")
+    site.write("docs/apps/wiki.md", "Grandma's recipes.\n")
+    site.write("docs/projects/a.md", "---\napplications: [wiki]\n---\n# Page\n")
+
+    log = " ".join(site.succeed("build").split())
+
+    assert "a build without the alias key would publish it" in log
+    assert not any(b"recipes" in data for data in SmallSite(tmp_path / "site").read_all().values())
+    assert "../../clusters/lab/applications/club-wiki/" in read_page(tmp_path / "site", "projects/a")[1]

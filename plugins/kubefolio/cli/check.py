@@ -32,6 +32,7 @@ from kubefolio.measures.applications import explain_unknown
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
 from kubefolio.pipeline.own_pages.mentions import find_mentions
+from kubefolio.pipeline.own_pages.own_texts import read_own_words
 from kubefolio.pipeline.own_pages.written import read_pages
 from kubefolio.pipeline.rules import WITHOUT_CLUSTER
 from kubefolio.privacy.decisions import FILE
@@ -214,8 +215,8 @@ def _find_unapproved_names(edition: Edition) -> Iterator[Finding]:
 def _find_in_pages(names: Iterable[KnownValue], level: Level, problem: str) -> Iterator[Finding]:
     index = KnownIndex(names)
     step = "Change the sentence, or publish the name: kubefolio review --all"
-    for page, text in read_pages(CONFIG):
-        for line, words in enumerate(text.lower().splitlines(), 1):
+    for page, _, text in read_own_words(CONFIG):  # without what only addresses us, such as `app:` links
+        for line, words in enumerate(text.lower().splitlines() if page.endswith(".md") else (), 1):
             if any(index.find(words.encode())):
                 yield Finding(level, f"{problem}.\n{step}", "Names", page, line)
 

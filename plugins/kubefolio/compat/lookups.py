@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     from kubefolio.claims import Place
     from kubefolio.measures import Measurement
     from kubefolio.model.applications import Application
+    from kubefolio.pipeline.edition import Edition
     from kubefolio.pipeline.own_pages.application_names import NamedPage
     from kubefolio.rendering.pages.base import World
     from kubefolio.rendering.portfolio.projects import Project
@@ -36,6 +37,13 @@ class Spellings:
             self.of_published.add(application.name)
         else:
             self.of_unpublished.update((application.name, *application.abbreviations))
+
+
+def refer(edition: Edition, name: str) -> str:
+    """Return the name or alias of an application in an edition."""
+    from kubefolio.pipeline.own_pages.application_names import ApplicationNames
+
+    return ApplicationNames(edition, "", edition.clusters[0].name).refer(name).rpartition("/")[2]
 
 
 def spell_choices(pages: Sequence[NamedPage]) -> str:

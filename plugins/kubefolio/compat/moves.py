@@ -256,6 +256,9 @@ MOVED_NAMES = {
     "pipeline.own_pages.application_names": {
         "compat.lookups": "spell_choices",
     },
+    "pipeline.steps": {
+        "compat.lookups": "refer",
+    },
     "privacy.applications.spellings": {
         "compat.lookups": "Spellings",
     },

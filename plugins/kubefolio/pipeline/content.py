@@ -238,11 +238,11 @@ class Content:
 
     def refer(self, name: str) -> str:
         """Return the name or alias of an application in this edition."""
-        return steps.refer(self.edition, name)
+        return self.measured.open_names().refer(name)
 
     def leave_out_unpublished(self, path: str, markdown: str) -> str:
         """Return a page's text without its `TODO:` paragraphs, which the log lists, and without links to drafts."""
-        return self.prose.relink(leave_out_todos(markdown, path, self.report), path, None)
+        return self.prose.relink(leave_out_todos(markdown, path, self.links.names, self.report), path, None)
 
     def list_macros(self, page: Callable[[], str], path: Callable[[], str] = str) -> dict[str, Callable[..., object]]:
         """Return the macros by name; `page` returns the address of the current page, `path` its path in docs/."""

@@ -97,21 +97,10 @@ class Edition:
         """What looks up the names of applications, by cluster."""
         return {cluster.name: Speller(cluster, self.names) for cluster in self.clusters}
 
-    def refer(self, written: str, *, withholds_shared: bool = False) -> str:
-        """Return how this edition spells an application's name, in the first cluster that lists it."""
-        unlisted = written
-        for cluster, speller in self.spellers.items():
-            spelling = speller.refer(written, withholds_shared=withholds_shared)
-            if spelling in speller.index:
-                return f"{cluster}/{spelling}" if cluster and written.startswith(f"{cluster}/") else spelling
-            if is_hidden(spelling):
-                unlisted = spelling
-        return unlisted
-
     def adapt(self, catalogue: Catalogue) -> Catalogue:
         """Return the catalogue with this edition's names of applications, and a label that fits its probes."""
         catalogue = catalogue.labelled_for([cluster.facts for cluster in self.clusters])
-        catalogue = replace(catalogue, refer=self.refer)
+        catalogue = replace(catalogue, refer=self.spellers[self.clusters[0].name].refer)
         standard = catalogue.scorer.standard
         if not standard.exemptions:
             return catalogue
@@ -125,13 +114,14 @@ class Edition:
         """Yield an exemption's entries for this edition. A page lists unused ones, so what may be private goes."""
         has_real_names = all(cluster.has_real_names for cluster in self.clusters)
         for pattern in patterns:
-            spelling = self.refer(pattern)
-            if not self.names or any(spelling in speller.index for speller in self.spellers.values()):
-                yield spelling
+            referred = [(speller.refer(pattern), speller.index) for speller in self.spellers.values()]
+            meant = [spelling for spelling, index in referred if spelling in index or is_hidden(spelling)]
+            if meant or not self.names:
+                yield from dict.fromkeys(meant or [pattern])
             elif has_real_names or _WILDCARDS.intersection(pattern) or pattern in self.names.list_titles():
                 yield from self.names.show_patterns([pattern])
-            elif is_hidden(spelling):  # it counts in the totals
-                yield spelling
+            if self.names and is_hidden(*meant):  # it counts in the totals, and may have an alias for only one word
+                yield from filter(is_hidden, self.names.show_patterns([pattern]))
 
 
 def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Edition:

@@ -139,9 +139,8 @@ def _prepare(read: _Unredacted, redactor: Redactor | None, software: tuple[Softw
         if facts.pods.origin.from_snapshot:
             facts = msgspec.structs.replace(facts, forecast=fallback.forecast)
         if (facts.declared_applications if has_only_git(facts) else facts.pods).origin.from_snapshot:
-            facts = msgspec.structs.replace(
-                facts, reference=fallback.reference, identities=fallback.identities, spellings=fallback.spellings
-            )
+            facts = msgspec.structs.replace(facts, reference=fallback.reference, identities=fallback.identities)
+        facts = msgspec.structs.replace(facts, spellings=(*fallback.spellings, *facts.spellings))  # the last one counts
     facts = msgspec.structs.replace(facts, software=(*software, *facts.software))
     return replace(read.cluster, facts=facts)
 

@@ -148,14 +148,14 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
     """Put the facts into a site. A measure is taken when it's first used."""
     catalogue = edition.adapt(setup.catalogue)
     subject = choose_cluster(edition.clusters, setup.profile.cluster)
+    names = ApplicationNames(edition, setup.site.places.folder, subject.name)
     with use_language(setup.site.language):
         by_cluster = {}
         for cluster in edition.clusters:
             of_cluster = replace(catalogue, refer=edition.spellers[cluster.name].refer)
             by_cluster[cluster.name] = measure_on_demand(cluster.facts, of_cluster, cluster.past)
-        find_cluster = ApplicationNames(edition, "", subject.name).find_cluster
-        measurements = by_cluster.get("") or measure_fleet(by_cluster, find_cluster)
-    everyday = {edition.refer(name, withholds_shared=True): words for name, words in setup.profile.everyday.items()}
+        measurements = by_cluster.get("") or measure_fleet(by_cluster, names.find_cluster)
+    everyday = {names.refer(name, withholds_shared=True): words for name, words in setup.profile.everyday.items()}
     publisher = Publisher(edition.decisions) if edition.names else None
     labels = Labels(*edition.clusters)
     site = replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher, labels=labels)
@@ -211,8 +211,3 @@ def _locate_targets(config_file: Path) -> Iterator[Place]:
         targets = child(child(options, "portfolio"), "targets")
         if isinstance(targets, yaml.SequenceNode):
             yield from (Place(file.name, line_of(target)) for target in targets.value)
-
-
-def refer(edition: Edition, name: str) -> str:
-    """Return the name or alias of an application in an edition."""
-    return edition.refer(name)

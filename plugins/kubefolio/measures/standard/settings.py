@@ -29,16 +29,16 @@ class Exemption(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Applications that don't need to pass some checks, and why."""
 
     applications: tuple[str, ...]
-    """Names, each alone or as `NAMESPACE/NAME`; may contain `*`."""
+    """Names, which may contain `*`, or `NAMESPACE/NAME`."""
     rules: tuple[str, ...]
     """IDs of checks; `*` for all."""
     reason: str
 
     def covers(self, application: str, rule: str) -> bool:
         named = rule in self.rules or "*" in self.rules
-        # `media*` is about names, and doesn't cover the namespace `media`.
-        patterns = (pattern for pattern in self.applications if ("/" in pattern) == ("/" in application))
-        return named and any(fnmatchcase(application, pattern) for pattern in patterns)
+        if "/" in application:  # `media*` is about names, and doesn't cover the namespace `media`
+            return named and application in self.applications
+        return named and any(fnmatchcase(application, pattern) for pattern in self.applications)
 
 
 class StandardFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

@@ -6,13 +6,16 @@ from typing import NamedTuple
 
 from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.model.applications import Application
-from kubefolio.model.lookup import spell_alone
+from kubefolio.model.lookup import Index, find_named, is_short, spell_alone
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.stated.name_filter import ALL_NAMES, NameFilter
 from kubefolio.privacy.aliases import KEY, if_public, is_hidden
 from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.pages.base import World
+
+_WITHHELD = "hidden-bbbbbbb"
+"""An alias that stands for no listed application."""
 
 
 class NamedPage(NamedTuple):
@@ -38,17 +41,41 @@ class ApplicationNames:
         self._worlds = {cluster.name: World(cluster.facts) for cluster in edition.clusters}
         self._prefix = prefix
         self._subject = subject
+        self.has_real_names = all(cluster.has_real_names for cluster in edition.clusters)
         self._unmatched: set[str] = set()
 
     @cached_property
     def filter(self) -> NameFilter:
         """What keeps private names out of messages."""
         names = self._edition.names
-        return NameFilter(lambda: names) if names else ALL_NAMES
+        return NameFilter(lambda: names, refer=self.refer) if names else ALL_NAMES
 
-    def refer(self, name: str) -> str:
-        """Return the name or alias of an application in this edition."""
-        return self._edition.refer(name)
+    def refer(self, name: str, *, withholds_shared: bool = False) -> str:
+        """Return how this edition spells a name: after its cluster, unless that's the portfolio's."""
+        spellings = self._spell(name, withholds_shared=withholds_shared)
+        listed = [cluster for cluster, spelling in spellings.items() if spelling in self._get_index(cluster)]
+        if self._subject in listed:
+            return spellings[self._subject]
+        if listed:
+            return f"{listed[0]}/{spellings[listed[0]]}"
+        return next(filter(is_hidden, spellings.values()), name)
+
+    def _spell(self, written: str, *, withholds_shared: bool) -> dict[str, str]:
+        """Return each cluster's spelling of a name.
+
+        `withholds_shared` is for the owner's words about an application, which must not go to a published namesake.
+        """
+        spellers = self._edition.spellers
+        spellings = {cluster: speller.refer(written) for cluster, speller in spellers.items()}
+        if withholds_shared and any(speller.may_mean_unpublished(written) for speller in spellers.values()):
+            for cluster, speller in spellers.items():
+                meant = find_named(speller.index, written, cluster)
+                if meant and is_short(written, meant[0]) and if_public(spellings[cluster]):
+                    spellings[cluster] = _WITHHELD
+        return spellings
+
+    def _get_index(self, cluster: str) -> Index:
+        return self._edition.spellers[cluster].index
 
     def mask_path(self, path: str) -> str:
         """Return a page's path for a log. A note is named after its application, whose name may be private."""
@@ -58,9 +85,9 @@ class ApplicationNames:
     def find_all(self, written: str, *, withholds_shared: bool = False) -> list[NamedPage]:
         """Return the pages of all applications with a name, in any cluster."""
         pages = []
-        for cluster, speller in self._edition.spellers.items():
+        for cluster, spelling in self._spell(written, withholds_shared=withholds_shared).items():
             root = self._prefix + (f"{CLUSTERS}{cluster}/" if cluster else "")
-            for application in speller.index.get(speller.refer(written, withholds_shared=withholds_shared), ()):
+            for application in self._get_index(cluster).get(spelling, ()):
                 address = self._worlds[cluster].application_pages[application]
                 pages.append(NamedPage(f"{root}{address}index.md", cluster, application))
         return pages
@@ -68,6 +95,12 @@ class ApplicationNames:
     def find_for_note(self, name: str) -> list[NamedPage]:
         """Return the pages that show a note. A short name doesn't count if it may mean an unpublished application."""
         return self.find_all(name, withholds_shared=True)
+
+    def needs_key(self, written: str) -> bool:
+        """Return whether only the alias key keeps a note with this name off a published application's page."""
+        shown = {page.application for page in self.find_for_note(written)}
+        without_key = (Speller(cluster, None) for cluster in self._edition.clusters)
+        return any(not shown.issuperset(each.index.get(each.refer(written), ())) for each in without_key)
 
     def find(self, written: str, cluster: str = "") -> list[NamedPage]:
         """Return the pages with a name in this cluster. By default, in the portfolio's, or else in the others."""
@@ -86,7 +119,8 @@ class ApplicationNames:
     def is_wrong(self, written: str, cluster: str = "") -> bool:
         """Return whether no application has a name. Only a build that read all real names can tell."""
         has_real_names = all(speller.cluster.has_real_names for speller in self._list_spellers(written, cluster))
-        return has_real_names and not self._is_known(written, cluster)
+        is_foreign_alias = not (self._edition.names or if_public(written))  # the private edition has no key
+        return has_real_names and not is_foreign_alias and not self._is_known(written, cluster)
 
     def _is_known(self, written: str, cluster: str) -> bool:
         spellings = (speller.refer(written) for speller in self._list_spellers("", cluster))
@@ -103,6 +137,8 @@ class ApplicationNames:
         pages = self.find(written, cluster)
         if needs_one and len(pages) > 1:
             return self.filter.explain_namesakes(written, map(self._spell_alone, pages))
+        if cluster and not pages and self.find_all(written):
+            return f"'{self.filter.mask(written)}' isn't in the cluster {cluster}. Name one cluster's applications here"
         spellers = self._list_spellers(written, cluster)
         if self.is_wrong(written, cluster):
             return self.filter.explain_unknown_application(written, *(speller.index for speller in spellers))
@@ -112,7 +148,7 @@ class ApplicationNames:
         return ""
 
     def _spell_alone(self, page: NamedPage) -> str:
-        spelling = spell_alone(self._edition.spellers[page.cluster].index, page.application)
+        spelling = spell_alone(self._get_index(page.cluster), page.application)
         return f"{page.cluster}/{spelling}" if page.cluster else spelling
 
     def describe_unmatched(self) -> Iterable[str]:
@@ -121,7 +157,9 @@ class ApplicationNames:
             return
         is_private = self._edition.names is None
         which = ", ".join(sorted(self._unmatched)) if is_private or is_owners_terminal() else len(self._unmatched)
-        yield (
-            f"this data doesn't list some applications that your files name ({which}), so they're left out. "
-            f"Private ones need {KEY} and a current snapshot. To check the spelling, build from the cluster"
-        )
+        advice = f"Private ones need {KEY} and a current snapshot. To check the spelling, build from the cluster"
+        if self.has_real_names:
+            advice = "An alias only works on the public site. Write the real name"
+        elif any(cluster.is_live and not cluster.has_real_names for cluster in self._edition.clusters):
+            advice = "They may be among what couldn't be read. To see what that is: kubefolio doctor"
+        yield f"this data doesn't list some applications that your files name ({which}), so they're left out. {advice}"

@@ -24,6 +24,10 @@ from kubefolio.rendering.markdown_extension import Prose, folder_of
 from kubefolio.rendering.own_words import render_page_list
 
 _SCHEME = "app:"
+_SHARED_NOTE = (
+    "a note's name fits both a published and a private application, so it's left out, but a build without the alias "
+    "key would publish it. Mark it as private, or give it the published application's full name"
+)
 _APPLICATION_PAGE = re.compile(rf"(?:{CLUSTERS}([^/]+/))?{APPLICATIONS}([^/]+)/index\.md")
 
 
@@ -46,6 +50,8 @@ class CrossLinks:
         self._notes_by_link = {link: note for note in self.notes.paths for link in (note, name_original(note))}
         self.doubts: list[str] = []
         """Unknown names that may not be meant for us, or that nothing shows. On their own, they stop no build."""
+        if self.notes.has_shared_name:
+            self.doubts.append(_SHARED_NOTE)
         for problem in filter(None, map(self.names.judge, self._profile.everyday)):
             self.doubts.append(f"portfolio.everyday: {problem}")
         self.about = defaultdict[str, list[SiteFile]](list)
@@ -53,7 +59,8 @@ class CrossLinks:
         for page in written:
             subjects = {subject.path for subject in self._list_subjects(page)}
             for path in subjects if page.src_uri not in self.notes.paths else ():
-                self.about[path].append(page)
+                if self.notes.by_page.get(path) != page.src_uri:
+                    self.about[path].append(page)
 
     def _name_source(self, path: str) -> str:
         return name_source(self._written[path], self._docs) if path in self._written else path

@@ -10,6 +10,7 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.page_text import list_todos, remove_todos
 from kubefolio.pipeline.callbacks import Uncounted
 from kubefolio.pipeline.own_pages.addresses import list_main_pages, list_post_addresses
+from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
 from kubefolio.pipeline.own_pages.private import PrivateFiles
 from kubefolio.pipeline.own_pages.stories import SiteFile, name_source
@@ -64,9 +65,10 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     return LeftOut(unpublished, withheld, private, files.docs, str(main_config.get("site_url") or ""))
 
 
-def leave_out_todos(markdown: str, path: str, report: ReportProblems) -> str:
+def leave_out_todos(markdown: str, path: str, names: ApplicationNames, report: ReportProblems) -> str:
     """Return the page at a path in docs/ without its `TODO:` paragraphs, and note each in the log."""
     body = f"\n{markdown}"  # a rule in the first line begins no front matter
     for line in list_todos(body):
-        report([Problem(Severity.NOTE, f"docs/{path}: left out: {line}")])
+        quoted = names.filter.mask(line) if names.has_real_names else "a TODO: note"  # else nothing can mask it
+        report([Problem(Severity.NOTE, f"docs/{names.mask_path(path)}: left out: {quoted}")])
     return remove_todos(body)[1:]

@@ -163,7 +163,7 @@ def _draw(build: Build, portfolio: Portfolio, view: str, applications: str | Ite
     names = applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
     for problem in filter(None, map(build.links.names.judge, names)):
         build.prose.warnings.append(describe_macro_mistake(build.config_file, portfolio.current_file, problem))
-    return portfolio.diagram(view, list(map(build.edition.refer, names)), page)
+    return portfolio.diagram(view, list(map(build.links.names.refer, names)), page)
 
 
 def list_variables(build: Build, page: Callable[[], str]) -> dict[str, object]:

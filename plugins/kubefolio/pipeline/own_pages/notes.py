@@ -5,6 +5,7 @@ from typing import Any
 
 from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.own_pages.page_files import name_original
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, NOTES, Places
 from kubefolio.rendering.markdown_extension import folder_of
 
@@ -24,6 +25,8 @@ class Notes:
         self.paths = set[str]()
         """All notes, also those that no page shows."""
         self.mistakes: list[str] = []
+        self.has_shared_name = False
+        """Whether a note's name means both a published and an unpublished application."""
         for path in sorted(written):
             page = f"{name_original(path).removesuffix('.md')}/index.md"
             if page in made and f"/{page}".endswith(f"/{ARCHITECTURE}index.md") and APPLICATIONS not in page:
@@ -33,6 +36,8 @@ class Notes:
             elif folder_of(path) == f"{places.folder}{NOTES}" and not page.endswith("/index/index.md"):
                 self.paths.add(path)
                 self._attach(path, names, places, moved)
+            elif path.startswith(f"{places.folder}{NOTES}"):
+                self._attach_by_place(path, names, places)
         self.by_page = {page: path for page, path in self.by_page.items() if page in made}
 
     def _attach(self, path: str, names: ApplicationNames, places: Places, moved: Moved) -> None:
@@ -42,11 +47,19 @@ class Notes:
             name = name_note(name_original(path))
         pages = [page.path for page in names.find_for_note(name)]
         pages += moved.get(f"{places.folder}{APPLICATIONS}{names.refer(name)}/index.md", ())
+        own_name = names.refer(name_note(path)).rpartition("/")[2]
         for page in pages:
-            if page not in self.by_page or page.endswith(f"/{names.refer(name_note(path))}/index.md"):
+            if page not in self.by_page or page.endswith(f"/{own_name}/index.md"):
                 self.by_page[page] = path
+        self.has_shared_name |= names.needs_key(name)
         if not pages and (problem := names.judge(name)):
             self.mistakes.append(f"docs/{names.mask_path(path)}: {problem}")
+
+    def _attach_by_place(self, path: str, names: ApplicationNames, places: Places) -> None:
+        """Show `apps/NAMESPACE/NAME.md` as a note too. It stays a page, whose address would reveal an alias."""
+        written = name_original(path).removeprefix(f"{places.folder}{NOTES}").removesuffix(".md")
+        for page in names.find_for_note(written) if if_public(names.refer(written)) else ():
+            self.by_page.setdefault(page.path, path)
 
     def find_page(self, path: str) -> str | None:
         """Return the page that shows a note; None if none does."""

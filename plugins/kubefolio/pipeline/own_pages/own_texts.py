@@ -32,7 +32,7 @@ from kubefolio.privacy.tracing import OwnFiles
 SUFFIXES = (".md", ".html", ".yml", ".yaml")
 _PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
 _SETTINGS = (".yml", ".yaml", ".toml")
-_APPLICATION_LINK = re.compile(r"""(?:\]\(|\]: *|href=["']?)<?app:[\w./-]+""")
+_APPLICATION_LINK = re.compile(r"""(?:\]\(|\]: *|href=["']?)<?(?:app:[\w./-]+|(?:\.\./)*apps/[\w.-]+\.md)""")
 _INSTRUCTIONS = re.compile(
     r"\{\{-?\s*(?:portfolio|measure|claim)\(.*?\}\}|\]\((?:measure|claim|result):[^)]*\)|^applications:.*(?:\n *- .*)*"
     f"|{_APPLICATION_LINK.pattern}",

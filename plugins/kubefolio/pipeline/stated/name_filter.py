@@ -17,7 +17,15 @@ _Index = Mapping[str, Sequence[Target]]
 class NameFilter:
     """Words the mistakes. Without the owner's decisions, it repeats what they wrote, and adds no name."""
 
-    def __init__(self, find_names: Callable[[], Names] | None = None, *, shows_all: bool = False) -> None:
+    def __init__(
+        self,
+        find_names: Callable[[], Names] | None = None,
+        *,
+        shows_all: bool = False,
+        refer: Callable[[str], str] = str,
+    ) -> None:
+        """Take the decisions. `refer` gives an application's public name where they lack the real ones."""
+        self._refer = refer
         self._find_names = find_names and cache(find_names)  # only a mistake is worth the time
         self._shows_all = shows_all
 
@@ -32,7 +40,9 @@ class NameFilter:
         names = self._find_names()
         parts = []
         for part in written.split("/"):
-            referred = names.refer(part)  # it knows short names, and applications that their namespace hides
+            referred = names.refer(
+                self._refer(part)
+            )  # it knows short names, and applications that their namespace hides
             parts.append(names.mask(part) if if_public(referred) else referred)
         return "/".join(parts)
 

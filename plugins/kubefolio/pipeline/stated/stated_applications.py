@@ -98,7 +98,11 @@ class _Corrector:
         """Warn of parts that haven't become applications."""
         done = {part.name for part in self._known if name.rpartition("/")[2] in part.former_names}
         lacking = [part for part in parts if part not in done]
-        if lacking and (whole := self._find(name, "split")):
+        whole = self._find(name, "split") if lacking else None
+        if whole and name not in (whole.name, "/".join(_place(whole))):
+            # A split decides which applications there are, so it comes before their other names.
+            self._warn("split", name, f"this option needs the full name. Write {self._name_filter.mask(whole.name)}")
+        elif whole:
             names: list[str] = [workload.name for workload in whole.workloads]
             names = names or [parse_image(image).name for image in whole.images]
             for part in lacking:

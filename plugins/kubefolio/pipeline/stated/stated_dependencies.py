@@ -42,7 +42,7 @@ def state_dependencies(
         return facts
     is_complete = has_real_names(facts) and not may_be_old
     users = StatedNames(known, name_filter, clusters, is_complete=is_complete)
-    targets = StatedNames(known, name_filter, clusters, is_complete=is_complete)
+    targets = StatedNames(known, name_filter, clusters[:1], is_complete=is_complete)  # no edge leaves its cluster
     for target in find_dependencies(bare).targets:
         if not isinstance(target, Application):
             targets.add(target, target.name)

@@ -21,7 +21,9 @@ def has_real_names(facts: FactSet) -> bool:
     if has_only_git(facts):
         return not isinstance(facts.declared_applications.value, Missing)
     readings = pick(facts, (*APPLICATION_FIELDS, *WORKLOAD_FIELDS))
-    return find_gap(*readings, tolerate=NEWER_KINDS) is None
+    if any(reading.origin.failure for reading in readings):  # older data stands in for it
+        return False
+    return find_gap(*readings, tolerate=(*NEWER_KINDS, "not-dumped")) is None  # every build of a dump sees the same
 
 
 class StatedNames:
@@ -54,7 +56,8 @@ class StatedNames:
         meant = list(by_place.values())
         is_elsewhere = written.rpartition("/")[0].partition("/")[0] in self._other_clusters
         if not meant and self._is_complete and not is_elsewhere:
-            raise SettingsError(self._name_filter.explain_unknown_application(written, self._index))
+            where = f"in the cluster {self._cluster}: " if self._cluster else ""
+            raise SettingsError(where + self._name_filter.explain_unknown_application(written, self._index))
         name = written.rpartition("/")[2]
         is_former = all(isinstance(each, Application) and name in each.former_names for each in meant)
         if len(meant) > 1 and not (allows_successors and is_former):

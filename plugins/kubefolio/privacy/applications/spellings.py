@@ -13,8 +13,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
-from kubefolio.model.lookup import Index, index_by_name, index_listed, is_short, list_readings, spell_alone, spell_out
-from kubefolio.privacy.aliases import is_hidden
+from kubefolio.model.lookup import Index, index_by_name, index_listed, is_short, list_readings, spell_out
+from kubefolio.privacy.aliases import if_public, is_hidden
 from kubefolio.privacy.applications.belongings import list_applications
 from kubefolio.privacy.names import Names
 
@@ -70,7 +70,7 @@ def _translate(index: Index, spelling: str, published: set[Application], show: _
             return ""
     elif name in (meant[0].name, *meant[0].former_names):
         name = show(name)
-    elif (placed := spell_alone(index, meant[0])).rpartition("/")[2] != name:  # a folder may change with the edition
+    elif index.get(placed := f"{meant[0].namespace}/{meant[0].name}") == meant:  # a folder changes with the edition
         return _translate(index, placed, published, show)
     elif meant[0] not in published:
         return ""
@@ -101,20 +101,30 @@ class Speller:
     def _by_fingerprint(self) -> dict[str, str]:
         return {self._names.fingerprint(spelling): spelling for spelling in self.index} if self._names else {}
 
-    def refer(self, written: str, *, withholds_shared: bool = False) -> str:
-        """Return a key of `index`; a hidden alias if only hidden applications are meant; or else what was written.
+    @cached_property
+    def _hidden(self) -> dict[str, str]:
+        """The public place of each hidden application, by its name. That's still readable if others have its words."""
+        known = list_applications([self.cluster.facts])
+        return {each.name: f"{each.namespace}/{each.name}" for each in known if each.is_hidden}
 
-        `withholds_shared` is for the owner's words about an application, which must not go to its published namesake.
-        """
+    def refer(self, written: str) -> str:
+        """Return a key of `index`; a hidden alias if only hidden applications are meant; or else what was written."""
         for spelling in list_readings(written, self.cluster.name):
-            if names := self._names:
-                if withholds_shared and names.fingerprint(_SHARED.format(spelling)) in self._recorded:
-                    return _conceal(names, spelling)
-                if target := self._recorded.get(names.fingerprint(spelling)):
-                    return self._by_fingerprint.get(target) or _conceal(names, spelling)
-            if spelling in self.index:
+            if self._names and (target := self._recorded.get(self._names.fingerprint(spelling))):
+                hidden = self._hidden.get(spelling) or _conceal(self._names, spelling)
+                return self._by_fingerprint.get(target, hidden)
+            meant = self.index.get(spelling)
+            if spelling in self._hidden and not (meant and meant[0].name == spelling):  # a full name comes first
+                return self._hidden[spelling]
+            if meant:
                 return spell_out(self.index, spelling)
         return written
+
+    def may_mean_unpublished(self, written: str) -> bool:
+        """Return whether a hidden or an aliased application could be meant, perhaps beside a published one."""
+        if self._names and self._names.fingerprint(_SHARED.format(written)) in self._recorded:
+            return True
+        return not if_public(self.refer(written))
 
     def refer_to_namespace(self, written: str, known: Collection[str]) -> str:
         """Return the one of the known namespaces that's meant; a hidden alias; or else what was written."""

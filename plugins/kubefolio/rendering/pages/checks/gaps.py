@@ -93,5 +93,6 @@ def _list_unused_exemptions(scorecard: Scorecard) -> Iterator[str]:
     for score in scorecard.scores:
         used.update(finding.detail for finding in score.findings.values() if finding.outcome == "exempt")
     for exemption in scorecard.standard.exemptions:
-        if exemption.reason not in used:
-            yield f"{', '.join(exemption.applications)}: {', '.join(exemption.rules)}"
+        named = [entry for entry in exemption.applications if not is_hidden(entry)]
+        if named and exemption.reason not in used:
+            yield f"{', '.join(named)}: {', '.join(exemption.rules)}"
