@@ -329,15 +329,16 @@ def build_three_ways(site, monkeypatch):
         yield " ".join(log.split()), b"".join(SmallSite(site.folder / "site").read_all().values())
 
 
-def test_the_note_of_a_hidden_application_goes_to_no_namesake_in_any_build(tmp_path, monkeypatch, caplog):
+@pytest.mark.parametrize("hidden", ["wiki", "cellar-wiki"])
+def test_the_note_of_a_hidden_application_goes_to_no_namesake_in_any_build(hidden, tmp_path, monkeypatch, caplog):
     site = SmallSite(tmp_path)
     site.configure(snapshot="private.json", only=["applications"], max_age="36500d")
-    objects = [*deploy("cellar/wiki", "wiki"), *WIKIS[1].objects, *App("media", "quizzard", "1.1").objects]
+    objects = [*deploy(f"cellar/{hidden}", "cellar/wiki"), *WIKIS[1].objects, *App("media", "quizzard", "1.1").objects]
     write_snapshot(read_objects(objects), tmp_path / "private.json")
     site.write("public.yml", "audit: hide\nnames: {others: publish, alias: [media-quizzard], hide: [cellar]}\n")
     site.write("docs/apps/wiki.md", "Grandma's recipes.\n")
     site.write("docs/apps/quizzard.md", "---\napplications: [club/nothing]\n---\nA game.\n")
-    site.write("docs/index.md", "# Home\n\nTODO: describe media-quizzard.\n")
+    site.write("docs/index.md", "# Home\n\nTODO: describe quizzard.\n")
     for log, files in build_three_ways(site, monkeypatch):
         assert b"recipes" not in files
         assert "quizzard" not in log

@@ -20,6 +20,8 @@ from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
+from kubefolio.facts.gaps import pick
+from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
 from kubefolio.facts.problems import name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
@@ -140,7 +142,9 @@ def _prepare(read: _Unredacted, redactor: Redactor | None, software: tuple[Softw
             facts = msgspec.structs.replace(facts, forecast=fallback.forecast)
         if (facts.declared_applications if has_only_git(facts) else facts.pods).origin.from_snapshot:
             facts = msgspec.structs.replace(facts, reference=fallback.reference, identities=fallback.identities)
-        facts = msgspec.structs.replace(facts, spellings=(*fallback.spellings, *facts.spellings))  # the last one counts
+        listing = pick(facts, (*APPLICATION_FIELDS, *WORKLOAD_FIELDS, "declared_applications"))
+        if any(reading.origin.from_snapshot for reading in listing):  # of two pairs for a spelling, the last one counts
+            facts = msgspec.structs.replace(facts, spellings=(*fallback.spellings, *facts.spellings))
     facts = msgspec.structs.replace(facts, software=(*software, *facts.software))
     return replace(read.cluster, facts=facts)
 

@@ -1,6 +1,7 @@
 """Find the pages of the applications that the owner names, whatever this edition calls them."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import cached_property
 from typing import NamedTuple
 
@@ -42,6 +43,8 @@ class ApplicationNames:
         self._prefix = prefix
         self._subject = subject
         self.has_real_names = all(cluster.has_real_names for cluster in edition.clusters)
+        self.may_quote = not edition.names or edition.facts.example or is_owners_terminal()
+        """Whether the log may have the owner's own words, in which nothing can be masked for sure."""
         self._unmatched: set[str] = set()
 
     @cached_property
@@ -72,6 +75,7 @@ class ApplicationNames:
                 meant = find_named(speller.index, written, cluster)
                 if meant and is_short(written, meant[0]) and if_public(spellings[cluster]):
                     spellings[cluster] = _WITHHELD
+                    self._unmatched.update(() if self.has_real_names else [written])
         return spellings
 
     def _get_index(self, cluster: str) -> Index:
@@ -98,9 +102,11 @@ class ApplicationNames:
 
     def needs_key(self, written: str) -> bool:
         """Return whether only the alias key keeps a note with this name off a published application's page."""
+        if len(self._worlds) == 1:  # its snapshot says so itself
+            return False
         shown = {page.application for page in self.find_for_note(written)}
-        without_key = (Speller(cluster, None) for cluster in self._edition.clusters)
-        return any(not shown.issuperset(each.index.get(each.refer(written), ())) for each in without_key)
+        without_key = ApplicationNames(replace(self._edition, names=None), self._prefix, self._subject)
+        return not shown.issuperset(page.application for page in without_key.find_for_note(written))
 
     def find(self, written: str, cluster: str = "") -> list[NamedPage]:
         """Return the pages with a name in this cluster. By default, in the portfolio's, or else in the others."""
@@ -155,8 +161,7 @@ class ApplicationNames:
         """Yield one line about the names that this build could neither find nor call wrong. They may be private."""
         if not self._unmatched:
             return
-        is_private = self._edition.names is None
-        which = ", ".join(sorted(self._unmatched)) if is_private or is_owners_terminal() else len(self._unmatched)
+        which = ", ".join(sorted(self._unmatched)) if self.may_quote else len(self._unmatched)
         advice = f"Private ones need {KEY} and a current snapshot. To check the spelling, build from the cluster"
         if self.has_real_names:
             advice = "An alias only works on the public site. Write the real name"

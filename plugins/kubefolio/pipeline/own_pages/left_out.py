@@ -69,6 +69,6 @@ def leave_out_todos(markdown: str, path: str, names: ApplicationNames, report: R
     """Return the page at a path in docs/ without its `TODO:` paragraphs, and note each in the log."""
     body = f"\n{markdown}"  # a rule in the first line begins no front matter
     for line in list_todos(body):
-        quoted = names.filter.mask(line) if names.has_real_names else "a TODO: note"  # else nothing can mask it
+        quoted = line if names.may_quote else "a TODO: note"
         report([Problem(Severity.NOTE, f"docs/{names.mask_path(path)}: left out: {quoted}")])
     return remove_todos(body)[1:]

@@ -40,9 +40,8 @@ class NameFilter:
         names = self._find_names()
         parts = []
         for part in written.split("/"):
-            referred = names.refer(
-                self._refer(part)
-            )  # it knows short names, and applications that their namespace hides
+            # `refer` knows short names, and applications that their namespace hides.
+            referred = names.refer(self._refer(part))
             parts.append(names.mask(part) if if_public(referred) else referred)
         return "/".join(parts)
 

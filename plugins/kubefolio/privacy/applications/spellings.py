@@ -23,6 +23,8 @@ _NAMESPACE = "{}/"
 """How a namespace is recorded."""
 _SHARED = "{}?"
 """Recorded for a published application's short name that an unpublished one has too."""
+_HAS_SHARED = "shared"
+"""Stands unhashed beside its fingerprint if there's such a name, for builds without the key, which can't tell which."""
 
 
 def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[str, str], ...]:
@@ -31,6 +33,8 @@ def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[s
     for spelling, shown in _list_translations(facts, show):
         names.spellings[spelling] = shown or _conceal(names, spelling)
         pairs[names.fingerprint(spelling)] = names.fingerprint(shown)
+        if spelling.endswith(_SHARED.format("")):
+            pairs[_HAS_SHARED] = names.fingerprint(_HAS_SHARED)
     return tuple(sorted(pairs.items()))
 
 
@@ -41,6 +45,7 @@ def _list_translations(facts: FactSet, show: _Show) -> Iterator[tuple[str, str]]
     hidden = {each for each in known if is_hidden(*map(show, (each.namespace, each.name, *each.former_names)))}
     published = {each for each in known if each not in hidden and show(each.name) == each.name}
     unchanged = {each for each in published if facts.edition == "public" and show(each.namespace) == each.namespace}
+    short_names = {name for application in published for name in application.abbreviations}
     index = index_by_name(known)
     for spelling, meant in index.items():
         if unchanged.issuperset(meant):  # a public snapshot only needs pairs for what was made private since
@@ -48,7 +53,7 @@ def _list_translations(facts: FactSet, show: _Show) -> Iterator[tuple[str, str]]
         shown = "" if hidden.issuperset(meant) else _translate(index, spelling, published, show)
         if shown != spelling:
             yield spelling, shown
-        if is_short(spelling, meant[0]) and 0 < len(published.intersection(meant)) < len(meant):
+        if spelling.rpartition("/")[2] in short_names and not published.issuperset(meant):
             yield _SHARED.format(spelling), ""
     namespaces = {namespace.name for namespace in seen(facts.namespaces)} | {each.namespace for each in known}
     of_hidden = {application.namespace for application in hidden}
@@ -122,8 +127,13 @@ class Speller:
 
     def may_mean_unpublished(self, written: str) -> bool:
         """Return whether a hidden or an aliased application could be meant, perhaps beside a published one."""
-        if self._names and self._names.fingerprint(_SHARED.format(written)) in self._recorded:
-            return True
+        if _HAS_SHARED in self._recorded:
+            names = self._names
+            if not names or names.fingerprint(_HAS_SHARED) != self._recorded[_HAS_SHARED]:  # it isn't the same key
+                return True
+            readings = list_readings(written, self.cluster.name)
+            if any(names.fingerprint(_SHARED.format(spelling)) in self._recorded for spelling in readings):
+                return True
         return not if_public(self.refer(written))
 
     def refer_to_namespace(self, written: str, known: Collection[str]) -> str:
