@@ -1,4 +1,4 @@
-"""The order of steps, and what stops a build: read → redact → measure → render."""
+"""The steps of a build. `content` has their order, and `rules` what stops it."""
 
 from kubefolio.pipeline.callbacks import Progress, Warn, ignore
 from kubefolio.pipeline.edition import (

@@ -1,4 +1,9 @@
-"""Generate the pages of a site, and fit them in among the owner's."""
+"""Generate the pages of a site, and fit them in among the owner's, which are never replaced.
+
+Where both want an address, the lists and the Metrics page make room (`choose_places`), a redirect is left out
+(`add_redirects`), and a note is shown on the generated page. Any other clash stops the build (`refuse_replacing`),
+unless the site has to stay online: then it goes without the generated page (`give_way`).
+"""
 
 import re
 from collections.abc import Collection, Sequence
@@ -12,7 +17,7 @@ from kubefolio.compat.addresses import (
     give_way_to_own_metrics,
     redirect_moved,
 )
-from kubefolio.core.errors import SourceError
+from kubefolio.core.errors import PageError, SourceError
 from kubefolio.facts.fleet import Fleet
 from kubefolio.pipeline.inputs import KeptResults
 from kubefolio.pipeline.own_pages.stories import FindFile, SiteFile
@@ -54,6 +59,12 @@ def generate_pages(
                 raise
             report([Problem(Severity.ERROR, str(error))])
     return measured.site, kept.render(measured, claims)
+
+
+def refuse_replacing(theirs: str | None) -> None:
+    """Raise a PageError if there's such a file of the owner's. Only an engine knows which one has an address."""
+    if theirs:
+        raise PageError(f"a generated page would replace docs/{theirs}. Rename yours")
 
 
 def give_way(

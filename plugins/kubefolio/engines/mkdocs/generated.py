@@ -12,13 +12,12 @@ from typing import Any
 from jinja2 import ChoiceLoader, DictLoader, Environment
 from markdown.extensions.toc import nest_toc_tokens, slugify, unique
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import get_toc
 
-from kubefolio.config.mkdocs_yml import PLUGIN, list_inherited
+from kubefolio.config.mkdocs_yml import list_inherited
 from kubefolio.core.language import use_language
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.internals import run_first
@@ -28,6 +27,7 @@ from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.empty_pages import prune_nav
 from kubefolio.pipeline.inputs import stamp
 from kubefolio.pipeline.own_pages.menus import walk_nav
+from kubefolio.pipeline.placement import refuse_replacing
 from kubefolio.rendering.components.encode import decode_punctuation, encode, replace_invisible
 from kubefolio.rendering.components.links import is_listed_elsewhere
 from kubefolio.rendering.markdown_extension import folder_of
@@ -148,8 +148,7 @@ def add_pages(files: Files, config: MkDocsConfig, content: Content) -> bool:
         data = generated if isinstance(generated, Document) else generated.content.encode()
         file = generate_file(config, generated.path, data)
         file.dest_uri = f"{content.places.above}{file.dest_uri}"
-        if theirs := taken.get(file.dest_uri):
-            raise PluginError(f"{PLUGIN}: a generated page would replace docs/{theirs}. Rename yours")
+        refuse_replacing(taken.get(file.dest_uri))
         is_listed = is_listed_elsewhere(generated.path, content.places.folder)
         if isinstance(generated, Document):
             kind = ListedPage if is_listed and generated.path not in named else GeneratedPage

@@ -171,7 +171,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         with stop_on_error():
             content.finish(written, files.get_file_from_path, config.site_name, config.site_url or "", translated)
         _offer_prose(config, content.prose)  # again, now with the claims
-        with use_language(content.site.language):
+        with stop_on_error(), use_language(content.site.language):
             if self.is_serving or not content.is_guest:  # a preview copies and scans them for each saved page
                 drop_unused(files, config, own_page=content.site.look)
             self._has_written_menu = add_pages(files, config, content)

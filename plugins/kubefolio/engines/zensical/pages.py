@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import Any
 
 from kubefolio.compat.addresses import upgrade_links
-from kubefolio.core.errors import PageError
 from kubefolio.core.git_ignore import compile_only_installed_code
 from kubefolio.core.language import use_language
 from kubefolio.core.mermaid import may_have_diagram, read_mermaid
@@ -24,6 +23,7 @@ from kubefolio.pipeline.own_pages.menus import prune_menu, prune_menu_files
 from kubefolio.pipeline.own_pages.stories import POSTS
 from kubefolio.pipeline.own_pages.todos import drop_todos
 from kubefolio.pipeline.own_pages.written import list_unpublished, split_front
+from kubefolio.pipeline.placement import refuse_replacing
 from kubefolio.rendering.components.encode import decode_punctuation
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, ENVIRONMENTS
 from kubefolio.rendering.markdown_extension import folder_of
@@ -58,7 +58,7 @@ def write_docs(project: Project, docs: Path) -> None:
     """Write all pages and files of a project into a folder."""
     content = project.content
     left_out = content.left_out
-    _refuse_replacing(project)
+    _check_addresses(project)
 
     def list_skipped(folder: str, names: list[str]) -> list[str]:
         below = Path(folder).relative_to(project.docs)
@@ -118,13 +118,12 @@ def _write_site_files(project: Project, docs: Path) -> None:
                 write_if_changed(docs / path, card)
 
 
-def _refuse_replacing(project: Project) -> None:
+def _check_addresses(project: Project) -> None:
     """Raise a PageError if a generated file has the address of one of the owner's."""
     taken = {page.url: path for path, page in project.written.items()}
     for generated in project.content.made:
         is_there = (project.docs / generated.path).exists()
-        if theirs := generated.path if is_there else taken.get(find_address(generated.path)):
-            raise PageError(f"a generated page would replace docs/{theirs}. Rename yours")
+        refuse_replacing(generated.path if is_there else taken.get(find_address(generated.path)))
 
 
 def _load_hooks(project: Project) -> list[Hook]:

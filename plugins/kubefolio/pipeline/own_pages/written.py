@@ -1,4 +1,4 @@
-"""Read what the owner wrote: pages and claims. Which pages are public is decided here, for every engine."""
+"""Read what the owner wrote: pages and claims."""
 
 from __future__ import annotations
 
