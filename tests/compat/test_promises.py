@@ -39,6 +39,7 @@ def test_links_lists_notes_and_the_introduction_are_shown(site):
     assert "A link to a private page is only text" in reference
     lists = re.findall(r'</h2>\s*<div class="kf-refs"', reference)
     assert len(lists) == 7
+    assert sum("<table" in part for part in re.split(r'</h2>\s*<div class="kf-refs"', reference)[1:]) >= 6
     assert "Films for the whole house" in (site / "applications/homelab-jellyfin/index.html").read_text("utf-8")
     assert "Three machines on a shelf" in (site / "architecture/index.html").read_text("utf-8")
 

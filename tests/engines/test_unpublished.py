@@ -219,7 +219,7 @@ def test_a_preview_shows_drafts_unless_it_shows_what_visitors_get(tmp_path, monk
     monkeypatch.setenv("KUBEFOLIO_EDITION", edition)
     content = Content(Policy(is_serving=True))
     content.begin(tmp_path / "mkdocs.yml", None, "en", ())
-    assert content.unpublished == left_out
+    assert content.left_out.unpublished == left_out
 
 
 def test_a_blog_that_publishes_its_drafts_keeps_them(tmp_path):

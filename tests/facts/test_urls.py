@@ -39,7 +39,9 @@ def test_a_url_that_git_quotes_has_no_password(user):
     assert find_error_line(told.format(user).encode()) == told.format("")
 
 
-@pytest.mark.parametrize("url", ["git@a.org:12/b", "git@a.org:/srv/b", "work:b", "ssh://me@a.org:22/b", "./a.org:b"])
+@pytest.mark.parametrize(
+    "url", ["git@a.org:12/b", "git@a.org:/srv/b", "work:b", "me@c.org@a.org:b", "ssh://me@a.org:22/b", "./a.org:b"]
+)
 def test_a_repository_has_the_host_and_path_that_git_would_use(url):
     printed = subprocess.check_output(["git", "fetch-pack", "--diag-url", url], encoding="utf-8")  # doesn't connect
     told = dict(line.removeprefix("Diag: ").split("=") for line in printed.splitlines())

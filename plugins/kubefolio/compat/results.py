@@ -42,7 +42,7 @@ class _ResultMethods:
     @property
     def has_recent_facts(self: Any) -> Any:
         """Return whether the facts were read within the `refresh` time."""
-        return (self.given or self).kept.has_recent_facts(self.settings)
+        return bool(self.results) and (self.given or self).kept.has_recent_facts(self.settings)
 
     def expire(self: Any) -> None:
         """Let the next build of a preview read the sources again."""

@@ -35,7 +35,7 @@ def strip_credentials_in(text: str) -> Untrusted:
     return Untrusted(IN_TEXT.sub(r"\1", text))
 
 
-_SCP = re.compile(r"^(?![a-zA-Z]:)(?:[^/@]*@)?(\[[^]/]*\]|[^/:@]+):(?!//)/?")
+_SCP = re.compile(r"^(?![a-zA-Z]:)(?:[^/]*@)?(\[[^]/]*\]|[^/:@]+):(?!//)/?")
 """Git's short form for SSH, `user@host:`, which a drive of Windows is not."""
 
 

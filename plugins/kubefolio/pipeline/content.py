@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from kubefolio.claims import NO_CLAIMS, Ledger
+from kubefolio.claims import NO_CLAIMS
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config, read_language
 from kubefolio.config.settings import Settings
@@ -66,7 +66,7 @@ class Content:
     prose: Prose
     _read_at: datetime | None = None
 
-    # The results of `finish`, which also replaces `site` and `prose`.
+    # The results of `finish`, which also replaces `site`, and adds to `prose`.
     portfolio: Portfolio
     reference: ReferenceBlocks
     links: CrossLinks
@@ -112,9 +112,7 @@ class Content:
         """Report failed sources, old facts and undecided names, before the engine spends time on pages."""
         self.report(rules.judge_data(self.edition, self.site, self.settings.old_facts))
 
-    def finish(
-        self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str, translated: Iterable[str] = ()
-    ) -> WrittenSite:
+    def finish(self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str) -> WrittenSite:
         """Read the pages that the engine has found, and generate ours, for a site of this name and address."""
         pages = OwnPages(written, find_file, self.refer, self.left_out.unpublished)
         original = read_language(read_config((self.given or self).config_file))
@@ -122,7 +120,7 @@ class Content:
         self.results = (self.measured, result)
         self.portfolio = result.portfolio
         self.site = placement.choose_places(result.site, self.edition.clusters, written, find_file)
-        self.prose = macros.offer_claims(self, result.claims, pages, written, translated)
+        macros.offer_claims(self, result.claims, pages, written)
         self.report(rules.judge_front_matter(pages.list_broken(), self.policy))
         # Our pages come after the owner's, since they show the claims and incidents, and give way to those pages.
         self.site, made = placement.generate_pages(self.measured, result.claims, self.policy, self.kept, self.report)
@@ -139,7 +137,7 @@ class Content:
 
     def check_site(self, site: Path, expected: Sequence[str]) -> None:
         """Scan the site once the engine and all its plugins have written it. It must have the `expected` files."""
-        scan.check_built(self.measured, self._claims, self.policy, site, expected, self.report)
+        scan.check_built(self.measured, self.find_leaks, self.policy, site, expected, self.report)
 
     # --- what those steps take and leave
 
@@ -168,6 +166,7 @@ class Content:
 
     def read(self) -> None:
         """Read the sources, and redact their facts for a public site."""
+        self.kept.expire()  # if a hook calls this, a preview mustn't go back to older facts
         self._read_at = datetime.now(UTC)
         self.edition = read_site(
             self.settings,
@@ -204,10 +203,6 @@ class Content:
                     subject=self.subject,
                 )
         raise AttributeError("the facts aren't known at this step of the build")
-
-    @property
-    def _claims(self) -> Ledger:
-        return next((result.claims for result in self.results if isinstance(result, WrittenSite)), NO_CLAIMS)
 
     def report(self, problems: Iterable[Problem]) -> None:
         """Take note of problems, and raise a PublishError if one of them stops this build."""
@@ -266,7 +261,8 @@ class Content:
 
     def find_leaks(self, site: Path, expected: Sequence[str], *, only: Sequence[str] = ()) -> tuple[Report, list[Leak]]:
         """Scan the built site, and trace each value to the owner's files, also those that `public.yml` accepts."""
-        pages = scan.render_in_each_language(self.measured, self.site, self._claims)
+        claims = next((result.claims for result in self.results if isinstance(result, WrittenSite)), NO_CLAIMS)
+        pages = scan.render_in_each_language(self.measured, self.site, claims)
         return scan.find_leaks(self.measured, site, expected, pages, only)
 
     def scan(self, site: Path, expected: Sequence[str], *, only: Sequence[str] = ()) -> Report:

@@ -102,7 +102,7 @@ class KeptResults:
         last_inputs, result = self._results.get(name, (None, None))
         if inputs != last_inputs:
             result = step()
-            self._results[name] = (inputs, result)
+            self._results = self._results | {name: (inputs, result)}  # a copy of this object keeps its own
         return cast("_T", result)
 
 

@@ -1,7 +1,7 @@
 """The last step: search a built site for private data."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 from pathlib import Path
@@ -36,17 +36,23 @@ from kubefolio.rendering.portfolio.portrait import scale_down
 from kubefolio.rendering.portfolio.profile import Profile
 
 _FROM_CLUSTER = (*ORDER, "name")
+_Search = Callable[[Path, Sequence[str]], tuple[Report, list[Leak]]]
 
 
 def check_built(
-    measured: MeasuredSite, claims: Ledger, policy: Policy, built: Path, expected: Sequence[str], report: ReportProblems
+    measured: MeasuredSite,
+    search: _Search,
+    policy: Policy,
+    built: Path,
+    expected: Sequence[str],
+    report: ReportProblems,
 ) -> None:
     """Report private data, missing files and unchecked claims in a built site. Each report may stop the build."""
     report(list(_prepare_photos(built, measured.profile)))  # first, so that the scan gets them as they're published
     if measured.site.is_private:
         report([Problem(Severity.NOTE, "the private site isn't scanned")])
     else:
-        report(_judge_private_data(measured, claims, policy, built, expected))
+        report(_judge_private_data(measured, search, policy, built, expected))
     report(judge_pages(find_unchecked(built, measured.config_file)))
     report(judge_blocked(measured, policy, built, expected))
     if policy.leaves_traces and not measured.site.is_private:
@@ -70,12 +76,11 @@ def _prepare_photos(built: Path, profile: Profile) -> Iterator[Problem]:
 
 
 def _judge_private_data(
-    measured: MeasuredSite, claims: Ledger, policy: Policy, built: Path, expected: Sequence[str]
+    measured: MeasuredSite, search: _Search, policy: Policy, built: Path, expected: Sequence[str]
 ) -> Iterator[Problem]:
     """Return what the scan of a public site finds. Only the owner's terminal gets the private values themselves."""
-    pages = render_in_each_language(measured, measured.site, claims)
     with show_to_scan(built, measured.settings.content_security_policy):
-        report, leaks = find_leaks(measured, built, expected, pages)
+        report, leaks = search(built, expected)
     if is_owners_terminal() and not policy.stays_online:
         leaks = [leak.reveal() for leak in leaks]
     else:

@@ -83,6 +83,10 @@ def on_pre_build(config):
     content.unpublished |= {"later.md"}
     content.prose.warnings.append("from a hook")
     assert content.has_recent_facts and content.variables and content.prose.measured["nodes.total"]
+    config.extra["prose"] = content.prose
+
+def on_env(env, config, files):
+    assert config.extra["prose"] is config.plugins["kubefolio"].content.prose
 """
 
 

@@ -138,6 +138,8 @@ def test_a_readme_is_private_until_it_and_its_application_are_approved(site, tmp
         ("git@github.com:ada/lab.git", "https://github.com/ada/lab/tree/HEAD/a%20b"),
         ("ssh://gitlab.example.org:2222/a/b/lab", "https://gitlab.example.org/a/b/lab/-/tree/HEAD/a%20b"),
         ("https://codeberg.org/ada/lab.git", "https://codeberg.org/ada/lab/src/commit/abc/a%20b"),
+        ("github.com/ada/lab.git", "https://github.com/ada/lab/tree/HEAD/a%20b"),
+        ("ssh://git@github.com:ada/lab.git", "https://github.com/ada/lab/tree/HEAD/a%20b"),
         ("http://gitea.git.svc:3000/ada/lab", ""),
         ("javascript:alert", ""),
         ("", ""),

@@ -55,8 +55,7 @@ class LanguagesPlugin(BasePlugin[LanguagesConfig]):
     main: LanguagesPlugin | None = None  # plugin of the main site, if this one is a translation
     code = ""
     base = ""
-    translated: frozenset[str] = frozenset()
-    """Paths of the pages that have a translation into this language."""
+    _translated: frozenset[str] = frozenset()
     _addresses: dict[str, dict[str, str]]
     """Those of the pages in each language, which all builds of a site share."""
 
@@ -75,7 +74,7 @@ class LanguagesPlugin(BasePlugin[LanguagesConfig]):
         if PLUGIN not in config.plugins:
             raise PluginError(f"{LANGUAGES_PLUGIN}: add {PLUGIN} to plugins")
         self.code = language_of(config)
-        self.translated = frozenset()
+        self._translated = frozenset()
         self._addresses = self.main._addresses if self.main else {}  # noqa: SLF001  # of this class
         self.base = urlsplit(config.site_url or "/").path
         config.nav = translate_titles(config.nav, config.extra.get("nav_titles") or {})
@@ -106,13 +105,16 @@ class LanguagesPlugin(BasePlugin[LanguagesConfig]):
             files.remove(file)
             if code == self.code:
                 self._replace(files, f"{name}.md", file.abs_src_path, config)
+        if self.main and isinstance(plugin := config.plugins[PLUGIN], KubefolioPlugin):
+            plugin.content.prose.original = self.main.code
+            plugin.content.prose.translated = self._translated
         return files
 
     def _replace(self, files: Files, path: str, source: str, config: MkDocsConfig) -> None:
         if before := files.get_file_from_path(path):
             files.remove(before)
         files.append(File.generated(config, path, abs_src_path=source))
-        self.translated |= {path}
+        self._translated |= {path}
 
     def on_page_context(
         self,

@@ -51,7 +51,7 @@ from kubefolio.rendering import markdown_extension
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.look import STYLESHEET
 from kubefolio.rendering.macros.unmasking import unmask_html, unmask_metadata, unmask_title
-from kubefolio.rendering.markdown_extension import Prose, folder_of
+from kubefolio.rendering.markdown_extension import folder_of
 from kubefolio.rendering.portfolio.seo import draw_cards
 
 if TYPE_CHECKING:
@@ -124,7 +124,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         for extension in (markdown_extension, home_map):
             if extension.__name__ not in config.markdown_extensions:
                 config.markdown_extensions.append(extension.__name__)
-        _offer_prose(config, self.content.prose)
+        config.mdx_configs[markdown_extension.__name__] = {"prose": self.content.prose}
         add_look(config, self.content)
         other_plugins.arrange_events(config)
         other_plugins.share_macros(config, self.content)
@@ -166,11 +166,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
         """Check the claims, read the projects, and add the generated pages."""
         content = self.content
         written = list(files.documentation_pages(inclusion=InclusionLevel.is_in_serve))
-        translated = getattr(config.plugins.get(LANGUAGES_PLUGIN), "translated", ())
         keep_listed_out(written, content)
         with stop_on_error():
-            content.finish(written, files.get_file_from_path, config.site_name, config.site_url or "", translated)
-        _offer_prose(config, content.prose)  # again, now with the claims
+            content.finish(written, files.get_file_from_path, config.site_name, config.site_url or "")
         with stop_on_error(), use_language(content.site.language):
             if self.is_serving or not content.is_guest:  # a preview copies and scans them for each saved page
                 drop_unused(files, config, own_page=content.site.look)
@@ -339,8 +337,3 @@ def _check_gate(config: MkDocsConfig, content: Content, *, is_publishing: bool) 
     if needs_gate and GATE_PLUGIN not in config.plugins:
         text = f"nothing scans this site for private data. Add {GATE_PLUGIN} as the last plugin"
         content.report([Problem(Severity.ERROR if is_publishing else Severity.ADVICE, text)])
-
-
-def _offer_prose(config: MkDocsConfig, prose: Prose) -> None:
-    """Tell our Markdown extension what pages can refer to. Other plugins may hold its options, so those stay."""
-    config.mdx_configs.setdefault(markdown_extension.__name__, {})["prose"] = prose

@@ -64,8 +64,9 @@ class Language:
             if path in self.written:
                 self.written[path].content_string = text
         pages = list(self.written.values())
-        translated = [page.src_uri for page in pages if page.is_translated]
-        self.content.finish(pages, self.find_file, str(self.config.get("site_name")), self.url, translated)
+        self.content.prose.original = main.code if main else ""
+        self.content.prose.translated = frozenset(page.src_uri for page in pages if page.is_translated)
+        self.content.finish(pages, self.find_file, str(self.config.get("site_name")), self.url)
         self.empty = find_empty_pages(self.content, pages)
         keep_pages_of_notes(self.content)
         notes = self.content.links.notes

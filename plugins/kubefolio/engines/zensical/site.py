@@ -100,6 +100,7 @@ def _end_threads_and_remove(project: Path) -> None:
 def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog) -> Language:
     """Write the pages again, and return their site; after a mistake, the one that's still shown."""
     content = copy.copy(shown.content)  # Zensical may be rendering from it
+    content.kept = copy.copy(content.kept)
     try:
         language = Language(file, content=content)
         answer_from(content)

@@ -50,9 +50,8 @@ class Build(Protocol):
     reference: ReferenceBlocks
     links: CrossLinks
 
-    @property
-    def given(self) -> Build | None:
-        """Return the build of the main site, if this is a translation's."""
+    def list_macros(self, page: Callable[[], str], path: Callable[[], str]) -> dict[str, Callable[..., object]]:
+        """Return the macros by name, to which a subclass may add."""
 
 
 def offer_measures(build: Build, measured: MeasuredSite, *, keeps_tables: bool) -> Prose:
@@ -67,28 +66,21 @@ def offer_measures(build: Build, measured: MeasuredSite, *, keeps_tables: bool) 
         frames_all=measured.site.look,
         keeps_tables=keeps_tables,
         pasts={cluster.name: cluster.past for cluster in measured.edition.clusters},
-        macros=lambda page, path: list_macros(build, lambda: page, lambda: path),
+        macros=lambda page, path: build.list_macros(lambda: page, lambda: path),
         is_private=measured.site.is_private,
         labels=measured.site.labels,
         locate_mistake=partial(describe_macro_mistake, measured.config_file),
     )
 
 
-def offer_claims(
-    build: Build, claims: Ledger, pages: OwnPages, written: Sequence[SiteFile], translated: Iterable[str]
-) -> Prose:
-    """Return what Markdown can refer to in a site with these claims and pages; `translated` has paths in docs/."""
-    verdicts = check_claims(claims, build.prose.measured)
+def offer_claims(build: Build, claims: Ledger, pages: OwnPages, written: Sequence[SiteFile]) -> None:
+    """Add what depends on the owner's pages to the build's `Prose`. Plugins hold that object, so it stays the same."""
+    prose = build.prose
+    prose.verdicts = {verdict.claim.id: verdict for verdict in check_claims(claims, prose.measured)}
+    prose.relink = partial(_relink, build)
+    prose.private = build.left_out.find_private_pages(written)
     has_data_macros = may_own_macros_read_facts(build.config_file)
-    return replace(
-        build.prose,
-        verdicts={verdict.claim.id: verdict for verdict in verdicts},
-        original=build.given.site.language if build.given else "",
-        translated=frozenset(translated),
-        relink=partial(_relink, build),
-        private=build.left_out.find_private_pages(written),
-        without_data=pages.list_without_data(build.portfolio, has_data_macros=has_data_macros),
-    )
+    prose.without_data = pages.list_without_data(build.portfolio, has_data_macros=has_data_macros)
 
 
 def _frame(build: Build, page: str) -> tuple[Markup, Markup]:

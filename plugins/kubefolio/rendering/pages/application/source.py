@@ -44,11 +44,12 @@ def find_forge(facts: FactSet) -> Forge:
 
 
 def _find_address(repository: Repository) -> str:
-    url = split_git_url(repository.remote or repository.url)
-    if url.scheme == "ssh":
-        url = url._replace(scheme="https", netloc=re.sub(r"^ssh\.|:\d+$", "", url.netloc))
+    address = repository.remote or repository.url
+    url = split_git_url(address if ":" in address else f"ssh://{address}")  # as in `example.org/me/ops`
+    if url.scheme == "ssh":  # what follows a colon is a port, or else a folder
+        url = url._replace(scheme="https", netloc=re.sub(r"^ssh\.|:\d+$", "", url.netloc).replace(":", "/"))
     home = url.geturl()
-    host = url.netloc
+    host = url.netloc.partition("/")[0]
     if not _WEB_URL.fullmatch(home) or _NO_WEB_HOST.search(host):
         return ""
     revision = quote(repository.ref or "HEAD")
