@@ -337,7 +337,7 @@ def test_the_note_of_a_hidden_application_goes_to_no_namesake_in_any_build(hidde
     write_snapshot(read_objects(objects), tmp_path / "private.json")
     site.write("public.yml", "audit: hide\nnames: {others: publish, alias: [media-quizzard], hide: [cellar]}\n")
     site.write("docs/apps/wiki.md", "Grandma's recipes.\n")
-    site.write("docs/apps/quizzard.md", "---\napplications: [club/nothing]\n---\nA game.\n")
+    site.write("docs/apps/quizzard.md", "---\napplications: [club/nothing]\n---\nA game.\n\nTODO: its rules.\n")
     site.write("docs/index.md", "# Home\n\nTODO: describe quizzard.\n")
     for log, files in build_three_ways(site, monkeypatch):
         assert b"recipes" not in files

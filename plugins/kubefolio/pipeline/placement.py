@@ -2,7 +2,7 @@
 
 Where both want an address, the lists and the Metrics page make room (`choose_places`), a redirect is left out
 (`add_redirects`), and a note is shown on the generated page. Any other clash stops the build (`refuse_replacing`),
-unless the site has to stay online: then it goes without the generated page (`give_way`).
+but a site that has to stay online goes without a generated page that clashes with a Markdown page (`give_way`).
 """
 
 import re

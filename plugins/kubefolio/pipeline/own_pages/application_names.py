@@ -46,6 +46,7 @@ class ApplicationNames:
         self.may_quote = not edition.names or edition.facts.example or is_owners_terminal()
         """Whether the log may have the owner's own words, in which nothing can be masked for sure."""
         self._unmatched: set[str] = set()
+        self._has_withheld = False
 
     @cached_property
     def filter(self) -> NameFilter:
@@ -75,7 +76,7 @@ class ApplicationNames:
                 meant = find_named(speller.index, written, cluster)
                 if meant and is_short(written, meant[0]) and if_public(spellings[cluster]):
                     spellings[cluster] = _WITHHELD
-                    self._unmatched.update(() if self.has_real_names else [written])
+                    self._has_withheld = True
         return spellings
 
     def _get_index(self, cluster: str) -> Index:
@@ -158,7 +159,9 @@ class ApplicationNames:
         return f"{page.cluster}/{spelling}" if page.cluster else spelling
 
     def describe_unmatched(self) -> Iterable[str]:
-        """Yield one line about the names that this build could neither find nor call wrong. They may be private."""
+        """Yield advice on the names that this build could neither use nor call wrong. They may be private."""
+        if self._has_withheld and not self.has_real_names:
+            yield "a note is left out, because its short name may mean a private application. Give it the full name"
         if not self._unmatched:
             return
         which = ", ".join(sorted(self._unmatched)) if self.may_quote else len(self._unmatched)

@@ -34,7 +34,7 @@ def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[s
         names.spellings[spelling] = shown or _conceal(names, spelling)
         pairs[names.fingerprint(spelling)] = names.fingerprint(shown)
         if spelling.endswith(_SHARED.format("")):
-            pairs[_HAS_SHARED] = names.fingerprint(_HAS_SHARED)
+            pairs.setdefault(_HAS_SHARED, names.fingerprint(_HAS_SHARED))  # older pairs keep their key
     return tuple(sorted(pairs.items()))
 
 
