@@ -85,8 +85,8 @@ def test_changes_are_uncommitted_when_git_says_so(tmp_path, algorithm):
 @pytest.mark.parametrize("without", ["blob:none", "tree:0"])
 def test_a_partial_clone_without_its_remote_is_not_called_damaged_and_the_advice_works(tmp_path, without):
     remote = make(tmp_path / "remote")
-    in_foreground = "--config=gc.autoDetach=false"  # the advice repacks the clone, which must end before it's read
-    remote.git("clone", "--quiet", in_foreground, f"--filter={without}", remote.root.as_uri(), "../clone")
+    no_upkeep = "--config=maintenance.auto=false"  # or the advice starts a repack, which races with the next read
+    remote.git("clone", "--quiet", no_upkeep, f"--filter={without}", remote.root.as_uri(), "../clone")
     remote.root.rename(tmp_path / "away")
     past = GitopsSettings(url=str(tmp_path / "clone"), ref="HEAD~1")
     assert read(GitopsSettings(url=past.url), None).declared[0].name == "new"
