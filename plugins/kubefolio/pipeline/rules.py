@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from enum import IntEnum
+from typing import TYPE_CHECKING
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import describe
@@ -19,16 +20,18 @@ from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Remark
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
-from kubefolio.pipeline.own_pages.cross_links import CrossLinks
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
-from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.gate import SHOWN, Report, summarise
 from kubefolio.rendering.components.notice import Site, describe_old_facts, has_old_dump
 from kubefolio.rendering.components.unread import explain_no_applications
-from kubefolio.rendering.markdown_extension import Prose
-from kubefolio.rendering.portfolio.blocks import Portfolio
+
+if TYPE_CHECKING:  # these import the pages, which a collector doesn't need
+    from kubefolio.pipeline.own_pages.cross_links import CrossLinks
+    from kubefolio.pipeline.steps import MeasuredSite
+    from kubefolio.rendering.markdown_extension import Prose
+    from kubefolio.rendering.portfolio.blocks import Portfolio
 
 WITHOUT_CLUSTER = (
     "Where the cluster is out of reach, as in CI, add --from snapshot.json. To save that file: kubefolio snapshot"

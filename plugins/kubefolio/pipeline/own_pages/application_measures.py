@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from kubefolio.claims import Place
 from kubefolio.core.errors import LedgerError
@@ -14,8 +15,10 @@ from kubefolio.core.page_text import blank_code, blank_todos
 from kubefolio.core.text import line_at
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Catalogue, Measurement
-from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.own_pages.written import LEDGER, list_pages, read_written
+
+if TYPE_CHECKING:  # it imports the pages, which a collector doesn't need
+    from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 
 _NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w./-]*\w")
 """Matches an email address too, but no measure has its name."""
