@@ -2,7 +2,7 @@
 
 Public facts have no private name, so redaction records what each such spelling became, as a pair of fingerprints.
 Every public build reads those pairs, whether its facts come from the cluster or from a snapshot, so all agree.
-Without the alias key, the pairs say nothing.
+Without the alias key, they only tell how many such spellings there are, and whether a short name is shared.
 """
 
 from collections.abc import Callable, Collection, Iterator
