@@ -28,6 +28,8 @@ PUBLIC_FILES = {
     "lab/apps/immich.md": "# Photos\n\n![](a.svg) [a](../../plain.md) [b](app:loki) {{ facts.nodes | length }} nodes\n",
     "lab/apps/immich.es.md": "Las fotos.\n",
     "lab/apps/a.svg": "<svg/>",
+    "computed.md": '<img src="../{{ "shared/" ~ "rack" }}.svg">\n',
+    "shared/rack.svg": "<svg id='rack'/>",
     "lab/architecture.md": "Three PCs. [a](../plain.md)\n",
 }
 PRIVATE_FILES = {
@@ -38,6 +40,12 @@ PRIVATE_FILES = {
     "quill.es.md": SECRET,
     "quill.md~": SECRET,
     "quill/a.svg": "<svg/>",
+    "shared/wiring.md": f"{PRIVATE}![[Pasted image.svg]] Run `restore.sh` beside rack.svg.\n",
+    "shared/old/shot.svg": "<svg class='kf-icon--gitea'/>",
+    "img/Pasted image.svg": "<svg id='pasted'/>",
+    "restore.sh": SECRET,
+    "blog/posts/quill.svg": "<svg id='quill'/>",
+    "lab/apps/loki.txt": SECRET,
     "steps.md": "Quill\n",
     "lab/metrics.md": PRIVATE + SECRET,
     "ops/a.md": SECRET + '{{ portfolio("application", name="loki") }}\n',
@@ -102,6 +110,7 @@ def read_built(site):
 def test_private_pages_change_no_public_byte(site, tmp_path):
     twin = write_site(tmp_path, site.engine, PUBLIC_FILES)
     twin.succeed("build")
+    assert site.read("site/shared/rack.svg") == "<svg id='rack'/>"
     assert {path for path, _ in read_built(site).items() ^ read_built(twin).items()} == set()
 
 
@@ -111,6 +120,12 @@ def test_the_private_site_marks_private_pages(site, page):
     assert "10.7.0.12" in main.text
     assert ("Privado: " if page.startswith("es/") else "Private: the public site leaves this out.") in main.text
     assert "Private: " not in site.read("private/plain/index.html")
+
+
+def test_the_private_menu_gets_the_pages_of_private_folders(site):
+    links = list_links(site, "private", "header nav")
+    assert "shared/wiring/" in links
+    assert not [link for link in links if "apps/" in link or "/quill" in link]
 
 
 def test_a_note_stands_at_the_top_with_links_from_its_own_file(site):

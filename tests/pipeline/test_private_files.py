@@ -2,17 +2,33 @@
 
 import pytest
 import yaml
+from mkdocs.commands.build import build
+from mkdocs.config import load_config
 
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.pipeline.empty_pages import prune_nav
+from kubefolio.pipeline.own_pages.attachments import remove_unused
 from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
-from kubefolio.pipeline.own_pages.menus import prune_menu_files
+from kubefolio.pipeline.own_pages.menus import add_to_menu, prune_menu_files
 from kubefolio.pipeline.own_pages.own_texts import read_own_texts, read_prose
 from kubefolio.pipeline.own_pages.private import PrivateFiles
+from kubefolio.pipeline.own_pages.written import spell_patterns
 from tests.engines.sites import SmallSite
 
 PRIVATE = "---\nprivate: true\n---\n"
+SLIPS = (
+    "prviate",
+    "pirvate",
+    "rivate",
+    "provate",
+    "privvate",
+    "is_private",
+    "isPrivate",
+    "Privada",
+    "privé",
+    "privato",
+)
 
 
 def read(folder, files, patterns="", **config):
@@ -23,6 +39,25 @@ def read(folder, files, patterns="", **config):
     return PrivateFiles(folder / "mkdocs.yml", ())
 
 
+def list_left_out(folder, files, **config):
+    """Let MkDocs build the public pages, and return the files in docs/ that the site then lacks."""
+    private = read(folder, {"index.md": "", **files}, **config)
+    (folder / "theme").mkdir(exist_ok=True)
+    (folder / "theme/main.html").write_text("<main>{{ page.content }}</main>")
+    options = {
+        "site_name": "A",
+        "site_url": config.get("site_url", "https://example.org/lab/"),
+        "theme": {"name": None, "custom_dir": "theme"},
+        "plugins": [],
+        "exclude_docs": "\n".join(spell_patterns(private.paths - private.attachments)),
+    }
+    (folder / "plain.yml").write_text(yaml.safe_dump(options))
+    build(load_config(str(folder / "plain.yml")))
+    removed = remove_unused(folder / "site", private.docs, private.attachments, options["site_url"])
+    assert not any((folder / "site" / path).exists() for path in removed)
+    return (private.paths - private.attachments).union(removed)
+
+
 @pytest.mark.parametrize(
     ("page", "is_private"),
     [
@@ -31,7 +66,9 @@ def read(folder, files, patterns="", **config):
         ("---\nPrivate: yes # of course\n...\n", True),
         ('---\n{"private": true}\n---\n', True),
         ("---\nprivate: false\n---\n", False),
-        ("---\nrepository:\n  private: true\n---\n", False),
+        ("---\nprivate: false\nrepository:\n  private: true\n---\n", False),
+        ("---\nprimary: true\nprivileged: true\nprivate_ip: 10.0.0.1\nprivacy: no\n---\n", False),
+        ("---\ntitle: My cloud, private and cheap\ntags: [private, cloud]\n# private: true\n---\n", False),
         (f"# How to\n\n```yaml\n{PRIVATE}```\n", False),
         ("Private: my own cloud.\n", False),
     ],
@@ -49,6 +86,16 @@ def test_a_clear_mark_decides(tmp_path, page, is_private):
         ("---\nprivate: true\nprivate: false\n---\n", 3),
         ("---\nprivate:true\n---\n", 2),
         ("---\nprivat: true\n---\n", 2),
+        *((f"---\ntitle: A\n{key}: true\n---\n", 3) for key in SLIPS),
+        ("---\nprivado: sí\n---\n", 2),
+        ("---\r\nprivado: true\r\n---\r\n", 2),
+        ("---\nprivate true\n---\n", 2),
+        ("---\nprviate: true\n\n# A\n", 1),
+        ("---\nsearch:\n  exclude: true\n  private: true\n---\n", 4),
+        ("---\nmeta: {private: yes}\n---\n", 2),
+        ("---\ntags:\n  - a\n  - private: true\n---\n", 4),
+        ("---\ndescription: >\n  Steps\n  private: true\n---\n", 4),
+        ("# A\n\nprviate: true\n", 3),
         ("+++\nprivate = true\n+++\n", 2),
         (f"\n{PRIVATE}", 2),
         (PRIVATE.rstrip(), 1),
@@ -98,8 +145,8 @@ def test_translations_and_copies_of_a_private_page_are_private(tmp_path):
 )
 def test_a_file_is_private_until_a_public_page_uses_it_too(tmp_path, use):
     files = {"ops/a.md": PRIVATE + use, "ops/img/a b.png": "", "img/a b.png": "", "b.md": "![](img/a%20b.png)"}
-    assert read(tmp_path, files).paths == {"ops/a.md", "ops/img/a b.png"}
-    assert read(tmp_path, {"ops/b.md": use}).paths == {"ops/a.md"}
+    assert list_left_out(tmp_path, files) == {"ops/a.md", "ops/img/a b.png"}
+    assert list_left_out(tmp_path, {"ops/b.md": use}) == {"ops/a.md"}
 
 
 @pytest.mark.parametrize(
@@ -113,15 +160,22 @@ def test_a_file_is_private_until_a_public_page_uses_it_too(tmp_path, use):
         ("[report](../report/)", "report/index.html"),
         ("![](x.png)", "img/x.png"),
         ("![[x.png]]", "img/x.png"),
+        ("![[Pasted image 1.png|300]]", "img/Pasted image 1.png"),
+        ("Run `./RESTORE.sh`.", "bin/restore.sh"),
+        ("See _my\\_notes.txt_.", "my_notes.txt"),
+        ("![](caf%C3%A9.png)", "cafe\u0301.png"),
+        ("C:\\docs\\shot.png", "shot.png"),
     ],
 )
 def test_an_attachment_is_private_however_its_page_spells_the_way_there(tmp_path, use, path):
     assert read(tmp_path, {"a.md": PRIVATE + use, path: ""}, plugins=["autolinks"]).paths == {"a.md", path}
 
 
-@pytest.mark.parametrize("prose", ["A script (x.sh)", "Another, x.sh, too", 'Run "x.sh"', "Run: x.sh", "- x.sh"])
+@pytest.mark.parametrize(
+    "prose", ["A script (x.sh)", "Another, x.sh, too", 'Run "x.sh"', "Run: x.sh", "- x.sh", "`[a](x.sh)`"]
+)
 def test_a_public_sentence_that_names_an_attachment_does_not_publish_it(tmp_path, prose):
-    assert read(tmp_path, {"a.md": f"{PRIVATE}[it](x.sh)", "x.sh": "", "b.md": prose}).paths == {"a.md", "x.sh"}
+    assert list_left_out(tmp_path, {"a.md": f"{PRIVATE}[it](x.sh)", "x.sh": "", "b.md": prose}) == {"a.md", "x.sh"}
 
 
 @pytest.mark.parametrize("link", ["[x](/es/ops/b/)", "[x](b.md)"])
@@ -188,7 +242,8 @@ def test_translated_pictures_and_fallback_links_follow_a_private_page(tmp_path):
     pictures = dict.fromkeys(("en/a.png", "en/a.es.png", "es/a.png", "en/b.png", "es/b.png"), "")
     pages = {"en/r.md": f"{PRIVATE}![](a.png) ![](b.png)", "es/index.md": "![](b.png)"}
     private = read(tmp_path, pictures | pages, plugins=plugins)
-    assert private.paths == {"en/r.md", *pictures} - {"es/b.png"}
+    assert private.attachments == set(pictures)
+    assert private.paths == {"en/r.md", *pictures} - {"en/b.png", "es/b.png"}
     assert unlink_drafts("[a](r.md) ![](b.png)", "es/index.md", private.list_addresses(())) == "a ![](b.png)"
 
 
@@ -209,4 +264,97 @@ def test_a_pattern_only_publishes_the_fragments_that_it_matches(tmp_path, includ
 
 def test_neither_a_whole_url_nor_a_public_comment_publishes_a_picture(tmp_path):
     files = {"index.md": "<!-- ![](img/a.svg) -->", "r.md": f"{PRIVATE}![](https://e.org/img/a.svg)", "img/a.svg": ""}
-    assert read(tmp_path, files, site_url="https://e.org").paths == {"r.md", "img/a.svg"}
+    assert list_left_out(tmp_path, files, site_url="https://e.org") == {"r.md", "img/a.svg"}
+
+
+def test_files_in_and_below_a_private_pages_folder_stay_out_but_not_those_at_the_top(tmp_path):
+    near = dict.fromkeys(("ops/old.png", "ops/deep/dump.sql"), "")
+    far = dict.fromkeys(("cv.pdf", "opsx/a.png", "CNAME", "ops/open.md"), "")
+    pages = {"ops/a.md": PRIVATE + "Edit CNAME.", "top.md": PRIVATE}
+    assert list_left_out(tmp_path, near | far | pages) == {*near, *pages}
+    assert list_left_out(tmp_path, {}, patterns="!/ops/old.png") == {"ops/deep/dump.sql", *pages}
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"a.css": "@import 'ops/b.css';", "ops/b.css": "a{b:url(x.png?v=1#a)}"},
+        {"js/a.js": "// don't\nimage.src = `${base}/ops/x.png`"},
+        {"js/a.js": "fetch('../x.png')", "ops/open.md": ""},
+        {"a.webmanifest": '{"icons": [{"src": "\\/lab\\/ops\\/x.png"}]}'},
+        {"b.md": '<div style="background: url(&quot;../ops/x.png&quot;)"></div>'},
+        {"b.md": "<meta content=https://example.org/lab/ops/x.png>"},
+        {"b.md": "<script>load('../ops/x.png')</script>"},
+        {"b.md": "[a](/lab/ops/report/)", "ops/report/index.html": '<img data-src="../x.png">'},
+        {"b.md": "![](ops/a.svg)", "ops/a.svg": '<svg><image xlink:href="x.png"/></svg>'},
+    ],
+)
+def test_what_a_public_page_a_style_or_a_script_uses_stays(tmp_path, files):
+    assert list_left_out(tmp_path, {"ops/a.md": PRIVATE, "ops/x.png": "", **files}) == {"ops/a.md"}
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"b.md": "![ops/x.png](x.png)", "x.png": ""},
+        {"b.md": "![](https://other.example.org/lab/ops/x.png)"},
+        {"a.css": "/* url(ops/x.png) */ a{b:url(x.png)}"},
+        {"js/a.js": "fetch('x.png')"},
+        {"ops/report.html": '<img src="x.png">'},
+    ],
+)
+def test_a_namesake_or_a_file_that_stays_out_publishes_nothing(tmp_path, files):
+    assert "ops/x.png" in list_left_out(tmp_path, {"ops/a.md": PRIVATE, "ops/x.png": "", **files})
+
+
+@pytest.mark.parametrize(
+    "name", [".meta.yaml", "meta.yml", "_meta.yml", ".META.yml", ".mtea.yml", "metadata.yml", ".pages"]
+)
+def test_a_mark_in_a_file_with_nearly_the_right_name_is_a_mistake(tmp_path, name):
+    private = read(
+        tmp_path, {"ops/deep/a.md": "", f"ops/{name}": "private: true\n", "package.json": '{"private": true}'}
+    )
+    assert private.mistakes == {f"docs/ops/{name}: only a file named .meta.yml can mark a folder. Rename it"}
+    assert "ops/deep/a.md" in private.paths
+
+
+def test_a_slip_in_a_folders_mark_has_its_line_unless_the_pages_are_private_anyway(tmp_path):
+    files = {
+        "ops/a/.meta.yml": "\ntags: [a]\nprivado: true\n",
+        "ops/a/b.md": "",
+        "ops/a/c.md": "---\nprivat: true\n---\n",
+    }
+    places = {mistake.split(": ")[0] for mistake in read(tmp_path, files).mistakes}
+    assert places == {"docs/ops/a/.meta.yml:3", "docs/ops/a/c.md:2"}
+    assert read(tmp_path, {}, "/ops/").mistakes == set()
+    assert read(tmp_path, {"ops/.meta.yml": "private: true"}).mistakes == set()
+
+
+@pytest.mark.parametrize(
+    "config",
+    [{"private_docs": "ops/"}, {"extra": {"private-docs": "ops/"}}, {"plugins": [{"macros": {"private_docs": "a"}}]}],
+)
+def test_the_option_at_the_wrong_depth_is_a_mistake(tmp_path, config):
+    (mistake,) = read(tmp_path, {"ops/a.md": ""}, **config).mistakes
+    assert mistake == "mkdocs.yml: nothing reads 'private_docs' there. Move it below 'kubefolio:'"
+
+
+def test_links_into_a_private_folder_that_is_not_there_leave_their_text(tmp_path):
+    files = dict.fromkeys(("index.md", "ops.md", "img/a.png"), "")
+    addresses = read(tmp_path, files, "/ops/\nkeys.md", site_url="https://e.org/lab/").list_addresses(())
+    gone = "[a](ops/a.md#b) ![b](ops/x/b.png) [c](https://e.org/lab/ops/c/) [d](keys.md) [e](../ops/e/)"
+    kept = " ![](img/a.png) [f](https://f.org/ops/f/) [g](ops.md) [h](../ops/)"
+    assert unlink_drafts(gone + kept, "ops.md", addresses, "https://e.org/lab/") == f"a b c d e{kept}"
+    assert prune_nav(["index.md", {"Ops": ["ops/a.md", {"B": "ops/x/b.md"}]}, "keys.md"], addresses) == ["index.md"]
+
+
+@pytest.mark.parametrize(
+    ("entries", "expected"),
+    [
+        ([], {"Guías": [{"Nas box": ["ops/nas-box/a.md"]}]}),
+        (["ops/index.md"], {"Guías": ["ops/index.md", {"Nas box": ["ops/nas-box/a.md"]}]}),
+        ([{"Mine": [{"NAS": ["ops/nas-box/b.md"]}]}], {"Mine": [{"NAS": ["ops/nas-box/b.md", "ops/nas-box/a.md"]}]}),
+    ],
+)
+def test_a_page_joins_the_section_of_its_folder(entries, expected):
+    assert add_to_menu(["index.md", *entries], "ops/nas-box/a.md", {"Ops": "Guías"}) == ["index.md", expected]

@@ -656,6 +656,7 @@ OLD_METHODS = {
     "pipeline.content": {"Content": "compat.results._ResultMethods"},
     "pipeline.own_pages.application_names": {"ApplicationNames": "compat.lookups.ApplicationNamesMethods"},
     "pipeline.own_pages.cross_links": {"CrossLinks": "compat.results._LinkMethods"},
+    "pipeline.own_pages.file_uses": {"FileUses": "compat.results._UseMethods"},
     "pipeline.stated.name_filter": {"NameFilter": "compat.lookups.NameFilterMethods"},
     "privacy.names": {"Names": "compat.lookups.NamesMethods"},
     "rendering.portfolio.blocks": {"Portfolio": "compat.lookups.PortfolioMethods"},

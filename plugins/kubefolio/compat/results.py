@@ -1,9 +1,9 @@
-"""The released members of `Content` and `CrossLinks` that the product now takes from the results of its steps.
+"""The released members of `Content`, `CrossLinks` and `FileUses` that the product no longer calls.
 
 Loading their modules loads this one, which therefore can't import them.
 """
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -68,3 +68,16 @@ class _LinkMethods:
     def find_read_from(self: Any, files: Collection[str]) -> frozenset[str]:
         """Return the paths of the pages that are read from one of these files in docs/."""
         return frozenset(path for path in self._written if self._name_source(path) in files)
+
+
+class _UseMethods:
+    """Lends its methods to `FileUses`. A mention of a file's name now counts as a link to it."""
+
+    def list_linked(self: Any, sources: Iterable[str], among: Collection[str], *, are_private: bool = False) -> Any:  # noqa: ARG002
+        """Return the files among some that the sources name, directly or through each other."""
+        return self.list_mentioned(sources, among)
+
+    def find_links(self: Any, text: str, source: str, names: Iterable[str]) -> Iterator[str]:  # noqa: ARG002
+        """Yield the files with one of these names that a text refers to."""
+        wanted = set(names)
+        return (path for path in self._find_names(text) if path.rpartition("/")[2] in wanted)

@@ -84,5 +84,10 @@ def find_title(body: str, path: str) -> str:
         rendered = markdown(f"# {words} #")
         if title := html.unescape(re.sub(r"<[^>]*>", "", rendered)).strip():
             return title
-    name = re.sub(r"[-_]", " ", PurePosixPath(path).stem)
+    return name_after_file(PurePosixPath(path).stem)
+
+
+def name_after_file(stem: str) -> str:
+    """Return the title that MkDocs makes of a file's or a folder's name."""
+    name = re.sub(r"[-_]", " ", stem)
     return name.capitalize() if name.islower() else name

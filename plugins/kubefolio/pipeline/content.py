@@ -137,6 +137,7 @@ class Content:
 
     def check_site(self, site: Path, expected: Sequence[str]) -> None:
         """Scan the site once the engine and all its plugins have written it. It must have the `expected` files."""
+        self.report(self.left_out.remove_attachments(site))
         scan.check_built(self.measured, self.find_leaks, self.policy, site, expected, self.report)
 
     # --- what those steps take and leave

@@ -1,14 +1,17 @@
-"""The cluster's section in the menu of somebody else's site."""
+"""What we add to the owner's menu: the cluster's section in somebody else's site, and private pages."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import posixpath
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from pathspec import GitIgnoreSpec
 
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.language import tr, use_language
 from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.own_pages.menus import add_to_menu, has_menu_plugin, walk_nav
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.pages import MENU
@@ -42,9 +45,7 @@ def list_pages_to_add(content: Content, targets: Iterable[str]) -> list[str]:
     pages = list_menu_pages(content.made, prefix)
     if generated & named or not pages:
         return []
-    patterns = str(read_config(content.config_file).get("not_in_nav") or "")
-    unwanted = GitIgnoreSpec.from_lines(patterns.splitlines())
-    wanted = [path for path in pages if not unwanted.match_file(path)]
+    wanted = _drop_unwanted(pages, read_config(content.config_file))
     if wanted:
         step = f"add 'not_in_nav: /{prefix}' to your configuration" if prefix else "list them in 'not_in_nav'"
         place = f"are at the end of the menu. To keep them out of it, {step}"
@@ -53,3 +54,31 @@ def list_pages_to_add(content: Content, targets: Iterable[str]) -> list[str]:
     address = (wanted or pages)[0].removesuffix("index.md")
     content.report([Problem(Severity.NOTE, f"the cluster's pages begin at {address}, and {place}")])
     return wanted
+
+
+def _drop_unwanted(pages: Iterable[str], config: Mapping[str, Any]) -> list[str]:
+    unwanted = GitIgnoreSpec.from_lines(str(config.get("not_in_nav") or "").splitlines())
+    return [path for path in pages if not unwanted.match_file(path)]
+
+
+def add_private_pages(nav: Any, content: Content) -> Any:  # noqa: ANN401  # as YAML gives it
+    """Return a `nav` with a section for each folder's private pages that it lacks, unless another page lists them."""
+    if not (content.site.is_private and content.prose.private and nav and isinstance(nav, list)):
+        return nav
+    config = read_config(content.config_file)
+    if has_menu_plugin(config):
+        return nav
+    notes = content.links.notes
+    listed = {posixpath.normpath(path) for _, _, path in walk_nav(nav)} | notes.paths | {*notes.by_page.values()}
+    lists = tuple(filter(None, (content.profile.projects, content.profile.incidents)))
+    pages = [path for path in content.prose.private - listed if not path.startswith(lists) and "/posts/" not in path]
+    titles = (config.get("extra") or {}).get("nav_titles") or {}
+    for path in sorted(_drop_unwanted(pages, config), key=_rank):
+        if "/" in path:
+            nav = add_to_menu(nav, path, titles)
+    return nav
+
+
+def _rank(path: str) -> str:
+    """Return what sorts a folder's index before its other pages."""
+    return path.removesuffix("index.md").removesuffix("README.md")

@@ -27,5 +27,6 @@ class Trial(Content):
 
     def check_site(self, site: Path, expected: Sequence[str]) -> None:
         """Keep what the gate finds."""
+        self.report(list(self.left_out.remove_attachments(site)))
         with show_to_scan(site, self.settings.content_security_policy):
             _, self.leaks = self.find_leaks(site, expected)

@@ -14,6 +14,7 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
+from kubefolio.pipeline.own_pages.own_texts import find_published_folders
 from kubefolio.pipeline.own_pages.written import list_private
 from kubefolio.scaffold.deploy import is_up_to_date
 from kubefolio.scaffold.layout import (
@@ -153,9 +154,18 @@ def check_tag() -> Iterator[Finding]:
         yield Finding("error", text, "Image", next="git pull  # when the pipeline has passed")
 
 
+def _has_private_files() -> bool:
+    """Return whether the site's repository has a private file, or would get one from `git add`."""
+    private = {path for path in list_private(CONFIG) if not Path(path).name.startswith(".")}
+    docs = str(find_published_folders(CONFIG)[0])
+    ignored = run("git", "-C", docs, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
+    folders = tuple(path for path in ignored.split("\0") if path.endswith("/"))
+    return any(not path.startswith(folders) for path in private.difference(ignored.split("\0")))
+
+
 def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Finding:
     """Return whether everything is pushed, to the repository that Argo CD reads."""
-    may_be_public = may_be_public and not list_private(CONFIG)
+    may_be_public = may_be_public and not _has_private_files()
     steps = [] if run("git", "rev-parse", "--git-dir") else ["git init"]
     if steps or run("git", "status", "--porcelain", "."):
         steps.append(COMMIT)

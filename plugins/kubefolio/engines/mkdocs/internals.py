@@ -49,6 +49,11 @@ def run_first(config: MkDocsConfig, event: str, listener: Callable[..., object])
     config.plugins.events[event].insert(0, listener)
 
 
+def run_after_all(config: MkDocsConfig, event: str, listener: Callable[..., object]) -> None:
+    """Let a function have an event after all plugins."""
+    config.plugins.events[event].append(listener)
+
+
 def replace_builder(server: LiveReloadServer, builder: Callable[[], None]) -> None:
     """Let the server call another function when a watched file changes."""
     server.builder = builder

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from importlib import resources
 from pathlib import Path
@@ -48,11 +48,11 @@ class OptionalFiles:
         for file in self._files:
             files.remove(file)
 
-    def write_used(self, config: MkDocsConfig) -> None:
-        """Write the files that the built site names, or that its search loads."""
+    def write_used(self, config: MkDocsConfig, private: Collection[str] = ()) -> None:
+        """Write the files that the built site names outside of some private files, or that its search loads."""
         if not self._files:
             return
-        names = set(_find_names(Path(config.site_dir)))
+        names = set(_find_names(Path(config.site_dir), private))
         if search := config.plugins.get(SEARCH):
             names.update(f"lunr.{code}.min.js" for code in search.config.get("lang") or ())
         for file in self._files:
@@ -72,10 +72,12 @@ def _is_language(file: File) -> bool:
     return Path(file.src_dir or "").is_relative_to(str(resources.files("material")))
 
 
-def _find_names(site: Path) -> Iterator[str]:
+def _find_names(site: Path, skipped: Collection[str]) -> Iterator[str]:
     """Yield the names of the optional files that the text files of a site mention."""
     every_icon = icon_rules().encode()  # in our stylesheet; a browser only loads those whose class a page has
     for path in filter(_TEXT.search, list_files(site)):
+        if path in skipped or path.partition("/")[2] in skipped:  # each language has a copy
+            continue
         with suppress(OSError):  # the scan reports it
             text = (site / path).read_bytes().replace(every_icon, b"")
             for mention, name in _MENTIONS:

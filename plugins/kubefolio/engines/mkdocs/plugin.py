@@ -43,6 +43,7 @@ from kubefolio.engines.mkdocs.unpublished import exclude_unpublished
 from kubefolio.pipeline.address import choose_address
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages
+from kubefolio.pipeline.menu import add_private_pages
 from kubefolio.pipeline.own_pages.todos import drop_todos
 from kubefolio.pipeline.publish.leftover import describe_private_leftover
 from kubefolio.pipeline.rules import Problem, Severity
@@ -173,6 +174,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             if self.is_serving or not content.is_guest:  # a preview copies and scans them for each saved page
                 drop_unused(files, config, own_page=content.site.look)
             self._has_written_menu = add_pages(files, config, content)
+            config.nav = add_private_pages(config.nav, content)
             self._empty = find_empty_pages(content, written)
             leave_out_empty(files, config, self._empty)
             other_plugins.link_languages(files, config)
@@ -293,7 +295,10 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     @event_priority(-95)  # after the other languages, before the gate
     def on_post_build(self, *, config: MkDocsConfig) -> None:
         """Add the icons and search languages that the site uses, and log the hints that are new."""
-        self._optional.write_used(config)
+        left_out = self.content.left_out
+        self._optional.write_used(config, left_out.attachments & left_out.private)
+        if GATE_PLUGIN not in config.plugins and not self.content.given:  # else the gate does it, after all plugins
+            self.content.report(left_out.remove_attachments(Path(config.site_dir)))
         other_plugins.embed_icons(Path(config.site_dir, self.content.places.folder, STYLESHEET), config)
         for hint in list_hints(self.content):
             if hint not in self._hints and not self.content.given:

@@ -11,7 +11,7 @@ from mkdocs.structure.files import Files
 from pathspec import GitIgnoreSpec
 
 from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.engines.mkdocs.internals import run_first
+from kubefolio.engines.mkdocs.internals import run_after_all, run_first
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.empty_pages import prune_nav
 from kubefolio.pipeline.own_pages.menus import prune_menu, prune_menu_files
@@ -29,6 +29,7 @@ def exclude_unpublished(config: MkDocsConfig, content: Content) -> None:
     if redirects := config.plugins.get("redirects"):
         redirects.config["redirect_maps"] = prune_menu(redirects.config["redirect_maps"], left_out.withheld)
     run_first(config, "files", lambda files, config: _remove_private(files, config, content))
+    run_after_all(config, "files", lambda files, **_: _remove_converted(files, left_out.attachments & left_out.private))
     run_first(config, "nav", lambda _nav, files, **_: _unlink_posts(files, left_out.withheld))
 
 
@@ -43,6 +44,13 @@ def _remove_private(files: Files, config: MkDocsConfig, content: Content) -> Non
             weakref.finalize(menu, shutil.rmtree, pruned.parent, ignore_errors=True)
             pruned.write_text(text, "utf-8")
             menu.abs_src_path = str(pruned)
+
+
+def _remove_converted(files: Files, attachments: frozenset[str]) -> None:
+    """Remove the attachments that a plugin has made pages of, such as notebooks: the sitemap refers to every page."""
+    for file in filter(None, map(files.get_file_from_path, attachments)):
+        if file.is_documentation_page():
+            files.remove(file)
 
 
 def _unlink_posts(files: Files, withheld: frozenset[str]) -> None:

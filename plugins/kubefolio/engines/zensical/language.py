@@ -17,6 +17,7 @@ from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.pipeline.address import choose_address
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.empty_pages import find_empty_pages, prune_nav
+from kubefolio.pipeline.menu import add_private_pages
 from kubefolio.pipeline.own_pages.menus import prune_menu_files, translate_titles
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.privacy.gate import parse_exempt
@@ -74,7 +75,7 @@ class Language:
         self.notes = {page: self.written[path] for page, path in notes.by_page.items()}
         self.written = {path: page for path, page in self.written.items() if path not in notes.paths}
         self.nav = prune_nav(notes.replace_in_nav(self.nav), self.empty | notes.paths)
-        self.nav = add_section(self.nav, self.content)
+        self.nav = add_private_pages(add_section(self.nav, self.content), self.content)
 
     def find_file(self, path: str) -> Source | None:
         """Return the generated or the owner's file at a path below docs/."""

@@ -1,6 +1,6 @@
 """Decide which of the owner's files a build leaves out: drafts, excluded pages, and on a public site private files."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import read_config
@@ -8,14 +8,18 @@ from kubefolio.config.overrides import read_overrides
 from kubefolio.core.errors import PageError
 from kubefolio.core.frozen import frozen
 from kubefolio.core.page_text import list_todos, remove_todos
+from kubefolio.core.terminal import is_owners_terminal, plain
 from kubefolio.pipeline.callbacks import Uncounted
 from kubefolio.pipeline.own_pages.addresses import list_main_pages, list_post_addresses
 from kubefolio.pipeline.own_pages.application_names import ApplicationNames
+from kubefolio.pipeline.own_pages.attachments import remove_unused
 from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
 from kubefolio.pipeline.own_pages.private import PrivateFiles
+from kubefolio.pipeline.own_pages.private_patterns import OPTION
 from kubefolio.pipeline.own_pages.stories import SiteFile, name_source
 from kubefolio.pipeline.own_pages.written import list_unpublished
 from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.reading.last_data import find_last_data
 from kubefolio.pipeline.rules import Problem, ReportProblems, Severity
 from kubefolio.pipeline.steps import MeasuredSite, Setup
 
@@ -33,6 +37,8 @@ class LeftOut:
     docs: Path = Path("docs")
     site_url: str = ""
     """How an absolute link to a file begins."""
+    attachments: frozenset[str] = frozenset()
+    """The paths of the files that the engine gets, but that only stay if the built site refers to them."""
 
     def unlink(self, markdown: str, path: str) -> str:
         """Return the page at a path in docs/, with its links to these files as plain text."""
@@ -42,27 +48,61 @@ class LeftOut:
         """Return the paths of the pages that are read from a private file."""
         return frozenset(page.src_uri for page in written if name_source(page, self.docs) in self.private)
 
+    def remove_attachments(self, built: Path) -> Iterator[Problem]:
+        """Delete the attachments that a built site doesn't need, and yield a line that says so."""
+        removed = remove_unused(built, self.docs, self.attachments, self.site_url) if self.attachments else []
+        if removed:
+            text = (
+                f"left out {_name_files(removed)}, which a private page mentions or lies beside. "
+                f"To publish one, link to it from a public page, or add !/ITS/PATH to '{OPTION}'"
+            )
+            yield Problem(Severity.ADVICE, Uncounted(text))
+
+
+def _name_files(paths: Sequence[str]) -> str:
+    """Return paths in docs/ for the owner's terminal, and only their number for a log."""
+    if is_owners_terminal():
+        return ", ".join(f"docs/{plain(path)}" for path in paths)
+    return f"{len(paths)} {'file' if len(paths) == 1 else 'files'} (named only in a terminal)"
+
 
 def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, report: ReportProblems) -> LeftOut:
     """Return what a site leaves out. `main` is the site that it translates, or else itself.
 
     Raises:
-        PageError: it's unclear whether a file is private.
+        PageError: it's unclear whether a public site may have a file.
     """
     shows_drafts = policy.is_serving and read_overrides().get("edition") != "public"
     unpublished = list_unpublished(setup.config_file, shows_drafts=shows_drafts)
     files = PrivateFiles(setup.config_file, unpublished, main.settings.private_docs)
-    if files.mistakes:
-        raise PageError("\n".join(sorted(files.mistakes)))
-    report(Problem(Severity.ADVICE, Uncounted(text)) for text in files.list_advice())
+    advice = list(files.list_advice())
+    mistakes = [*sorted(files.mistakes), *_describe_moved(files, main.config_file, policy)]
+    if mistakes and not main.site.is_private:
+        raise PageError("\n".join(mistakes))
+    advice += (f"{mistake}. Until then, the public site can't be built" for mistake in mistakes)
+    report(Problem(Severity.ADVICE, Uncounted(text)) for text in advice)
     private = frozenset(files.paths)
     withheld = frozenset[str]()
+    attachments = frozenset[str]()
     if not main.site.is_private:
-        unpublished |= private
+        attachments = frozenset(files.attachments)
+        if policy.is_serving and main.settings.engine == "zensical":  # its preview is never a finished site
+            attachments -= private
+        unpublished |= private - attachments
         addresses = files.list_addresses(list_main_pages(setup.site.places.folder, setup.settings.clusters))
-        withheld = private | addresses | list_post_addresses(setup.config_file, private)
+        withheld = (private - attachments) | addresses | list_post_addresses(setup.config_file, private)
     main_config = files.config if main is setup else read_config(main.config_file)
-    return LeftOut(unpublished, withheld, private, files.docs, str(main_config.get("site_url") or ""))
+    return LeftOut(unpublished, withheld, private, files.docs, str(main_config.get("site_url") or ""), attachments)
+
+
+def _describe_moved(files: PrivateFiles, config_file: Path, policy: Policy) -> Iterator[str]:
+    """Yield a line for each pattern whose pages seem to have moved. A pod's configuration moves with each commit."""
+    folders = filter(None, (find_last_data(config_file.resolve()), policy.last_data))
+    for pattern, pages in files.patterns.find_moved(files.unmarked, [each / "pages.txt" for each in folders]).items():
+        yield (
+            f"{OPTION}: '{pattern}' has lost its pages, which may have moved to {_name_files(pages)}. "
+            "Correct the pattern, or write 'private: false' in the pages that are public"
+        )
 
 
 def leave_out_todos(markdown: str, path: str, names: ApplicationNames, report: ReportProblems) -> str:

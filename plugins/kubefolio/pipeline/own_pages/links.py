@@ -2,7 +2,7 @@
 
 import posixpath
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from urllib.parse import unquote
 
 from kubefolio.core.page_text import blank_code
@@ -25,6 +25,8 @@ _ELEMENT = re.compile(
 )
 _ATTRIBUTE = re.compile(r"""\s(?i:href|src|srcset|data)\s*=\s*(["'])?(?P<target>(?(1)(?:(?!\1)[^#])+|[^\s>#]+))""")
 
+ALL_BELOW = "**"
+"""In a collection of paths, `folder/**` stands for all that the folder may have."""
 Retarget = Callable[[str], str | None]
 """Takes a link's target without its anchor, and returns the new one; None turns the link into its text."""
 
@@ -32,6 +34,11 @@ Retarget = Callable[[str], str | None]
 def resolve_link(target: str, folder: str) -> str:
     """Return the path in docs/ that a link leads to from a folder."""
     return posixpath.normpath(posixpath.join(folder, unquote(target.partition("?")[0]))).lstrip("/")
+
+
+def is_below(path: str, paths: Collection[str]) -> bool:
+    """Return whether some paths have `ALL_BELOW` for one of a path's folders."""
+    return any(f"{path[: slash.end()]}{ALL_BELOW}" in paths for slash in re.finditer("/", path))
 
 
 def list_targets(markdown: str) -> list[str]:

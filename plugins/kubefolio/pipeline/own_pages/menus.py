@@ -1,4 +1,4 @@
-"""Take pages out of menus: `nav`, and the files of awesome-nav, awesome-pages and literate-nav."""
+"""Change the pages in menus: `nav`, and the files of awesome-nav, awesome-pages and literate-nav."""
 
 import posixpath
 import re
@@ -10,6 +10,8 @@ from typing import Any
 import yaml
 
 from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.core.front_matter import name_after_file
+from kubefolio.pipeline.own_pages.links import is_below
 from kubefolio.pipeline.own_pages.page_files import list_docs, read_leniently
 
 _MENU_FILES = {
@@ -28,7 +30,7 @@ def prune_menu(entry: object, paths: Collection[str], folder: str = "") -> Any: 
     if isinstance(entry, dict):
         return {title: kept for title, item in entry.items() if (kept := prune_menu(item, paths, folder))}
     path = posixpath.normpath(posixpath.join(folder, re.split("[#*]", str(entry))[0])).lstrip("/")
-    return None if path in paths or f"{path}/" in paths else entry
+    return None if path in paths or f"{path}/" in paths or is_below(path, paths) else entry
 
 
 def prune_menu_files(docs: Path, config: Mapping[str, Any], paths: Collection[str]) -> Iterator[tuple[str, str]]:
@@ -68,6 +70,31 @@ def _prune_list(markdown: str, paths: Collection[str], folder: str) -> str:
             continue
         depth_below = len(item["indent"])
     return "\n".join(reversed(kept))
+
+
+def has_menu_plugin(config: Mapping[str, Any]) -> bool:
+    """Return whether a plugin makes the menu, or completes `nav`."""
+    return not _MENU_FILES.keys().isdisjoint(list_plugins(config))
+
+
+def add_to_menu(nav: list[Any], path: str, titles: Mapping[str, str], above: str = "") -> list[Any]:
+    """Return the menu of the folder `above` with one more page, in its own folder's section. `titles` translates."""
+    name, is_deeper, _ = path.removeprefix(above).partition("/")
+    if not is_deeper:
+        return [*nav, path]
+    folder = f"{above}{name}/"
+    title = name_after_file(name)
+    title = titles.get(title, title)
+    for index, entry in enumerate(nav):
+        targets = [target for _, _, target in walk_nav([entry])]
+        if targets and all(target.startswith(folder) for target in targets):
+            own_title, children = next(iter(entry.items())) if isinstance(entry, dict) else (title, entry)
+            if isinstance(children, list):
+                section = {own_title: add_to_menu(children, path, titles, folder)}
+            else:
+                section = {title: add_to_menu([entry], path, titles, folder)}
+            return [*nav[:index], section, *nav[index + 1 :]]
+    return [*nav, {title: add_to_menu([], path, titles, folder)}]
 
 
 def walk_nav(nav: object, section: str = "") -> Iterator[tuple[str, str, str]]:

@@ -1,28 +1,31 @@
-"""Which files in docs/ only the private site has: private pages, their copies, and the files that only they use."""
+"""Which files in docs/ only the private site has: private pages, their copies, and their attachments."""
 
 import os
 import posixpath
 import re
 from collections.abc import Collection, Iterable, Iterator
+from functools import cached_property
+from itertools import filterfalse
 from pathlib import Path, PurePosixPath
 from urllib.parse import urlsplit
 
-from pathspec import GitIgnoreSpec
-
 from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN, PLUGIN, list_plugins, read_config, read_options
-from kubefolio.core.errors import SettingsError
 from kubefolio.core.page_text import blank_code
 from kubefolio.core.text import TextError
 from kubefolio.facts.values import mappings
 from kubefolio.pipeline.own_pages.file_uses import FileUses, links_by_name
+from kubefolio.pipeline.own_pages.links import ALL_BELOW
 from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, list_docs, name_original, read_leniently
-from kubefolio.pipeline.own_pages.private_mark import read_private_mark
+from kubefolio.pipeline.own_pages.private_mark import read_folder_mark, read_private_mark, resembles
+from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns, is_misplaced
 
 _PAGE_OR_COPY = re.compile(rf"(.*\.(?:{'|'.join(suffix[1:] for suffix in PAGE_SUFFIXES)}|bak))\b[^/]*", re.IGNORECASE)
 """Also `a.md~`, `a.md.orig` and `a.MD`, which engines publish as they are."""
 _WHOLE_PAGE = re.compile(r"\A---|^# ", re.MULTILINE)
-_FOUND_BY_NAME = {"index.md", "CNAME", "robots.txt", "favicon.ico", "_headers", "_redirects"}
+_FOUND_BY_NAME = re.compile(r"(?:index|404)\.\w+|CNAME|robots\.txt|favicon\.ico|_headers|_redirects|\.well-known/.+")
 """Files that a site uses without a link."""
+_Mark = bool | str | None
+"""Whether a file is private; a line for each reason why that's unclear; or None if nothing says."""
 
 
 class PrivateFiles:
@@ -39,44 +42,66 @@ class PrivateFiles:
         self._unpublished = unpublished
         self._links_by_name = links_by_name(self.config)
         options = self._plugins.get(PLUGIN) or read_options(config_file)  # zensical.toml may leave them to mkdocs.yml
-        self._patterns = f"{patterns}\n{options.get('private_docs') or ''}".splitlines()
+        self.patterns = PrivatePatterns(f"{patterns}\n{options.get(OPTION) or ''}", self.docs, self._files)
         self.mistakes = set[str]()
-        """Why no site may be built, each with its place."""
-        self.paths = self._match(self._patterns) | set(filter(self._is_marked, self._files))
+        """Why no public site may be built, each with its place."""
+        if is_misplaced(self.config):
+            self.mistakes.add(f"{config_file.name}: nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'")
+        self._meta_name = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
+        self._folder_marks = self._read_folder_marks()
+        marks = {path: self._find_mark(path) for path in self._files - self.patterns.private}
+        self.paths = self.patterns.private | {path for path, mark in marks.items() if mark}
+        """All files that the public site lacks, as far as that's known before it's built."""
+        self.attachments = set[str]()
+        """The files that only stay in the public site if it refers to them once it's built."""
         if self.paths:
             self.paths |= set(self._find_copies())
-            self.paths |= self._find_used()
-
-    def _match(self, patterns: list[str]) -> set[str]:
-        try:
-            spec = GitIgnoreSpec.from_lines(re.sub(r"\s+#.*", "", line).strip() for line in patterns)
-        except ValueError as error:
-            raise SettingsError(f"private_docs: {error}. Write a pattern on each line, as in .gitignore") from error
-        return set(filter(spec.match_file, self._files)) if any(patterns) else set()
+            self._add_used()
+        for path, mark in marks.items():
+            if isinstance(mark, str) and path.endswith(PAGE_SUFFIXES) and path not in unpublished:
+                self.mistakes.update(mark.splitlines())
+        self.unmarked = {path for path, mark in marks.items() if mark is None} - self.paths - set(unpublished)
+        """The files that are public because nothing says otherwise."""
 
     def list_advice(self) -> Iterator[str]:
-        """Yield a line for each pattern that matches no file, and one if the home page is private.
+        """Yield the advice on `private_docs`, and a line if the home page is private.
 
         Raises:
             SettingsError: a pattern would match without a common slip, so its files were meant to be private.
         """
-        for pattern in map(str.strip, self._patterns):
-            if not pattern or pattern.startswith(("#", "!")) or self._match([pattern]):
-                continue
-            problem = f"private_docs: '{pattern}' matches no file"
-            words = re.split(r"[\s,\"']+", pattern.partition("#")[0].replace("\\", "/"))
-            for meant in (word.removeprefix("./").removeprefix(f"{self.docs.name}/") for word in words):
-                if self._match([meant]):
-                    raise SettingsError(f"{problem}. Write {meant} on a line of its own, below 'private_docs: |'")
-            yield f"{problem}. Correct it, or remove it"
+        yield from self.patterns.list_advice()
         if "index.md" in self.paths:
             yield "docs/index.md is private, so the public site has no home page"
+        for folder in {path.partition("/.git/")[0] for path in self.paths if "/.git/" in path}:
+            yield from self._advise_on_repository(folder)
+
+    def _advise_on_repository(self, folder: str) -> Iterator[str]:
+        """Yield why the public site would differ in a clone that lacks the repository in a private folder."""
+        if not any(PurePosixPath(folder).is_relative_to(path) for path in self.patterns.list_plain_paths()):
+            yield f"a private folder is a repository of its own. Add it to '{OPTION}', so that links to it work in CI"
+        pages = [path for path in self.paths if path.startswith(f"{folder}/")]
+        if self._uses.list_mentioned(pages, self.paths & self.attachments):
+            yield (
+                "a private folder is a repository of its own, and its pages name files outside it, "
+                "which a build without it publishes. Move them into that folder"
+            )
 
     def list_addresses(self, generated: Iterable[str]) -> set[str]:
-        """Return the other ways to link to private files: the URLs of pages, and folders with nothing public."""
-        public = (path for path in (*(self._files - self.paths), *generated) if self.paths and "/." not in path)
-        private_addresses = {address for path in self.paths for address in self._spell_links(path)}
-        return private_addresses.difference(*map(self._spell_links, public), ["."])
+        """Return the other ways to link to private files: the URLs of pages, and folders with nothing public.
+
+        What `private_docs` names counts even if it isn't there, as in a clone that lacks the private repository.
+        """
+        named = self.patterns.list_plain_paths()
+        private = {path for path in self.paths - self.attachments if "/.git/" not in path}
+        private.update(path if "." in posixpath.basename(path) else f"{path}/index.md" for path in named)
+        private.update(f"{path}/index.md" for path in named)
+        public = {*self._files.difference(self.paths - self.attachments), *generated}
+        public = {path for path in public if private and "/." not in path}
+        addresses = {address for path in private for address in self._spell_links(path)}
+        for folder in named:
+            if not any(path.startswith(f"{folder}/") for path in public):
+                addresses.update(self._spell_links(f"{folder}/{ALL_BELOW}"))
+        return addresses.difference(*map(self._spell_links, public), ["."])
 
     def _spell_links(self, path: str) -> list[str]:
         """Return a file's addresses, also in each language. `*/a.md` stands for a link that only has its name."""
@@ -99,26 +124,37 @@ class PrivateFiles:
             stem = stem.removeprefix(f"{code}/").removesuffix(f".{code}")
         return stem + suffix
 
-    def _is_marked(self, path: str) -> bool:
-        """Return whether a file is private by its front matter, or else by the nearest `.meta.yml` that says."""
-        meta_file = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
-        sources = [path] if _PAGE_OR_COPY.fullmatch(path) else []
+    def _read_mark(self, path: str) -> _Mark:
+        read = read_private_mark if _PAGE_OR_COPY.fullmatch(path) else read_folder_mark
+        try:
+            return read(read_leniently(self.docs / path))
+        except TextError as error:
+            return "\n".join(f"docs/{path}:{line}: {why}" for line, why in error.mistakes)
+
+    def _read_folder_marks(self) -> dict[str, _Mark]:
+        """Return what each folder's `.meta.yml` says. Another hidden file, or one with a similar name, mustn't."""
+        marks: dict[str, _Mark] = {}
+        for path in sorted(self._files):
+            folder, name = posixpath.split(path)
+            if name == self._meta_name:
+                if (mark := self._read_mark(path)) is not None:
+                    marks[folder] = mark
+            elif _may_be_meant_as_meta(name) and self._read_mark(path):
+                marks.setdefault(
+                    folder, f"docs/{path}: only a file named {self._meta_name} can mark a folder. Rename it"
+                )
+        return marks
+
+    def _find_mark(self, path: str) -> _Mark:
+        """Return a file's own mark, or else the nearest folder's. A slip inside a private folder does no harm."""
+        marks = [self._read_mark(path)] if _PAGE_OR_COPY.fullmatch(path) else []
         folder = path
         while folder:
             folder = posixpath.dirname(folder)
-            sources.append(posixpath.join(folder, meta_file))
-        for source in (source for source in sources if source in self._files):
-            is_meta = source.endswith(meta_file)
-            text = read_leniently(self.docs / source)
-            try:
-                mark = read_private_mark(f"---\n{text.removeprefix('---')}\n---\n" if is_meta else text)
-            except TextError as error:
-                if path.endswith(PAGE_SUFFIXES) and path not in self._unpublished:
-                    self.mistakes.update(f"docs/{source}:{line - is_meta}: {why}" for line, why in error.mistakes)
-                return True
-            if mark is not None:
-                return mark
-        return False
+            marks.append(self._folder_marks.get(folder))
+        given = [mark for mark in marks if mark is not None]
+        clear = [mark for mark in given if isinstance(mark, bool)]
+        return True if clear[:1] == [True] else next(iter(given), None)
 
     def _find_copies(self) -> Iterator[str]:
         """Yield the translations and backups of private pages, and the symbolic links to private files."""
@@ -141,27 +177,42 @@ class PrivateFiles:
             if folder in is_default:
                 yield from (rest, f"{code}/{rest}")
 
-    def _find_used(self) -> set[str]:
-        """Return the files that only private pages use, and note each private file that a public page includes."""
-        uses = FileUses(self._base, self.docs, self.config, self._files)
-        others = self._files.difference(self.paths, self._unpublished, _FOUND_BY_NAME)
-        included = uses.list_included(self.paths)
-        used = {path for path in others.intersection(included) if not self._is_whole_page(path)}
-        assets = {path for path in others if not path.endswith(PAGE_SUFFIXES)}
-        used |= uses.list_linked({*self.paths, *included}, assets, are_private=True)
+    @cached_property
+    def _uses(self) -> FileUses:
+        return FileUses(self._base, self.docs, self.config, self._files)
 
-        public = self._files.difference(self.paths, self._unpublished, used)
+    def _add_used(self) -> None:
+        """Add what private pages include, and their attachments. Note each private file that a public page includes."""
+        uses = self._uses
+        sources = {path for path in self.paths if not path.startswith(".") and "/." not in path}
+        if not sources:
+            return
+        others = self._files.difference(self.paths, self._unpublished)
+        others = set(filterfalse(_FOUND_BY_NAME.fullmatch, others))
+        included = uses.list_included(sources)
+        fragments = {path for path in others.intersection(included) if not self._is_whole_page(path)}
+        public = self._files.difference(self.paths, self._unpublished, fragments)
+        attachments = self._find_attachments({*sources, *included}, others - fragments)
+        public.difference_update(attachments)
         public.update(self._list_templates(), uses.appended)
-        public.update(set(uses.find_links(str(self.config), "", map(posixpath.basename, used))) & used)
-        public |= uses.list_linked(public, used)
-        included = uses.list_included(public)
-        for path in self.paths.intersection([*included, *uses.appended]):
-            source = posixpath.normpath(f"docs/{included[path]}") if path in included else "auto_append"
+        shared = uses.list_included(public)
+        for path in self.paths.intersection([*shared, *uses.appended]):
+            source = posixpath.normpath(f"docs/{shared[path]}") if path in shared else "auto_append"
             self.mistakes.add(f"{source}: includes docs/{path}, which is private. Link to it instead")
-        used = used.difference(public, included, uses.list_linked(included, used))
-        originals = set(map(self._untranslate, used))
-        translations = {path for path in assets - used if self._untranslate(path) in originals}
-        return used | (translations - uses.list_linked(public - translations, translations))
+        public.update(shared)
+        attachments.update(path for path in fragments if not path.endswith(PAGE_SUFFIXES))
+        self.attachments = attachments - public - self.patterns.excepted
+        mentioned = uses.list_mentioned(public, self.attachments, str(self.config))
+        self.paths |= {path for path in fragments - public if path.endswith(PAGE_SUFFIXES)}
+        self.paths |= self.attachments - mentioned
+
+    def _find_attachments(self, sources: set[str], files: Iterable[str]) -> set[str]:
+        """Return the files that the sources mention, with their translations, and those in a private page's folder."""
+        assets = {path for path in files if not path.endswith(PAGE_SUFFIXES)}
+        originals = set(map(self._untranslate, self._uses.list_mentioned(sources, assets)))
+        pages = (path for path in sources & self.paths if path.endswith(PAGE_SUFFIXES))
+        folders = tuple({f"{posixpath.dirname(path)}/" for path in pages})
+        return {path for path in assets if path.startswith(folders) or self._untranslate(path) in originals}
 
     def _is_whole_page(self, path: str) -> bool:
         """Return whether a file has front matter or a title, unlike a fragment that's only there to be included."""
@@ -173,6 +224,11 @@ class PrivateFiles:
             return []
         folder = self._base / str(theme["custom_dir"])
         return [os.path.relpath(folder / path, self.docs) for path in list_docs(folder)]
+
+
+def _may_be_meant_as_meta(name: str) -> bool:
+    first_word = re.split(r"[\W_]", name.lstrip("._"))[0].removesuffix("data")
+    return (name.startswith(".") or resembles(first_word, "meta")) and not _PAGE_OR_COPY.fullmatch(name)
 
 
 def _spell_addresses(path: str) -> list[str]:

@@ -70,7 +70,8 @@ def list_private(config: Path) -> set[str]:
 
 def spell_patterns(paths: Iterable[str]) -> list[str]:
     """Return the lines of `exclude_docs` that match exactly these paths."""
-    return [re.sub(r"[][*?\\]", r"\\\g<0>", f"/{path}") for path in sorted(paths)]
+    outermost = {re.sub(r"(?<=/\.git)/.*", "", path) for path in paths}  # a repository has thousands of files
+    return [re.sub(r"[][*?\\]", r"\\\g<0>", f"/{path}") for path in sorted(outermost)]
 
 
 def _is_draft(docs: Path, path: str, plugins: Mapping[str, Any]) -> bool:
