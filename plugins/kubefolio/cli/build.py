@@ -213,6 +213,10 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
         write_record(msgspec.structs.replace(sum_up(content), hidden=hidden), site.parent if into else site)
         pages = len(list_pages(site))
     show([Finding("warning", warning) for warning in warnings], err=True)
+    if content.left_out.private:
+        from kubefolio.cli.advice.old_builder import examine_builders  # noqa: PLC0415  # few sites need it
+
+        show(list(examine_builders(content.left_out)), err=True)
     built = f"Built {count(pages, 'page')} in {into or _locate(name)}"
     if settings.edition == "private":
         return Finding("warning", f"{built}, with private data. Don't publish them.")

@@ -1,0 +1,55 @@
+"""Warn if the kubefolio that builds the deployed site would publish what this one leaves out."""
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from importlib import metadata
+from pathlib import Path
+
+from kubefolio.cli.deploy.files import find_way
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.core.errors import KubefolioError
+from kubefolio.core.versions import parse_semver
+from kubefolio.pipeline.own_pages.left_out import LeftOut
+from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, read_leniently
+from kubefolio.scaffold.layout import find_values
+from kubefolio.scaffold.values import read_section
+from kubefolio.scaffold.vendor import list_wheels
+
+_RELEASE = r"(\d+\.\d+\.\d+)"
+_PINNED = re.compile(rf"^[^#\n]*\bkubefolio(?:\[[\w,]*\])? *== *{_RELEASE}", re.MULTILINE)
+_WITH_PRIVATE_PAGES = (1, 6, 0)
+_WITH_ATTACHMENTS = (1, 7, 0)
+
+
+def examine_builders(left_out: LeftOut) -> Iterator[Finding]:
+    """Yield a warning for each file that deploys a release from before a rule that this site needs."""
+    if not any(path.endswith(PAGE_SUFFIXES) for path in left_out.private):
+        return
+    installed = metadata.version("kubefolio")
+    for place, release, step in _list_builders():
+        version = parse_semver(release)
+        if version is None or release == installed:
+            continue
+        if version.numbers < _WITH_PRIVATE_PAGES:
+            risk = "publishes private pages, or refuses the site if it has 'private_docs'"
+        elif version.numbers < _WITH_ATTACHMENTS and left_out.attachments & left_out.private:
+            risk = "can publish the files beside private pages"
+        else:
+            continue
+        yield Finding("warning", f"{place} has kubefolio {release}, which {risk}. Before you push, {step}")
+
+
+def _list_builders() -> Iterator[tuple[str, str, str]]:
+    """Yield each file that chooses the release for CI or the pod, with that release, and how to update it."""
+    for wheel in list_wheels():
+        yield "vendor/", wheel.name.split("-")[1], f"run: kubefolio init --deploy {find_way() or 'pages'}"
+    for file in sorted((*Path().glob("requirements*.txt"), *Path().glob("docs/requirements*.txt"))):
+        for release in _PINNED.findall(read_leniently(file)):
+            yield file.as_posix(), release, "raise that version"
+    with suppress(KubefolioError, OSError):  # `doctor --deploy` reports mistakes in the values
+        values = read_config(Path(find_values()))
+        tag = re.match(_RELEASE, str(read_section(values, "image").get("tag")))
+        if tag and values.get("mode", "live") == "live":
+            yield find_values(), tag[1], "remove or change image.tag"

@@ -1,0 +1,149 @@
+"""A private folder through its life: new, renamed, deleted, in a repository of its own, and with an older builder."""
+
+import shutil
+import subprocess
+import sys
+import zipfile
+
+import pytest
+
+from kubefolio.cli.deploy.files import check_pushed
+from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from kubefolio.scaffold.team import without_person
+from tests.engines.sites import SmallSite
+from tests.engines.test_private_pages import read_built
+
+pytestmark = pytest.mark.slow
+
+RUNBOOK = "# Restore\n\nThe spare disk is behind the marmalade.\n"
+LOST = "private_docs: '/runbooks/' has lost its pages, which may have moved to 1 file"
+
+
+def git(folder, *commands):
+    for words in commands:
+        identity = ("-c", "user.name=Sam", "-c", "user.email=sam@example.org")
+        subprocess.run(["git", "-C", folder, *identity, *words.split()], check=True, capture_output=True)
+
+
+@pytest.fixture
+def site(tmp_path):
+    site = SmallSite(tmp_path / "site")
+    site.configure_small(private_docs="/runbooks/")
+    site.write("docs/runbooks/restore.md", RUNBOOK)
+    return site
+
+
+@pytest.fixture
+def new_site(tmp_path):
+    write_starter(without_person(build_starter(Answers("Sam")), ["applications", "metrics"]), tmp_path)
+    site = SmallSite(tmp_path)
+    site.write("docs/runbooks/restore.md", RUNBOOK)
+    return site
+
+
+def test_a_new_sites_runbooks_are_in_the_private_menu_and_stay_private_when_renamed(new_site):
+    git(new_site.folder, "init", "add -A", "commit -m first")
+    new_site.succeed("build", "--private", "-d", "private")
+    assert '<a href="runbooks/restore/">Runbooks</a>' in new_site.read("private/index.html")
+    git(new_site.folder, "mv docs/runbooks docs/ops")
+    assert "'/runbooks/' matches no file" in new_site.succeed("build")
+    assert "marmalade" not in str(read_built(new_site))
+
+
+def test_plain_zensical_refuses_a_new_site(new_site):
+    command = [sys.executable, "-m", "zensical", "build"]
+    done = subprocess.run(command, cwd=new_site.folder, capture_output=True, text=True, check=False)
+    assert done.returncode == 1
+    assert "kubefolio build --engine zensical" in done.stderr
+    assert not list(new_site.folder.glob("site/**/*.*"))
+
+
+@pytest.mark.parametrize("later", [(), ("commit -m second",), ("commit -m second", "commit --allow-empty -m third")])
+def test_git_tells_that_a_pattern_has_lost_its_pages(site, later):
+    site.write("docs/runbooks/stays.txt", "")
+    git(site.folder, "init", "add -A", "commit -m first", "mv docs/runbooks/restore.md docs/recover.md", *later)
+    output = site.run("build", "--no-strict").output
+    assert not (site.folder / "site").exists()
+    assert LOST in " ".join(output.split())
+    assert "recover" not in output
+
+
+def test_the_last_build_tells_it_too_and_only_the_public_build_stops(site):
+    site.succeed("build")
+    (site.folder / "docs/runbooks").rename(site.folder / "docs/ops")
+    assert LOST in " ".join(site.succeed("build", "--private", "-d", "private").split())
+    assert LOST in " ".join(site.refuse("build").split())
+    site.write("docs/ops/restore.md", f"---\nprivate: false\n---\n{RUNBOOK}")
+    site.succeed("build")
+
+
+def test_deleting_the_last_runbook_stops_nothing(site):
+    git(site.folder, "init", "add -A", "commit -m first", "rm docs/runbooks/restore.md", "commit -m second")
+    site.write("docs/later.md", "# Later\n")
+    site.succeed("build")
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_a_clone_without_the_private_repository_builds_the_same_site(tmp_path, engine, monkeypatch):
+    site = SmallSite(tmp_path / "laptop", engine)
+    site.configure_small(private_docs="/runbooks/")
+    site.write("mkdocs.yml", site.read("mkdocs.yml") + "nav: [index.md, {Mine: [runbooks/restore.md]}]\n")
+    site.write("docs/index.md", "# Home\n\nSee [my steps](runbooks/restore.md#disk). ![A rack](runbooks/a/b.png)\n")
+    site.write("docs/runbooks/restore.md", RUNBOOK)
+    site.write("docs/runbooks/a/b.png", "")
+    git(site.folder, "init", "add -A", "commit -m first", "rm -r --cached docs/runbooks")
+    site.write(".gitignore", "/docs/runbooks/\n")
+    site.write("docs/moved.md", "# I moved my runbooks\n")
+    git(site.folder, "add -A", "commit -m second", "clone . ../ci")
+    git(site.folder / "docs/runbooks", "init", "add -A", "commit -m marmalade")
+    clone = SmallSite(tmp_path / "ci", engine)
+    assert "private" not in (site.succeed("build") + clone.succeed("build")).replace("nothing private", "")
+    assert read_built(site) == read_built(clone)
+    monkeypatch.chdir(site.folder)
+    assert "--public" in check_pushed("", "").next
+    shutil.rmtree(site.folder / "docs/runbooks/.git")
+    site.write(".gitignore", "")
+    assert "--private" in check_pushed("", "").next
+
+
+def test_a_build_names_what_a_clone_would_get_wrong(site):
+    site.write("docs/ops/.meta.yml", "private: true")
+    site.write("docs/ops/a.md", "![](../shot.png)")
+    site.write("docs/shot.png", "")
+    git(site.folder / "docs/ops", "init")
+    output = " ".join(site.succeed("build").split())
+    assert "Add it to 'private_docs'" in output
+    assert "Move them into that folder" in output
+    assert "left out 1 file" in output
+    assert "shot" not in output
+
+
+def test_a_build_warns_of_a_builder_that_would_publish_private_pages(site):
+    site.write("requirements.txt", "# kubefolio==1.3.0\nkubefolio[zensical]==1.4.0\n")
+    site.write("deploy/values.yaml", "mode: live\nimage: {tag: 1.2.0-0a1b2c3d}\n")
+    (site.folder / "vendor").mkdir()
+    for release in ("1.5.0", "1.6.0"):
+        zipfile.ZipFile(site.folder / f"vendor/kubefolio-{release}-py3-none-any.whl", "w").close()
+    output = " ".join(site.succeed("build").split())
+    for warning in ("vendor/ has kubefolio 1.5.0", "requirements.txt has kubefolio 1.4.0", "has kubefolio 1.2.0"):
+        assert f"{warning}, which publishes private pages" in output
+    assert output.count("has kubefolio") == 3
+    shutil.rmtree(site.folder / "docs/runbooks")
+    assert "has kubefolio" not in site.succeed("build")
+
+
+def test_plain_mkdocs_leaves_out_attachments_without_the_gate_even_if_a_plugin_makes_pages_of_them(site):
+    hook = (
+        "def on_files(files, config):\n"
+        "    files.get_file_from_path('ops/b.ipynb').is_documentation_page = lambda: True\n"
+    )
+    site.write("notebooks.py", hook)
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("hooks: []", "hooks: [notebooks.py]"))
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("- kubefolio/gate:\n    exempt: []\n", ""))
+    for name in ("ops/b.ipynb", "ops/c.txt"):
+        site.write(f"docs/{name}", RUNBOOK)
+    site.write("docs/ops/a.md", "---\nprivate: true\n---\n")
+    assert "gate" not in site.read("mkdocs.yml")
+    subprocess.run([sys.executable, "-m", "mkdocs", "build", "--strict"], cwd=site.folder, check=True)
+    assert "marmalade" not in str(read_built(site))
+    assert "ops" not in site.read("site/sitemap.xml")
