@@ -12,17 +12,12 @@ from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from kubefolio.scaffold.team import without_person
 from tests.engines.sites import SmallSite
 from tests.engines.test_private_pages import read_built
+from tests.pipeline.test_private_files import git
 
 pytestmark = pytest.mark.slow
 
 RUNBOOK = "# Restore\n\nThe spare disk is behind the marmalade.\n"
 LOST = "private_docs: '/runbooks/' has lost its pages, which may have moved to 1 file"
-
-
-def git(folder, *commands):
-    for words in commands:
-        identity = ("-c", "user.name=Sam", "-c", "user.email=sam@example.org")
-        subprocess.run(["git", "-C", folder, *identity, *words.split()], check=True, capture_output=True)
 
 
 @pytest.fixture
@@ -58,10 +53,9 @@ def test_plain_zensical_refuses_a_new_site(new_site):
     assert not list(new_site.folder.glob("site/**/*.*"))
 
 
-@pytest.mark.parametrize("later", [(), ("commit -m second",), ("commit -m second", "commit --allow-empty -m third")])
-def test_git_tells_that_a_pattern_has_lost_its_pages(site, later):
+def test_git_tells_that_a_pattern_has_lost_its_pages(site):
     site.write("docs/runbooks/stays.txt", "")
-    git(site.folder, "init", "add -A", "commit -m first", "mv docs/runbooks/restore.md docs/recover.md", *later)
+    git(site.folder, "init", "add -A", "commit -m first", "mv docs/runbooks/restore.md docs/recover.md", "commit -m 2")
     output = site.run("build", "--no-strict").output
     assert not (site.folder / "site").exists()
     assert LOST in " ".join(output.split())
@@ -74,12 +68,6 @@ def test_the_last_build_tells_it_too_and_only_the_public_build_stops(site):
     assert LOST in " ".join(site.succeed("build", "--private", "-d", "private").split())
     assert LOST in " ".join(site.refuse("build").split())
     site.write("docs/ops/restore.md", f"---\nprivate: false\n---\n{RUNBOOK}")
-    site.succeed("build")
-
-
-def test_deleting_the_last_runbook_stops_nothing(site):
-    git(site.folder, "init", "add -A", "commit -m first", "rm docs/runbooks/restore.md", "commit -m second")
-    site.write("docs/later.md", "# Later\n")
     site.succeed("build")
 
 

@@ -1,5 +1,7 @@
 """Which files only the private site has, and what becomes of links and menu entries that name them."""
 
+import subprocess
+
 import pytest
 import yaml
 from mkdocs.commands.build import build
@@ -12,6 +14,7 @@ from kubefolio.pipeline.own_pages.attachments import remove_unused
 from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
 from kubefolio.pipeline.own_pages.menus import add_to_menu, prune_menu_files
 from kubefolio.pipeline.own_pages.own_texts import read_own_texts, read_prose
+from kubefolio.pipeline.own_pages.page_files import list_docs
 from kubefolio.pipeline.own_pages.private import PrivateFiles
 from kubefolio.pipeline.own_pages.written import spell_patterns
 from tests.engines.sites import SmallSite
@@ -24,7 +27,7 @@ SLIPS = (
     "provate",
     "privvate",
     "is_private",
-    "isPrivate",
+    "private_runbook",
     "Privada",
     "privé",
     "privato",
@@ -68,6 +71,9 @@ def list_left_out(folder, files, **config):
         ("---\nprivate: false\n---\n", False),
         ("---\nprivate: false\nrepository:\n  private: true\n---\n", False),
         ("---\nprimary: true\nprivileged: true\nprivate_ip: 10.0.0.1\nprivacy: no\n---\n", False),
+        ("---\nprivacy: strict\nprivate_dns: AdGuard\nnetwork:\n  private: vlan20\n---\n", False),
+        ("---\ntitle: 'Backups, privately: restic'\n---\nPrivacy: yes\n\nPrivate | yes\n\nPrivate?\n\nYes.", False),
+        ("-" * 5000 + " x", False),
         ("---\ntitle: My cloud, private and cheap\ntags: [private, cloud]\n# private: true\n---\n", False),
         (f"# How to\n\n```yaml\n{PRIVATE}```\n", False),
         ("Private: my own cloud.\n", False),
@@ -95,6 +101,7 @@ def test_a_clear_mark_decides(tmp_path, page, is_private):
         ("---\nmeta: {private: yes}\n---\n", 2),
         ("---\ntags:\n  - a\n  - private: true\n---\n", 4),
         ("---\ndescription: >\n  Steps\n  private: true\n---\n", 4),
+        ("<!-- private: true -->\n", 1),
         ("# A\n\nprviate: true\n", 3),
         ("+++\nprivate = true\n+++\n", 2),
         (f"\n{PRIVATE}", 2),
@@ -164,6 +171,8 @@ def test_a_file_is_private_until_a_public_page_uses_it_too(tmp_path, use):
         ("Run `./RESTORE.sh`.", "bin/restore.sh"),
         ("See _my\\_notes.txt_.", "my_notes.txt"),
         ("![](caf%C3%A9.png)", "cafe\u0301.png"),
+        ("运行restore.sh脚本", "bin/restore.sh"),
+        ("![](index.png)", "index.png"),
         ("C:\\docs\\shot.png", "shot.png"),
     ],
 )
@@ -272,7 +281,7 @@ def test_files_in_and_below_a_private_pages_folder_stay_out_but_not_those_at_the
     far = dict.fromkeys(("cv.pdf", "opsx/a.png", "CNAME", "ops/open.md"), "")
     pages = {"ops/a.md": PRIVATE + "Edit CNAME.", "top.md": PRIVATE}
     assert list_left_out(tmp_path, near | far | pages) == {*near, *pages}
-    assert list_left_out(tmp_path, {}, patterns="!/ops/old.png") == {"ops/deep/dump.sql", *pages}
+    assert list_left_out(tmp_path, {}, patterns="!/ops/old.png\n!/ops/deep/") == {"ops/deep/dump.sql", *pages}
 
 
 @pytest.mark.parametrize(
@@ -284,6 +293,9 @@ def test_files_in_and_below_a_private_pages_folder_stay_out_but_not_those_at_the
         {"a.webmanifest": '{"icons": [{"src": "\\/lab\\/ops\\/x.png"}]}'},
         {"b.md": '<div style="background: url(&quot;../ops/x.png&quot;)"></div>'},
         {"b.md": "<meta content=https://example.org/lab/ops/x.png>"},
+        {"b.md": "    curl https://www.example.org/lab/ops/x.png | display"},
+        {"b.md": '<pre class="mermaid">click A "../ops/x.png"</pre>'},
+        {"api.yml": "a: {$ref: 'ops/x.png#/b'}"},
         {"b.md": "<script>load('../ops/x.png')</script>"},
         {"b.md": "[a](/lab/ops/report/)", "ops/report/index.html": '<img data-src="../x.png">'},
         {"b.md": "![](ops/a.svg)", "ops/a.svg": '<svg><image xlink:href="x.png"/></svg>'},
@@ -300,6 +312,8 @@ def test_what_a_public_page_a_style_or_a_script_uses_stays(tmp_path, files):
         {"b.md": "![](https://other.example.org/lab/ops/x.png)"},
         {"a.css": "/* url(ops/x.png) */ a{b:url(x.png)}"},
         {"js/a.js": "fetch('x.png')"},
+        {"ops/open.md": '<meta name="description" content="How ../x.png saved me">'},
+        {"ops/open.md": "", "a.yaml": 'files: ["ops/x.png"]', "a.json": '["x.png"]'},
         {"ops/report.html": '<img src="x.png">'},
     ],
 )
@@ -308,7 +322,7 @@ def test_a_namesake_or_a_file_that_stays_out_publishes_nothing(tmp_path, files):
 
 
 @pytest.mark.parametrize(
-    "name", [".meta.yaml", "meta.yml", "_meta.yml", ".META.yml", ".mtea.yml", "metadata.yml", ".pages"]
+    "name", [".meta.yaml", "meta.yml", "_meta.yml", ".META.yml", ".mtea.yml", "metadata.yml", "ops.meta.yml", ".pages"]
 )
 def test_a_mark_in_a_file_with_nearly_the_right_name_is_a_mistake(tmp_path, name):
     private = read(
@@ -358,3 +372,52 @@ def test_links_into_a_private_folder_that_is_not_there_leave_their_text(tmp_path
 )
 def test_a_page_joins_the_section_of_its_folder(entries, expected):
     assert add_to_menu(["index.md", *entries], "ops/nas-box/a.md", {"Ops": "Guías"}) == ["index.md", expected]
+
+
+def test_menus_and_data_that_say_private_are_no_slips(tmp_path):
+    files = {
+        ".nav.yml": "nav:\n- Private: ops",
+        "metallb-pools.yaml": "private: true",
+        "data/metadata.json": '{\n  "private": true\n}',
+    }
+    private = read(tmp_path, {"a.md": "", **files}, nav=[{"Private docs": ["a.md"]}])
+    assert (private.paths, private.mistakes) == (set(), set())
+
+
+def test_an_attachment_is_found_where_a_plugin_has_moved_and_changed_it(tmp_path):
+    site = SmallSite(tmp_path)
+    moved = {"blog/posts/acme/logo.png": "blog/acme/logo.png", "en/a.png": "es/a.png", "b.es.png": "es/b.png"}
+    moved |= {"posts/report/index.html": "news/report/index.html", "posts/icon.png": "news/icon.png"}
+    for source, target in (moved | {"blog/posts/logo.png": "blog/logo.png", "ops/.gitkeep": ".nojekyll"}).items():
+        site.write(f"docs/{source}", "")
+        site.write(f"site/{target}", "" if target == ".nojekyll" else "smaller")
+    site.write("site/assets/images/icon.png", "")
+    site.write("site/blog/index.html", '<img src="logo.png"><img src="/assets/images/icon.png">')
+    attachments = {*moved, "blog/posts/logo.png", "ops/.gitkeep"}
+    assert remove_unused(tmp_path / "site", tmp_path / "docs", attachments, "") == sorted(moved)
+    assert list_docs(tmp_path / "site") == [".nojekyll", "assets/images/icon.png", "blog/index.html", "blog/logo.png"]
+
+
+def git(folder, *commands):
+    for words in commands:
+        identity = ("-c", "user.name=Sam", "-c", "user.email=sam@example.org")
+        subprocess.run(["git", "-C", folder, *identity, *words.split()], check=True, capture_output=True)
+
+
+@pytest.mark.parametrize(
+    ("steps", "moved"),
+    [
+        (["mv run/a.md b.md"], ["b.md"]),
+        (["mv run ops", "commit -m 2", "mv ops book", "commit -m 3"], ["book/a.md", "book/b.png"]),
+        (["mv run ops", "rm -r --cached ops", "commit -m 2"], ["ops/a.md", "ops/b.png"]),
+        (["rm run/a.md", "commit -m 2", "mv run ops", "commit -m 3"], ["ops/b.png"]),
+        (["rm -r run", "commit -m 2", "mv other.md new.md"], None),
+        (["mv run safe/run", "mv other.md new.md", "commit -m 2"], None),
+    ],
+)
+def test_git_tells_where_a_patterns_files_went(tmp_path, steps, moved):
+    read(tmp_path, {"run/a.md": "A", "run/b.png": "B", "other.md": "", "safe/.meta.yml": "private: true"})
+    git(tmp_path, "init", "add -A", "commit -m 1")
+    git(tmp_path / "docs", *steps)
+    private = read(tmp_path, {}, "/run/")
+    assert private.patterns.find_moved(private.unmarked, private.paths, []).get("/run/") == moved

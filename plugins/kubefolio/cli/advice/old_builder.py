@@ -34,7 +34,7 @@ def examine_builders(left_out: LeftOut) -> Iterator[Finding]:
             continue
         if version.numbers < _WITH_PRIVATE_PAGES:
             risk = "publishes private pages, or refuses the site if it has 'private_docs'"
-        elif version.numbers < _WITH_ATTACHMENTS and left_out.attachments & left_out.private:
+        elif version.numbers < _WITH_ATTACHMENTS and left_out.unmentioned:
             risk = "can publish the files beside private pages"
         else:
             continue

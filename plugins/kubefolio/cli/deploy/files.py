@@ -15,6 +15,7 @@ from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders
+from kubefolio.pipeline.own_pages.page_files import is_hidden
 from kubefolio.pipeline.own_pages.written import list_private
 from kubefolio.scaffold.deploy import is_up_to_date
 from kubefolio.scaffold.layout import (
@@ -156,7 +157,7 @@ def check_tag() -> Iterator[Finding]:
 
 def _has_private_files() -> bool:
     """Return whether the site's repository has a private file, or would get one from `git add`."""
-    private = {path for path in list_private(CONFIG) if not Path(path).name.startswith(".")}
+    private = {path for path in list_private(CONFIG) if not is_hidden(path)}
     docs = str(find_published_folders(CONFIG)[0])
     ignored = run("git", "-C", docs, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
     folders = tuple(path for path in ignored.split("\0") if path.endswith("/"))

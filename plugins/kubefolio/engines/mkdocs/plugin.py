@@ -296,7 +296,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     def on_post_build(self, *, config: MkDocsConfig) -> None:
         """Add the icons and search languages that the site uses, and log the hints that are new."""
         left_out = self.content.left_out
-        self._optional.write_used(config, left_out.attachments & left_out.private)
+        self._optional.write_used(config, left_out.unmentioned)
         if GATE_PLUGIN not in config.plugins and not self.content.given:  # else the gate does it, after all plugins
             self.content.report(left_out.remove_attachments(Path(config.site_dir)))
         other_plugins.embed_icons(Path(config.site_dir, self.content.places.folder, STYLESHEET), config)

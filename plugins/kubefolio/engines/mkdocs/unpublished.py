@@ -29,7 +29,7 @@ def exclude_unpublished(config: MkDocsConfig, content: Content) -> None:
     if redirects := config.plugins.get("redirects"):
         redirects.config["redirect_maps"] = prune_menu(redirects.config["redirect_maps"], left_out.withheld)
     run_first(config, "files", lambda files, config: _remove_private(files, config, content))
-    run_after_all(config, "files", lambda files, **_: _remove_converted(files, left_out.attachments & left_out.private))
+    run_after_all(config, "files", lambda files, **_: _remove_converted(files, left_out.unmentioned))
     run_first(config, "nav", lambda _nav, files, **_: _unlink_posts(files, left_out.withheld))
 
 

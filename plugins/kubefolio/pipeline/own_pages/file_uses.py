@@ -24,7 +24,8 @@ _INCLUDE = re.compile(
     re.DOTALL | re.MULTILINE,
 )
 """A snippet, an include of Jinja or of a plugin, or a block with a snippet on each line."""
-_WORD = re.compile(r"[^\W_](?:[\w.-]*[^\W_])?")
+_WORD = re.compile(r"[^\W_](?:[\w.-]*[^\W_])?", re.ASCII)
+"""Some languages put no space before or after a file's name."""
 _COMPUTED_NAME = re.compile(r"([\w.-]+)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
 """As `step{{ number }}.png`."""
 _PATTERN_SIGN = re.compile(r"[*?[(]")

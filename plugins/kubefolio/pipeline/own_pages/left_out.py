@@ -40,6 +40,11 @@ class LeftOut:
     attachments: frozenset[str] = frozenset()
     """The paths of the files that the engine gets, but that only stay if the built site refers to them."""
 
+    @property
+    def unmentioned(self) -> frozenset[str]:
+        """Return the attachments whose name is in none of the owner's public files."""
+        return self.attachments & self.private
+
     def unlink(self, markdown: str, path: str) -> str:
         """Return the page at a path in docs/, with its links to these files as plain text."""
         return unlink_drafts(markdown, path, self.unpublished | self.withheld, self.site_url)
@@ -98,7 +103,11 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
 def _describe_moved(files: PrivateFiles, config_file: Path, policy: Policy) -> Iterator[str]:
     """Yield a line for each pattern whose pages seem to have moved. A pod's configuration moves with each commit."""
     folders = filter(None, (find_last_data(config_file.resolve()), policy.last_data))
-    for pattern, pages in files.patterns.find_moved(files.unmarked, [each / "pages.txt" for each in folders]).items():
+    memories = [folder / "docs.txt" for folder in folders]
+    moved = files.patterns.find_moved(files.unmarked, files.paths, memories)
+    if not moved:
+        files.patterns.remember(memories)
+    for pattern, pages in moved.items():
         yield (
             f"{OPTION}: '{pattern}' has lost its pages, which may have moved to {_name_files(pages)}. "
             "Correct the pattern, or write 'private: false' in the pages that are public"

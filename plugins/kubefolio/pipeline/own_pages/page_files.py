@@ -7,6 +7,8 @@ from pathlib import Path
 from babel import localedata
 
 PAGE_SUFFIXES = (".md", ".markdown", ".mdown", ".mkdn", ".mkd")
+PAGE_OR_COPY = re.compile(rf"(.*\.(?:{'|'.join(suffix[1:] for suffix in PAGE_SUFFIXES)}|bak))\b[^/]*", re.IGNORECASE)
+"""Also `a.md~`, `a.md.orig` and `a.MD`, which engines publish as they are."""
 _LANGUAGE = re.compile(r"[a-z]{2}([-_][A-Za-z]{2,4})?")
 
 
@@ -14,6 +16,11 @@ def list_docs(docs: Path) -> list[str]:
     """Return the paths of all files below a folder, also behind symbolic links, as MkDocs does."""
     files = (Path(folder, name) for folder, _, names in os.walk(docs, followlinks=True) for name in names)
     return sorted(file.relative_to(docs).as_posix() for file in files)
+
+
+def is_hidden(path: str) -> bool:
+    """Return whether engines skip a file, because its name or a folder's begins with a dot."""
+    return "/." in f"/{path}"
 
 
 def read_leniently(path: Path) -> str:

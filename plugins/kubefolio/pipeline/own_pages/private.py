@@ -11,21 +11,25 @@ from urllib.parse import urlsplit
 
 from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN, PLUGIN, list_plugins, read_config, read_options
 from kubefolio.core.page_text import blank_code
-from kubefolio.core.text import TextError
 from kubefolio.facts.values import mappings
 from kubefolio.pipeline.own_pages.file_uses import FileUses, links_by_name
 from kubefolio.pipeline.own_pages.links import ALL_BELOW
-from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, list_docs, name_original, read_leniently
-from kubefolio.pipeline.own_pages.private_mark import read_folder_mark, read_private_mark, resembles
+from kubefolio.pipeline.own_pages.page_files import (
+    PAGE_OR_COPY,
+    PAGE_SUFFIXES,
+    is_hidden,
+    list_docs,
+    name_original,
+    read_leniently,
+)
+from kubefolio.pipeline.own_pages.private_mark import MarkReader
 from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns, is_misplaced
 
-_PAGE_OR_COPY = re.compile(rf"(.*\.(?:{'|'.join(suffix[1:] for suffix in PAGE_SUFFIXES)}|bak))\b[^/]*", re.IGNORECASE)
-"""Also `a.md~`, `a.md.orig` and `a.MD`, which engines publish as they are."""
 _WHOLE_PAGE = re.compile(r"\A---|^# ", re.MULTILINE)
-_FOUND_BY_NAME = re.compile(r"(?:index|404)\.\w+|CNAME|robots\.txt|favicon\.ico|_headers|_redirects|\.well-known/.+")
+_FOUND_BY_NAME = re.compile(
+    r"(?:index|404)\.(?:md|html)|CNAME|robots\.txt|favicon\.ico|_headers|_redirects|\.well-known/.+"
+)
 """Files that a site uses without a link."""
-_Mark = bool | str | None
-"""Whether a file is private; a line for each reason why that's unclear; or None if nothing says."""
 
 
 class PrivateFiles:
@@ -47,9 +51,8 @@ class PrivateFiles:
         """Why no public site may be built, each with its place."""
         if is_misplaced(self.config):
             self.mistakes.add(f"{config_file.name}: nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'")
-        self._meta_name = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
-        self._folder_marks = self._read_folder_marks()
-        marks = {path: self._find_mark(path) for path in self._files - self.patterns.private}
+        reader = MarkReader(self.docs, self._files, (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml"))
+        marks = {path: reader.find_mark(path) for path in self._files - self.patterns.private}
         self.paths = self.patterns.private | {path for path, mark in marks.items() if mark}
         """All files that the public site lacks, as far as that's known before it's built."""
         self.attachments = set[str]()
@@ -58,7 +61,8 @@ class PrivateFiles:
             self.paths |= set(self._find_copies())
             self._add_used()
         for path, mark in marks.items():
-            if isinstance(mark, str) and path.endswith(PAGE_SUFFIXES) and path not in unpublished:
+            is_backup = PAGE_OR_COPY.fullmatch(path) and not path.endswith(PAGE_SUFFIXES)
+            if isinstance(mark, str) and path not in unpublished and not (is_backup or is_hidden(path)):
                 self.mistakes.update(mark.splitlines())
         self.unmarked = {path for path, mark in marks.items() if mark is None} - self.paths - set(unpublished)
         """The files that are public because nothing says otherwise."""
@@ -92,11 +96,12 @@ class PrivateFiles:
         What `private_docs` names counts even if it isn't there, as in a clone that lacks the private repository.
         """
         named = self.patterns.list_plain_paths()
-        private = {path for path in self.paths - self.attachments if "/.git/" not in path}
-        private.update(path if "." in posixpath.basename(path) else f"{path}/index.md" for path in named)
-        private.update(f"{path}/index.md" for path in named)
-        public = {*self._files.difference(self.paths - self.attachments), *generated}
-        public = {path for path in public if private and "/." not in path}
+        certain = self.paths - self.attachments
+        private = {path for path in certain if "/.git/" not in path}
+        private.update(named, (f"{path}/index.md" for path in named))
+        if not private:
+            return set()
+        public = set(filterfalse(is_hidden, (*(self._files - certain), *generated)))
         addresses = {address for path in private for address in self._spell_links(path)}
         for folder in named:
             if not any(path.startswith(f"{folder}/") for path in public):
@@ -124,43 +129,11 @@ class PrivateFiles:
             stem = stem.removeprefix(f"{code}/").removesuffix(f".{code}")
         return stem + suffix
 
-    def _read_mark(self, path: str) -> _Mark:
-        read = read_private_mark if _PAGE_OR_COPY.fullmatch(path) else read_folder_mark
-        try:
-            return read(read_leniently(self.docs / path))
-        except TextError as error:
-            return "\n".join(f"docs/{path}:{line}: {why}" for line, why in error.mistakes)
-
-    def _read_folder_marks(self) -> dict[str, _Mark]:
-        """Return what each folder's `.meta.yml` says. Another hidden file, or one with a similar name, mustn't."""
-        marks: dict[str, _Mark] = {}
-        for path in sorted(self._files):
-            folder, name = posixpath.split(path)
-            if name == self._meta_name:
-                if (mark := self._read_mark(path)) is not None:
-                    marks[folder] = mark
-            elif _may_be_meant_as_meta(name) and self._read_mark(path):
-                marks.setdefault(
-                    folder, f"docs/{path}: only a file named {self._meta_name} can mark a folder. Rename it"
-                )
-        return marks
-
-    def _find_mark(self, path: str) -> _Mark:
-        """Return a file's own mark, or else the nearest folder's. A slip inside a private folder does no harm."""
-        marks = [self._read_mark(path)] if _PAGE_OR_COPY.fullmatch(path) else []
-        folder = path
-        while folder:
-            folder = posixpath.dirname(folder)
-            marks.append(self._folder_marks.get(folder))
-        given = [mark for mark in marks if mark is not None]
-        clear = [mark for mark in given if isinstance(mark, bool)]
-        return True if clear[:1] == [True] else next(iter(given), None)
-
     def _find_copies(self) -> Iterator[str]:
         """Yield the translations and backups of private pages, and the symbolic links to private files."""
         real_files = {os.path.realpath(self.docs / path) for path in self.paths}
         for path in self._files - self.paths:
-            page = _PAGE_OR_COPY.fullmatch(path.removesuffix(".bak"))
+            page = PAGE_OR_COPY.fullmatch(path.removesuffix(".bak"))
             originals = self._list_originals(page[1]) if page else ()
             if self.paths.intersection(originals) or os.path.realpath(self.docs / path) in real_files:
                 yield path
@@ -184,7 +157,7 @@ class PrivateFiles:
     def _add_used(self) -> None:
         """Add what private pages include, and their attachments. Note each private file that a public page includes."""
         uses = self._uses
-        sources = {path for path in self.paths if not path.startswith(".") and "/." not in path}
+        sources = set(filterfalse(is_hidden, self.paths))
         if not sources:
             return
         others = self._files.difference(self.paths, self._unpublished)
@@ -224,11 +197,6 @@ class PrivateFiles:
             return []
         folder = self._base / str(theme["custom_dir"])
         return [os.path.relpath(folder / path, self.docs) for path in list_docs(folder)]
-
-
-def _may_be_meant_as_meta(name: str) -> bool:
-    first_word = re.split(r"[\W_]", name.lstrip("._"))[0].removesuffix("data")
-    return (name.startswith(".") or resembles(first_word, "meta")) and not _PAGE_OR_COPY.fullmatch(name)
 
 
 def _spell_addresses(path: str) -> list[str]:

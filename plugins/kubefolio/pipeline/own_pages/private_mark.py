@@ -1,9 +1,11 @@
 """Read `private: true` in a page or a `.meta.yml`. MkDocs ignores what it can't read, which would publish the page."""
 
+import posixpath
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from difflib import SequenceMatcher
 from functools import lru_cache
+from pathlib import Path
 
 import yaml
 
@@ -12,19 +14,26 @@ from kubefolio.core.page_text import blank_code
 from kubefolio.core.spelling import tidy
 from kubefolio.core.text import Mistake, TextError, line_at
 from kubefolio.core.yaml_nodes import construct, line_of, list_pairs
+from kubefolio.pipeline.own_pages.page_files import PAGE_OR_COPY, read_leniently
 
-_HEAD = re.compile(r"\A\W*?[-+\u2013\u2014]{2,}[^\w\n]*\n(?!\n).*?(?:\n\s*[-+]{3}|\Z)", re.DOTALL)
-"""What was meant as front matter, even with the wrong dashes or without an end."""
-_SETTING = re.compile(
-    r"""(?:^|[{\[,])[^\w\n#*]*(?P<key>\w[\w .-]{3,20}?)["']?\s*(?:[:=\uff1a]|\s(?=true))"""
-    r"""[ \t"']*(?P<word>\w+(?=["']?[ \t]*(?:[,}\]#\r]|$)))?""",
-    re.MULTILINE,
+_HEAD = re.compile(
+    r"\A(?:[^\w\n]*\n)*?(?=[^\w\n]*?[-+\u2013\u2014]{2})[^\w\n]*\n(?!\n).*?(?:\n[ \t]*[-+]{3}|\Z)", re.DOTALL
 )
-"""A key at any depth, with its value if that's a single word."""
-_STRAY = re.compile(r"^[^\w\n#*>|-]*(?P<key>\w+)\W+(?:true|yes)[^\w\n]*(?:#.*)?$", re.IGNORECASE | re.MULTILINE)
-_NO = ("", "false", "no", "off", "public")
+"""What was meant as front matter, even with the wrong dashes or without an end."""
+_YES = r"(?:true|yes|y|on|1|s[ií]|verdadero|ja|oui|sim)"
+_SETTING = re.compile(
+    r"""(?:^|[{\[,])[^\w\n#*{\[,]*(?P<key>\w[\w.-]{3,30})["']?(?:[ \t]*[:=\uff1a]| (?=true))"""
+    rf"""[ \t"']*(?P<yes>{_YES}["']?[ \t]*(?:[,}}\]#\r]|$))?""",
+    re.IGNORECASE | re.MULTILINE,
+)
+"""A key at any depth, and whether its value is a yes."""
+_STRAY = re.compile(
+    r"""^(?:<!--)?[^\w\n#*>|-]*(?!privacy)(?P<key>\w+)["' \t:=]+(?:true|yes)[^\w\n]*(?:#.*)?$""",
+    re.IGNORECASE | re.MULTILINE,
+)
 _SIMILARITY = 0.7
 """Enough for `privado`, `privé` and `is_private`, and too much for `primary`."""
+_MAX_BYTES = 1 << 16
 _MISPLACED = (
     "'{key}' isn't in the front matter. Begin the file with three lines: ---, private: true and ---. "
     "If it's only text, put it between backticks"
@@ -33,6 +42,42 @@ _UNCLEAR = (
     "'{key}' doesn't make anything private here. Write 'private: true' at the start of its line. "
     "If it means something else, add 'private: false'"
 )
+_Mark = bool | str | None
+"""Whether a file is private; a line for each reason why that's unclear; or None if nothing says."""
+
+
+class MarkReader:
+    """Finds the mark that counts for each file in docs/."""
+
+    def __init__(self, docs: Path, files: Iterable[str], meta_name: str) -> None:
+        """Take docs/, the paths of its files, and the name of those that mark a folder."""
+        self._docs = docs
+        self._by_folder: dict[str, _Mark] = {}
+        for path in sorted(files):
+            folder, name = posixpath.split(path)
+            if name == meta_name and (mark := self._read(path)) is not None:
+                self._by_folder[folder] = mark
+            elif not PAGE_OR_COPY.fullmatch(name) and _is_misnamed_mark(docs / path):
+                mistake = f"docs/{path}: only a file named {meta_name} can mark a folder. Rename it"
+                self._by_folder.setdefault(folder, mistake)
+
+    def find_mark(self, path: str) -> _Mark:
+        """Return a file's own mark, or else the nearest folder's. A slip inside a private folder does no harm."""
+        marks = [self._read(path)] if PAGE_OR_COPY.fullmatch(path) else []
+        folder = path
+        while folder:
+            folder = posixpath.dirname(folder)
+            marks.append(self._by_folder.get(folder))
+        given = [mark for mark in marks if mark is not None]
+        clear = [mark for mark in given if isinstance(mark, bool)]
+        return True if clear[:1] == [True] else next(iter(given), None)
+
+    def _read(self, path: str) -> _Mark:
+        read = read_private_mark if PAGE_OR_COPY.fullmatch(path) else _read_folder_mark
+        try:
+            return read(read_leniently(self._docs / path))
+        except TextError as error:
+            return "\n".join(f"docs/{path}:{line}: {why}" for line, why in error.mistakes)
 
 
 @lru_cache(maxsize=4096)
@@ -45,23 +90,24 @@ def read_private_mark(page: str) -> bool | None:
         root = parse_front_matter(page) if attempts else None
         front = construct(root)
     except TextError:
-        if any(map(_means_private, attempts)) or any(attempt["key"].lower() == "private" for attempt in attempts):
+        if any(attempt["yes"] or attempt["key"].lower() == "private" for attempt in attempts):
             raise
         root = None
     if root and (key := _find_key(root)):
         if not isinstance(front[key.value], bool):
             raise TextError(Mistake(line_of(key), "'private' must be true or false, without quotes"))
         return bool(front[key.value])
-    for attempt in filter(_means_private, attempts):
-        raise _explain(page, attempt, _UNCLEAR if root else _MISPLACED)
-    if any(resembles(stray["key"], "private") for stray in _STRAY.finditer(page)):  # `blank_code` is slow
-        for stray in _STRAY.finditer(blank_code(page), head.end() if root and head else 0):
-            if resembles(stray["key"], "private"):
+    for attempt in attempts:
+        if attempt["yes"] or (not root and attempt["key"].lower() == "private"):
+            raise _explain(page, attempt, _UNCLEAR if root else _MISPLACED)
+    if any(_may_be_mark(stray["key"]) for stray in _STRAY.finditer(page)):  # `blank_code` is slow
+        for stray in _STRAY.finditer(blank_code(page, keeps_comments=True), head.end() if root and head else 0):
+            if _may_be_mark(stray["key"]):
                 raise _explain(page, stray, _MISPLACED)
     return None
 
 
-def read_folder_mark(text: str) -> bool | None:
+def _read_folder_mark(text: str) -> bool | None:
     """Return the same for the text of a `.meta.yml`."""
     body = text.removeprefix("---")
     try:
@@ -70,21 +116,29 @@ def read_folder_mark(text: str) -> bool | None:
         raise TextError(*(Mistake(max(line - 2, 1), why) for line, why in error.mistakes)) from error
 
 
+def _is_misnamed_mark(file: Path) -> bool:
+    """Return whether a file tries to mark its folder as a `.meta.yml` does. It's hidden, or its name is similar."""
+    is_similar = any(_resembles(word.removesuffix("data"), "meta") for word in re.split(r"[._]", file.name))
+    if not (is_similar or file.name.startswith(".")) or not file.is_file() or file.stat().st_size > _MAX_BYTES:
+        return False
+    text = read_leniently(file)
+    is_meant = is_similar and file.name.startswith(".")  # so the key counts at any depth
+    attempts = (each for each in _find_attempts(text) if is_meant or each[0].lstrip("\"'")[0].isalpha())
+    return any(attempt["yes"] for attempt in attempts)
+
+
 @lru_cache(maxsize=4096)
-def resembles(word: str, meant: str) -> bool:
-    """Return whether a word is this one, or may be a slip for it."""
+def _resembles(word: str, meant: str) -> bool:
     return SequenceMatcher(None, tidy(word).lower().replace("é", "e"), meant).ratio() >= _SIMILARITY
+
+
+def _may_be_mark(key: str) -> bool:
+    return "privat" in key.lower() or _resembles(key, "private")
 
 
 def _find_attempts(head: str) -> Iterator[re.Match[str]]:
     """Yield the settings in front matter whose key may be a mark."""
-    return (setting for setting in _SETTING.finditer(head) if resembles(setting["key"], "private"))
-
-
-def _means_private(setting: re.Match[str]) -> bool:
-    """Return whether a setting's value can be a yes, in any language."""
-    word = (setting["word"] or "").lower()
-    return word == "1" or not (word in _NO or word.isdigit())
+    return (setting for setting in _SETTING.finditer(head) if _may_be_mark(setting["key"]))
 
 
 def _explain(page: str, setting: re.Match[str], text: str) -> TextError:

@@ -4,6 +4,7 @@ import posixpath
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
+from itertools import filterfalse
 from pathlib import Path
 from typing import Any
 
@@ -13,12 +14,12 @@ from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import write_whole
 from kubefolio.core.programs import run
-from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, read_leniently
+from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, is_hidden, read_leniently
 
 OPTION = "private_docs"
 _GLOB = re.compile(r"[*?[\\]")
 _Change = tuple[set[str], set[str]]
-"""The pages that went in one step, and those that came."""
+"""The files that went in one step, and those that came."""
 
 
 class PrivatePatterns:
@@ -26,15 +27,14 @@ class PrivatePatterns:
 
     def __init__(self, text: str, docs: Path, files: Collection[str]) -> None:
         """Take the option's value, docs/, and the paths of the files in it."""
-        lines = (re.sub(r"(?:^|\s)#.*", "", line).strip() for line in text.splitlines())
-        self._lines = list(dict.fromkeys(reversed(list(filter(None, lines)))))[::-1]  # the last one counts
-        self._patterns = [line for line in self._lines if not line.startswith("!")]
+        lines = [re.sub(r"(?:^|\s)#.*", "", line).strip() for line in text.splitlines()]
+        self._patterns = [line for line in dict.fromkeys(lines) if line and not line.startswith("!")]
         self._docs = docs
         self._files = files
-        self._pages = {path for path in files if path.endswith(PAGE_SUFFIXES)}
-        self.private = _match(self._lines, files)
-        self.excepted = _match([line[1:] for line in self._lines if line.startswith("!")], files) - self.private
-        """The files that a line with `!` publishes."""
+        self._visible = set(filterfalse(is_hidden, files))
+        self.private = _match(lines, files)
+        self.excepted = {line[1:].lstrip("/") for line in lines if line.startswith("!")}
+        """What the lines with `!` name. An attachment needs a line with its own path."""
 
     def list_plain_paths(self) -> list[str]:
         """Return the files and folders that the patterns name without a wildcard, whether or not they're there."""
@@ -58,41 +58,38 @@ class PrivatePatterns:
             if not self._is_ignored(f"{pattern.strip('/*')}/index.md"):
                 yield f"{problem}. Correct it, or remove it"
 
-    def find_moved(self, unmarked: Collection[str], memories: Collection[Path]) -> dict[str, list[str]]:
-        """Return each pattern that has lost all its pages, with the unmarked pages that came when those went.
+    def find_moved(self, unmarked: set[str], private: set[str], memories: Collection[Path]) -> dict[str, list[str]]:
+        """Return each pattern that has lost all its pages, with the unmarked files that they may have become.
 
-        The evidence is Git's history, and the pages of the last build, which each file in `memories` keeps.
-        If Git ignores the pages that went, other clones never have them, so only a namesake counts.
+        The evidence is Git's history, and the last build's files, which `remember` keeps in each of `memories`.
         """
         moved = {}
         for pattern in self._patterns:
-            if _match([pattern], self._pages):
+            matched = _match([pattern], self._visible)
+            if _select_pages(matched):
                 continue
-            for gone, new in self._list_losses(pattern, memories):
-                suspects = sorted(new.intersection(unmarked))
-                if suspects and self._is_ignored(min(gone)):
-                    names = set(map(posixpath.basename, gone))
-                    suspects = [path for path in suspects if posixpath.basename(path) in names]
-                if suspects:
-                    moved[pattern] = suspects
-        for file in memories if self._patterns and not moved else ():
-            with suppress(OSError):  # Git's history still tells
-                file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-                write_whole(file, "\n".join(sorted(self._pages)).encode(errors="replace"), is_durable=False)
+            since_builds = [[self._compare(read_leniently(file))] for file in memories]
+            for changes in (*since_builds, self._read_changes()):
+                lost, at_once, since = _find_loss(pattern, changes, pages_only=bool(matched))
+                names = {posixpath.basename(path) for path in lost}
+                names.difference_update(map(posixpath.basename, private & since))  # these took their mark along
+                suspects = {path for path in since if posixpath.basename(path) in names - {"index.md"}}
+                if _select_pages(names) and not self._is_ignored(min(lost)):  # else it's normal that they're gone
+                    suspects |= _select_pages(at_once)
+                if suspects & unmarked:
+                    moved[pattern] = sorted(suspects & unmarked)
         return moved
 
-    def _list_losses(self, pattern: str, memories: Iterable[Path]) -> Iterator[_Change]:
-        """Yield the changes in which a pattern's pages went: since the last build, and the latest that Git knows."""
-        since_builds = [[self._compare(read_leniently(file))] for file in memories]
-        for changes in (*since_builds, self._read_changes()):
-            for gone, new in changes:
-                if lost := _match([pattern], (path for path in gone if path.endswith(PAGE_SUFFIXES))):
-                    yield lost, new
-                    break
+    def remember(self, memories: Iterable[Path]) -> None:
+        """Keep the paths of today's files, for the next build's `find_moved`."""
+        for file in memories if self._patterns else ():
+            with suppress(OSError):  # Git's history still tells
+                file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+                write_whole(file, "\n".join(sorted(self._visible)).encode(errors="replace"), is_durable=False)
 
     def _compare(self, listing: str) -> _Change:
         before = set(listing.splitlines())
-        return before - self._pages, self._pages - before
+        return before - self._visible, self._visible - before
 
     def _read_changes(self) -> Iterator[_Change]:
         """Yield what isn't committed yet, and then each commit's change, the newest first."""
@@ -108,6 +105,20 @@ class PrivatePatterns:
         return run("git", "-C", str(self._docs), "-c", "core.quotePath=false", *arguments)
 
 
+def _find_loss(pattern: str, changes: Iterable[_Change], *, pages_only: bool) -> tuple[set[str], set[str], set[str]]:
+    """Return the last files that a pattern lost, those that came in the same change, and all that came since."""
+    since = set[str]()
+    for gone, new in changes:
+        since |= new
+        if lost := _match([pattern], _select_pages(gone) if pages_only else filterfalse(is_hidden, gone)):
+            return lost, new, since
+    return set(), set(), set()
+
+
+def _select_pages(paths: Iterable[str]) -> set[str]:
+    return {path for path in paths if path.endswith(PAGE_SUFFIXES)}
+
+
 def _match(patterns: list[str], paths: Iterable[str]) -> set[str]:
     try:
         spec = GitIgnoreSpec.from_lines(patterns)
@@ -119,4 +130,4 @@ def _match(patterns: list[str], paths: Iterable[str]) -> set[str]:
 def is_misplaced(config: Mapping[str, Any]) -> bool:
     """Return whether a configuration has the option where nothing reads it, as beside `exclude_docs`."""
     plugins = list_plugins(config) | {PLUGIN: None}
-    return bool(re.search(r"'private[-_ ]?docs?': ", str({**config, "plugins": plugins}), re.IGNORECASE))
+    return bool(re.search(r"'private[-_]?[dD]ocs?': ", str({**config, "plugins": plugins, "nav": None})))
