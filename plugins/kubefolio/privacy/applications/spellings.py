@@ -2,7 +2,8 @@
 
 Public facts have no private name, so redaction records what each such spelling became, as a pair of fingerprints.
 Every public build reads those pairs, whether its facts come from the cluster or from a snapshot, so all agree.
-Without the alias key, they only tell how many such spellings there are, and whether a short name is shared.
+Without the alias key, they name nothing. They do tell how many such spellings there are, which of them have the
+same public one (all hidden ones do), and whether a short name is shared.
 """
 
 from collections.abc import Callable, Collection, Iterator
@@ -19,6 +20,7 @@ from kubefolio.privacy.applications.belongings import list_applications
 from kubefolio.privacy.names import Names
 
 _Show = Callable[[str], str]
+_Pairs = Iterator[tuple[str, str]]
 _NAMESPACE = "{}/"
 """How a namespace is recorded."""
 _SHARED = "{}?"
@@ -30,7 +32,10 @@ _HAS_SHARED = "shared"
 def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[str, str], ...]:
     """Return the pairs for facts that are being redacted, and tell `names` what each spelling became."""
     pairs = dict(facts.spellings)
-    for spelling, shown in _list_translations(facts, show):
+    known = [application for application in list_applications([facts]) if _can_be_named(application)]
+    hidden = {each for each in known if is_hidden(*map(show, (each.namespace, each.name, *each.former_names)))}
+    translations = [*_list_translations(facts, known, hidden, show), *_list_namespaces(facts, known, hidden, show)]
+    for spelling, shown in translations:
         names.spellings[spelling] = shown or _conceal(names, spelling)
         pairs[names.fingerprint(spelling)] = names.fingerprint(shown)
         if spelling.endswith(_SHARED.format("")):
@@ -38,11 +43,13 @@ def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[s
     return tuple(sorted(pairs.items()))
 
 
-def _list_translations(facts: FactSet, show: _Show) -> Iterator[tuple[str, str]]:
+def _can_be_named(application: Application) -> bool:
+    """Return whether an application has spellings. It has none if it's hidden already, or has a slash in a name."""
+    return not application.is_hidden and "/" not in f"{application.namespace}{application.name}"
+
+
+def _list_translations(facts: FactSet, known: list[Application], hidden: set[Application], show: _Show) -> _Pairs:
     """Yield real spellings with their public ones, which are empty for what's hidden."""
-    known = [application for application in list_applications([facts]) if not application.is_hidden]
-    known = [each for each in known if "/" not in f"{each.namespace}{each.name}"]  # no spelling can have such a name
-    hidden = {each for each in known if is_hidden(*map(show, (each.namespace, each.name, *each.former_names)))}
     published = {each for each in known if each not in hidden and show(each.name) == each.name}
     unchanged = {each for each in published if facts.edition == "public" and show(each.namespace) == each.namespace}
     short_names = {name for application in published for name in application.abbreviations}
@@ -55,6 +62,10 @@ def _list_translations(facts: FactSet, show: _Show) -> Iterator[tuple[str, str]]
             yield spelling, shown
         if spelling.rpartition("/")[2] in short_names and not published.issuperset(meant):
             yield _SHARED.format(spelling), ""
+
+
+def _list_namespaces(facts: FactSet, known: list[Application], hidden: set[Application], show: _Show) -> _Pairs:
+    """Yield each namespace that has an alias or a hidden application, with its public name."""
     namespaces = {namespace.name for namespace in seen(facts.namespaces)} | {each.namespace for each in known}
     of_hidden = {application.namespace for application in hidden}
     for namespace in namespaces:
