@@ -39,7 +39,6 @@ class ApplicationNames:
     def __init__(self, edition: Edition, prefix: str, subject: str) -> None:
         """Take the facts, the `prefix` option, and the name of the cluster that the portfolio is about."""
         self._edition = edition
-        self._worlds = {cluster.name: World(cluster.facts) for cluster in edition.clusters}
         self._prefix = prefix
         self._subject = subject
         self.has_real_names = all(cluster.has_real_names for cluster in edition.clusters)
@@ -47,6 +46,10 @@ class ApplicationNames:
         """Whether the log may have the owner's own words, in which nothing can be masked for sure."""
         self._unmatched: set[str] = set()
         self._has_withheld = False
+
+    @cached_property
+    def _worlds(self) -> dict[str, World]:
+        return {cluster.name: World(cluster.facts) for cluster in self._edition.clusters}
 
     @cached_property
     def filter(self) -> NameFilter:
