@@ -361,3 +361,30 @@ def test_a_short_name_follows_the_portfolio_and_takes_no_note_from_another_clust
     assert "a build without the alias key would publish it" in log
     assert not any(b"recipes" in data for data in SmallSite(tmp_path / "site").read_all().values())
     assert "../../clusters/lab/applications/club-wiki/" in read_page(tmp_path / "site", "projects/a")[1]
+
+
+def write_games(site, *more):
+    """Write a site with a published application and an aliased one, which is down. `cellar` is hidden."""
+    site.configure(snapshot="private.json", only=PAGES, max_age="36500d")
+    down = App("media", "quizzard", "1.1").objects
+    down[1]["status"] = {"readyReplicas": 0}
+    objects = [*down, *(item for app in (WIKIS[2], *more) for item in app.objects)]
+    write_snapshot(read_objects(objects), site.folder / "private.json")
+    site.write("public.yml", "audit: hide\nnames: {others: publish, alias: [media-quizzard], hide: [cellar]}\n")
+
+
+def test_a_project_says_that_it_lacks_an_application_unless_that_is_known_to_be_hidden(tmp_path, monkeypatch):
+    site = SmallSite(tmp_path)
+    write_games(site, App("cellar", "wiki", "2.2"))
+    others = {"down": "quizzard", "hidden": "wiki", "hidden-and-gone": "cellar/chess", "gone": "chess"}
+    for page, other in others.items():
+        site.write(f"docs/projects/{page}.md", f"---\napplications: [jellyfin, {other}]\n---\n# Page\n")
+    states = []
+    for _ in build_three_ways(site, monkeypatch):
+        pages = (BeautifulSoup(site.read(f"site/projects/{page}/index.html"), "html.parser") for page in others)
+        marks = (page.select_one(".kf-now .kf-state") for page in pages)
+        states.append([(mark.text, mark["class"][-1].removeprefix("kf-state--")) for mark in marks])
+    alone = ("1 of 1 healthy", "good")
+    partial = ("1 of 1 healthy, others not known", "quiet")
+    with_key = [("1 of 2 healthy", "bad"), alone, alone, partial]
+    assert states == [with_key, with_key, [partial, partial, alone, partial]]

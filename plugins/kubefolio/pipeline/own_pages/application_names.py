@@ -65,7 +65,9 @@ class ApplicationNames:
             return spellings[self._subject]
         if listed:
             return f"{listed[0]}/{spellings[listed[0]]}"
-        return next(filter(is_hidden, spellings.values()), name)
+        # What the owner hides stays hidden once it's deleted, or a page would tell when that happened.
+        masked = self._edition.names.show(name) if self._edition.names else name
+        return next(filter(is_hidden, (*spellings.values(), masked)), name)
 
     def _spell(self, written: str, *, withholds_shared: bool) -> dict[str, str]:
         """Return each cluster's spelling of a name.

@@ -17,6 +17,7 @@ from kubefolio.core.language import tr
 from kubefolio.core.text import TextError, naming
 from kubefolio.core.yaml_nodes import find_repeated
 from kubefolio.facts.base import Missing
+from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.version import label_version
@@ -132,6 +133,8 @@ class Status:
     """The live state of a project."""
 
     parts: tuple[Part, ...] | Missing
+    is_partial: bool = False
+    """Whether a name wasn't found. Such names aren't counted: without the alias key, they may be hidden ones."""
 
     @property
     def state(self) -> State | Missing:
@@ -141,10 +144,14 @@ class Status:
             return Missing("none of the project's applications is in the cluster", "absent")
         first = self.parts[0].health
         if first.tone == "quiet" and all(part.health == first for part in self.parts):
-            return first  # "0 of 2 healthy" would be a verdict on what's unknown or stopped
+            # "0 of 2 healthy" would be a verdict on what's unknown or stopped.
+            return State(tr("Not known")) if self.is_partial else first
         good = sum(part.health.tone == "good" for part in self.parts)
         tones = {part.health.tone for part in self.parts}
         tone = next(tone for tone in ("bad", "warn", "quiet", "good") if tone in tones)
+        if self.is_partial:
+            text = tr("{count} of {whole} healthy, others not known", count=good, whole=len(self.parts))
+            return State(text, "quiet" if tone == "good" else tone)
         return State(tr("{count} of {whole} healthy", count=good, whole=len(self.parts)), tone)
 
     @property
@@ -164,4 +171,5 @@ def read_status(world: World, project: Project, page: str) -> Status:
         link = relative(page, home.application_pages[application])
         state = home.conditions[application].state
         parts.append(Part(application.short_name, link, state, label_version(application)))
-    return Status(tuple(parts))
+    is_partial = not all(is_hidden(name) or world.find(name) for name in names)
+    return Status(tuple(parts), is_partial)
