@@ -388,3 +388,20 @@ def test_a_project_says_that_it_lacks_an_application_unless_that_is_known_to_be_
     partial = ("1 of 1 healthy, others not known", "quiet")
     with_key = [("1 of 2 healthy", "bad"), alone, alone, partial]
     assert states == [with_key, with_key, [partial, partial, alone, partial]]
+
+
+def test_check_does_not_pass_a_claim_whose_application_only_the_key_finds(tmp_path, monkeypatch):
+    site = SmallSite(tmp_path)
+    write_games(site, App("cellar", "wiki", "2.2"))
+    claim = "- {id: ID, says: it runs, measure: version@ID, expect: '~ 1.1'}\n"
+    site.write("claims.yml", claim.replace("ID", "quizzard") + claim.replace("ID", "wiki"))
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY.decode())
+    site.succeed("snapshot")
+    assert "1 passed, 1 without a verdict" in site.succeed("check", "--from", "snapshot.json")
+    monkeypatch.delenv("KUBEFOLIO_ALIAS_KEY")
+
+    checked = site.run("check", "--from", "snapshot.json")
+
+    assert checked.code == 3
+    assert '? claims.yml:1: "it runs"\n    Not verified: ' in checked.output
+    assert "quizzard" not in checked.output

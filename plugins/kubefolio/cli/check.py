@@ -27,8 +27,9 @@ from kubefolio.core.page_text import BEFORE_TARGET, blank_code
 from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
+from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.problems import failed_sources, list_problems
-from kubefolio.measures.applications import explain_unknown
+from kubefolio.measures.applications import NOT_LISTED, explain_unknown
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
 from kubefolio.pipeline.own_pages.mentions import find_mentions
@@ -74,7 +75,7 @@ def check_command(
     """Check your claims, and scan FOLDER for private data: by default, the site from `kubefolio build`.
 
     Exits with 0 if all is well, 1 if something needs fixing, 2 if a file has a mistake, and 3 if something couldn't be
-    checked because a source didn't answer.
+    checked, because a source didn't answer or the alias key is missing.
     """
     if not folder:
         need_site(FROM, PROMETHEUS)
@@ -146,7 +147,7 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
         if verdict.outcome == "fails" and verdict.taken:
             lines = [_compare(verdict), *obstacles.explain(verdict.taken.measure)]
             yield _describe(verdict, "error" if verdict.stops else "warning", "\n".join(lines))
-        elif verdict.outcome == "cannot-tell" and _has_failed(verdict):
+        elif verdict.outcome == "cannot-tell" and _has_failed(verdict, site):
             yield _describe(verdict, "unverified", f"Not verified: {verdict.reason}.")
 
 
@@ -166,10 +167,13 @@ def _find_unknown_references(claims: Collection[str], site: OwnSite) -> Iterator
         yield Finding("warning", doubt, "Claims")
 
 
-def _has_failed(verdict: Verdict) -> bool:
-    """Return whether a source failed to answer; one that isn't configured doesn't count."""
+def _has_failed(verdict: Verdict, site: OwnSite) -> bool:
+    """Return whether a configured source failed to answer, or this run couldn't look up the claim's application."""
     assert verdict.taken  # noqa: S101  # only stated claims have no measurement
     value = verdict.taken.value
+    if value == NOT_LISTED:
+        name = parse_measure_name(verdict.claim.measure)
+        return site.measured.open_names().is_in_doubt(name.application, name.cluster)
     return value.cause == "failed" if isinstance(value, Missing) else bool(verdict.taken.doubt)
 
 

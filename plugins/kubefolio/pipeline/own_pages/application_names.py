@@ -134,6 +134,10 @@ class ApplicationNames:
         is_foreign_alias = not (self._edition.names or if_public(written))  # the private edition has no key
         return has_real_names and not is_foreign_alias and not self._is_known(written, cluster)
 
+    def is_in_doubt(self, written: str, cluster: str = "") -> bool:
+        """Return whether this build can neither find a name nor call it wrong."""
+        return not (self._is_known(written, cluster) or self.is_wrong(written, cluster))
+
     def _is_known(self, written: str, cluster: str) -> bool:
         spellings = (speller.refer(written) for speller in self._list_spellers("", cluster))
         return bool(self.find(written, cluster)) or is_hidden(*spellings)
