@@ -405,3 +405,14 @@ def test_check_does_not_pass_a_claim_whose_application_only_the_key_finds(tmp_pa
     assert checked.code == 3
     assert '? claims.yml:1: "it runs"\n    Not verified: ' in checked.output
     assert "quizzard" not in checked.output
+
+
+def test_every_build_says_what_a_shared_short_name_leaves_out(tmp_path, monkeypatch):
+    site = SmallSite(tmp_path)
+    write_games(site, App("cellar", "wiki", "2.2"), WIKIS[0])
+    site.configure(snapshot="private.json", only=PAGES, max_age="36500d", portfolio={"everyday": {"wiki": "Recipes"}})
+    site.write("docs/apps/wiki.md", "Recipes.\n")
+    for log, files in build_three_ways(site, monkeypatch):
+        assert re.findall(r"(a note|everyday: an entry) is left out", log) == ["everyday: an entry", "a note"]
+        assert log.count("If you mean one that the site lists, use its full name") == 2
+        assert b"Recipes" not in files

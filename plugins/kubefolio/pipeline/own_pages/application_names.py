@@ -17,6 +17,10 @@ from kubefolio.rendering.pages.base import World
 
 _WITHHELD = "hidden-bbbbbbb"
 """An alias that stands for no listed application."""
+_LEFT_OUT = (
+    "is left out, because its short name may mean a private application. "
+    "If you mean one that the site lists, use its full name"
+)
 
 
 class NamedPage(NamedTuple):
@@ -65,6 +69,8 @@ class ApplicationNames:
             return spellings[self._subject]
         if listed:
             return f"{listed[0]}/{spellings[listed[0]]}"
+        if _WITHHELD in spellings.values():
+            return _WITHHELD
         # What the owner hides stays hidden once it's deleted, or a page would tell when that happened.
         masked = self._edition.names.show(name) if self._edition.names else name
         return next(filter(is_hidden, (*spellings.values(), masked)), name)
@@ -150,6 +156,8 @@ class ApplicationNames:
 
     def judge(self, written: str, cluster: str = "", *, needs_one: bool = False) -> str:
         """Return what's wrong with a name, or nothing. One that can't be judged is kept for `describe_unmatched`."""
+        if written == _WITHHELD:
+            return f"an entry {_LEFT_OUT}"
         pages = self.find(written, cluster)
         if needs_one and len(pages) > 1:
             return self.filter.explain_namesakes(written, map(self._spell_alone, pages))
@@ -169,8 +177,8 @@ class ApplicationNames:
 
     def describe_unmatched(self) -> Iterable[str]:
         """Yield advice on the names that this build could neither use nor call wrong. They may be private."""
-        if self._has_withheld and not self.has_real_names:
-            yield "a note is left out, because its short name may mean a private application. Give it the full name"
+        if self._has_withheld:
+            yield f"a note {_LEFT_OUT}"
         if not self._unmatched:
             return
         which = ", ".join(sorted(self._unmatched)) if self.may_quote else len(self._unmatched)
