@@ -15,6 +15,7 @@ from kubefolio.scaffold.routing import MIDDLEWARES, plan_routing
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import TUNNEL
+from tests.model.reach.test_controllers import running
 from tests.scenarios import without
 
 ADDRESS = "me.example.net"
@@ -232,6 +233,23 @@ def ingress(annotations):
 def test_an_ingress_keeps_the_redirect_of_its_neighbour_but_not_its_login(read):
     routing = plan(read(TO_HTTPS, ingress({MIDDLEWARES: "apps-login@kubernetescrd,apps-secure@kubernetescrd"})))
     assert routing.values["ingress"]["annotations"] == {MIDDLEWARES: "apps-secure@kubernetescrd"}
+
+
+@pytest.mark.parametrize(
+    ("theirs", "ours"),
+    [("apps_secure", "apps_secure"), ("apps_chain", "apps_secure"), ("apps-chain", "apps-secure")],
+)
+def test_an_ingress_names_the_redirect_as_its_neighbour_does(read, theirs, ours):
+    members = [{"name": "secure"}, {"name": "login"}]
+    chain = thing("traefik.io/v1alpha1", "Middleware", "apps/chain", {"chain": {"middlewares": members}})
+    routing = plan(read(TO_HTTPS, chain, ingress({MIDDLEWARES: f"{theirs}@kubernetescrd"})))
+    assert routing.values["ingress"]["annotations"] == {MIDDLEWARES: f"{ours}@kubernetescrd"}
+
+
+def test_a_reference_that_traefik_refuses_is_not_copied(read):
+    traefik = running("--providers.kubernetescrd.safeNaming=true")
+    neighbour = ingress({MIDDLEWARES: "apps-secure@kubernetescrd"})
+    assert plan(read(*traefik, TO_HTTPS, service("apps/wiki"), neighbour)).values["ingress"]["annotations"] == {}
 
 
 def test_without_its_neighbours_annotations_an_ingress_keeps_their_entry_point_and_says_so(read):

@@ -38,6 +38,8 @@ class Provider(msgspec.Struct, frozen=True, omit_defaults=True):
     crosses_namespaces: Public[bool] = False
     allows_external_names: Public[bool] = False
     allows_empty_services: Public[bool] = False
+    has_safe_names: Public[bool] = False
+    """Whether `safeNaming` is on."""
 
 
 class Traefik(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):

@@ -11,6 +11,7 @@ from typing import Any
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.network import GatewayListener, Route
 from kubefolio.facts.routing import Middleware
+from kubefolio.integrations.traefik.middlewares import OF_CRD, list_names
 from kubefolio.scaffold.cluster import read_object
 from kubefolio.scaffold.entrances import Entrance
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -202,6 +203,17 @@ def _copy_annotations(manifest: dict[str, Any]) -> dict[str, str]:
     return {key: annotations[key] for key in SHARED_ANNOTATIONS if key in annotations}
 
 
+def _copy_redirect(model: Route, redirect: Middleware) -> dict[str, str]:
+    """Return the annotation with a neighbour's reference to its redirect; none if Traefik refuses that neighbour."""
+    if model.ways and not any(way.through for way in model.ways):
+        return {}
+    references = [name for rule in model.rules for name in rule.middlewares if "@" not in name]
+    normalized, safe = list_names(redirect)
+    in_chain = safe if "_" in references[0] else normalized  # the whole chain may have a login too
+    name = next((name for name in references if name in (normalized, safe)), in_chain)
+    return {MIDDLEWARES: name + OF_CRD}
+
+
 def _plan_ingress(model: Route, manifest: dict[str, Any], release: str, redirect: Middleware | None) -> Routing:
     annotations = _copy_annotations(manifest)
     if model.entry_points:
@@ -210,7 +222,7 @@ def _plan_ingress(model: Route, manifest: dict[str, Any], release: str, redirect
     if is_at_aws and model.tls:  # the neighbour's certificate implies this port, but its name has the account's ID
         annotations.setdefault(_ALB_PORTS, '[{"HTTPS": 443}]')
     if redirect and len(model.entry_points) != 1:  # on a single entry point, it would redirect all requests or none
-        annotations[MIDDLEWARES] = f"{redirect.namespace}-{redirect.name}@kubernetescrd"
+        annotations |= _copy_redirect(model, redirect)
     ingress: dict[str, Any] = {"enabled": True, "tls": model.tls, "annotations": annotations}
     if model.parents and "kubernetes.io/ingress.class" not in annotations:  # older servers refuse both
         ingress["className"] = model.parents[0]

@@ -290,3 +290,28 @@ def test_only_the_owner_learns_which_middleware_is_missing():
     assert b"unkept" not in encode_snapshot(facts)
     shown = public(facts, names=OPEN)
     assert "planted" not in encode_snapshot(shown).decode() + str(render(shown, SITE))
+
+
+@pytest.mark.parametrize(
+    ("is_safe", "reference", "zone"),
+    [
+        (False, "shop-lan-only", "network"),
+        (False, "shop_lan.only", "inside"),
+        (True, "shop_lan.only", "network"),
+        (True, "shop_lan-only", "inside"),
+        (True, "shop-lan-only", "inside"),
+    ],
+)
+def test_a_reference_to_a_middleware_must_fit_safe_naming(is_safe, reference, zone):
+    middleware = traefik("Middleware", "lan.only", LAN_ONLY["spec"])
+    naming = f"--providers.kubernetescrd.safeNaming={str(is_safe).lower()}"
+    service, manifest = ingress_to(80, "traefik")
+    manifest["metadata"]["annotations"] = {
+        "traefik.ingress.kubernetes.io/router.middlewares": f"{reference}@kubernetescrd"
+    }
+    assert shop(cluster(*running(naming), middleware, service, manifest)).zone == zone
+
+    own = ingress_route("lan.only", to="web")
+    assert shop(cluster(*running(naming), middleware, service, own)).zone == "network"
+    at_entry_point = f"--entrypoints.websecure.http.middlewares={reference}@kubernetescrd"
+    assert shop(cluster(*running(naming, at_entry_point), middleware, service, ingress_route(to="web"))).zone == zone

@@ -100,6 +100,7 @@ def _read_provider(name: str, options: _Options) -> Provider:
         crosses_namespaces=_is_on(options, "allowcrossnamespace"),
         allows_external_names=_is_on(options, "allowexternalnameservices"),
         allows_empty_services=_is_on(options, "allowemptyservices"),
+        has_safe_names=_is_on(options, "safenaming"),
     )
 
 

@@ -51,8 +51,7 @@ def list_faults(facts: FactSet, instance: Instance, route: Route, rule: RouteRul
         yield from _check_references(facts, instance, route, rule)
     elif used and all(_is_external_name(facts, backend) for backend in used):
         yield Fault(_GATEWAY_EXTERNAL_NAME)
-    if not route.kind.startswith("IngressRoute"):  # only there does Traefik turn the dots of a reference into dashes
-        yield from (Fault(_NO_MIDDLEWARE, name) for name in rule.middlewares if "." in name and "@" not in name)
+    yield from (Fault(_NO_MIDDLEWARE, name) for name in rule.middlewares if _is_misspelt(instance, route, name))
     for name, middleware in chain.items():
         if middleware:
             yield from _check_middleware(instance, middleware)
@@ -62,6 +61,17 @@ def list_faults(facts: FactSet, instance: Instance, route: Route, rule: RouteRul
             yield Fault(_BY_VERSION if _may_use_old_group(facts, instance) else _NO_MIDDLEWARE, name)
     if has_circle(chain):
         yield Fault(_CIRCLE)
+
+
+def _is_misspelt(instance: Instance, route: Route, name: str) -> bool:
+    """Return whether a reference to a Middleware has a form that this Traefik gives to none."""
+    if "@" in name or CRD not in instance.providers:
+        return False
+    if instance.providers[CRD].has_safe_names:
+        is_of_entry_point = any(name in point.middlewares for point in instance.settings.entry_points)
+        return "_" not in name and (route.kind == "Ingress" or is_of_entry_point)  # it builds other references itself
+    keeps_dots = not route.kind.startswith("IngressRoute")
+    return "_" in name or ("." in name and keeps_dots)
 
 
 def _is_external_name(facts: FactSet, backend: Backend) -> bool:

@@ -61,7 +61,13 @@ def choose_reading(facts: FactSet, route: Route) -> Reading[Middleware]:
 
 def index_middlewares(middlewares: Iterable[Middleware]) -> dict[str, Middleware]:
     """Return middlewares by Traefik's names for them."""
-    return {_PUNCTUATION.sub("-", f"{entry.namespace}-{entry.name}"): entry for entry in middlewares}
+    return {name: entry for entry in middlewares for name in list_names(entry)}
+
+
+def list_names(middleware: Middleware) -> tuple[str, str]:
+    """Return Traefik's name for a middleware without `safeNaming`, and with it."""
+    normalized = _PUNCTUATION.sub("-", f"{middleware.namespace}-{middleware.name}")
+    return normalized, f"{middleware.namespace}_{middleware.name}"
 
 
 @once
@@ -75,7 +81,7 @@ def follow_chains(names: Iterable[str], index: Mapping[str, Middleware]) -> Chai
     waiting = list(names)
     for name in waiting:  # grows by the chains
         if name not in chain:
-            middleware = index.get(_PUNCTUATION.sub("-", name))
+            middleware = index.get(name) or index.get(_PUNCTUATION.sub("-", name))
             chain[name] = middleware
             waiting.extend(middleware.chain if middleware else ())
     return chain

@@ -292,7 +292,7 @@ class _Directory:
 
     def _look_up(self, name: str, user: DeclaredApplication) -> set[Mention]:
         """Return the addresses that a named middleware or policy calls; of namesakes, the nearest to `user` in Git."""
-        definitions = self._definitions[name]
+        definitions = self._definitions[name] or self._definitions[name.replace("_", "-")]  # with `safeNaming`
         own = (user.file, _as_target(user))
         nearest = [own] if own in definitions else list_nearest(user.file, {key: key[0] for key in definitions})
         return set.intersection(*(definitions[key] for key in nearest)) if nearest else set()
