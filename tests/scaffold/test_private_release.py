@@ -6,16 +6,19 @@ from pathlib import Path
 import pytest
 import yaml
 from click.testing import CliRunner
+from msgspec.structs import replace
 
 from kubefolio.cli import main
 from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.files import check_pushed
 from kubefolio.core.errors import SettingsError
+from kubefolio.scaffold.routing import MIDDLEWARES
 from kubefolio.scaffold.values import Target, render_settings
 from tests.deploy.rendered import CHART
 from tests.model import reach
 from tests.model.manifests import thing
+from tests.model.reach.test_controllers import running
 from tests.real.servers import helm
 
 pytestmark = pytest.mark.usefixtures("site")
@@ -162,8 +165,8 @@ def test_a_balancer_among_the_extra_objects_gets_an_address_like_the_others():
     write_private_release()
     balancer = reach.balancer("docs/lb", reach.HOME, selector={"app.kubernetes.io/name": "kubefolio"})
     change(VALUES, extraObjects=[balancer | {"status": {}}])
-    for running, level in (([], "error"), ([balancer], "ok")):
-        (finding,) = check_access(reach.cluster(reach.balancer("edge/lb", reach.PUBLIC), *running))
+    for existing, level in (([], "error"), ([balancer], "ok")):
+        (finding,) = check_access(reach.cluster(reach.balancer("edge/lb", reach.PUBLIC), *existing))
         assert finding.level == level
 
 
@@ -171,6 +174,76 @@ def test_a_tunnel_straight_to_the_service_fails():
     write_private_release()
     (finding,) = check_access(reach.cluster(rules=[{"hostname": "a.example.com", "service": "http://docs.docs.svc"}]))
     assert f"{OPEN} through Service docs/docs" in finding.text
+
+
+def to_site(class_name="traefik", middleware="", **spec):
+    annotations = {MIDDLEWARES: f"{middleware}@kubernetescrd"} if middleware else None
+    manifest = reach.ingress(class_name, annotations=annotations, place="docs/mine", hosts={"a.example.com": "docs"})
+    manifest["spec"]["rules"][0]["http"]["paths"][0]["backend"]["service"]["port"] = {"number": 80}
+    return manifest | {"spec": manifest["spec"] | spec}
+
+
+def http_route(place="docs/mine", **options):
+    manifest = reach.route(place=place, **options)
+    manifest["spec"]["rules"] = [{"backendRefs": [{"namespace": "docs", "name": "docs", "port": 80}]}]
+    return manifest
+
+
+TO_DOCS = {"service": {"name": "docs", "port": {"number": 80}}}
+NO_GRANT = {"type": "ResolvedRefs", "status": "False", "reason": "RefNotPermitted"}
+BROKEN = {
+    "missing middleware": [*running(), to_site(middleware="docs-gone")],
+    "other naming": [*running(), LOGIN, to_site(middleware="docs_login")],
+    "unknown class": [*running(), to_site("traefik-old")],
+    "class of no controller": [to_site("nothing") | {"status": {}}],
+    "missing Secret": [*running(), to_site(tls=[{"secretName": "gone", "hosts": ["a.example.com"]}])],
+    "stopped controller": [*running(replicas=0), to_site()],
+    "default backend": [*running(), to_site(rules=reach.ingress()["spec"]["rules"], defaultBackend=TO_DOCS)],
+    "refused": [reach.gateway(), http_route(condition={"type": "Accepted", "status": "False"})],
+    "missing Gateway": [http_route()],
+    "missing listener": [reach.gateway(), http_route(sectionName="gone")],
+    "other namespace": [reach.gateway(reach.listener(scope="Same")), http_route()],
+    "missing grant": [reach.gateway(), http_route("shop/mine", condition=NO_GRANT)],
+}
+
+
+@pytest.mark.parametrize("fault", BROKEN)
+def test_a_route_that_seems_broken_still_fails(fault):
+    write_private_release()
+    (finding,) = check_access(reach.cluster(*BROKEN[fault]))
+    assert (finding.level, "/mine" in finding.text) == ("error", True), finding.text
+
+
+def test_a_broken_route_in_the_values_fails_before_it_is_synced():
+    write_private_release()
+    route = TRAEFIK | {"middlewares": [{"name": "login"}]}
+    change(VALUES, host="docs.example.com", networkPolicy={"from": ["edge"]}, ingressRoute=route)
+    (finding,) = check_access(reach.cluster(*running()))
+    assert (finding.level, "IngressRoute docs/docs: Traefik can't find a middleware" in finding.text) == ("error", True)
+
+
+def test_a_route_that_only_one_entry_point_refuses_fails():
+    write_private_release()
+    for arguments, level in (
+        ([], "ok"),
+        (["--entrypoints.websecure.http.middlewares=edge-gone@kubernetescrd"], "error"),
+    ):
+        (finding,) = check_access(reach.cluster(*running(*arguments, address=reach.HOME), to_site() | {"status": {}}))
+        assert finding.level == level, finding.text
+
+
+def test_a_tunnel_that_is_scaled_to_zero_counts():
+    write_private_release()
+    facts = reach.cluster(rules=[{"hostname": "a.example.com", "service": "http://docs.docs.svc"}])
+    stopped = tuple(replace(deployment, desired=0) for deployment in facts.deployments.value)
+    (finding,) = check_access(replace(facts, deployments=replace(facts.deployments, value=stopped)))
+    assert OPEN in finding.text
+
+
+def test_a_broken_route_to_another_service_does_not_count():
+    write_private_release()
+    (finding,) = check_access(reach.cluster(reach.route(), *running(), reach.ingress_route("gone")))
+    assert finding.level == "ok"
 
 
 def test_a_policy_that_reopens_the_pod_is_named():

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import chain
 from typing import Any
+
+from msgspec.structs import replace
 
 from kubefolio.cli.deploy.argocd import SiteApplication, read_application
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
@@ -15,8 +18,10 @@ from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
+from kubefolio.facts.network import Route, Service
 from kubefolio.model.exposure import find_exposure_gap
 from kubefolio.model.platform import platform
+from kubefolio.model.reach.wiring import Wiring, place_of
 from kubefolio.model.zones import locate
 from kubefolio.scaffold.layout import find_values
 from kubefolio.scaffold.values import read_section
@@ -53,7 +58,9 @@ def check_access(facts: FactSet) -> Iterator[Finding]:
 
 
 def _check_internet(site: SiteApplication, values: dict[str, Any], facts: FactSet) -> Finding:
-    ways = [*_list_ways(site, facts), *_list_ways(site, add_planned(facts, site, values))]
+    now = _start_stopped(facts)
+    planned = add_planned(now, site, values)
+    ways = [*_list_ways(site, now), *_list_ways(site, planned)]
     unguarded = [way for way in ways if not way.sign_in]
     for way in unguarded:
         if way.zone == "internet":
@@ -65,6 +72,9 @@ def _check_internet(site: SiteApplication, values: dict[str, Any], facts: FactSe
             text = f"the internet may reach the private site through {_name_way(way)}, without a known sign-in"
             return Finding("error", f"{text}.\n{_TO_SETTLE}", "Access")
     text = "can't tell whether the internet reaches the private site"
+    for route, reason in chain(_list_unserved(site, now), _list_unserved(site, planned)):
+        text += f" through {route.kind} {route.namespace}/{route.name}: {reason}"
+        return Finding("error", f"{text}.\nCorrect that route, or remove it.", "Access")
     if gap := find_exposure_gap(facts, site.namespace):
         return Finding("error" if has_route(values) else "warning", f"{text}: {gap.missing}", "Access")
     if doubtful:
@@ -77,14 +87,47 @@ def _check_internet(site: SiteApplication, values: dict[str, Any], facts: FactSe
 def _list_ways(site: SiteApplication, facts: FactSet) -> Iterator[Way]:
     """Yield the network paths to the site's pods, also through Services and routes that aren't the chart's."""
     located = locate(facts)
-    backends = set()
-    for service in seen(located.services):
-        selects_pods = service.selector and set(service.selector) <= _label_pods(site).items()
-        if service.namespace == site.namespace and (selects_pods or service.name == site.name):
-            backends.add(Backend(service.namespace, service.name))
-            yield from service.ways
+    services = list(_list_services(site, located))
+    backends = set(map(place_of, services))
+    yield from (way for service in services for way in service.ways)
     for route in seen(*pick(located, ROUTE_FIELDS)):
         yield from (way for way in route.ways if backends.intersection(way.backends))
+
+
+def _list_unserved(site: SiteApplication, facts: FactSet) -> Iterator[tuple[Route, str]]:
+    """Yield the routes to the site that seem to be broken, with the reason. They may work anyway, or soon."""
+    wiring = Wiring(facts)
+    own = set(map(place_of, _list_services(site, facts)))
+    attachments = [attachment for backend in sorted(own) for attachment in wiring.leading_to[backend]]
+    refusals = (refusal for attachment in attachments for refusal in attachment.refusals)
+    judged = {attachment.route for attachment in attachments}
+    for detachment in (*wiring.detachments, *refusals):
+        if own.intersection(wiring.follow(detachment.backends or _list_named(detachment.route))):
+            judged.add(detachment.route)
+            if detachment.is_mistake:
+                yield detachment.route, detachment.reason.missing
+    for route in seen(*pick(facts, ROUTE_FIELDS)):
+        if route not in judged and own.intersection(wiring.follow(_list_named(route))):
+            yield route, "no controller is known to serve that backend"
+
+
+def _list_named(route: Route) -> list[Backend]:
+    """Return the Services that a route names, also one for which it lacks a ReferenceGrant."""
+    targets = chain(*(rule.targets for rule in route.rules), *(path.targets for path in route.paths))
+    return [*route.backends, *(target.backend for target in targets)]
+
+
+def _list_services(site: SiteApplication, facts: FactSet) -> Iterator[Service]:
+    for service in seen(facts.services):
+        selects_pods = service.selector and set(service.selector) <= _label_pods(site).items()
+        if service.namespace == site.namespace and (selects_pods or service.name == site.name):
+            yield service
+
+
+def _start_stopped(facts: FactSet) -> FactSet:
+    """Return the facts as they will be once each tunnel or proxy that's scaled to zero runs again."""
+    started = tuple(replace(each, desired=each.desired or 1) for each in seen(facts.deployments))
+    return replace(facts, deployments=replace(facts.deployments, value=started)) if started else facts
 
 
 def _label_pods(site: SiteApplication) -> dict[Untrusted, Untrusted]:

@@ -32,6 +32,7 @@ from kubefolio.integrations.traefik.middlewares import Chain, asks_for_https, fi
 _NOT_TAKEN = Missing("no controller that runs takes the route's class, namespace and labels", "absent")
 _NO_ENTRY_POINT = Missing("Traefik has no entry point for the route", "absent")
 _ONLY_REDIRECTS = Missing("the route only redirects to HTTPS", "absent")
+_WITHOUT_PORT = (_NO_ENTRY_POINT, NOT_EXPOSED)
 _HTTP_KINDS = ("Ingress", "IngressRoute", "HTTPRoute", "GRPCRoute")
 _ALL_PORTS = range(2**16)
 _Outcome = Attachment | Detachment
@@ -128,9 +129,11 @@ def _serve(facts: FactSet, route: Route, rule: RouteRule, entry_points: tuple[st
 
 def _sum_up(outcomes: Sequence[_Outcome]) -> list[_Outcome]:
     """Return where a rule is served; if that's nowhere, the most telling reason."""
-    served: list[_Outcome] = [outcome for outcome in outcomes if isinstance(outcome, Attachment)]
     dropped = [outcome for outcome in outcomes if isinstance(outcome, Detachment)]
-    dropped.sort(key=lambda outcome: (not outcome.is_mistake, outcome.reason in (_NO_ENTRY_POINT, NOT_EXPOSED)))
+    dropped.sort(key=lambda outcome: (not outcome.is_mistake, outcome.reason in _WITHOUT_PORT))
+    served: list[_Outcome] = [outcome for outcome in outcomes if isinstance(outcome, Attachment)]
+    if refusals := tuple(each for each in dropped if each.is_mistake and each.reason not in _WITHOUT_PORT):
+        served = [replace(outcome, refusals=refusals) for outcome in outcomes if isinstance(outcome, Attachment)]
     return served or [*dropped[:1]]
 
 
