@@ -97,16 +97,36 @@ def test_keys_that_arrive_at_once_all_count_and_those_of_the_keypad_are_no_lette
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("terminal", "keys"), [("xterm", ["s"]), ("dumb", ["\n"] * 4)])
-def test_each_host_that_a_suggestion_publishes_is_shown(folder: Path, terminal: str, keys: list[str]) -> None:
+@pytest.mark.parametrize(
+    ("terminal", "keys", "is_chosen"),
+    [
+        ("xterm", ["s", "\n"], False),
+        ("xterm", ["\x1b[B", "\x1b[B", "p", "s", "\n"], True),
+        ("dumb", ["\n"] * 4, False),
+        ("dumb", ["\n", "\n", "p\n", "\n"], True),
+    ],
+)
+def test_each_host_on_the_internet_is_offered(folder: Path, terminal: str, keys: list[str], *, is_chosen: bool) -> None:
     hosts = [f"public-host-{number}.zorg.dev" for number in range(20)]
     outside = ingress(address=PUBLIC, hosts=dict.fromkeys(hosts, "shop"))
     inside = ingress("lan", HOME, place="shop/lan", hosts={"nas.zorg.dev": "shop"})
     write_snapshot(cluster(outside, inside), folder / "private.json")
     shown = " ".join(type_in(*keys, terminal=terminal).split())
     assert set(re.findall(r"public-host-\d+", shown)) == {host.partition(".")[0] for host in hosts}
-    assert "; alias 1 more" in shown
-    assert set(read_decisions(folder).domains.publish) == set(hosts)
+    assert "the exact version of its application will stand beside it" in shown
+    assert set(read_decisions(folder).domains.publish) == set(hosts if is_chosen else ())
+
+
+@pytest.mark.slow
+def test_the_suggestions_publish_no_host_but_that_of_the_site(folder: Path) -> None:
+    with (folder / "mkdocs.yml").open("a") as config:
+        config.write("site_url: https://cv.zorg.dev/\n")
+    hosts = dict.fromkeys(["cv.zorg.dev", "passwords.zorg.dev"], "shop")
+    write_snapshot(cluster(ingress(address=PUBLIC, hosts=hosts)), folder / "private.json")
+    said = " ".join(run("review", "--yes").output.split())
+    assert re.search("Kept 1 new host private .* the exact version", said)
+    assert "zorg" not in said + (folder / "public.yml").read_text()
+    assert re.search(r"Domains +1 to review", run("review").output)
 
 
 @pytest.mark.slow

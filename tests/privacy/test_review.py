@@ -36,10 +36,10 @@ def review(answers=(), facts=FACTS, **before):
     return make_decisions(groups, names)
 
 
-def test_a_domain_is_suggested_if_the_internet_reaches_it_and_comes_first():
+def test_a_host_is_offered_if_the_internet_reaches_it_and_its_domain_comes_first():
     groups = list_groups(redactor(FACTS).names, [FACTS])
     assert [(group.title, group.answers) for group in groups if group.kind == "domains"] == [
-        ("*.zorg.dev", {"nas.zorg.dev": "alias", "www.zorg.dev": "publish"}),
+        ("*.zorg.dev", {"nas.zorg.dev": "alias", "www.zorg.dev": "ask"}),
         ("*.b.wob.dev", {"a.b.wob.dev": "alias"}),
         ("*.quux.dev", {"hub.quux.dev": "alias"}),
     ]
@@ -53,7 +53,7 @@ def test_the_host_of_a_service_is_not_suggested_with_its_domain():
     database = thing("v1", "Service", "shop/db", {"type": "LoadBalancer"}, annotations=annotations)
     facts = cluster(database, ingress(address=PUBLIC, hosts={"www.zorg.dev": "shop"}))
     (group,) = (group for group in list_groups(redactor(facts).names, [facts]) if group.kind == "domains")
-    assert group.answers == {"db.zorg.dev": "alias", "www.zorg.dev": "publish"}
+    assert group.answers == {"db.zorg.dev": "alias", "www.zorg.dev": "ask"}
     assert "db.zorg.dev" not in repr(public(facts).services)
 
 
@@ -61,7 +61,7 @@ def test_a_registry_is_not_suggested_with_its_domain():
     facts = cluster(
         deployment("zorg/zorg", "hub.zorg.dev/wibble:1"), ingress(address=PUBLIC, hosts={"www.zorg.dev": "shop"})
     )
-    decisions = review({"hub.zorg.dev/wibble": "publish"}, facts)
+    decisions = review({"hub.zorg.dev/wibble": "publish", "www.zorg.dev": "publish"}, facts)
     assert decisions.domains.publish == ("www.zorg.dev",)
     assert "hub.zorg.dev" not in repr(decisions)
 
@@ -86,9 +86,11 @@ def test_nobody_is_asked_about_a_domain_that_is_not_their_own(host, titles):
 @pytest.mark.parametrize(
     ("answers", "before", "published"),
     [
-        ({"nas.zorg.dev": "publish"}, (), ("zorg.dev",)),
+        ({"nas.zorg.dev": "publish", "www.zorg.dev": "publish"}, (), ("zorg.dev",)),
         ({}, ("zorg.dev",), ("zorg.dev",)),
-        ({}, (), ("www.zorg.dev",)),
+        ({}, (), ()),
+        ({}, ("www.zorg.dev",), ("www.zorg.dev",)),
+        ({"www.zorg.dev": "publish"}, (), ("www.zorg.dev",)),
         ({"nas.zorg.dev": "alias"}, ("zorg.dev", "gone.dev"), ("gone.dev", "www.zorg.dev")),
     ],
 )

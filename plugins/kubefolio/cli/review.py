@@ -42,6 +42,7 @@ KEYS = "↑↓ move  → open  p publish  a alias  h hide  s save  q quit"
 KEYS_OF_GROUP = "↑↓ move  ← back  p publish  a alias  h hide"
 FEW = 3
 """Up to this many new names are asked one by one."""
+_BESIDE_HOSTS = "If you publish a host, the exact version of its application will stand beside it."
 MANY, SHARED_BY = 40, 3
 """More names than `MANY` are grouped by first word, if at least `SHARED_BY` share it."""
 
@@ -134,10 +135,10 @@ def _review_names(
 
 
 def _mention_withheld_hosts(groups: Iterable[Group]) -> Iterator[Finding]:
-    withheld = [host for group in groups for host in group.new & group.on_internet if group.answers[host] == "alias"]
+    withheld = [host for group in groups for host in group.on_internet if group.answers[host] == "ask"]
     if withheld:
         text = f"Kept {count(len(withheld), 'new host')} private that the internet reaches."
-        yield Finding("skipped", text, next="kubefolio review --all")
+        yield Finding("skipped", f"{text} To choose, leave out --yes.\n{_BESIDE_HOSTS}")
 
 
 def _count_waiting(rows: Sequence[Row]) -> list[Finding]:
@@ -153,6 +154,8 @@ def _decide(rows: Sequence[Row], names: Names) -> None:
     """Ask about the rows, and end the command if the owner quits."""
     number = sum(len(row.names) for row in rows)
     terminal = os.environ.get("TERM", "console" if sys.platform == "win32" else "dumb")
+    if any(row.group.kind == "domains" and row.answer != "publish" for row in rows):
+        click.echo(f"\n  {_BESIDE_HOSTS}", err=True)
     if number <= FEW or terminal == "dumb":
         _ask(rows, number, names)
         return
@@ -172,6 +175,9 @@ def _sum_up(groups: Iterable[Group]) -> str:
 def _list_rows(group: Group, names: Iterable[str]) -> Iterator[Row]:
     """Yield the rows of a group; many names of the owner's own are grouped by their first word."""
     every = sorted(names)
+    if offered := [name for name in every if name in group.on_internet and group.answers[name] == "ask"]:
+        every = [name for name in every if name not in offered]
+        yield Row(group, group.title, offered)
     firsts = (
         Counter(re.split(r"[-/]", name)[0] for name in every) if group.kind == "names" and len(every) > MANY else {}
     )
@@ -266,7 +272,9 @@ def _edit(rows: Sequence[Row], keys: str, pressed: Iterator[str]) -> str:
 
 
 def _name_hosts(row: Row) -> str:
-    """Return each host that a row would publish, and how many it wouldn't; empty if it publishes none."""
+    """Return each host that a row offers or would publish, and how many it wouldn't; empty if there's none."""
+    if row.group.kind == "domains" and row.answer == "decide":
+        return "on the internet: " + ", ".join(plain(name).removesuffix(row.title[1:]) for name in row.names)
     public = [name for name in row.names if row.group.kind == "domains" and row.group.answers[name] == "publish"]
     hosts = ", ".join(plain(name).removesuffix(row.title[1:]) for name in public)
     others = len(row.names) - len(public)

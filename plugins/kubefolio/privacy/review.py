@@ -7,7 +7,6 @@ from fnmatch import fnmatchcase
 import msgspec
 
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.model.zones import locate
 from kubefolio.privacy.applications.belongings import HiddenBelongings, list_applications
 from kubefolio.privacy.decisions import Answer, Choice, Decisions
@@ -64,11 +63,11 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
     titles = sorted({*collected["names"], *filter(names.is_common_name, collected["applications"])})
     software = (name for name in (*titles, *images) if name not in names.own)
     hosts = (*collected["hosts"], *map(image_host, images), *map(url_host, collected["urls"]))
-    domains = _group_domains(hosts, shown, names, published)
+    domains = _group_domains(hosts, shown, names)
     groups = (
         group("names", "Your own names", sorted(names.list_reviewable()), decisions.names.others, "ask"),
         group("software", "Public software", software, decisions.software, "publish"),
-        *sorted(domains, key=lambda domain_group: "publish" not in domain_group.answers.values()),
+        *sorted(domains, key=lambda domain_group: set(domain_group.answers.values()) == {"alias"}),
         group("nodes", "Nodes", collected["nodes"], decisions.nodes, "alias"),
         group(
             "objects", "Other objects", filter(names.has_unknown_part, collected["objects"]), decisions.objects, "alias"
@@ -78,20 +77,12 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
     return tuple(listed_group for listed_group in groups if listed_group.answers)
 
 
-def _group_domains(
-    hosts: Collection[str], shown: Iterable[FactSet], names: Names, published: Collection[str]
-) -> Iterator[Group]:
-    """Yield the hosts of each domain. Only those that the internet reaches, or that are public, are suggested."""
-    located = list(map(locate, shown))
-    routes = [route for facts in located for field in ROUTE_FIELDS for route in seen(getattr(facts, field))]
-    reached = {plain(host) for route in routes if route.zone == "internet" for host in route.hosts}
-    on_internet = _list_internet_hosts(located, names)
-    named = set(map(plain, hosts))
+def _group_domains(hosts: Collection[str], shown: Iterable[FactSet], names: Names) -> Iterator[Group]:
+    """Yield the hosts of each domain. The owner decides on those that the internet reaches: none is suggested."""
+    on_internet = _list_internet_hosts(map(locate, shown), names)
     public = Publisher(names.decisions)
+    domains = names.decisions.domains
     for domain, inside in _sort_hosts(hosts).items():
-        suggested = inside & reached
-        if suggested and domain not in named:  # only a wildcard names it, and each of its hosts tells it
-            suggested.add(domain)
         answers = dict[str, str]()
         new = set[str]()
         for host in sorted(inside):
@@ -99,13 +90,13 @@ def _group_domains(
                 answers[host] = "alias"
             elif public.is_public(host):
                 answers[host] = "publish"
-            elif names.decisions.domains.others != "ask":
-                answers[host] = "alias"  # never suggested: an older file doesn't list the hosts that were refused
-                if host in on_internet and names.alias_of(host) not in names.decisions.domains.alias:
-                    new.add(host)
-            else:
-                answers[host] = "publish" if host in suggested or host in published else "alias"
+            elif host in on_internet and names.alias_of(host) not in domains.alias:
+                answers[host] = "ask"
                 new.add(host)
+            else:
+                answers[host] = "alias"
+                if domains.others == "ask":
+                    new.add(host)
         yield Group("domains", f"*.{domain}", answers, frozenset(new), frozenset(inside & on_internet))
 
 
@@ -121,7 +112,7 @@ def _list_refused_hosts(groups: Iterable[Group], names: Names) -> tuple[str, ...
     """Return the aliases of the hosts on the internet that stay private, so that no later review asks again."""
     refused = set(names.decisions.domains.alias)
     for group in groups:
-        refused.update(map(names.alias_of, group.on_internet))
+        refused.update(names.alias_of(host) for host in group.on_internet if group.answers[host] == "alias")
         refused -= {names.alias_of(host) for host, answer in group.answers.items() if answer == "publish"}
     return tuple(sorted(refused))
 
