@@ -143,6 +143,16 @@ def test_parts_of_a_hidden_application_are_hidden(corrected):
     assert b"quokka" not in encode_snapshot(facts)
 
 
+def test_no_list_names_a_part_of_a_hidden_application(corrected):
+    objects = program("web/sessions", "redis:8.0")
+    (workload,) = (manifest for manifest in objects if manifest["kind"] == "Deployment")
+    secrets = [{"secretRef": {"name": f"{name}-token"}} for name in ("gitea", "quokka", "shop")]
+    workload["spec"]["template"]["spec"]["containers"][0]["envFrom"] = secrets
+    private = corrected(units=UNITS | {"sessions": objects})
+    facts = public(private, names=Choice(hide=("zoo",), others="publish"), reference="publish")
+    assert set(re.findall(r"[\w-]+-token", str(facts.reference))) == {"shop-token"}
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("other", ["gitea", "gitea-mirror"])
 def test_a_hidden_part_hides_no_namesake(corrected, other):

@@ -5,7 +5,7 @@ The objects themselves stay, because they count.
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cache, partial
+from functools import cache
 from itertools import filterfalse
 from typing import Any
 
@@ -26,6 +26,7 @@ from kubefolio.model.applications import Application, applications
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
+from kubefolio.privacy.applications.belongings import list_hosts
 from kubefolio.privacy.names import KIND, WORD, Names, ordinary
 from kubefolio.privacy.reference.hidden import withhold_hidden_rows
 from kubefolio.privacy.transform import Step, Transform
@@ -38,7 +39,8 @@ _TOKEN = re.compile(rf"{ALIAS.pattern}|{KIND.pattern}|[\w.-]+\.io\b|{WORD.patter
 class HiddenApplications:
     """The hidden applications in facts that have their aliases already."""
 
-    def __init__(self, public: FactSet, names: Names, aliases: Aliases) -> None:
+    def __init__(self, public: FactSet, names: Names, aliases: Aliases, conceal_names: Step = str) -> None:
+        self._conceal_names = conceal_names
         self._names = names
         self._aliases = aliases
         known = attempt(lambda: applications(public))
@@ -83,6 +85,7 @@ class HiddenApplications:
             public = unname.compile(FactSet)(public)  # type: ignore[misc]  # facts have ways
         images = self._find_own(lambda application: application.images)
         hosts = self._find_own(lambda application: (host for route in application.routes for host in route.hosts))
+        hosts |= self._find_own(list_hosts)  # on a route that they share
         aliases = {image: self._conceal_image(image) for image in images}
         aliases |= {host: self._conceal(host) for host in hosts}
         anywhere = _compile(dict.fromkeys((Mark.IMAGE, Mark.HOST), lambda text: aliases.get(text, text)))
@@ -99,7 +102,7 @@ class HiddenApplications:
         return self._conceal_words(self._change_own(anywhere(public), inside))
 
     def _conceal_words(self, public: FactSet) -> FactSet:
-        """Return the facts with aliases for the words and URLs that occur in no other facts, so those don't change."""
+        """Return the facts with aliases for their names, and for the words and URLs that occur in no other facts."""
         others = self._encode_others(public)
         common = set(_TOKEN.findall(others.lower()))
         object_names = {name for _, name in self._places} | self._namespaces
@@ -109,7 +112,9 @@ class HiddenApplications:
             is_own = token.lower() not in common and (token in object_names or self._is_telling(token))
             return self._conceal(token) if is_own else token
 
-        replace_tokens = partial(_TOKEN.sub, lambda token: show(token[0]))
+        def replace_tokens(text: str) -> str:
+            return _TOKEN.sub(lambda token: show(token[0]), self._conceal_names(text))
+
         steps: dict[Mark, Step] = dict.fromkeys((Mark.NAME, Mark.LABELS, Mark.HOST), replace_tokens)
         steps[Mark.URL] = cache(lambda url: url if url in others else self._conceal(url))
         withheld: FactSet = _compile(steps)(public)

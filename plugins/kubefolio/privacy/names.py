@@ -403,6 +403,14 @@ class Names:
         """Return whether the owner leaves a name out of all lists."""
         return bool(self._hidden_aliases) and self.alias_of(name) in self._hidden_aliases
 
+    def hides(self, *names: str) -> bool:
+        """Return whether one of an application's names, or its namespace, has a part that the owner hides."""
+        return is_hidden(*map(self.show, names))
+
+    def hide(self, name: str) -> str:
+        """Return the alias that a name would have under `hide`."""
+        return self.alias_of(name).replace("name-", "hidden-")
+
     def alias_of(self, name: str) -> str:
         """Return the alias by which `public.yml` refers to a name."""
         return as_listed(name) if ALIAS.fullmatch(name) else self._code(key_of(name))

@@ -25,7 +25,6 @@ from kubefolio.model.track_record import take_sample
 from kubefolio.pipeline.callbacks import Remark, Warn, ignore
 from kubefolio.pipeline.edition import make_redactor
 from kubefolio.pipeline.reading.live import list_gitops_readings
-from kubefolio.privacy.aliases import is_hidden
 from kubefolio.privacy.track_record import sum_decisions
 from kubefolio.sources.gitops.files.checkout import has_uncommitted_manifests
 from kubefolio.sources.gitops.files.git import NOT_THERE, cache_name
@@ -181,5 +180,5 @@ class Sampler:
         """Return whether `public.yml` hides an application of a commit. Later, its name is no longer known."""
         if not self._settings.decisions.names.hide:
             return lambda _: False
-        show = make_redactor(self._settings, (facts,), ignore).names.show
-        return lambda application: is_hidden(show(application.name), show(application.namespace))
+        names = make_redactor(self._settings, (facts,), ignore).names
+        return lambda application: names.hides(application.namespace, application.name, *application.former_names)

@@ -7,13 +7,16 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application, applications
-from kubefolio.privacy.aliases import ALIAS, is_hidden
+from kubefolio.model.software import our_software
+from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.hosts import list_domains, plain
-from kubefolio.privacy.known import OF_HIDDEN, KnownValue
+from kubefolio.privacy.known import MIN_LENGTH, OF_HIDDEN, KnownValue
 from kubefolio.privacy.names import Names, key_of, list_key_runs, name_image, ordinary
+from kubefolio.privacy.unapproved import list_our_words
 
 _VERSION = re.compile(r"\d+\.\d+\.\d+")
 """A shorter one may be any number."""
+_IN_PATH = re.compile("[/:]")
 _CAPITAL = re.compile("(?<=[a-z])(?=[A-Z])")
 
 
@@ -49,7 +52,7 @@ class HiddenBelongings:
 
     def __init__(self, every: Collection[Application], names: Names) -> None:
         self._names = names
-        hidden = set(filter(self._is_hidden, every))
+        hidden = {each for each in every if names.hides(each.namespace, each.name, *each.former_names)}
         listed = set(every) - hidden
         self.hosts = tuple(self._list_own_hosts(hidden, listed))
         """They're private even in a published domain, unless the owner publishes the very host."""
@@ -57,15 +60,36 @@ class HiddenBelongings:
         shared = {run for term in public for run in list_key_runs(term)}
         keys = set(map(key_of, _gather(hidden, _list_terms))) - shared
         keys |= {key.replace("-", "") for key in keys} - shared
-        self._keys = {key for key in keys if key not in ordinary() and not key.isdigit()}
+        telling = self._list_telling_names(hidden, listed)
+        self._keys = telling | {key for key in keys if key not in ordinary() and not key.isdigit()}
+        self._aliases = set(map(names.alias_of, telling))
+        spellings = "|".join(key.replace("-", "[-_. ]?") for key in sorted(telling)) or "(?!)"
+        self._mention = re.compile(rf"{ALIAS.pattern}|(?<![^\W_])(?P<name>(?i:{spellings}))(?![^\W_]|\.io\b)")
         products = {key_of(each.software.id) for each in hidden if each.software} & self._keys
         self.software = tuple(
             KnownValue("name", key, OF_HIDDEN) for key in sorted(products) if not names.is_hidden(key)
         )
         """What only they run. The owner may name it on purpose, as among their skills."""
 
-    def _is_hidden(self, application: Application) -> bool:
-        return is_hidden(*map(self._names.show, (application.namespace, application.name, *application.former_names)))
+    def _list_telling_names(self, hidden: set[Application], listed: set[Application]) -> set[str]:
+        """Return the keys that mean a hidden application wherever they stand, as the name of its volume doesn't."""
+        public = (
+            *_gather(listed, _list_essentials),
+            *self._names.decisions.domains.publish,
+            *self._names.found["nodes"],
+        )
+        shared = {run.replace("-", "") for term in public for run in list_key_runs(term)}
+        keys = {key_of(name) for name in _gather(hidden, _list_names) if not _IN_PATH.search(name)}
+        keys = {key for key in keys if key.replace("-", "") not in shared and not _is_common(key)}
+        return {key for key in keys if keys.intersection(list_key_runs(key)) <= {key}}
+
+    def conceal(self, text: str) -> str:
+        """Return a text with their names replaced as if `hide` listed each. Lists and pages leave such a text out."""
+
+        def replace(match: re.Match[str]) -> str:
+            return self._names.hide(match[0]) if match["name"] or match[0] in self._aliases else match[0]
+
+        return self._mention.sub(replace, text)
 
     def is_about_hidden(self, text: str) -> bool:
         """Return whether a text names one of them, in any spelling and even inside a longer name."""
@@ -75,8 +99,8 @@ class HiddenBelongings:
 
     def _list_own_hosts(self, hidden: set[Application], listed: set[Application]) -> Iterator[KnownValue]:
         decisions = self._names.decisions
-        public = (*_gather(listed, _list_hosts), *decisions.domains.publish, *decisions.names.publish)
-        for host in sorted(_gather(hidden, _list_hosts).difference(*map(list_domains, public))):
+        public = (*_gather(listed, list_hosts), *decisions.domains.publish, *decisions.names.publish)
+        for host in sorted(_gather(hidden, list_hosts).difference(*map(list_domains, public))):
             if "." in host and "*" not in host and not ALIAS.search(host):
                 yield KnownValue("host", host, OF_HIDDEN)
 
@@ -85,20 +109,42 @@ def _gather(some: Iterable[Application], list_texts: Callable[[Application], Ite
     return {text for application in some for text in list_texts(application) if text}
 
 
-def _list_hosts(application: Application) -> Iterator[str]:
+def _is_common(key: str) -> bool:
+    """Return whether a name is an everyday word, and not that of public software."""
+    is_word = len(key) < MIN_LENGTH or key.isdigit() or key in list_our_words()
+    return key in ordinary() or (is_word and key not in our_software().by_name)
+
+
+def list_hosts(application: Application) -> Iterator[str]:
     """Yield an application's hosts. Its route may also have those of others."""
     yield from (plain(host) for way in application.ways for host in way.hosts)
     if not any(way.hosts for way in application.ways):
         yield from (plain(host) for route in application.routes for host in route.hosts)
 
 
-def _list_terms(application: Application) -> Iterator[str]:
-    yield from (application.name, application.namespace, *list_other_names(application))
-    for number in _VERSION.findall(application.version):
-        yield from (number, f"v{number}")
+def _list_names(application: Application) -> Iterator[str]:
+    yield from (application.name, application.namespace, *application.former_names, *list_other_names(application))
     if application.software:
         yield from (application.software.name, *application.software.aliases)
-    for host in _list_hosts(application):
+
+
+def _list_essentials(application: Application) -> Iterator[str]:
+    """Yield what a listed application is, and what it runs on. None of it may change because another is hidden."""
+    yield from (*_list_names(application), *list_hosts(application), *application.images, *application.environments)
+    yield from (workload.name for workload in application.workloads)
+    yield from (chart.name for chart in application.charts)
+    yield from (claim.storage_class for claim in application.claims)
+    yield from (parent for route in application.routes for parent in route.parents)
+    yield from (declared.application.file for declared in application.declarations)
+    if application.gitops:
+        yield from (application.gitops.namespace, application.gitops.name)
+
+
+def _list_terms(application: Application) -> Iterator[str]:
+    yield from _list_names(application)
+    for number in _VERSION.findall(application.version):
+        yield from (number, f"v{number}")
+    for host in list_hosts(application):
         yield from (host, host.partition(".")[0])
     for service in application.services:
         yield from (service.name, *service.cluster_addresses, *service.external_addresses)

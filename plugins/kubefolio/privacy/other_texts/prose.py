@@ -15,7 +15,8 @@ _MAX_NAMES = 5
 class PublishedProse:
     """Notes which texts have something private, and leaves out those in which an alias would give its word away."""
 
-    def __init__(self, names: Names, redact: Callable[[str], str]) -> None:
+    def __init__(self, names: Names, redact: Callable[[str], str], conceal_hidden: Callable[[str], str] = str) -> None:
+        self._conceal_hidden = conceal_hidden
         self._names = names
         self._redact = redact
         self._changed: set[str] = set()
@@ -43,7 +44,7 @@ class PublishedProse:
     def _has_private_word(self, text: str) -> bool:
         """Return whether readers could fill an alias in, as in "Read the release … before each upgrade"."""
         words = list_our_words().intersection(WORD.findall(text.lower()))
-        return any(self._names.mask(word) != word for word in words)
+        return any(self._conceal_hidden(self._names.mask(word)) != word for word in words)
 
     def list_notices(self) -> Iterator[str]:
         """Yield what the owner should know. It only names applications that are public."""

@@ -1,12 +1,12 @@
 """Take hidden applications out of the reference lists of public facts."""
 
-from collections.abc import Callable, Container, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable
 
 import msgspec
 from msgspec.structs import replace
 
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.reference import ApplicationId, Cell, Line, Row, Table, Url
+from kubefolio.facts.reference import ApplicationId, Cell, Line, Row
 from kubefolio.model.reference import LISTINGS
 from kubefolio.model.reference.scope import index_listed
 from kubefolio.privacy.aliases import ALIAS, is_hidden
@@ -17,11 +17,10 @@ def withhold_hidden_rows(public: FactSet, is_in_hidden_place: Callable[[Row], bo
     if not public.reference:
         return public
     listed = index_listed(public)
-    hosts = _find_hidden_hosts(public.reference, listed)
 
     def may_show(line: Line) -> bool:
         is_of_listed = not line.applications or any(owner in listed for owner in line.applications)
-        return is_of_listed and hosts.isdisjoint(_list_hosts([line])) and not is_hidden(_spell(line.values))
+        return is_of_listed and not is_hidden(_spell(line.values))
 
     tables = []
     for table in public.reference:
@@ -31,21 +30,6 @@ def withhold_hidden_rows(public: FactSet, is_in_hidden_place: Callable[[Row], bo
         rows = filter(None, (_withhold_from_row(row, listed, positions, may_show) for row in candidates))
         tables.append(replace(table, rows=tuple(sorted(rows, key=_spell))))
     return replace(public, reference=tuple(tables))
-
-
-def _find_hidden_hosts(tables: Iterable[Table], listed: Container[ApplicationId]) -> set[str]:
-    """Return the hosts that only lead to hidden applications. A shared certificate may have one among its names."""
-    of_hidden: set[str] = set()
-    of_listed: set[str] = set()
-    for row in (row for table in tables for row in table.rows):
-        for owner in row.applications:
-            hosts = of_listed if owner in listed else of_hidden
-            hosts.update(_list_hosts(row.cells[0]))
-    return of_hidden - of_listed
-
-
-def _list_hosts(lines: Iterable[Line]) -> Iterator[str]:
-    return (value.host for line in lines for value in line.values if isinstance(value, Url))
 
 
 def _withhold_from_row(
