@@ -17,7 +17,7 @@ from tests.pipeline.test_private_files import git
 pytestmark = pytest.mark.slow
 
 RUNBOOK = "# Restore\n\nThe spare disk is behind the marmalade.\n"
-LOST = "private_docs: '/runbooks/' has lost its pages, which may have moved to 1 file"
+LOST = "'/runbooks/' is private, and has lost pages that may have moved to 1 file"
 
 
 @pytest.fixture
@@ -102,7 +102,7 @@ def test_a_build_names_what_a_clone_would_get_wrong(site):
     output = " ".join(site.succeed("build").split())
     assert "Add it to 'private_docs'" in output
     assert "Move them into that folder" in output
-    assert "left out 1 file" in output
+    assert "lie beside: 1 file" in output
     assert "shot" not in output
 
 

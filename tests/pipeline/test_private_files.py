@@ -16,6 +16,7 @@ from kubefolio.pipeline.own_pages.menus import add_to_menu, prune_menu_files
 from kubefolio.pipeline.own_pages.own_texts import read_own_texts, read_prose
 from kubefolio.pipeline.own_pages.page_files import list_docs
 from kubefolio.pipeline.own_pages.private import PrivateFiles
+from kubefolio.pipeline.own_pages.private_moves import MoveFinder
 from kubefolio.pipeline.own_pages.written import spell_patterns
 from tests.engines.sites import SmallSite
 
@@ -416,8 +417,31 @@ def git(folder, *commands):
     ],
 )
 def test_git_tells_where_a_patterns_files_went(tmp_path, steps, moved):
-    read(tmp_path, {"run/a.md": "A", "run/b.png": "B", "other.md": "", "safe/.meta.yml": "private: true"})
+    files = {"run/a.md": "A", "run/b.png": "B", "other.md": "", "safe/.meta.yml": "private: true"}
+    read(tmp_path, files, "/run/")
     git(tmp_path, "init", "add -A", "commit -m 1")
     git(tmp_path / "docs", *steps)
-    private = read(tmp_path, {}, "/run/")
-    assert private.patterns.find_moved(private.unmarked, private.paths, []).get("/run/") == moved
+    assert MoveFinder(tmp_path, read(tmp_path, {}, "/run/"), []).find_moved().get("/run/") == moved
+
+
+@pytest.mark.parametrize("has_git", [True, False])
+@pytest.mark.parametrize(("patterns", "mark"), [("/run/", {}), ("", {"run/.meta.yml": "private: true"})])
+def test_a_page_that_leaves_a_private_folder_is_noticed_although_others_stay(tmp_path, patterns, mark, has_git):
+    memories = [] if has_git else [tmp_path / "memory"]
+    files = dict.fromkeys(("run/early.md", "run/a.md", "run/nas/index.md", "run/b.png"), "")
+    for step, (given, paths) in enumerate(((files, ["early.md"]), (mark, ["nas", "b.png"]))):
+        MoveFinder(tmp_path, read(tmp_path, given, patterns * step), memories).remember()
+        git(tmp_path, *["init", "add -A", "commit --allow-empty -m before"] * has_git)
+        for path in paths:
+            (tmp_path / "docs/run" / path).rename(tmp_path / "docs" / path)
+        git(tmp_path, *["add -A", "commit -m after"] * has_git)
+    private = read(tmp_path, {"new/index.md": ""}, patterns)
+    assert MoveFinder(tmp_path, private, memories).find_moved() == {"/run/": ["nas/index.md"]}
+
+
+def test_a_folder_with_nearly_the_name_of_a_private_one_is_a_mistake(tmp_path):
+    files = dict.fromkeys(("runbook/nas/a.md", "runbooks-public/a.md", "other/runbook/a.md"), "")
+    assert read(tmp_path, files, "/runbooks/").mistakes == set()
+    (mistake,) = read(tmp_path, {"runbooks/.meta.yml": "private: true"}).mistakes
+    assert mistake.startswith("docs/runbook/ is public, and looks like the private docs/runbooks/.")
+    assert read(tmp_path, {"runbook/.meta.yml": "private: false"}).mistakes == set()

@@ -15,6 +15,7 @@ from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.own_pages.attachments import remove_unused
 from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
 from kubefolio.pipeline.own_pages.private import PrivateFiles
+from kubefolio.pipeline.own_pages.private_moves import MoveFinder
 from kubefolio.pipeline.own_pages.private_patterns import OPTION
 from kubefolio.pipeline.own_pages.stories import SiteFile, name_source
 from kubefolio.pipeline.own_pages.written import list_unpublished
@@ -58,8 +59,8 @@ class LeftOut:
         removed = remove_unused(built, self.docs, self.attachments, self.site_url) if self.attachments else []
         if removed:
             text = (
-                f"left out {_name_files(removed)}, which a private page mentions or lies beside. "
-                f"To publish one, link to it from a public page, or add !/ITS/PATH to '{OPTION}'"
+                f"left out what private pages mention or lie beside: {_name_files(removed)}. "
+                f"To publish a file, link to it from a public page, or add !/ITS/PATH to '{OPTION}'"
             )
             yield Problem(Severity.ADVICE, Uncounted(text))
 
@@ -101,16 +102,16 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
 
 
 def _describe_moved(files: PrivateFiles, config_file: Path, policy: Policy) -> Iterator[str]:
-    """Yield a line for each pattern whose pages seem to have moved. A pod's configuration moves with each commit."""
-    folders = filter(None, (find_last_data(config_file.resolve()), policy.last_data))
-    memories = [folder / "docs.txt" for folder in folders]
-    moved = files.patterns.find_moved(files.unmarked, files.paths, memories)
+    """Yield a line for each pattern or folder whose pages seem to have moved."""
+    folders = filter(None, (find_last_data(config_file.resolve()), policy.last_data))  # a pod only keeps the second
+    finder = MoveFinder(config_file.parent, files, [folder / "docs.txt" for folder in folders])
+    moved = finder.find_moved()
     if not moved:
-        files.patterns.remember(memories)
-    for pattern, pages in moved.items():
+        finder.remember()
+    for rule, pages in moved.items():
         yield (
-            f"{OPTION}: '{pattern}' has lost its pages, which may have moved to {_name_files(pages)}. "
-            "Correct the pattern, or write 'private: false' in the pages that are public"
+            f"'{rule}' is private, and has lost pages that may have moved to {_name_files(pages)}. "
+            f"Move them back, list them in '{OPTION}', or write 'private: false' in those that are public"
         )
 
 

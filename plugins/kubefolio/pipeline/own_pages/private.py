@@ -4,6 +4,7 @@ import os
 import posixpath
 import re
 from collections.abc import Collection, Iterable, Iterator
+from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import filterfalse
 from pathlib import Path, PurePosixPath
@@ -26,6 +27,8 @@ from kubefolio.pipeline.own_pages.private_mark import MarkReader
 from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns, is_misplaced
 
 _WHOLE_PAGE = re.compile(r"\A---|^# ", re.MULTILINE)
+_MISTYPED_FOLDER = 0.87
+"""Enough for `runbook` and `runbooks`, and too much for `notes` and `nodes`."""
 _FOUND_BY_NAME = re.compile(
     r"(?:index|404)\.(?:md|html)|CNAME|robots\.txt|favicon\.ico|_headers|_redirects|\.well-known/.+"
 )
@@ -42,17 +45,19 @@ class PrivateFiles:
         self._plugins = {name.removeprefix("material/"): each for name, each in list_plugins(self.config).items()}
         self._locales = [each.get("locale") for each in mappings((self._plugins.get("i18n") or {}).get("languages"))]
         self.docs = self._base / str(self.config.get("docs_dir") or "docs")
-        self._files = set(list_docs(self.docs))
+        self.all = set(list_docs(self.docs))
+        """The paths of all files in docs/."""
         self._unpublished = unpublished
         self._links_by_name = links_by_name(self.config)
         options = self._plugins.get(PLUGIN) or read_options(config_file)  # zensical.toml may leave them to mkdocs.yml
-        self.patterns = PrivatePatterns(f"{patterns}\n{options.get(OPTION) or ''}", self.docs, self._files)
+        self.patterns = PrivatePatterns(f"{patterns}\n{options.get(OPTION) or ''}", self.docs, self.all)
         self.mistakes = set[str]()
         """Why no public site may be built, each with its place."""
         if is_misplaced(self.config):
             self.mistakes.add(f"{config_file.name}: nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'")
-        reader = MarkReader(self.docs, self._files, (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml"))
-        marks = {path: reader.find_mark(path) for path in self._files - self.patterns.private}
+        reader = MarkReader(self.docs, self.all, (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml"))
+        self.marked_folders = reader.list_private_folders()
+        marks = {path: reader.find_mark(path) for path in self.all - self.patterns.private}
         self.paths = self.patterns.private | {path for path, mark in marks.items() if mark}
         """All files that the public site lacks, as far as that's known before it's built."""
         self.attachments = set[str]()
@@ -66,6 +71,21 @@ class PrivateFiles:
                 self.mistakes.update(mark.splitlines())
         self.unmarked = {path for path, mark in marks.items() if mark is None} - self.paths - set(unpublished)
         """The files that are public because nothing says otherwise."""
+        self.mistakes.update(self._describe_lookalikes())
+
+    def _describe_lookalikes(self) -> Iterator[str]:
+        """Yield a line for each folder with unmarked pages whose name is nearly that of a private one beside it."""
+        named = {*self.marked_folders, *self.patterns.list_plain_paths()}
+        private = [folder for folder in named if any(path.startswith(f"{folder}/") for path in self.paths)]
+        pages = (PurePosixPath(path) for path in self.unmarked if private and path.endswith(PAGE_SUFFIXES))
+        for folder in {folder for page in pages for folder in page.parents}:
+            for other in map(PurePosixPath, private):
+                likeness = SequenceMatcher(None, folder.name.lower(), other.name.lower()).ratio()
+                if folder != other and folder.parent == other.parent and likeness > _MISTYPED_FOLDER:
+                    yield (
+                        f"docs/{folder}/ is public, and looks like the private docs/{other}/. "
+                        "Move its pages there, or write 'private: false' in its .meta.yml"
+                    )
 
     def list_advice(self) -> Iterator[str]:
         """Yield the advice on `private_docs`, and a line if the home page is private.
@@ -101,7 +121,7 @@ class PrivateFiles:
         private.update(named, (f"{path}/index.md" for path in named))
         if not private:
             return set()
-        public = set(filterfalse(is_hidden, (*(self._files - certain), *generated)))
+        public = set(filterfalse(is_hidden, (*(self.all - certain), *generated)))
         addresses = {address for path in private for address in self._spell_links(path)}
         for folder in named:
             if not any(path.startswith(f"{folder}/") for path in public):
@@ -132,7 +152,7 @@ class PrivateFiles:
     def _find_copies(self) -> Iterator[str]:
         """Yield the translations and backups of private pages, and the symbolic links to private files."""
         real_files = {os.path.realpath(self.docs / path) for path in self.paths}
-        for path in self._files - self.paths:
+        for path in self.all - self.paths:
             page = PAGE_OR_COPY.fullmatch(path.removesuffix(".bak"))
             originals = self._list_originals(page[1]) if page else ()
             if self.paths.intersection(originals) or os.path.realpath(self.docs / path) in real_files:
@@ -152,7 +172,7 @@ class PrivateFiles:
 
     @cached_property
     def _uses(self) -> FileUses:
-        return FileUses(self._base, self.docs, self.config, self._files)
+        return FileUses(self._base, self.docs, self.config, self.all)
 
     def _add_used(self) -> None:
         """Add what private pages include, and their attachments. Note each private file that a public page includes."""
@@ -160,11 +180,11 @@ class PrivateFiles:
         sources = set(filterfalse(is_hidden, self.paths))
         if not sources:
             return
-        others = self._files.difference(self.paths, self._unpublished)
+        others = self.all.difference(self.paths, self._unpublished)
         others = set(filterfalse(_FOUND_BY_NAME.fullmatch, others))
         included = uses.list_included(sources)
         fragments = {path for path in others.intersection(included) if not self._is_whole_page(path)}
-        public = self._files.difference(self.paths, self._unpublished, fragments)
+        public = self.all.difference(self.paths, self._unpublished, fragments)
         attachments = self._find_attachments({*sources, *included}, others - fragments)
         public.difference_update(attachments)
         public.update(self._list_templates(), uses.appended)

@@ -61,6 +61,10 @@ class MarkReader:
                 mistake = f"docs/{path}: only a file named {meta_name} can mark a folder. Rename it"
                 self._by_folder.setdefault(folder, mistake)
 
+    def list_private_folders(self) -> list[str]:
+        """Return the folders below docs/ that are marked as private."""
+        return [folder for folder, mark in self._by_folder.items() if folder and mark is True]
+
     def find_mark(self, path: str) -> _Mark:
         """Return a file's own mark, or else the nearest folder's. A slip inside a private folder does no harm."""
         marks = [self._read(path)] if PAGE_OR_COPY.fullmatch(path) else []
