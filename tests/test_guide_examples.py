@@ -21,6 +21,7 @@ from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.measures import CATALOGUE, load_catalogue, measure_on_demand
 from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import read_decisions
+from tests.engines.sites import SmallSite
 
 ROOT = Path(__file__).parents[1]
 GUIDE = ROOT / "guide/docs"
@@ -141,8 +142,7 @@ def test_only_a_missed_claim_fails_the_glossarys_example(missed: list[str], code
     for name, text in {"mkdocs.yml": config, "claims.yml": claims, "docs/index.md": page}.items():
         (tmp_path / name).write_text(re.sub(r">= \d", ">= 9", text) if name in missed else text, "utf-8")
     for action in ("build", "check"):
-        command = [sys.executable, "-m", "kubefolio", action]
-        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
-        assert done.returncode == code, done.stdout + done.stderr
+        outcome = SmallSite(tmp_path).run(action)
+        assert outcome.code == code, outcome.output
     if code == 0:
         assert ("Missed" in (tmp_path / "site/index.html").read_text("utf-8")) == bool(missed)

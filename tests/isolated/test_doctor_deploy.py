@@ -2,12 +2,18 @@
 
 import re
 import sys
+from contextlib import chdir
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 
+from kubefolio.cli import main
+from kubefolio.core.files import cache_folder
 from tests.real.test_init_deploy import Computer
 from tests.scenarios.deployed_cluster import write_deployed_cluster
+
+pytestmark = pytest.mark.usefixtures("own_cache")
 
 HOST = "cv.example.org"
 WATCHED = """
@@ -21,11 +27,20 @@ runpy.run_module("kubefolio", run_name="__main__")
 @pytest.fixture
 def computer(tmp_path):
     write_deployed_cluster(tmp_path / "home.json", "https://git.example.com/ann/lab.git")
+    (tmp_path / ".cache").symlink_to(cache_folder().parent)
     return Computer(tmp_path, Path(sys.executable).with_name("kubefolio"))
 
 
+def prepare(computer, folder, *arguments):
+    """Run a command that only sets a test up. It runs in this process, because starting Python would cost the most."""
+    variables = {"HOME": str(computer.home), "XDG_DATA_HOME": None}
+    with chdir(folder):
+        result = CliRunner().invoke(main, arguments, env=variables, catch_exceptions=False)
+    assert result.exit_code == 0, result.output
+
+
 def create_site(computer, *options):
-    computer.run(computer.home, "kubefolio", "init", "--name", "Ann", "--from", "home.json", *options)
+    prepare(computer, computer.home, "init", "--name", "Ann", "--from", "home.json", *options)
     return computer.home / "portfolio"
 
 
@@ -66,7 +81,7 @@ def test_a_mistake_that_no_command_corrects_ends_with_doctor_again(computer, fil
 
 def test_the_steps_lead_to_the_address_which_is_looked_up_last(computer):
     site = create_site(computer, "--deploy", "pages")
-    computer.run(site, "kubefolio", "snapshot", "--from", "../home.json")
+    prepare(computer, site, "snapshot", "--from", "../home.json")
     computer.push(site)
     _, steps = examine(computer, site)
     assert steps == ["kubefolio init --deploy pages --address HOST"]
@@ -84,7 +99,7 @@ def test_the_steps_lead_to_the_address_which_is_looked_up_last(computer):
 @pytest.mark.parametrize(("file", "text"), [("snapshot.json", '{"x'), ("docs/more.md", "[x](missing.md)")])
 def test_a_site_for_pages_that_would_not_build_in_ci_is_not_looked_up(computer, file, text):
     site = create_site(computer, "--deploy", "pages", "--address", HOST)
-    computer.run(site, "kubefolio", "snapshot", "--from", "../home.json")
+    prepare(computer, site, "snapshot", "--from", "../home.json")
     (site / file).write_text(text)
     computer.push(site)
     said, steps = examine(computer, site)
@@ -94,11 +109,11 @@ def test_a_site_for_pages_that_would_not_build_in_ci_is_not_looked_up(computer, 
 
 def test_the_steps_push_from_no_branch_and_leave_a_built_site_out(computer):
     site = create_site(computer, "--deploy", "none", "--address", HOST)
-    computer.run(site, "kubefolio", "snapshot", "--from", "../home.json")
+    prepare(computer, site, "snapshot", "--from", "../home.json")
     (site / ".gitignore").unlink()
     computer.push(site)
     computer.run(site, "sh", "-ec", "git switch --detach; mkdir site; touch site/index.html")
-    computer.run(site, "kubefolio", "init", "--deploy", "pages")
+    prepare(computer, site, "init", "--deploy", "pages")
     _, steps = examine(computer, site)
     computer.run(site, "sh", "-ec", "\n".join(steps))
     pushed = computer.run(site, "git", "ls-tree", "--name-only", "origin/my-site").split()
@@ -136,7 +151,7 @@ def test_doctor_tries_the_edition_that_the_pod_will_build(computer):
 
 def test_doctor_checks_both_releases_and_asks_for_a_private_repository(computer):
     site = create_site(computer, "--deploy", "argocd", "--address", HOST)
-    computer.run(site, "kubefolio", "init", "--deploy", "argocd", "--private")
+    prepare(computer, site, "init", "--deploy", "argocd", "--private")
     said, steps = examine(computer, site)
     assert "the public site builds" in said
     assert "the private site builds" in said
@@ -146,7 +161,7 @@ def test_doctor_checks_both_releases_and_asks_for_a_private_repository(computer)
 
 def test_a_pipeline_for_pages_that_would_publish_the_private_site_fails(computer):
     site = create_site(computer, "--deploy", "pages", "--address", HOST)
-    computer.run(site, "kubefolio", "snapshot", "--from", "../home.json")
+    prepare(computer, site, "snapshot", "--from", "../home.json")
     replace_in(site / "mkdocs.yml", "- kubefolio:\n", "- kubefolio:\n      edition: private\n")
     assert "the public site builds" in examine(computer, site)[0]
     replace_in(site / ".github/workflows/site.yml", "KUBEFOLIO_EDITION: public", "")
