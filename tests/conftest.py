@@ -26,8 +26,8 @@ GROUPS = (
     ("stage", "apiserver", "bare_apiserver"),
 )
 """Fixtures of the session that take long to make, those with the longest tests first."""
-LONG_FOLDERS = ("month", "manual")
-"""Each keeps one worker busy for minutes. Started late, it would run on while the others have nothing to do."""
+LONG_FOLDERS = ("month", "manual", "stacks", "gitops", "tests")
+"""They have long files. Started late, one would run on while the other workers have nothing to do."""
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -62,10 +62,9 @@ def pytest_runtest_logfinish() -> None:
     gc.collect(1)
 
 
-@pytest.hookimpl(specname="pytest_runtest_setup")
-def pytest_runtest_setup_nightly(item: pytest.Item) -> None:
-    """Free all garbage before a nightly test: the sites of such long tests reach the oldest generation."""
-    if item.get_closest_marker("nightly"):
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    """Free all garbage after a long nightly test or fixture, whose sites reach the oldest generation."""
+    if "nightly" in report.keywords and report.duration > 1:
         gc.collect()
 
 

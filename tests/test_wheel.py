@@ -74,8 +74,8 @@ def test_try_shows_the_demo(program):
     assert "Talos" in preview(program, "try")
 
 
-@pytest.mark.slow
 def test_a_new_site_is_complete_and_can_be_served_and_built(program):
+    """It isn't marked as slow, because that stage would install the wheel again for it."""
     run(program, "init", "new", "--name", "Ann")
     assert [name for name in build_starter(Answers("Ann")) if not Path("new", name).is_file()] == []
     assert "Talos" in preview(program, "serve", "-C", "new")
