@@ -19,6 +19,7 @@ pytestmark = pytest.mark.slow
 
 WATCHER = Path(__file__).with_name("watch_git.py")
 CLUSTER = "../../cluster.json"
+OLDEST, *BETWEEN, NEWEST = RELEASES
 TO_COMMIT = {"snapshot.json", "public-snapshot.json", "history.jsonl", "public.yml", "README.md"}
 
 
@@ -65,7 +66,9 @@ def write_own_site(folder, engine="mkdocs", **options):
     return site
 
 
-@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize(
+    "release", [OLDEST, NEWEST, *(pytest.param(release, marks=pytest.mark.nightly) for release in BETWEEN)]
+)
 def test_a_released_site_needs_no_edit(release, tmp_path, watch):
     folder = copy_site(release, tmp_path)
     commit(folder)

@@ -110,7 +110,7 @@ def draw_application(chance):
     return objects
 
 
-@pytest.mark.parametrize("rounds", [4, pytest.param(40, marks=pytest.mark.nightly)])
+@pytest.mark.parametrize("rounds", [1, pytest.param(40, marks=pytest.mark.nightly)])
 @pytest.mark.slow
 def test_in_random_clusters(rounds, chance):
     changes = []

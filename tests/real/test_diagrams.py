@@ -95,12 +95,15 @@ def test_awkward_names_stay_text(browser):
 
 
 @pytest.mark.comparison
-def test_public_repositories_are_drawn_from_git_alone(browser):
+@pytest.mark.parametrize(
+    ("pattern", "least"), [("*+home*", 15), pytest.param("*", 18, marks=pytest.mark.nightly)], ids=["homelabs", "all"]
+)
+def test_public_repositories_are_drawn_from_git_alone(pattern, least, browser):
     diagrams = []
-    for folder in sorted((CASES / "gitops").iterdir()):
+    for folder in sorted((CASES / "gitops").glob(pattern)):
         world = World(read(folder))
         if not isinstance(world.applications, Missing):  # one has none without its cluster
             diagrams += [draw_diagram(world), draw_diagram(world, names=world.by_name), draw_diagram(world, "stack")]
-    assert len(diagrams) >= 18
+    assert len(diagrams) >= least
     assert max(len(diagram.boxes) for diagram in diagrams if not diagram.is_stack) <= 15
     check_labels(diagrams, browser)

@@ -373,8 +373,8 @@ def write_edited_site(folder, name, *, look):
     ("name", "look", "seed"),
     [
         ("owner", True, 1),
-        ("owner", True, 2),
-        ("handbook", False, 3),
+        pytest.param("owner", True, 2, marks=pytest.mark.nightly),
+        pytest.param("handbook", False, 3, marks=pytest.mark.nightly),
         pytest.param("handbook", True, 4, marks=pytest.mark.nightly),
         pytest.param("reference", False, 5, marks=pytest.mark.nightly),
         pytest.param("journal", True, 6, marks=pytest.mark.nightly),
@@ -404,7 +404,10 @@ def test_after_any_changes_the_preview_equals_a_fresh_one(tmp_path, monkeypatch,
             assert edited[path][start : start + 2000] == fresh[path][start : start + 2000], path
 
 
-@pytest.mark.parametrize("command", ["mkdocs serve", "kubefolio serve", "kubefolio serve --engine=properdocs"])
+@pytest.mark.parametrize(
+    "command",
+    ["mkdocs serve", "kubefolio serve", pytest.param("kubefolio serve --engine=properdocs", marks=pytest.mark.nightly)],
+)
 def test_a_browser_shows_a_saved_sentence_in_the_demo_before_the_build(tmp_path, browser, command):
     for name in ("docs", "hooks"):
         shutil.copytree(ROOT / name, tmp_path / name)

@@ -67,7 +67,15 @@ def assert_alike(kind, twins, folder, engine="mkdocs"):
 
 
 @pytest.mark.parametrize(
-    ("kind", "seed"), [("hidden", 1), ("hidden later", 0), ("hidden later", 2), ("audit", 0), ("order", 1), ("text", 3)]
+    ("kind", "seed"),
+    [
+        ("hidden", 1),
+        ("hidden later", 0),
+        pytest.param("hidden later", 2, marks=pytest.mark.nightly),
+        ("audit", 0),
+        ("order", 1),
+        ("text", 3),
+    ],
 )
 def test_twins_that_differ_in_many_private_things_publish_the_same(kind, seed, tmp_path):
     assert_alike(kind, differ_in_many(KINDS[kind], invent_lab(seed), seed), tmp_path)

@@ -9,17 +9,22 @@ from tests.real.conftest import skip_or_fail_without_server
 from tests.real.stacks import charts, rules
 from tests.real.stacks.pages import OUTSIDE_PODS, Site, read_site
 from tests.real.stacks.site import Case, publish
-from tests.real.stacks.stores import PROMETHEUS, STORES, VICTORIA_METRICS
+from tests.real.stacks.stores import PROMETHEUS, STORES, THANOS, VICTORIA_METRICS
 from tests.real.stacks.story import CLUSTER, CLUSTER_WITH_CACHED_FILES
 from tests.real.stacks.truth import Truth, find_truths
 
 STACKS = (charts.KUBE_PROMETHEUS_STACK, charts.PROMETHEUS_CHART, charts.VICTORIA_METRICS_STACK, charts.GRAFANA_CHART)
 CASES = (
-    *(Case(CLUSTER, stack, store) for stack in STACKS for store in STORES),
+    Case(CLUSTER, charts.KUBE_PROMETHEUS_STACK, PROMETHEUS),
+    Case(CLUSTER, charts.PROMETHEUS_CHART, PROMETHEUS),
+    Case(CLUSTER, charts.VICTORIA_METRICS_STACK, VICTORIA_METRICS),
+    Case(CLUSTER, charts.GRAFANA_CHART, THANOS),
     Case(CLUSTER, charts.DOUBLED_STACK, PROMETHEUS),
     Case(CLUSTER_WITH_CACHED_FILES, charts.GRAFANA_WITH_ALLOY, VICTORIA_METRICS),
     Case(CLUSTER, charts.GRAFANA_WITHOUT_HOSTS, PROMETHEUS),
 )
+"""They have each stack and each store. The other pairs are tried at night."""
+PAIRS = tuple(Case(CLUSTER, stack, store) for stack in STACKS for store in STORES)
 NUMBERS = sorted(find_truths(CLUSTER, 0))
 
 
@@ -32,9 +37,13 @@ class Result(NamedTuple):
     truths: dict[str, Truth]
 
 
+def mark_case(case, *marks):
+    return pytest.param(case, id=case.name, marks=[pytest.mark.xdist_group(case.name), *marks])
+
+
 @pytest.fixture(
     scope="module",
-    params=[pytest.param(case, id=case.name, marks=pytest.mark.xdist_group(case.name)) for case in CASES],
+    params=[*map(mark_case, CASES), *(mark_case(case, pytest.mark.nightly) for case in PAIRS if case not in CASES)],
 )
 def result(request, tmp_path_factory):
     case = request.param
