@@ -41,16 +41,17 @@ def test_no_strict_is_not_offered_where_it_would_not_help(site, mistake):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
-def test_helms_braces_in_a_new_site_get_advice_that_works(engine, tmp_path):
+def test_helms_braces_in_prose_get_advice_that_works(engine, tmp_path):
     site = SmallSite(tmp_path, engine)
     write_starter(build_starter(Answers("Ann")), tmp_path)
     write_small_example(tmp_path)
     block = "```yaml\nimage: {{ .Values.image }}\n```\n"
-    site.write("docs/chart.md", f"# Chart\n\n{block}")
+    prose = "It reads {{ .Values.tag }}.\n"
+    site.write("docs/chart.md", f"# Chart\n\n{block}\n{prose}")
     build = ("build", "--engine", engine, "--from", SMALL["snapshot"], "--private")
     (cause,) = list_marked(site.run(*build).output)
-    assert cause.startswith("  ✗ docs/chart.md:4: unexpected '.'")
+    assert cause.startswith("  ✗ docs/chart.md:7: unexpected '.'")
     assert cause.endswith("put it between {% raw %} and {% endraw %}")
-    site.write("docs/chart.md", f"# Chart\n\n{{% raw %}}\n{block}{{% endraw %}}\n")
+    site.write("docs/chart.md", f"# Chart\n\n{block}\n{{% raw %}}\n{prose}{{% endraw %}}\n")
     site.succeed(*build)
     assert ".Values.image" in site.read("site/chart/index.html")

@@ -70,8 +70,8 @@ def preview(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
     ("mistake", "message"),
     [
         ("[a node](claim:nodse)", r"✗ docs/rack\.md: unknown claim 'nodse'"),
-        ("```yaml\nimage: {{ .Values.image }}\n```", r"✗ docs/rack\.md:4: unexpected '\.'.*\{% raw %\}"),
-        ("```yaml\ntoken: ${{ secrets.TOKEN }}\n```", r"✗ docs/rack\.md:4: 'secrets' is undefined.*\{% raw %\}"),
+        ("`{{ .Values.tag }}`\nimage: {{ .Values.image }}", r"✗ docs/rack\.md:4: unexpected '\.'.*\{% raw %\}"),
+        ("`${{ secrets.A }}`\ntoken: ${{ secrets.TOKEN }}", r"✗ docs/rack\.md:4: 'secrets' is undefined"),
         ("[The attic](attic.md)", r"! .*rack\.md.*attic\.md"),
     ],
 )
@@ -80,6 +80,11 @@ def test_a_mistake_is_named_and_the_corrected_page_is_shown(preview: Preview, mi
     until(lambda: preview.has_said(message))
     preview.write("docs/rack.md", f"# Rack\n\nCorrected {len(mistake)}.\n")
     until(lambda: preview.shows("rack/", f"Corrected {len(mistake)}."))
+
+
+def test_pasted_code_is_shown_as_typed(preview: Preview) -> None:
+    preview.write("docs/rack.md", "# Rack\n\n`{{ .Values.image }} of {{ config.site_name }}`\n")
+    until(lambda: preview.shows("rack/", "<code>{{ .Values.image }} of Ann</code>"))
 
 
 def test_a_page_that_is_deleted_is_gone(preview: Preview) -> None:

@@ -18,6 +18,7 @@ from kubefolio.pipeline.inputs import WatchedFiles, list_macro_files
 from kubefolio.pipeline.own_pages.menus import prune_menu
 from kubefolio.rendering.macros.anchors import Anchors
 from kubefolio.rendering.macros.jinja_extension import FactsExtension
+from kubefolio.rendering.macros.pasted_code import PastedCode
 
 _MACROS = "zensical.extensions.macros"
 _PACKAGES = ("pymdownx", "pymdownx.blocks", "zensical", "zensical.extensions")
@@ -81,7 +82,8 @@ def _prepare_macros(options: Mapping[str, Any], project: Project, folder: Path) 
     for path in list_macro_files(options):
         _copy(project.folder / path, folder / path, folder)
     modules = [*options.get("modules", ()), callbacks.__name__]
-    extensions = [*options.get("j2_extensions", ()), FactsExtension.identifier, Anchors.identifier]
+    ours = (FactsExtension.identifier, Anchors.identifier, PastedCode.identifier)
+    extensions = [*options.get("j2_extensions", ()), *ours]
     return {"modules": modules, "j2_extensions": extensions, "include_dir": INCLUDES, "on_error_fail": False}
 
 

@@ -227,7 +227,7 @@ class MeasureInProse:
 
     def __init__(self, taken: Measurement, html: Markup) -> None:
         """Keep both forms."""
-        self.text = str(printable(taken.text))
+        self.text = mask(taken.text)
         self._html = html
 
     def __str__(self) -> str:

@@ -1,0 +1,257 @@
+"""Show other programs' templates in code blocks and inline code as they were typed.
+
+**In code, a tag is a macro if it uses something that the page has:** a variable, a macro or a file to include.
+A statement is judged as one with its `else` and its end. Our own names always count, so that a mistake near them is
+reported. The built-in names, which other programs have too, only count with a field that they have: `config.site_name`
+does, while `config.x` and `namespace` don't.
+
+Some tags work without anything of the page, and may hide private text: a comment, `{{ "{{" }}` or a condition on an
+unknown name. They run, unless another tag shows that their block was pasted. `raw` and `{% if false %}` always run.
+"""
+
+from __future__ import annotations
+
+import html
+import re
+from bisect import bisect
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from difflib import get_close_matches
+from typing import Literal, NamedTuple
+
+from jinja2 import Environment, Template, TemplateError, Undefined, meta, nodes, pass_context
+from jinja2.defaults import DEFAULT_NAMESPACE
+from jinja2.ext import Extension
+from jinja2.idtracking import symbols_for_node
+from jinja2.runtime import Context
+
+from kubefolio.core.page_text import blank_code, list_code_ends
+from kubefolio.rendering.components.masking import hide_tags, mask
+
+_OUR_MACROS = ("claim", "measure", "portfolio")
+_BUILT_IN = {"config", "context", "environment", "files", "filters", "git", "macros", "navigation", "now", "page"}
+_BUILT_IN |= {"plugin", *DEFAULT_NAMESPACE}
+_USE = re.compile(r"""(?<![\w.$])(?P<name>\w+)(?:(?P<call>\()|(?:\.|\[["']?)(?P<field>\w+))|"[^"]*"|'[^']*'""")
+"""A name that's called or has a field. Strings are matched to skip them."""
+_OUR_LINK = re.compile(r'<a (?:class="kf-fact"|href="claim:).*?</a>')
+_JUDGED = "<judged>"
+"""The name of a template whose code needs no second look."""
+
+_Kind = Literal["macro", "neutral", "statement", "unknown", "failing"]
+"""`failing` stops Jinja, and `unknown` only has unknown names. `statement` and `neutral` need nothing of the page."""
+_TYPED_BESIDE: dict[_Kind, set[_Kind]] = {
+    "macro": set(),
+    "neutral": {"failing"},
+    "statement": {"failing", "unknown"},
+    "unknown": {"unknown"},
+    "failing": {"failing"},
+}
+"""For each kind of tag, the kinds that show it as typed if its block has one."""
+
+
+class _Tag(NamedTuple):
+    text: str
+    start: int
+    code_end: int
+    """Where its block or span ends; 0 outside of code."""
+
+
+def uses_our_names(tag: str) -> bool:
+    """Return whether a tag reads our facts or calls one of our macros, even a misspelt one."""
+    return any(
+        get_close_matches(use["name"], _OUR_MACROS, cutoff=0.8) if use["call"] else use["name"] == "facts"
+        for use in _USE.finditer(tag)
+    )
+
+
+def _list_targets(tree: nodes.Template) -> set[str]:
+    """Return the names that a statement assigns for its body."""
+    targets = {name.name for name in tree.find_all(nodes.Name) if name.ctx != "load"}
+    return (
+        targets | {"loop", "caller", "varargs", "kwargs"} if any(tree.find_all((nodes.For, nodes.Macro))) else targets
+    )
+
+
+def _hide_links(printed: str) -> str:
+    """Return what a macro printed, with our links in a form that code shows as plain text."""
+
+    def hide(link: re.Match[str]) -> str:
+        return hide_tags(re.sub("(?<=>)[^<]+", lambda words: mask(html.unescape(words[0])), link[0]))
+
+    return _OUR_LINK.sub(hide, printed)
+
+
+class PastedCode(Extension):
+    """The extension for the environment of a macros plugin."""
+
+    priority = 50  # before `Anchors`
+
+    def __init__(self, environment: Environment) -> None:
+        super().__init__(environment)
+        environment.filters.update(kubefolio_compile=self._compile, kubefolio_hide_links=_hide_links)
+        starts = (environment.variable_start_string, environment.block_start_string, environment.comment_start_string)
+        self._start = re.compile("|".join(map(re.escape, sorted(starts, key=len, reverse=True))))
+
+    def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
+        """Return a page with tags in its code as one that's compiled later, when its variables are known."""
+        if name == _JUDGED or not self._start.search(source) or not any(tag.code_end for tag in self._scan(source)):
+            return source
+        return self._state(f" extends '{source.encode().hex()}' | kubefolio_compile({filename or '<template>'!r}) ")
+
+    @pass_context
+    def _compile(self, context: Context, encoded: str, filename: str) -> Template:
+        """Return the template of a page in which the start of each pasted tag is text. Its lines don't move."""
+        env = self.environment
+        source = bytes.fromhex(encoded).decode().replace("\r\n", "\n")
+        tags = list(self._scan(source))
+        groups = self._group(tags)
+        kinds = defaultdict[int, set[_Kind]](set)
+        self._find_typed(groups, context.get_all(), kinds)  # the evidence may come after the tag that needs it
+        typed = self._find_typed(groups, context.get_all(), kinds)
+        typed.update(tag for tag in tags if tag.code_end and tag.text == env.comment_start_string)
+        for tag in reversed(tags):
+            new = self._start.sub(self._quote, tag.text) if tag in typed else self._print_plainly(tag)
+            source = source[: tag.start] + new + source[tag.start + len(tag.text) :]
+        return env.template_class.from_code(env, env.compile(source, _JUDGED, filename), env.make_globals(None))
+
+    def _print_plainly(self, tag: _Tag) -> str:
+        """Return a macro that prints no link of ours into code, and still strips the same spaces."""
+        tree = tag.code_end and self._parse([tag])
+        if not (tree and any(tree.find_all((nodes.Output, nodes.Include)))):
+            return tag.text
+        before = "-" if re.match(rf"(?:{self._start.pattern})-", tag.text) else ""
+        ends = (f"-{self.environment.variable_end_string}", f"-{self.environment.block_end_string}")
+        after = "-" if tag.text.endswith(ends) else ""
+        return self._state(f"{before} filter kubefolio_hide_links ") + tag.text + self._state(f" endfilter {after}")
+
+    def _state(self, statement: str) -> str:
+        return f"{self.environment.block_start_string}{statement}{self.environment.block_end_string}"
+
+    def _quote(self, start: re.Match[str]) -> str:
+        escaped = "".join(f"\\U{ord(character):08x}" for character in start[0])  # so that `Anchors` passes it by
+        return f"{self.environment.variable_start_string} '{escaped}' {self.environment.variable_end_string}"
+
+    def _scan(self, source: str) -> Iterator[_Tag]:
+        """Yield the tags of a page, without `raw` and what it holds."""
+        env = self.environment
+        block, block_end = map(re.escape, (env.block_start_string, env.block_end_string))
+        note, note_end = map(re.escape, (env.comment_start_string, env.comment_end_string))
+        raw = re.compile(rf"(?s){block}[-+]?\s*raw\s*-?{block_end}.*?{block}[-+]?\s*endraw\s*[-+]?{block_end}")
+        # Neither an anchor nor the shell's `${#list[@]}` begins a comment.
+        comment = re.compile(rf"(?s)(?:{note}[-\s].*?|(?<!\$){note}(?:(?!(?<!\$){note}).)*?){note_end}")
+        page = source.replace("<!--", "<!- ")  # code that's commented out is still code
+        prose = blank_code(page, keeps_comments=True)
+        ends = list_code_ends(page)
+        position = 0
+        while opening := self._start.search(source, position):
+            start = opening.start()
+            code_end = ends[bisect(ends, start)] if prose[start] == " " else 0
+            whole = raw.match(source, start) or comment.match(source, start)
+            text = whole[0] if whole else self._read_tag(source[start : code_end or None], opening[0])
+            position = start + len(text)
+            if not raw.match(text):
+                yield _Tag(text, start, code_end if position <= code_end else 0)
+
+    def _read_tag(self, source: str, opening: str) -> str:
+        """Return the expression or statement that a text begins with; only its opening if it has no end."""
+        if opening == self.environment.comment_start_string:
+            return opening
+        length = 0
+        with suppress(TemplateError):
+            for _, token, value in self.environment.lex(source):
+                length += len(value)
+                if token.endswith("_end"):
+                    return source[:length].rstrip()
+        is_statement = opening == self.environment.block_start_string
+        end = self.environment.block_end_string if is_statement else self.environment.variable_end_string
+        return source[: source.index(end) + len(end)] if end in source else opening
+
+    def _parse(self, tags: list[_Tag]) -> nodes.Template | None:
+        env = self.environment
+        comment = f"{env.comment_start_string} {env.comment_end_string}"  # Jinja overlooks an open `raw` at the end
+        with suppress(TemplateError):
+            return env.parse("".join(tag.text for tag in tags) + comment, _JUDGED)
+        return None
+
+    def _group(self, tags: list[_Tag]) -> list[list[_Tag]]:
+        """Return the tags with each statement's parts together. Only in a well-formed page may they leave a block."""
+        statement = re.compile(rf"{re.escape(self.environment.block_start_string)}[-+]?\s*(\w+)")
+        keywords = {tag: found[1] for tag in tags if (found := statement.match(tag.text))}
+        is_well_formed = self._parse(list(keywords))
+        stacks = defaultdict[int, list[list[_Tag]]](list)
+        groups = []
+        for tag in tags:
+            stack = stacks[0 if is_well_formed else tag.code_end]
+            keyword = keywords.get(tag, "")
+            if stack and keyword.startswith(("end", "elif", "else")):
+                group = stack.pop() if keyword.startswith("end") else stack[-1]
+                group.append(tag)
+            else:
+                groups.append([tag])
+                if keyword and not self._parse([tag]):
+                    stack.append(groups[-1])
+        return groups
+
+    def _find_typed(
+        self, groups: list[list[_Tag]], variables: Mapping[str, object], kinds: defaultdict[int, set[_Kind]]
+    ) -> set[_Tag]:
+        """Return the tags that are no macros, and add to `kinds` what each block has."""
+        typed = set[_Tag]()
+        assigned: list[tuple[str, float, bool]] = []  # a name, the end of its scope, and whether a macro assigns it
+        for group in groups:
+            first = group[0]
+            tree = self._parse(group)
+            local = {name: runs for name, end, runs in assigned if first.start < end}
+            text = "".join(tag.text for tag in group)
+            is_macro = uses_our_names(text) or not all(tag.code_end for tag in group)
+            kind = "macro" if is_macro else self._judge(tree, text, variables, local)
+            kinds[first.code_end].add(kind)
+            runs = kinds[first.code_end].isdisjoint(_TYPED_BESIDE[kind])
+            if not runs:
+                typed.update(group)
+            if tree:
+                assigned += [(name, group[-1].start, runs) for name in _list_targets(tree)]
+                end = float("inf") if runs else first.code_end
+                assigned += [(name, end, runs) for name in symbols_for_node(tree).stores]
+        return typed
+
+    def _judge(
+        self, tree: nodes.Template | None, text: str, variables: Mapping[str, object], local: Mapping[str, bool]
+    ) -> _Kind:
+        """Return the kind of a tag in code. `local` says for each name that the page assigns whether a macro does."""
+        env = self.environment
+        if not tree:
+            return "failing"
+        names = {name.name for name in tree.find_all(nodes.Name) if name.ctx == "load"}
+        names |= {name.name for name in tree.find_all(nodes.NSRef)}
+        if any(map(local.get, names)) or any(tree.find_all((nodes.Break, nodes.Continue))):
+            return "macro"
+        for file in filter(None, meta.find_referenced_templates(tree)):
+            with suppress(TemplateError):
+                if env.loader and env.loader.get_source(env, file):
+                    return "macro"
+        has = {name not in local and self._has(name, text, variables) for name in names - _list_targets(tree)}
+        is_condition = bool(tree.find(nodes.If))
+        try:
+            template = env.from_string(tree)
+            if False in has or True not in has:
+                template.render(variables)
+        except Exception:  # noqa: BLE001  # of any filter or function
+            return "failing"
+        if True in has or (is_condition and not names):
+            return "macro"
+        if False in has and not is_condition:
+            return "unknown"
+        return "statement" if text.startswith(env.block_start_string) else "neutral"
+
+    def _has(self, name: str, text: str, variables: Mapping[str, object]) -> bool | None:
+        """Return whether the page has a name in the way that a tag uses it; None if it calls a built-in function."""
+        value = variables.get(name)
+        is_owners = value and isinstance(value, str | list)
+        if is_owners or not (name in _BUILT_IN or callable(value)):
+            return name in variables
+        use = next((use for use in _USE.finditer(text) if use["name"] == name), None)
+        if use and use["call"]:
+            return None if name in _BUILT_IN else True
+        return bool(use and not isinstance(self.environment.getattr(value, use["field"]), Undefined))
