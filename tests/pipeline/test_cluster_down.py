@@ -1,18 +1,21 @@
 """While the cluster is down, a preview shows its last data, and a stopped build names the private site it leaves."""
 
 import json
+import os
 import stat
 import subprocess
 import sys
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from kubefolio.config.load import load_settings
 from kubefolio.core.files import cache_folder
 from kubefolio.facts.merge import seen
+from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.read import read_site
+from kubefolio.pipeline.reading.last_data import find_last_data
 from tests.engines.sites import ENGINES, SmallSite
 from tests.pipeline.test_bad_days import describe_deployment
 from tests.real.servers.faults import Answer, Faults
@@ -23,6 +26,12 @@ from tests.real.servers.preview import serve
 pytestmark = pytest.mark.usefixtures("own_cache")
 
 LEFTOVER = "still holds a private site"
+
+
+@pytest.fixture(autouse=True)
+def _on_the_owners_computer(monkeypatch):
+    for name in ("CI", "TF_BUILD", "BUILD_NUMBER"):
+        monkeypatch.delenv(name, raising=False)
 
 
 class _Api:
@@ -95,6 +104,91 @@ def test_neither_another_cluster_nor_a_build_gets_the_data(read, home, edge):
     assert read(3, sources=edge.sources) == {}
     assert read(3, sources=home.sources, is_serving=False) == {}
     assert read(3, sources=home.sources) == {"zebrabank": 2}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "command", ["build", "build --private", "build --no-strict", "build --markdown pages", "check", "snapshot", "diff"]
+)
+def test_each_command_that_reads_the_cluster_writes_the_same_copy(tmp_path, read, home, command):
+    read(2, sources=home.sources)
+    site = SmallSite(tmp_path)
+    site.configure(sources=home.sources)
+    if command == "diff":
+        site.succeed("snapshot")
+    home.name = "okapi"
+    site.succeed(*command.split())
+    home.refused = "/"
+    assert set(read(3, sources=home.sources)) == {"okapi"}
+    (file,) = cache_folder().glob("last/*/*.json")
+    assert [stat.S_IMODE(path.stat().st_mode) for path in (file, file.parent)] == [0o600, 0o700]
+
+
+def test_a_snapshot_of_one_cluster_is_the_last_data_of_a_site_with_several(tmp_path, read, home, edge):
+    clusters = {"home": {"sources": home.sources}, "edge": {"sources": edge.sources}}
+    SmallSite(tmp_path).configure(clusters=clusters)
+    SmallSite(tmp_path).succeed("snapshot", "--from", "home")
+    home.refused = "/"
+    assert set(read(3, clusters=clusters)) == {"zebrabank", "okapi"}
+
+
+@pytest.mark.parametrize("refused", ["/", "deployments"])
+def test_a_build_that_fails_to_read_leaves_the_good_data(read, home, refused):
+    read(2, sources=home.sources, is_serving=False)
+    home.refused = refused
+    assert read(3, sources=home.sources, is_serving=False) == {}
+    home.refused = "/"
+    assert read(4, sources=home.sources) == {"zebrabank": 2}
+
+
+def test_a_build_in_ci_keeps_nothing(read, home, monkeypatch):
+    monkeypatch.setenv("CI", "true")
+    assert read(2, sources=home.sources, is_serving=False) == {"zebrabank": 2}
+    assert not list(cache_folder().glob("last/*/*.json"))
+
+
+def test_what_a_build_of_1_6_0_left_joins_the_copy(tmp_path, read, home):
+    read(2, sources=home.sources)
+    (file,) = cache_folder().glob("last/*/*.json")
+    older = file.read_bytes()
+    read(3, sources=home.sources)
+    find_last_data(tmp_path / "site").mkdir()
+    file.rename(find_last_data(tmp_path / "site") / "cluster.json")
+    file.write_bytes(older)
+    os.utime(file, (0, 0))
+    home.refused = "/"
+    assert read(4, sources=home.sources) == {"zebrabank": 3}
+    assert list(cache_folder().glob("last/*/*.json")) == [file]
+    assert read_snapshot(file).deployments.origin.observed_at.day == 3
+
+
+@pytest.mark.slow
+def test_only_a_build_that_is_not_strict_has_the_last_data_and_a_public_one_redacts_it(tmp_path, read, home):
+    site = SmallSite(tmp_path)
+    read(2, sources=home.sources)
+    site.configure(sources=home.sources, only=["applications", "data"])
+    site.write("public.yml", "names: {publish: [zebrabank]}\n")
+    home.refused = "/"
+    site.refuse("build")
+    assert "snapshot: kubefolio snapshot" not in site.succeed("build", "--no-strict")
+    assert "zebrabank" in site.read("site/applications/index.html")
+    site.write("public.yml", "")
+    site.succeed("build", "--no-strict")
+    assert "showing data from" in site.read("site/applications/index.html")
+    assert "zebrabank" not in site.read("site/applications/index.html")
+
+
+@pytest.mark.slow
+def test_a_preview_without_its_sources_gives_one_warning_with_the_age(tmp_path):
+    site = SmallSite(tmp_path / "notes")
+    for api in run_api("zebrabank", tmp_path):
+        site.configure(sources=api.sources, only=["applications", "data"], old_facts="fail")
+        file = site.folder / "mkdocs.yml"
+        read_site(load_settings(file), datetime.now(UTC) - timedelta(days=3), config_file=file)
+    with serve(site.folder, "kubefolio", "serve") as preview:
+        preview.wait_for("This data is 3 days old", "applications/")
+        preview.wait_for_message("kubernetes: reading failed, so the preview shows data from 3 days ago.")
+        assert preview.log.read_text().count("!") == 1
 
 
 def test_a_kind_that_the_role_has_lost_is_not_shown(read, home):

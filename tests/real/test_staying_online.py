@@ -9,10 +9,11 @@ from hashlib import sha256
 
 import pytest
 
+from kubefolio.config.load import load_settings
 from kubefolio.facts.factset import cluster_of
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.pipeline.publish.record import read_record
-from kubefolio.pipeline.reading.last_data import find_last_data
+from kubefolio.pipeline.reading.last_data import find_preview_data
 from tests.engines.sites import ENGINES, SmallSite
 from tests.real.conftest import PODS
 from tests.real.servers import faults
@@ -153,7 +154,8 @@ def test_a_failed_source_is_published_as_its_last_data_with_their_date(site, pro
         assert read_record(site.folder / "site").sources_failed == 1
     assert site.read("history.jsonl") == history
 
-    shutil.rmtree(find_last_data(site.folder / "site"))
+    config_file = site.folder / "mkdocs.yml"
+    shutil.rmtree(find_preview_data(config_file, load_settings(config_file).sources))
     assert "The site has data that can't be read now" in site.refuse("build", "--no-strict", code=3)
 
     proxy.faults.clear()

@@ -187,10 +187,11 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
         stays_online=not is_strict,
         accepts_loss=accepts_loss,
         readable_before=before.readable,
-        last_data=None if is_strict else find_last_data(into or Path(name)),
+        last_data=find_last_data(into) if into and not is_strict else None,
         served=into / "current/site" if into and before.is_public else None,
         nginx_allows=_read_chart_policy() if into else None,
         is_first_page=into is not None and not is_strict and not (into / "current").exists(),
+        site_dir=site_dir,
     )
     if into:
         copy_committed_history(settings, CONFIG)

@@ -29,15 +29,17 @@ from kubefolio.facts.past.history import History, State, drop_unseen, find_count
 from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
 from kubefolio.integrations import KINDS
+from kubefolio.measures import load_catalogue
 from kubefolio.measures.base import format_value
 from kubefolio.model.access import Access, find_access, is_opened
 from kubefolio.model.applications import Application, applications, list_copies
 from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.dependencies import Dependencies, find_dependencies
 from kubefolio.model.zones import has_only_git, state_exposure
-from kubefolio.pipeline.callbacks import ignore
+from kubefolio.pipeline.callbacks import Warn, ignore
 from kubefolio.pipeline.edition import make_redactor, write_aliases
 from kubefolio.pipeline.read import choose_name_filter, collect, read_example
+from kubefolio.pipeline.reading.last_data import keep_last_data
 from kubefolio.pipeline.recording.history import read_example_history, skim_history
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.pipeline.stated.stated_applications import state_applications
@@ -244,7 +246,7 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
         raise SnapshotError(f"No snapshot from {name}. {hint or 'Save one: kubefolio snapshot'}")
     if not name and place and (settings.sources.is_live or settings.is_example):
         told = list[str]()
-        facts = read_example() if settings.is_example else collect(settings, datetime.now(UTC), warn=told.append)
+        facts = read_example() if settings.is_example else _read_live(settings, told.append)
         refuse_unread(facts, "there's nothing to compare", told, DEPLOYED)
         return facts
     kept = (
@@ -253,6 +255,12 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
         if candidate and Path(candidate).exists()
     )
     return read_snapshot(Path(name or next(kept, PUBLIC_FILE)))
+
+
+def _read_live(settings: Settings, warn: Warn) -> FactSet:
+    catalogue = load_catalogue(settings.measures, settings.standard)  # the last data must have the site's own queries
+    facts = collect(settings, datetime.now(UTC), catalogue=catalogue, warn=warn)
+    return keep_last_data(facts, settings, CONFIG)
 
 
 def _read_commit(settings: Settings, commit: str | None) -> FactSet:

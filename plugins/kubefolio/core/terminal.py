@@ -15,10 +15,14 @@ _CI_COMMAND = re.compile(r"^[^\S\n]*:(?=:[A-Za-z])|##(?=\w*\[)", re.MULTILINE)
 _ARGUMENT = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/:-]*")
 
 
+def is_owners_computer() -> bool:
+    """Return whether this is neither a CI job nor a pod."""
+    return not any(map(os.environ.get, ("CI", "TF_BUILD", "BUILD_NUMBER", "KUBERNETES_SERVICE_HOST")))
+
+
 def is_owners_terminal() -> bool:
     """Return whether a person reads the output, so that it may have private names. CI can have a terminal too."""
-    is_ci = any(map(os.environ.get, ("CI", "TF_BUILD", "BUILD_NUMBER", "KUBERNETES_SERVICE_HOST")))
-    return not is_ci and all(stream and stream.isatty() for stream in (sys.stdout, sys.stderr))
+    return is_owners_computer() and all(stream and stream.isatty() for stream in (sys.stdout, sys.stderr))
 
 
 def plain(text: str) -> str:

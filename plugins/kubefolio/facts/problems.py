@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from typing import Self, TypeGuard
 
 from kubefolio.core.errors import ProblemKind, SourceError
-from kubefolio.facts.base import Missing, SourceName
+from kubefolio.facts.base import Missing, Origin, SourceName
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 
@@ -71,6 +71,13 @@ def failed_sources(facts: FactSet) -> tuple[str, ...]:
     return tuple(
         source for source, source_values in values.items() if all(is_failure(value) for value in source_values)
     )
+
+
+def find_stand_ins(facts: FactSet) -> dict[str, Origin]:
+    """Return the origin of the oldest reading that stands in for a failed one, by source."""
+    origins = [reading.origin for _, reading in readings(facts) if reading.origin.failure]
+    origins.sort(key=lambda origin: str(origin.observed_at), reverse=True)
+    return {origin.source: origin for origin in origins}
 
 
 def refuse_unread(facts: FactSet, then: str, told: Iterable[str] = (), sources: Mapping[str, str] = NAMES) -> None:

@@ -110,7 +110,7 @@ class Content:
 
     def check_data(self) -> None:
         """Report failed sources, old facts and undecided names, before the engine spends time on pages."""
-        self.report(rules.judge_data(self.edition, self.site, self.settings.old_facts))
+        self.report(rules.judge_data(self.edition, self.site, self.settings.old_facts, self.policy))
 
     def finish(self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str) -> WrittenSite:
         """Read the pages that the engine has found, and generate ours, for a site of this name and address."""

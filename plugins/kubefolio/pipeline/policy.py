@@ -24,7 +24,7 @@ class Policy:
     readable_before: Mapping[str, Collection[str]] = field(default_factory=dict)
     """The kinds of facts in the site that gets replaced, by cluster."""
     last_data: Path | None = None
-    """Folder that keeps the last data of each cluster, to stand in for a source that fails. A preview has its own."""
+    """Folder with the last data of a server, whose clone moves with each commit. By default, the site has one."""
     is_trial: bool = False
     """The site is thrown away once it's scanned."""
     served: Path | None = None
@@ -33,6 +33,13 @@ class Policy:
     """What the chart's values add to the Content-Security-Policy; None unless the site is built for nginx."""
     is_first_page: bool = False
     """Visitors have no site until this build ends, so it leaves past commits to the next one."""
+    site_dir: str = ""
+    """The folder that the command writes the site to, if it names one."""
+
+    @property
+    def shows_last_data(self) -> bool:
+        """Return whether the last data stands in for a source that fails."""
+        return self.is_serving or self.stays_online or self.last_data is not None
 
     @property
     def leaves_traces(self) -> bool:

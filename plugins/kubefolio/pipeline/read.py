@@ -22,7 +22,7 @@ from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
-from kubefolio.facts.problems import name_cluster
+from kubefolio.facts.problems import SourceProblem, find_stand_ins, name_cluster
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.software import Software
 from kubefolio.measures import CATALOGUE, Catalogue
@@ -41,9 +41,9 @@ from kubefolio.pipeline.reading.fallback import (
     read_fallback,
     read_untracked,
 )
-from kubefolio.pipeline.reading.last_data import complete_from_last_data, find_preview_data
+from kubefolio.pipeline.reading.last_data import keep_last_data
 from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.pipeline.reading.losses import lists_nothing, refuse_worse_site
+from kubefolio.pipeline.reading.losses import refuse_worse_site
 from kubefolio.pipeline.reading.own_pods import finish_own_start
 from kubefolio.pipeline.reading.track_record import add_track_record, advise_on_track_record
 from kubefolio.pipeline.recording.recall import recall_uptime
@@ -172,18 +172,17 @@ def _read_cluster(
     fallback = None
     is_starting = False
     if own.sources.is_live:
-        facts = collect(own, now, _prefix_warnings(name, progress), catalogue=catalogue, warn=warn)
+        told: list[str] = []
+        facts = collect(own, now, _prefix_warnings(name, progress), catalogue=catalogue, warn=told.append)
         if with_track_record:
             facts = add_track_record(facts, own, now, warn, reads_past=not (policy.is_first_page or policy.is_trial))
         if policy.stays_online and (started := finish_own_start(facts, now)):
             facts = started
             is_starting = True
-        if policy.last_data or policy.is_serving:
-            folder = policy.last_data or find_preview_data(config_file, own.sources)
-            # A preview has no --accept-loss, so it follows a role that was narrowed.
-            accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(facts))
-            file = folder / f"{name or 'cluster'}.json"
-            facts = complete_from_last_data(facts, file, warn, accepts_loss=accepts_loss)
+        facts = keep_last_data(facts, own, config_file, policy, warn)
+        summed_up = find_stand_ins(facts) if policy.is_serving else {}
+        for text in told:
+            warn(Remark(text) if isinstance(text, SourceProblem) and text.source in summed_up else text)
         if own.snapshot:
             with _reading_snapshot(warn, is_needed=not (name or policy.stays_online)):
                 fallback = read_fallback(Path(own.snapshot), facts)

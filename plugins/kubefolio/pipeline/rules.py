@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
 from enum import IntEnum
 from typing import TYPE_CHECKING
 
@@ -13,17 +15,18 @@ from kubefolio.core.errors import PublishError
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.fleet import Fleet
+from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.problems import failed_sources, list_failed_queries, list_problems
+from kubefolio.facts.problems import failed_sources, find_stand_ins, list_failed_queries, list_problems, name_cluster
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.callbacks import Fault, Remark
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
-from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.gate import SHOWN, Report, summarise
+from kubefolio.rendering.components.encode import format_span
 from kubefolio.rendering.components.notice import Site, describe_old_facts, has_old_dump
 from kubefolio.rendering.components.unread import explain_no_applications
 
@@ -119,12 +122,26 @@ def judge_warning(text: str, policy: Policy) -> Problem:
     return Problem(Severity.FAULT if is_counted else Severity.ADVICE, text)
 
 
-def judge_data(edition: Edition, site: Site, old_facts: str) -> Iterator[Problem]:
+def judge_data(edition: Edition, site: Site, old_facts: str, policy: Policy = DEFAULT) -> Iterator[Problem]:
     """Yield failed sources, undecided names and old facts; `old_facts` is the option of that name."""
-    yield from judge_sources(edition)
+    down = [cluster for cluster in edition.clusters if policy.is_serving and find_stand_ins(cluster.facts)]
+    others = tuple(cluster for cluster in edition.clusters if cluster not in down)
+    yield from (Problem(Severity.FAULT, _describe_outage(cluster, site)) for cluster in down)
+    yield from judge_sources(replace(edition, clusters=others))
     yield from judge_names(edition)
     yield from judge_audit(edition)
-    yield from judge_age(edition.clusters, site, old_facts)
+    yield from judge_age(others, site, old_facts)
+
+
+def _describe_outage(cluster: Cluster, site: Site) -> str:
+    """Return all that a preview says of a cluster for which it shows the last data."""
+    facts = cluster.facts
+    stand_ins = find_stand_ins(facts)
+    sources = ", ".join(sorted({*stand_ins, *failed_sources(facts)}))
+    now = site.now or datetime.now(UTC)
+    age = format_span(max(now - (origin.observed_at or now) for origin in stand_ins.values()))
+    text = f"{sources}: reading failed, so the preview shows data from {age} ago. To see why: kubefolio doctor"
+    return name_cluster(cluster.name, text) if cluster.name else text
 
 
 def judge_sources(edition: Edition) -> Iterator[Problem]:
@@ -185,11 +202,11 @@ def judge_age(clusters: Fleet, site: Site, old_facts: str) -> Iterator[Problem]:
     """Yield a problem if facts are older than `max_age`; `old_facts` is the option of that name."""
     if ages := describe_old_facts(clusters, site):
         severity = Severity.ERROR if old_facts == "fail" else Severity.ADVICE
-        step = (
-            "Save a new dump with kubectl"
-            if has_old_dump(clusters, site)
-            else "Save a new snapshot: kubefolio snapshot"
-        )
+        step = "Save a new snapshot: kubefolio snapshot"
+        if has_old_dump(clusters, site):
+            step = "Save a new dump with kubectl"
+        elif any(find_stand_ins(cluster.facts) for cluster in clusters):
+            step = "To see why: kubefolio doctor"
         yield Problem(severity, f"{ages}. {step}")
 
 

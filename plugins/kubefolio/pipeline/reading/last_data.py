@@ -1,4 +1,4 @@
-"""The last data of each source, which a preview or a site that stays online shows while the source fails.
+"""The last data of each source. Every live read keeps them; a preview or a site that stays online shows them.
 
 They're kept with their private values, because the gate must still know what to look for if the cluster is down.
 So they're in the cache or on the pod's volume, for the owner only, and never in the folder that's served.
@@ -7,23 +7,28 @@ So they're in the cache or on the pod's volume, for the owner only, and never in
 from __future__ import annotations
 
 import os
+from collections.abc import Sequence
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
 import msgspec
 
-from kubefolio.config.settings import SourcesSettings
+from kubefolio.config.mkdocs_yml import locate_config, read_config
+from kubefolio.config.overrides import read_overrides
+from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.core.errors import SnapshotError
 from kubefolio.core.files import cache_folder
 from kubefolio.core.git_ignore import ignore_folder
+from kubefolio.core.terminal import is_owners_computer
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
-from kubefolio.pipeline.callbacks import Warn
+from kubefolio.pipeline.callbacks import Warn, ignore
+from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.reading.fallback import stand_in
-from kubefolio.pipeline.reading.losses import find_restriction, is_other_cluster, is_unreadable
+from kubefolio.pipeline.reading.losses import find_restriction, is_other_cluster, is_unreadable, lists_nothing
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeconfig
 
@@ -34,7 +39,7 @@ def find_last_data(target: Path) -> Path:
 
 
 def find_preview_data(config_file: Path, sources: SourcesSettings) -> Path:
-    """Return the folder for a preview's last data. Another context or repository has a folder of its own."""
+    """Return the folder for a site's last data. Another context or repository has a folder of its own."""
     cluster = sources.kubernetes and _identify_cluster(sources.kubernetes)
     git = sources.gitops
     repository = git and (_resolve(git.url), git.ref, git.path, git.environment)
@@ -58,18 +63,50 @@ def _resolve(source: str) -> str:
     return os.path.realpath(source) if os.path.lexists(source) else source
 
 
-def complete_from_last_data(live: FactSet, file: Path, warn: Warn, *, accepts_loss: bool) -> FactSet:
-    """Return the live facts with the file's for what can't be read now, and keep the result in the file."""
+def keep_last_data(
+    live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, warn: Warn = ignore
+) -> FactSet:
+    """Add a cluster's live facts to its last data, and return the facts that a build with this policy shows."""
+    name = next(iter(settings.cluster_names), "cluster")
+    file = (policy.last_data or find_preview_data(config_file, settings.sources)) / f"{name}.json"
+    # A preview has no --accept-loss, so it follows a role that was narrowed.
+    accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
+    if policy.shows_last_data:
+        earlier = _list_earlier_files(file, config_file, policy)
+        return complete_from_last_data(live, file, warn, accepts_loss=accepts_loss, earlier=earlier)
+    if is_owners_computer() and locate_config(config_file).is_file():  # `try` has no site, and CI may upload its cache
+        complete_from_last_data(live, file, ignore, accepts_loss=accepts_loss)
+    return live
+
+
+def _list_earlier_files(file: Path, config_file: Path, policy: Policy) -> list[Path]:
+    """Return where 1.6.0 kept the same data. Its builds went by the site's folder, whichever cluster they read."""
+    has_other_sources = "sources" in read_overrides()
+    folders = [file.parent]
+    if not policy.last_data and (policy.stays_online or not has_other_sources):
+        site_dir = policy.site_dir or str(read_config(config_file).get("site_dir") or "site")
+        folders.append(find_last_data(config_file.parent / site_dir))
+    names = (file.name, "cluster.json") if has_other_sources else (file.name,)
+    return [folder / name for folder in folders for name in names if folder / name != file]
+
+
+def complete_from_last_data(
+    live: FactSet, file: Path, warn: Warn, *, accepts_loss: bool, earlier: Sequence[Path] = ()
+) -> FactSet:
+    """Return the live facts with the files' for what can't be read now. Keep the result in `file` alone."""
     facts = live
-    if file.exists() and any(_find_shortfall(reading) for _, reading in readings(live)):
+    for kept in sorted(filter(os.path.exists, {file, *earlier}), key=os.path.getmtime, reverse=True):
         try:
-            facts = _complete(live, read_snapshot(file), accepts_loss=accepts_loss)
+            if any(_find_shortfall(reading) for _, reading in readings(facts)):
+                facts = _complete(facts, read_snapshot(kept), accepts_loss=accepts_loss)
         except SnapshotError:
-            warn(f"{file}: the last data can't be read, and are replaced")
+            warn(f"{kept}: the last data can't be read, and are replaced")
     try:
         file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         ignore_folder(file.parent)  # the cache may be inside a repository
         write_snapshot(facts, file)
+        for replaced in earlier:
+            replaced.unlink(missing_ok=True)
     except (SnapshotError, OSError):
         warn(f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written")
     return facts
