@@ -23,6 +23,7 @@ from kubefolio.pipeline.own_pages.cross_links import CrossLinks
 from kubefolio.pipeline.own_pages.left_out import LeftOut, choose_files, leave_out_todos
 from kubefolio.pipeline.own_pages.notes import Moved
 from kubefolio.pipeline.own_pages.reference_blocks import ReferenceBlocks
+from kubefolio.pipeline.own_pages.stale_pages import judge_private_pages
 from kubefolio.pipeline.own_pages.stories import FindFile, OwnPages, SiteFile
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.read import read_site
@@ -134,6 +135,7 @@ class Content:
     def check_pages(self) -> None:
         """Report failed claims, and the mistakes that the engine met while it rendered the owner's pages."""
         self.report(rules.judge_written(self.measured, self.portfolio, self.prose, self.links))
+        self.report(judge_private_pages(self.left_out, self.links, self.reference))
 
     def check_site(self, site: Path, expected: Sequence[str]) -> None:
         """Scan the site once the engine and all its plugins have written it. It must have the `expected` files."""

@@ -10,7 +10,7 @@ from kubefolio.core.language import use_language
 from kubefolio.core.page_text import blank_code, blank_todos
 from kubefolio.core.text import line_at
 from kubefolio.pipeline.own_pages.application_names import NamedPage
-from kubefolio.pipeline.own_pages.links import resolve_link, rewrite_html_links, rewrite_links
+from kubefolio.pipeline.own_pages.links import list_targets, resolve_link, rewrite_html_links, rewrite_links
 from kubefolio.pipeline.own_pages.notes import Moved, Notes, name_note
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders
 from kubefolio.pipeline.own_pages.page_files import name_original
@@ -69,11 +69,8 @@ class CrossLinks:
         """Yield the applications that a page names in its front matter, in a block, or with its path."""
         path = page.src_uri
         text = page.content_string
-        listed = split_front(text)[0].get("applications") if "applications" in text else None
-        if isinstance(listed, str):
-            listed = listed.replace(",", " ").split()
         is_project = path.startswith(self._profile.projects)
-        for name in map(str, listed if isinstance(listed, list) else ()):
+        for name in _list_in_front_matter(text):
             yield from self.names.find(name) if is_project else self.names.find_all(name)
             if problem := self.names.judge(name):
                 # Outside of projects, another plugin may own this key.
@@ -85,6 +82,29 @@ class CrossLinks:
         name = name_note(path)
         if path.startswith(NOTES) and self.names.is_public(name):  # else the link would give an alias away
             yield from self.names.find_all(name)
+
+    def list_names(self, text: str, path: str) -> Iterator[str]:
+        """Yield the applications that a page names in its front matter, in links, or as a note, without judging any."""
+        yield from _list_in_front_matter(text)
+        files = []
+        if folder_of(path) == f"{self._places.folder}{NOTES}" and not name_original(path).endswith("/index.md"):
+            files.append(f"{self._places.folder}{APPLICATIONS}{name_note(name_original(path))}/index.md")
+        for target in list_targets(text):
+            if "{" in target:  # a macro has yet to run
+                continue
+            if target.startswith(_SCHEME):
+                yield target.removeprefix(_SCHEME).strip("/ ")
+            else:
+                files.append(resolve_link(target, folder_of(path)))
+        yield from filter(None, map(self._name_missing_page, files))
+
+    def _name_missing_page(self, file: str) -> str:
+        """Return the application whose page would have this path, unless the site has that page."""
+        is_known = file in self._made or file in self._written or file in self._moved
+        page = _APPLICATION_PAGE.fullmatch(file.removeprefix(self._places.folder))
+        if is_known or not page or not file.startswith(self._places.folder):
+            return ""
+        return "".join(page.groups(""))
 
     def _locate(self, path: str, pattern: str) -> list[str]:
         """Return file and line of each match in a page; only the file if a macro or a snippet wrote the text."""
@@ -130,11 +150,8 @@ class CrossLinks:
         file = resolve_link(unmask(target), folder_of(path))
         if (note := self._notes_by_link.get(file, "")) in self.notes.paths:
             return self.notes.find_page(note)
-        is_known = file in self._made or file in self._written or file in self._moved
-        page = _APPLICATION_PAGE.fullmatch(file.removeprefix(self._places.folder))
-        if is_known or not page or not file.startswith(self._places.folder):
-            return target
-        return self._find_application("".join(page.groups("")), target, path)
+        name = self._name_missing_page(file)
+        return self._find_application(name, target, path) if name else target
 
     def _find_application(self, name: str, target: str, path: str) -> str | None:
         pages = self.names.find(name)
@@ -143,3 +160,10 @@ class CrossLinks:
         if problem := self.names.judge(name, needs_one=True):
             self._prose.warnings += [f"{place}: {problem}" for place in self._locate(path, re.escape(target))]
         return None
+
+
+def _list_in_front_matter(text: str) -> list[str]:
+    listed = split_front(text)[0].get("applications") if "applications" in text else None
+    if isinstance(listed, str):
+        listed = listed.replace(",", " ").split()
+    return list(map(str, listed)) if isinstance(listed, list) else []

@@ -2,6 +2,7 @@
 
 import re
 import sys
+from collections.abc import Iterator
 from itertools import product
 from pathlib import Path
 
@@ -18,15 +19,23 @@ _OTHER_TEMPLATE = re.compile(r"\b(?:include|import|extends)\b")
 _IMPORT = re.compile(r"^\s*(?:from\s+(\S+)\s+import\b|import\s+(.+))", re.MULTILINE)
 
 
-def list_shown_applications(markdown: str) -> list[str]:
-    """Return the applications whose blocks a page shows, each as `NAME`, after its cluster and namespace if given."""
-    if "application" not in markdown or "portfolio(" not in markdown:
-        return []
-    names: list[str] = []
+def list_blocks(markdown: str) -> Iterator[tuple[str, dict[str, list[str]]]]:
+    """Yield the kind of each block in a page, with the names in each of its options."""
+    if "portfolio(" not in markdown:
+        return
     for block in _BLOCK.finditer(" ".join(list_macros(blank_code(blank_todos(markdown))))):
         options = {key: re.findall(r"[\w./-]+", value) for key, value in _ARGUMENT.findall(block["arguments"])}
+        yield block["kind"], options
+
+
+def list_shown_applications(markdown: str) -> list[str]:
+    """Return the applications whose blocks a page shows, each as `NAME`, after its cluster and namespace if given."""
+    if "application" not in markdown:
+        return []
+    names: list[str] = []
+    for kind, options in list_blocks(markdown):
         places = [options[key] for key in ("cluster", "namespace") if options.get(key)]
-        shown = options.get("name" if block["kind"] == "application" else "application", [])
+        shown = options.get("name" if kind == "application" else "application", [])
         names += map("/".join, product(*places, shown))
     return names
 

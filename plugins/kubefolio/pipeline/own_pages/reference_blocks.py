@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 
 from markupsafe import Markup
@@ -18,7 +18,6 @@ from kubefolio.model.reference import LISTINGS
 from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.aliases import if_public, is_hidden
-from kubefolio.rendering.components.encode import fill
 from kubefolio.rendering.pages.base import World, world_of
 from kubefolio.rendering.reference.application import frame_tables, render_own_rows, render_place
 from kubefolio.rendering.reference.shown import has_lists, list_titles, open_lists
@@ -68,14 +67,25 @@ class ReferenceBlocks:
             if names and isinstance(world.applications, Missing):
                 return frame_tables((), [tr("The applications couldn't be read.")])
             chosen = self._find_applications(world, names, warn)
+            unknown = list(self._describe_unknown(world, names, namespaces)) if world.site.is_private else []
             namespaces = [self._find_namespace(world, namespace, warn) for namespace in namespaces]
             if is_list:
-                return _render_list(
-                    world, block, page, chosen if names else None, namespaces=namespaces, columns=columns
-                )
-            return _render_applications(
-                world, [each for each in chosen if each.namespace in (namespaces or [each.namespace])], page
-            )
+                of = chosen if names else None
+                return _render_list(world, block, page, of, namespaces=namespaces, columns=columns, unknown=unknown)
+            chosen = [each for each in chosen if each.namespace in (namespaces or [each.namespace])]
+            return _render_applications(world, chosen, page, unknown)
+
+    def _describe_unknown(self, world: World, names: Sequence[str], namespaces: Sequence[str]) -> Iterator[str]:
+        """Yield the sentences about the names that a cluster lacks. They may be private."""
+        index = self._measured.edition.spellers[world.site.cluster].index
+        for name in names:
+            if not self._names.find(name, world.site.cluster):
+                yield tr("The application “{name}” is unknown.", name=name)
+                if likely := self._names.filter.guess_application(name, index):
+                    yield tr("It may now be called “{name}”.", name=likely)
+        for namespace in namespaces:
+            if self._is_wrong_namespace(world, namespace):
+                yield tr("The namespace “{name}” is unknown.", name=namespace)
 
     def _choose_world(self, cluster: str, applications: Sequence[str]) -> World:
         """Return the cluster of this name; without a name, the first one that has one of the applications."""
@@ -102,11 +112,20 @@ class ReferenceBlocks:
         """Return a namespace as this edition has it, and warn if it's neither known nor hidden."""
         speller = self._measured.edition.spellers[world.site.cluster]
         known = _list_namespaces(world)
-        namespace = speller.refer_to_namespace(written, known)
-        if known and speller.cluster.has_real_names and namespace not in known and not is_hidden(namespace):
+        if self._is_wrong_namespace(world, written):
             problem = suggest("namespace", self._names.filter.mask(written), filter(if_public, known))
             warn(problem if problem.endswith("?") else f"{problem}. Correct it, or remove the block")
-        return namespace
+        return speller.refer_to_namespace(written, known)
+
+    def _is_wrong_namespace(self, world: World, written: str) -> bool:
+        speller = self._measured.edition.spellers[world.site.cluster]
+        known = _list_namespaces(world)
+        namespace = speller.refer_to_namespace(written, known)
+        return bool(known) and speller.cluster.has_real_names and namespace not in known and not is_hidden(namespace)
+
+    def lacks_namespace(self, written: str) -> bool:
+        """Return whether no cluster has a namespace. Only a build that read all real names can tell."""
+        return all(self._is_wrong_namespace(world, written) for world in self._worlds.values())
 
 
 def _split(option: object) -> list[str]:
@@ -130,13 +149,13 @@ def _list_namespaces(world: World) -> set[str]:
     return namespaces
 
 
-def _render_applications(world: World, applications: Sequence[Application], page: str) -> Markup:
+def _render_applications(world: World, applications: Sequence[Application], page: str, unknown: list[str]) -> Markup:
     parts = []
     for application in applications:
         parts += [render_place(world, application, linked_from=page), render_own_rows(world, application, page)]
     if not parts:
-        return frame_tables((), [tr("There's nothing to list here.")])
-    return fill('<div class="kf-refs">{}</div>', Markup().join(parts))
+        return frame_tables((), unknown or [tr("There's nothing to list here.")])
+    return frame_tables(parts, unknown)
 
 
 def _render_list(
@@ -147,6 +166,7 @@ def _render_list(
     *,
     namespaces: Sequence[str],
     columns: Sequence[str],
+    unknown: list[str],
 ) -> Markup:
     lists = open_lists(world)
     if key not in lists.tables:
@@ -157,10 +177,10 @@ def _render_list(
         rows = [row for row in rows if set(applications).intersection(lists.find_applications(row.applications))]
     rows = [row for row in rows if not namespaces or row.namespace in namespaces]
     table = HtmlTable(lists, key, rows, page, columns=columns, names_application=not only).render()
-    sentences = list(lists.describe_gaps([key], only))
+    sentences = [*unknown, *lists.describe_gaps([key], only)]
     if world.unread_notice and not only:
         sentences.append(tr("This may be incomplete: a part of the repository wasn't read."))
-    if not table:
+    if not (table or unknown):
         sentences.insert(0, tr("There's nothing to list here."))
     if not world.site.is_private:
         sentences.append(tr("What's private is left out."))
