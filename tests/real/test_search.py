@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from tests.engines.bilingual import build_bilingual
 from tests.engines.sites import SmallSite
 from tests.real.conftest import ServeSite
+from tests.real.reference.searches import OUR_SEARCH, search
 from tests.real.servers.chromium import Browser, settle
 
 
@@ -60,3 +61,25 @@ def test_an_application_is_found_by_its_image_host_and_namespace(engine, tmp_pat
             expect(page.locator(".kf-search li")).to_have_count(0)
             page.fill(".kf-search input", typed)
             expect(page.locator(f'.kf-search a[href*="applications/{name}/"]').first, typed).to_be_attached()
+
+
+def test_a_part_of_its_name_finds_a_node_and_a_last_hyphen_finds_no_more(tmp_path, serve_site, browser):
+    site = SmallSite(tmp_path)
+    site.configure(only=["applications", "architecture"], look=True)
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- search\n"))
+    site.succeed("build", "--private")
+    with browser.page() as page:
+        settle(page, serve_site(tmp_path / "site").url)
+        page.keyboard.press("/")
+        results = page.locator(".kf-search li")
+        for word in ("paperless", "talos-w"):
+            found = []
+            for typed in (word, f"{word}-"):
+                search(page, OUR_SEARCH, typed)
+                found.append(results.all_text_contents())
+            assert found[0] == found[1]
+        for typed, node in (("cp", "talos-cp-01"), ("192.168.20.13", "talos-w-02"), ("w-01", "talos-w-01")):
+            search(page, OUR_SEARCH, typed)
+            assert node in results.locator("a").all_text_contents()[:3], typed
+        results.get_by_role("link", name="talos-w-01", exact=True).click()
+        expect(page.locator("tr:target")).to_contain_text("talos-w-01")

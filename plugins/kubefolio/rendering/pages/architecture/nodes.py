@@ -46,6 +46,8 @@ class NodeRow:
     versions: str = ""
     """Its operating system and its kubelet."""
     addresses: Sequence[str] = ()
+    anchor: str = ""
+    """Where the private site's search leads."""
 
 
 @frozen
@@ -134,6 +136,7 @@ def _describe_node(node: Node, pods_by_node: Mapping[str, list[Pod]] | None, usu
         remark=", ".join(_list_remarks(node, usual_version, site)),
         versions=_name_versions(node) if site.is_private else "",
         addresses=_list_addresses(node) if site.is_private else (),
+        anchor=f"nodes--{node.name}" if site.is_private else "",
     )
     if pods_by_node is None:
         return row

@@ -20,7 +20,7 @@ from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.architecture.addresses import AddressRow, list_address_rows
 from kubefolio.rendering.pages.architecture.nodes import Pool, describe_control_plane, list_pools
 from kubefolio.rendering.pages.architecture.storage import StorageSection, build_storage_section
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.base import Page, SearchEntry, World
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.rendering.pages.parts import Detail
 
@@ -72,16 +72,23 @@ def build_pages(world: World) -> tuple[Page, ...]:
     )
     description = tr("The map and the stack: who can reach what, on which nodes it runs, and where its data is.")
     keywords = tuple(dict.fromkeys(_list_names(world, view))) if world.site.is_private else ()
+    entries = tuple(_list_node_entries(view))
+    template = "architecture/page.md.j2"
     return (
-        Page(ARCHITECTURE, "architecture/page.md.j2", tr("Architecture"), description, view, NEEDS, keywords=keywords),
+        Page(ARCHITECTURE, template, tr("Architecture"), description, view, NEEDS, keywords=keywords, entries=entries),
     )
 
 
-def _list_names(world: World, view: ArchitectureView) -> Iterator[str]:
-    """Yield the names and addresses in the page's tables, for the search."""
+def _list_node_entries(view: ArchitectureView) -> Iterator[SearchEntry]:
+    """Yield an entry for each node. With its name as the title, it comes before the applications that run on it."""
     for pool in view.pools:
         for node in pool.nodes:
-            yield from (pool.title, node.name, *node.addresses)
+            if node.anchor:
+                yield SearchEntry(node.anchor, node.name, " · ".join((pool.title, *node.addresses)))
+
+
+def _list_names(world: World, view: ArchitectureView) -> Iterator[str]:
+    """Yield the names and addresses in the page's other tables, for the search."""
     for row in view.addresses:
         yield from (*row.addresses.split(", "), *row.name.split("/"))
     for device in view.hardware:
