@@ -141,6 +141,15 @@ def test_an_application_lists_the_pages_about_it(site):
     assert links == ["../../../apps/immich/", "../../../blog/2026/01/01/post/", "../../../sizes/"]
     assert select(site, "site/lab/applications/loki", ".kf-foreword") == []
     assert select(site, "private/lab/applications/loki", ".kf-foreword__pages li")[0].text == "Quill (private page)"
+    assert select(site, "private/lab/applications/loki", ".kf-foreword h2")[-1].text == "Related pages"
+
+
+def test_each_table_of_an_application_has_a_heading_to_link_to(site):
+    page = "private/lab/applications/immich"
+    headings = select(site, page, ".kf-refs > h3")
+    assert [heading.text for heading in headings] == [table["aria-label"] for table in select(site, page, ".kf-ref")]
+    assert "#list-volumes" in list_links(site, page, ".kf-refs > h3")
+    assert len(select(site, page, "#list-volumes")) == 1
 
 
 def test_links_reach_applications_from_pages_snippets_and_excerpts(site):

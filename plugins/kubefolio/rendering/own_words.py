@@ -63,7 +63,8 @@ def render_page_list(pages: Iterable[tuple[str, str, bool]]) -> Markup:
     for title, link, is_private in pages:
         mark = " " + tr("(private page)") if is_private else ""
         items += Markup('<li><a href="{}">{}</a>{}</li>').format(link, encode(title), mark)
-    return items and fill('<ul class="kf-foreword__pages" data-search-exclude>{}</ul>', items)
+    html = '<div data-search-exclude><h2 class="kf-foreword__label">{}</h2><ul class="kf-foreword__pages">{}</ul></div>'
+    return items and fill(html, tr("Related pages"), items)
 
 
 def render_own_words(note: str, page_list: str) -> str:

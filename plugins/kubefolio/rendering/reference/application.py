@@ -6,10 +6,11 @@ from collections.abc import Iterable
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr
+from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.reference import Url
 from kubefolio.model.applications import Application
 from kubefolio.model.guesses import has_guessed_exposure, has_guessed_version
+from kubefolio.model.reference import LISTINGS
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill, finalize
 from kubefolio.rendering.components.links import relative
@@ -74,9 +75,13 @@ def render_own_rows(world: World, application: Application, page: str) -> Markup
     """Return a table for each list in which an application has rows, and what those may lack."""
     lists = open_lists(world)
     selected = {key: lists.select(key, application) for key in lists.tables}
-    tables = [
-        HtmlTable(lists, key, rows, page, names_application=False).render() for key, rows in selected.items() if rows
-    ]
+    tables = []
+    for key, rows in selected.items():
+        table = HtmlTable(lists, key, rows, page, names_application=False).render() if rows else Markup()
+        if table and page == world.application_pages[application]:  # the owner's pages have their own headings
+            heading = '<h3 id="list-{0}"><a href="#list-{0}">{1}</a></h3>'
+            tables.append(fill(heading, key, tr_known(LISTINGS[key].title)))
+        tables.append(table)
     return frame_tables(tables, lists.describe_gaps(lists.tables, application))
 
 
