@@ -8,7 +8,7 @@ from kubefolio.facts.base import Namespaced, Untrusted
 from kubefolio.facts.editions import AliasedNode, Name, Public
 from kubefolio.facts.scheduling import Reason
 
-RemedyKind = Literal["release", "volume-replica", "spread", "replica", "instance", "control-plane", "room"]
+RemedyKind = Literal["release", "volume-replica", "spread", "replica", "instance", "control-plane", "room", "uncordon"]
 
 
 class Toll(msgspec.Struct, frozen=True, omit_defaults=True, order=True):
@@ -32,7 +32,7 @@ class Remedy(msgspec.Struct, frozen=True, omit_defaults=True):
     pods: Public[tuple[Namespaced, ...]] = ()
     """A pod of each workload that it's about; those that move, if it spreads one."""
     nodes: AliasedNode[tuple[Untrusted, ...]] = ()
-    """Those that get a pod, a role or room."""
+    """Those that get a pod, a role or room, or are uncordoned."""
     memory_bytes: Public[int] = 0
     cpu_cores: Public[int] = 0
 

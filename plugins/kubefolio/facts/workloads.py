@@ -266,6 +266,10 @@ class DisruptionBudget(Tracked, frozen=True):
     min_available: Public[Untrusted | Missing] = NOT_RECORDED
     max_unavailable: Public[Untrusted | Missing] = NOT_RECORDED
     disruptions_allowed: Public[int | Missing] = NOT_RECORDED
+    allows_eviction: Private[bool | None] = None
+    """Whether its status is up to date and allows a disruption. None in older snapshots and in the public edition."""
+    ignores_unready: Private[bool | None] = None
+    """Whether a pod that isn't ready may be evicted anyway."""
 
     @property
     def selector(self) -> Selector:

@@ -107,6 +107,29 @@ def test_advice_against_node_failures_fits_the_cluster(parts, right, wrong):
         assert wrong not in read_advice(edition)
 
 
+FULL = [node("attic"), node("cellar"), app("notes", "attic", memory="5Gi"), app("photos", "cellar", memory="5Gi")]
+
+
+def list_changes(facts):
+    return [row.change for row in describe_advice(facts).rows]
+
+
+def test_a_drained_node_is_uncordoned_instead_of_buying_hardware():
+    drained = node("shed", cordoned=True)
+    drained[0]["spec"]["taints"] = [{"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule"}]
+    facts = cluster(*FULL, drained)
+    assert list_changes(facts) == ["Uncordon shed"]
+    assert list_changes(public(facts, gaps="publish", nodes="publish")) == ["Uncordon shed"]
+
+
+@pytest.mark.parametrize("state", [{"ready": "False"}, {"memory": "1Gi"}])
+def test_a_cordon_that_cannot_be_lifted_to_any_effect_is_still_named_before_hardware(state):
+    first, second, *_ = list_changes(cluster(*FULL, node("shed", cordoned=True, **state)))
+    assert first == "Cordoned: shed"
+    assert second.startswith("Add or free")
+    assert "ordon" not in read_advice(cluster(*FULL, node("shed", **state)))
+
+
 def test_a_deletion_policy_that_was_not_read_may_be_set_already():
     assert "wasn't read" in read_advice(without(cluster(NODES, STORED), "longhorn_settings", cause="forbidden"))
 

@@ -446,6 +446,14 @@ def default_requests(limits: list[LimitWire] | None) -> tuple[Text, ...]:
     return tuple(sorted({*own, *default_limits(limits)}))
 
 
+def _allows_eviction(allowed: int | None, generation: int | None, observed: int | None) -> bool:
+    return (allowed or 0) > 0 and (observed or 0) >= (generation or 0)
+
+
+def _ignores_unready(policy: str | None, healthy: int | None, desired: int | None) -> bool:
+    return policy == "AlwaysAllow" or (healthy or 0) >= (desired or 0) > 0
+
+
 REPLICAS: dict[str, Any] = {"desired": default("spec.replicas", 1), "ready": progress.READY_REPLICAS}
 
 KINDS = (
@@ -542,6 +550,12 @@ KINDS = (
         min_available=as_text("spec.minAvailable"),
         max_unavailable=as_text("spec.maxUnavailable"),
         disruptions_allowed="status.disruptionsAllowed",
+        allows_eviction=convert(
+            _allows_eviction, "status.disruptionsAllowed", "metadata.generation", "status.observedGeneration"
+        ),
+        ignores_unready=convert(
+            _ignores_unready, "spec.unhealthyPodEvictionPolicy", "status.currentHealthy", "status.desiredHealthy"
+        ),
     ),
     Kind("quotas", "v1 ResourceQuota", hard="spec.hard"),
     Kind(

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property, partial
-from itertools import islice
+from itertools import chain, islice
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Untrusted
@@ -82,7 +82,10 @@ def advise(facts: FactSet) -> Advice | None:
 
 
 def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
-    """Return the advised changes against node failures, in order, and the simulated cluster after all of them."""
+    """Return the advised changes against node failures, in order, and the simulated cluster after all of them.
+
+    Uncordoning goes before any other change if it helps at all, since it costs nothing.
+    """
     losses = forecast_failures(facts).nodes
     by_node, _ = find_pod_outcomes(facts)
     current = best = Prospect(facts, find_needs(facts), by_node, losses)
@@ -94,7 +97,7 @@ def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
         trials = list(_try_changes(current, operators, max(_PODS_PER_STEP // pods, 1)))
         if not trials:
             break
-        remedy, following = min(trials, key=lambda trial: trial[1].harm)
+        remedy, following = min(trials, key=lambda trial: (trial[0].kind != "uncordon", trial[1].harm))
         steps.append(_describe_step(remedy, current, following))
         current = following
         if current.harm < best.harm:
@@ -111,7 +114,7 @@ def _try_changes(before: Prospect, operators: Provider, limit: int) -> Iterator[
     """Yield each simulated change that lessens the harm of node failures or removes a cause, with its result."""
     proposals = sorted(_propose(before), key=lambda proposal: -proposal[0])
     changes = (make() for _, make in proposals[: limit + _MAX_STEPS])
-    for applied in islice(filter(None, changes), limit):
+    for applied in filter(None, chain([remedies.uncordon(before.facts)], islice(filter(None, changes), limit))):
         facts = applied.facts
         nodes = group_nodes(facts)
         outcomes = index_cluster(facts).fail_each(nodes)

@@ -18,7 +18,7 @@ NodeSet = int
 Demand = Mapping[str, int]
 """A pod's resource requests by resource name, without zeros."""
 
-_CORDON = NodeTaint(Untrusted("node.kubernetes.io/unschedulable"), Untrusted(""), Untrusted("NoSchedule"))
+CORDON = NodeTaint(Untrusted("node.kubernetes.io/unschedulable"), Untrusted(""), Untrusted("NoSchedule"))
 
 
 def unite(sets: Iterable[NodeSet]) -> NodeSet:
@@ -59,7 +59,7 @@ class NodeIndex:
         for position, node in enumerate(nodes):
             for taint in recorded(node.rules).taints:
                 self._tainted[taint] |= 1 << position
-        self._tainted[_CORDON] |= self.named(node.name for node in nodes if not node.schedulable)
+        self._tainted[CORDON] |= self.named(node.name for node in nodes if not node.schedulable)
         self.largest_domain = cache(self._measure_largest_domain)
         self.count_domains = cache(self._count_domains)
         self._domains = cache(self._group_by_label)

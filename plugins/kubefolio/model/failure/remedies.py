@@ -18,7 +18,7 @@ from kubefolio.facts.scheduling import recorded
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations import longhorn_placement
 from kubefolio.model.failure.fates import Cluster, index_cluster, is_of_database
-from kubefolio.model.failure.nodes import NodeSet, list_positions
+from kubefolio.model.failure.nodes import CORDON, NodeSet, list_positions
 from kubefolio.model.failure.replicas import Replicas, group_replicas
 from kubefolio.model.failure.scheduler import Rescheduling, Scheduler, is_modelled
 from kubefolio.model.failure.software import allows_replicas
@@ -169,6 +169,18 @@ def add_members(facts: FactSet) -> Applied | None:
         pods += [replace(pod, name=Untrusted(f"{pod.name}+{name}"), node=name) for pod in static]
     changed = [replace(node, roles=model.roles) if node.name in promoted else node for node in nodes]
     return Applied(Remedy("control-plane", nodes=promoted), _with_nodes(_with_pods(facts, pods), changed))
+
+
+def uncordon(facts: FactSet) -> Applied | None:
+    """Simulate uncordoning the nodes that are ready; None if there are none."""
+    opened = {}
+    for node in facts.nodes.known:
+        if node.ready is True and not node.schedulable:
+            rules = recorded(node.rules)
+            taints = tuple(taint for taint in rules.taints if taint != CORDON)
+            opened[node.name] = replace(node, schedulable=True, rules=replace(rules, taints=taints))
+    nodes = [opened.get(node.name, node) for node in facts.nodes.known]
+    return Applied(Remedy("uncordon", nodes=tuple(opened)), _with_nodes(facts, nodes)) if opened else None
 
 
 def add_room(facts: FactSet, lost: Node, stranded: Sequence[Pod]) -> Applied | None:

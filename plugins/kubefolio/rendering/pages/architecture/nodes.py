@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from kubefolio.core.arithmetic import exact_sum
@@ -15,6 +15,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.base import format_value, share
 from kubefolio.measures.cluster import FINISHED
+from kubefolio.model.evictions import Refusal, find_eviction_gap, index_refusals
 from kubefolio.model.platform import platform
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.links import ARCHITECTURE
@@ -48,6 +49,8 @@ class NodeRow:
     addresses: Sequence[str] = ()
     anchor: str = ""
     """Where the private site's search leads."""
+    obstacles: Sequence[str] = ()
+    """What's in the way of an upgrade."""
 
 
 @frozen
@@ -95,6 +98,7 @@ def list_pools(world: World) -> Iterator[Pool]:
     usual_version, _count = Counter(node.kubelet_version for node in nodes).most_common(1)[0]
     pods = _index_pods(world)
     links = link_applications(world, ARCHITECTURE)
+    refusals = index_refusals(world.facts) if world.site.is_private else {}
     pools = defaultdict(list)
     for node in sorted(nodes, key=lambda node: node.name):
         pools[not node.is_control_plane, node.pool].append(node)
@@ -105,10 +109,37 @@ def list_pools(world: World) -> Iterator[Pool]:
             shown = [node for node in members if node_state(node).tone != "good"][:MAX_ROWS]
         role = tr("Workers") if is_worker else tr("Control plane")
         rows = [
-            replace(_describe_node(node, pods, usual_version, world.site), applications=links.get(node.name))
+            replace(
+                _describe_node(node, pods, usual_version, world.site),
+                applications=links.get(node.name),
+                obstacles=tuple(_list_obstacles(node, refusals.get(node.name, ()))) if world.site.is_private else (),
+            )
             for node in shown
         ]
         yield Pool(name or role, _summarise_pool(members), rows, rest=len(members) - len(shown))
+
+
+def _list_obstacles(node: Node, refusals: Iterable[Refusal]) -> Iterator[str]:
+    if not node.schedulable and node.ready is not True:  # otherwise its state says so
+        yield tr("Cordoned")
+    for budgets in sorted(refusals):
+        if len(budgets) == 1:
+            yield tr("{name} allows no eviction", name=budgets[0])
+        else:
+            yield tr("{names} select the same pod, so it can't be evicted", names=", ".join(budgets))
+
+
+def explain_budgets(world: World) -> Iterator[str]:
+    """Yield what the private table's disruption budgets mean, and why some may be missing."""
+    if not world.site.is_private:
+        return
+    if index_refusals(world.facts):
+        yield tr(
+            "This is what the disruption budgets allowed when the cluster was read. "
+            "Longhorn and CloudNativePG lift some of theirs by themselves."
+        )
+    if gap := find_eviction_gap(world.facts):
+        yield tr("Disruption budgets may be missing here: {reason}.", reason=gap.missing)
 
 
 def _index_pods(world: World) -> Mapping[str, list[Pod]] | None:

@@ -18,7 +18,7 @@ from kubefolio.rendering.components.hardware import DeviceRow, list_devices
 from kubefolio.rendering.components.links import ARCHITECTURE, METRICS, relative
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.architecture.addresses import AddressRow, list_address_rows
-from kubefolio.rendering.pages.architecture.nodes import Pool, describe_control_plane, list_pools
+from kubefolio.rendering.pages.architecture.nodes import Pool, describe_control_plane, explain_budgets, list_pools
 from kubefolio.rendering.pages.architecture.storage import StorageSection, build_storage_section
 from kubefolio.rendering.pages.base import Page, SearchEntry, World
 from kubefolio.rendering.pages.map import draw_map
@@ -52,6 +52,7 @@ class ArchitectureView:
     stack: str = ""
     metrics_link: str = ""
     addresses: Sequence[AddressRow] = ()
+    budget_notes: Sequence[str] = ()
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -65,6 +66,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         control_plane=describe_control_plane(world),
         nodes=len(seen(world.facts.nodes)),
         pools=tuple(list_pools(world)),
+        budget_notes=tuple(explain_budgets(world)),
         storage=build_storage_section(world),
         hardware=list_devices(world.site.hardware, world.site.cluster),
         addresses=list_address_rows(world),

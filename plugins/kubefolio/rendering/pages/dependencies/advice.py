@@ -34,6 +34,7 @@ _CHANGES: dict[RemedyKind, str] = {
     "instance": mark("Run a second instance of the database {names}, on {nodes}"),
     "control-plane": mark("Add {nodes} to the control plane"),
     "room": mark("Add or free {amounts} on {nodes}"),
+    "uncordon": mark("Uncordon {nodes}"),
 }
 _SETTINGS: dict[RemedyKind, str] = {
     "release": "nodeDownPodDeletionPolicy: delete-both-statefulset-and-deployment-pod",
@@ -59,6 +60,7 @@ _COSTS: dict[RemedyKind, str] = {
         "Each needs memory and a fast disk for etcd, and must still accept pods. The API needs a shared address."
     ),
     "room": mark("It takes hardware, or lower requests. The room has to stay free."),
+    "uncordon": mark("A cordoned node takes no new pods. Check that its maintenance is over."),
 }
 _KEPT = {
     "control-plane": mark("the control plane stays up"),
@@ -99,8 +101,21 @@ def describe_advice(facts: FactSet) -> AdviceList | None:
         return None
     subjects = _Subjects(facts)
     rows = [_describe_step(facts, step, subjects) for step in advice.steps]
+    kinds = [step.remedy.kind for step in advice.steps]
+    if "room" in kinds:
+        position = kinds.index("room")
+        rows[position:position] = _list_cordons(facts, advice.steps[:position])
     rows += _list_holdouts(advice, subjects)
     return AdviceList(rows, _describe_outcome(advice) if advice.steps else "")
+
+
+def _list_cordons(facts: FactSet, steps: Iterable[Step]) -> Iterator[AdviceRow]:
+    """Yield a row for the nodes that are still cordoned after some steps, such as one that's down for an upgrade."""
+    cordoned = {node.name for node in seen(facts.nodes) if not node.schedulable}
+    cordoned -= {node for step in steps if step.remedy.kind == "uncordon" for node in step.remedy.nodes}
+    if cordoned:
+        change = tr("Cordoned: {nodes}", nodes=", ".join(sorted(cordoned)))
+        yield AdviceRow(change, tr("The next change doesn't count on the room of a cordoned node."))
 
 
 class _Subjects:
