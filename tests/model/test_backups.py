@@ -30,7 +30,7 @@ from tests.model.backup_objects import (
     volume,
 )
 from tests.model.running import argo_application
-from tests.privacy import redactor
+from tests.privacy import public, redactor
 
 
 def judge(facts, name=None):
@@ -65,10 +65,11 @@ def test_aliases_change_no_verdict(case):
         ("https://[planted", None),
     ],
 )
-def test_an_address_tells_the_destination_and_is_never_stored(tool, url, is_off_cluster):
+def test_an_address_tells_the_destination_and_stays_private(tool, url, is_off_cluster):
     facts = read_objects(volume() + tool(url))
     assert judge(facts) == (True, is_off_cluster)
-    assert b"planted" not in encode_snapshot(facts)
+    assert b"user:" not in encode_snapshot(facts)
+    assert b"planted" not in encode_snapshot(public(facts, gaps="publish", reference="publish"))
 
 
 @pytest.mark.parametrize(

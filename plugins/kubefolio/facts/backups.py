@@ -15,9 +15,20 @@ from kubefolio.facts.selector import Selector
 Destination = Literal["outside", "cluster", "snapshot", "unknown"]
 """Where a copy is kept: off-cluster, elsewhere in the cluster, in the volume's own storage, or nobody can tell.
 
-It's decided when an object is read, so that the address of a backup is never stored.
+It's decided when an object is read, because public facts lack the address of a backup.
 """
 _PATTERN = re.compile(r"[a-z0-9*-]+(/[a-z0-9.*-]+)?")
+
+
+class Store(msgspec.Struct, frozen=True, omit_defaults=True):
+    """Where a tool keeps its backups, without credentials."""
+
+    address: Private[Untrusted] = Untrusted("")
+    """A bucket, a folder or a URL."""
+    endpoint: Private[Untrusted] = Untrusted("")
+    """The server or the provider that has it."""
+    secret: Private[Untrusted] = Untrusted("")
+    """The name of a Secret that may have the rest of the address."""
 
 
 class SnapshotPolicy(Namespaced, frozen=True):
@@ -35,6 +46,7 @@ class BackupRepository(Namespaced, frozen=True):
     """A Repository or ClusterRepository of kopiur."""
 
     destination: Public[Destination]
+    store: Private[Store | None] = None
 
 
 class ResticSnapshot(Namespaced, frozen=True):
@@ -44,6 +56,7 @@ class ResticSnapshot(Namespaced, frozen=True):
     """Empty for the output of a backup command."""
     completed_at: Public[datetime | None]
     destination: Public[Destination]
+    store: Private[Store | None] = None
 
 
 class ResticRun(Namespaced, frozen=True):
@@ -72,6 +85,8 @@ class DatabaseBackupRun(Namespaced, frozen=True):
     completed_at: Public[datetime | None]
     schedule: Private[Untrusted] = Untrusted("")
     """The ScheduledBackup that started it."""
+    store: Private[Store | None] = None
+    """Only the built-in Barman records it."""
 
 
 class RecoveryWindow(msgspec.Struct, frozen=True):
@@ -88,6 +103,7 @@ class ObjectStore(Namespaced, frozen=True):
     destination: Public[Destination]
     windows: Public[tuple[RecoveryWindow, ...]]
     retention: Private[Retention] = ()
+    store: Private[Store | None] = None
 
 
 class Trait(msgspec.Struct, frozen=True, omit_defaults=True):

@@ -99,6 +99,7 @@ class Line(msgspec.Struct, frozen=True, omit_defaults=True, gc=False):
 
 
 Cell = tuple[Line, ...]
+FOLDED = 2
 
 
 class Row(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -112,6 +113,8 @@ class Row(msgspec.Struct, frozen=True, omit_defaults=True):
     audience: Public[Audience] = "public"
     environments: Name[tuple[str, ...]] = ()
     """Set if Git shows several."""
+    rank: Public[int] = 0
+    """Rows of a higher rank come later, and those of the rank `FOLDED` are folded away."""
 
 
 class Gap(msgspec.Struct, frozen=True):

@@ -5,7 +5,7 @@ from typing import Literal
 
 import msgspec
 
-from kubefolio.facts.backups import Destination, WalArchiving
+from kubefolio.facts.backups import Destination, Store, WalArchiving
 from kubefolio.facts.base import NOT_RECORDED, Missing, Namespaced, Untrusted
 from kubefolio.facts.details import Location, Retention
 from kubefolio.facts.editions import AliasedNode, Name, Private, Public
@@ -82,13 +82,14 @@ class LonghornVolume(Namespaced, frozen=True):
     jobs: Name[tuple[Untrusted, ...]]
     groups: Name[tuple[Untrusted, ...]]
     last_backup_at: Public[datetime | None]
-    state: Public[Untrusted | Missing] = NOT_RECORDED
-    robustness: Public[Untrusted | Missing] = NOT_RECORDED
+    state: Private[Untrusted | Missing] = NOT_RECORDED
+    robustness: Private[Untrusted | Missing] = NOT_RECORDED
     size_bytes: Public[int | Missing] = NOT_RECORDED
     backup_target: Name[Untrusted] = Untrusted("")
     """Empty if it wasn't recorded, and before Longhorn 1.8, which had only one."""
     is_confined: Public[bool | Missing] = NOT_RECORDED
     """Whether it's `strict-local`, or only for nodes or disks with certain tags."""
+    last_backup: Private[Untrusted] = Untrusted("")
 
 
 class LonghornReplica(Namespaced, frozen=True):
@@ -141,6 +142,7 @@ class LonghornSetting(msgspec.Struct, frozen=True, omit_defaults=True):
 class LonghornBackupTarget(Namespaced, frozen=True):
     available: Public[bool]
     destination: Public[Destination | Missing] = NOT_RECORDED
+    store: Private[Store | None] = None
 
 
 class BackupSchedule(Namespaced, frozen=True):
@@ -156,6 +158,8 @@ class BackupSchedule(Namespaced, frozen=True):
     retention: Private[Retention] = ()
     is_selective: Private[bool | None] = None
     """Whether labels or a volume policy choose among the objects of its namespaces."""
+    location: Private[Untrusted | None] = None
+    """Empty for the default one; None if it wasn't recorded."""
 
 
 class Backup(Namespaced, frozen=True):
@@ -232,7 +236,9 @@ class Database(Namespaced, frozen=True):
     wal_archiving: Public[WalArchiving | None] = None
     """None if it's off, hasn't reported, or wasn't recorded."""
     retention: Private[Retention] = ()
-    """Of the built-in Barman."""
+    """Of the built-in Barman, like `store`."""
+    store: Private[Store | None] = None
+    primary: Private[Untrusted] = Untrusted("")
 
 
 class ReplicationSource(Namespaced, frozen=True):
@@ -249,6 +255,9 @@ class ReplicationSource(Namespaced, frozen=True):
     """Empty unless a schedule triggers it."""
     paused: Private[bool | None] = None
     retention: Private[Retention] = ()
+    store: Private[Store | None] = None
+    snapshot: Private[Untrusted] = Untrusted("")
+    """The ID of restic's snapshot, if the last run succeeded."""
 
 
 class DatabaseBackup(Namespaced, frozen=True):
@@ -263,12 +272,13 @@ class DatabaseBackup(Namespaced, frozen=True):
 
 
 class BackupLocation(Namespaced, frozen=True):
-    """A BackupStorageLocation of Velero, without its address."""
+    """A BackupStorageLocation of Velero."""
 
     provider: Name[Untrusted]
     default: Public[bool]
     phase: Public[Untrusted]
     destination: Public[Destination | Missing] = NOT_RECORDED
+    store: Private[Store | None] = None
 
 
 class CephCluster(Namespaced, frozen=True):

@@ -146,6 +146,7 @@ INTEGRATION = Integration(
             "databases",
             f"{CNPG} Cluster",
             ready="status.readyInstances",
+            primary="status.currentPrimary",
             hibernated=convert(_is_hibernated, "status.conditions"),
             suspended=convert(_is_disabled, "metadata.annotations[cnpg.io/reconciliationLoop]"),
             **backups.CLUSTER_FIELDS,

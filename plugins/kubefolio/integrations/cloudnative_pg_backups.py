@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
@@ -16,20 +16,21 @@ from kubefolio.facts.backups import (
     Destination,
     ObjectStore,
     RecoveryWindow,
+    Store,
     Trait,
     WalArchiving,
 )
 from kubefolio.facts.base import Missing
 from kubefolio.facts.details import Retention
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import Database, VolumeClaim
 from kubefolio.facts.workloads import Owner
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, label, moment, parse_moment
 from kubefolio.integrations.shared.decode import Text, Wire, convert
-from kubefolio.integrations.shared.destinations import agree_on, locate_address, locate_snapshot
-from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
+from kubefolio.integrations.shared.destinations import agree_on, locate_address, locate_snapshot, read_store
+from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Manifest, Reference
 
 TOOL = "CloudNativePG"
 CLAIM = re.compile(r"(?P<database>.+)-\d+(-wal|-tbs-.+)?")
@@ -60,6 +61,7 @@ class PluginWire(Wire):
 class BarmanWire(Wire):
     destination_path: str = ""
     endpoint_url: str = msgspec.field(name="endpointURL", default="")
+    server_name: str = ""
 
 
 class WindowWire(Wire):
@@ -102,6 +104,11 @@ def _locate_store(barman: BarmanWire | None) -> Destination:
     return locate_address(barman.endpoint_url or barman.destination_path)
 
 
+def _read_barman(barman: BarmanWire | None, cluster: str | None = "") -> Store | None:
+    """Return the folder of a Cluster's server; without one, the folder of all servers."""
+    return read_store(barman.destination_path, barman.endpoint_url, barman.server_name or cluster) if barman else None
+
+
 def _read_windows(windows: dict[str, WindowWire] | None) -> tuple[RecoveryWindow, ...]:
     return tuple(
         RecoveryWindow(
@@ -141,6 +148,7 @@ CLUSTER_FIELDS = {
     "retention": convert(_read_retention, "spec.backup.retentionPolicy"),
     "archives": convert(archives, BARMAN, "spec.backup.volumeSnapshot", "spec.plugins"),
     "destination": convert(_locate_store, BARMAN),
+    "store": convert(_read_barman, BARMAN, "metadata.name"),
     "object_store": convert(_read_store, "spec.plugins"),
     "server": convert(_read_server, "spec.plugins"),
     "last_archive_at": moment("status.lastSuccessfulBackupByMethod.barmanObjectStore"),
@@ -162,11 +170,13 @@ KINDS = (
         method="spec.method",
         schedule=label("cnpg.io/scheduled-backup"),
         completed_at=moment("status.stoppedAt"),
+        store=convert(read_store, "status.destinationPath", "status.endpointURL", "status.serverName"),
     ),
     Kind(
         "object_stores",
         "barmancloud.cnpg.io/v1 ObjectStore",
         destination=convert(_locate_store, "spec.configuration"),
+        store=convert(_read_barman, "spec.configuration"),
         windows=convert(_read_windows, "status.serverRecoveryWindow"),
         retention=convert(_read_retention, "spec.retentionPolicy"),
     ),
@@ -180,6 +190,7 @@ class _Attempt(NamedTuple):
     shown_by: Reference
     destination: Destination | None
     """None if it failed."""
+    store: Store | None = None
 
 
 class _History:
@@ -199,8 +210,10 @@ class _History:
         store = self._stores.get((database.namespace, str(database.object_store)))
         built_in = agree_on([database.destination])
         yield from _read_status(database, built_in)
+        server = str(database.server or database.name)
+        folder = _add_server(store.store, server) if store and store.store else None
         if store:
-            yield from _read_window(store, str(database.server or database.name))
+            yield from _read_window(store, server, folder)
         by_method: dict[str, Destination] = {
             "plugin": store.destination if store else "unknown",
             "volumeSnapshot": "snapshot",
@@ -208,9 +221,14 @@ class _History:
         for run in self._runs[database.namespace, database.name]:
             time = run.completed_at or run.created_at
             if time and run.phase == "completed":
-                yield _Attempt(time, Reference.to("Backup", run), by_method.get(run.method, built_in))
+                place = folder if run.method == "plugin" else run.store
+                yield _Attempt(time, Reference.to("Backup", run), by_method.get(run.method, built_in), place)
             elif time and run.phase in ("failed", "walArchivingFailing", "invalid backup definition"):
                 yield _Attempt(time, Reference.to("Backup", run), None)
+
+
+def _add_server(store: Store, server: str) -> Store:
+    return msgspec.structs.replace(store, address=f"{store.address.rstrip('/')}/{server}")
 
 
 def _read_status(database: Database, destination: Destination) -> Iterator[_Attempt]:
@@ -218,18 +236,19 @@ def _read_status(database: Database, destination: Destination) -> Iterator[_Atte
         return
     cluster = Reference.to("Cluster", database)
     if isinstance(database.last_archive_at, datetime):
-        yield _Attempt(database.last_archive_at, cluster, destination)
+        yield _Attempt(database.last_archive_at, cluster, destination, database.store)
     if database.last_backup_at:
         is_snapshot = database.last_backup_at == database.last_snapshot_at
-        yield _Attempt(database.last_backup_at, cluster, "snapshot" if is_snapshot else destination)
+        store = None if is_snapshot else database.store
+        yield _Attempt(database.last_backup_at, cluster, "snapshot" if is_snapshot else destination, store)
 
 
-def _read_window(store: ObjectStore, server: str) -> Iterator[_Attempt]:
+def _read_window(store: ObjectStore, server: str, folder: Store | None) -> Iterator[_Attempt]:
     for window in store.windows:
         if window.server != server:
             continue
         if window.completed_at:
-            yield _Attempt(window.completed_at, Reference.to("ObjectStore", store), store.destination)
+            yield _Attempt(window.completed_at, Reference.to("ObjectStore", store), store.destination, folder)
         if window.failed_at:
             yield _Attempt(window.failed_at, Reference.to("ObjectStore", store), None)
 
@@ -239,6 +258,12 @@ def _list_claims(facts: FactSet) -> Iterator[tuple[VolumeClaim, Database]]:
     for claim in seen(facts.volume_claims):
         if database := databases.get((claim.namespace, _name_database(claim))):
             yield claim, database
+
+
+@once
+def index_databases(facts: FactSet) -> Mapping[ClaimKey, Database]:
+    """Return the database that each claim belongs to, if any."""
+    return {(claim.namespace, claim.name): database for claim, database in _list_claims(facts)}
 
 
 def record_owners(facts: FactSet) -> FactSet:
@@ -293,6 +318,9 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                     is_by_name=False,  # a new replica has the same data
                     replays_until=replays_until,
                     replays_since=archiving.since if archiving and is_archiving else None,
+                    name=attempt.shown_by.name if attempt.shown_by.kind == "Backup" else "",
+                    store=attempt.store,
+                    is_snapshot=attempt.destination == "snapshot",
                 )
 
 

@@ -10,7 +10,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, moment
 from kubefolio.integrations.shared.decode import Text, convert
-from kubefolio.integrations.shared.destinations import locate_address
+from kubefolio.integrations.shared.destinations import locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
 
 MOUNTS = "/data/"
@@ -55,6 +55,8 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 claim=(snapshot.namespace, name),
                 evidence=(Reference.to("Snapshot", snapshot),),
                 destination=snapshot.destination,
+                name=snapshot.name,
+                store=snapshot.store,
             )
 
 
@@ -104,6 +106,7 @@ INTEGRATION = Integration(
             claims=convert(_read_claims, "spec.paths"),
             completed_at=moment("spec.date"),
             destination=convert(_locate_repository, "spec.repository"),
+            store=convert(read_store, "spec.repository"),
         ),
         Kind("k8up_backups", "k8up.io/v1 Backup", succeeded=convert(_has_succeeded, "status.conditions")),
     ),

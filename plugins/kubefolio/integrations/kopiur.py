@@ -3,14 +3,14 @@
 from collections.abc import Iterator
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import DeclaredBackup, Destination
+from kubefolio.facts.backups import DeclaredBackup, Destination, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import Kind, moment
 from kubefolio.integrations.shared.decode import Text, Wire, convert
-from kubefolio.integrations.shared.destinations import agree_on, locate_address
+from kubefolio.integrations.shared.destinations import agree_on, locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
 
 GROUP = "kopiur.home-operations.com"
@@ -53,7 +53,13 @@ def _read_repositories(
 
 
 class S3Wire(Wire):
+    """A bucket of S3, or of another cloud."""
+
     endpoint: str = ""
+    storage_account: str = ""
+    bucket: str = ""
+    container: str = ""
+    prefix: str = ""
 
 
 def _locate_backend(s3: S3Wire | None, nfs: str | None, sftp: str | None, *clouds: Wire | None) -> Destination:
@@ -62,7 +68,21 @@ def _locate_backend(s3: S3Wire | None, nfs: str | None, sftp: str | None, *cloud
     return locate_address(s3.endpoint if s3 else nfs or sftp)
 
 
-BACKENDS = {"s3": S3Wire, "filesystem.volume.nfs.server": str, "sftp.host": str, "azure": Wire, "gcs": Wire, "b2": Wire}
+def _read_store(s3: S3Wire | None, nfs: str | None, sftp: str | None, *others: S3Wire | str | None) -> Store | None:
+    """Read the values of `_SETTINGS`. A repository only has those of one backend."""
+    for provider, cloud in zip(("s3", *_CLOUDS), (s3, *others), strict=False):
+        if isinstance(cloud, S3Wire):
+            endpoint = cloud.endpoint or cloud.storage_account or provider
+            return read_store(cloud.bucket or cloud.container, endpoint, cloud.prefix)
+    return read_store("".join(path for path in others if isinstance(path, str)), nfs or sftp)
+
+
+_CLOUDS = dict.fromkeys(("azure", "gcs", "b2"), S3Wire)
+BACKENDS = {"s3": S3Wire, "filesystem.volume.nfs.server": str, "sftp.host": str, **_CLOUDS}
+_SETTINGS = BACKENDS | dict.fromkeys(
+    ("filesystem.volume.nfs.path", "sftp.path", "webDav.url", "rclone.remotePath"), str
+)
+_STORE = convert(_read_store, *(f"spec.backend.{path}" for path in _SETTINGS), types=list(_SETTINGS.values()))
 DESTINATION = convert(_locate_backend, *(f"spec.backend.{path}" for path in BACKENDS), types=list(BACKENDS.values()))
 
 
@@ -70,6 +90,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     """Yield the last successful snapshot of each policy, for each of its claims."""
     repositories = seen(facts.kopiur_repositories, facts.kopiur_cluster_repositories)
     destinations = {(repository.namespace, repository.name): repository.destination for repository in repositories}
+    stores = {(repository.namespace, repository.name): repository.store for repository in repositories}
     for policy in seen(facts.kopiur_policies):
         if policy.completed_at is None:
             continue
@@ -83,6 +104,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 claim=claim,
                 evidence=(Reference.to("SnapshotPolicy", policy),),
                 destination=agree_on(destinations.get(key, "unknown") for key in policy.repositories),
+                store=stores.get(policy.repositories[0]) if len(policy.repositories) == 1 else None,
             )
 
 
@@ -112,8 +134,10 @@ INTEGRATION = Integration(
             repositories=convert(_read_repositories, "metadata.namespace", "spec.repository", "spec.repositories"),
             completed_at=moment("status.lastSuccessfulSnapshot"),
         ),
-        Kind("kopiur_repositories", f"{GROUP}/v1alpha1 Repository", destination=DESTINATION),
-        Kind("kopiur_cluster_repositories", f"{GROUP}/v1alpha1 ClusterRepository", destination=DESTINATION),
+        Kind("kopiur_repositories", f"{GROUP}/v1alpha1 Repository", destination=DESTINATION, store=_STORE),
+        Kind(
+            "kopiur_cluster_repositories", f"{GROUP}/v1alpha1 ClusterRepository", destination=DESTINATION, store=_STORE
+        ),
     ),
     backup_fields={"kopiur_policies": mark("kopiur's snapshot policies")},
     destination_fields=("kopiur_repositories", "kopiur_cluster_repositories"),

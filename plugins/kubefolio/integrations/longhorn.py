@@ -1,12 +1,13 @@
 """Longhorn: volumes, their replicas and their backups."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator
 
 import msgspec
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, Trait
+from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, Store, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import NOT_STATED
 from kubefolio.facts.details import Retention
@@ -28,7 +29,7 @@ from kubefolio.integrations.shared.common import (
     moment,
 )
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, convert
-from kubefolio.integrations.shared.destinations import agree_on, locate_address
+from kubefolio.integrations.shared.destinations import agree_on, locate_address, mask_credentials, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, NodeDisks, Redundancy, Reference
 from kubefolio.integrations.shared.schedules import Schedule, keep_for
 
@@ -41,6 +42,8 @@ _JOB = "recurring-job.longhorn.io"
 _GROUP = "recurring-job-group.longhorn.io"
 _ON_LONGHORN = Trait("longhorn-volume")
 _OWN_JOBS = Trait("longhorn-own-jobs")
+_BUCKET = re.compile(r"(s3|azblob)://[a-z0-9._-]+@(?!.*@)")
+"""Longhorn writes a bucket where other URLs have a user, as in `s3://bucket@region/folder`."""
 
 
 def enabled(prefix: str) -> Conversion:
@@ -115,6 +118,8 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             evidence=(Reference.to("Volume", volume),),
             destination=agree_on(target.destination for target in targets),
             is_by_name=False,
+            name=volume.last_backup,
+            store=targets[0].store if len(targets) == 1 else None,
         )
 
 
@@ -149,6 +154,12 @@ def _covers(job: LonghornJob, volume: LonghornVolume) -> bool:
 def _locate_target(url: str | None) -> Destination:
     """Return where a backup target is. The endpoint of an S3 target is in a Secret."""
     return "unknown" if (url or "").startswith("s3:") else locate_address(url)
+
+
+def _read_store(url: str | None, secret: str | None) -> Store | None:
+    if bucket := _BUCKET.match(url or ""):
+        return Store(Text(bucket[0] + mask_credentials(bucket.string[bucket.end() :])), secret=Text(secret or ""))
+    return read_store(url)
 
 
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
@@ -258,6 +269,7 @@ INTEGRATION = Integration(
             jobs=enabled(f"{_JOB}/"),
             groups=enabled(f"{_GROUP}/"),
             last_backup_at=moment("status.lastBackupAt"),
+            last_backup="status.lastBackup",
             state="status.state",
             backup_target="spec.backupTargetName",
             robustness="status.robustness",
@@ -302,6 +314,7 @@ INTEGRATION = Integration(
             f"{LONGHORN} BackupTarget",
             available="status.available",
             destination=convert(_locate_target, "spec.backupTargetURL"),
+            store=convert(_read_store, "spec.backupTargetURL", "spec.credentialSecret"),
         ),
     ),
     schedule_fields=("longhorn_jobs",),

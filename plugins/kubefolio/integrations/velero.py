@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import partial
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import Destination
+from kubefolio.facts.backups import Destination, Store
 from kubefolio.facts.base import Missing, Untrusted, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -18,11 +18,18 @@ from kubefolio.integrations.shared.common import (
     Kind,
     OwnerReference,
     SelectorWire,
+    default,
     label,
     selector,
 )
 from kubefolio.integrations.shared.decode import Wire, convert
-from kubefolio.integrations.shared.destinations import WITHOUT_SNAPSHOTS, agree_on, locate_address, locate_snapshot
+from kubefolio.integrations.shared.destinations import (
+    WITHOUT_SNAPSHOTS,
+    agree_on,
+    locate_address,
+    locate_snapshot,
+    read_store,
+)
 from kubefolio.integrations.shared.evidence import (
     BackupCopy,
     BackupDoubt,
@@ -110,7 +117,7 @@ def _list_contents(
         if backup.phase == "Completed":
             complete |= uploaded
         counted = uploaded if backup.phase == "Completed" else uploaded - complete
-        copies = _list_copies(backup, dict.fromkeys(counted, destination))
+        copies = _list_copies(facts, backup, dict.fromkeys(counted, destination))
         empty = skipped[backup.name]
         doubts = [BackupDoubt(_EMPTY, *claim) for claim in sorted(empty)]
         others = {claim: drivers[claim] for claim in drivers.keys() - uploaded - empty if includes(backup, claim[0])}
@@ -138,7 +145,8 @@ def _list_snapshots(
         candidates = {claim: driver for claim, driver in drivers.items() if claim not in newer}
         if not _has_snapshot_of_each(backup, candidates):
             candidates = {}
-        yield from _list_copies(backup, {claim: locate_snapshot(driver) for claim, driver in candidates.items()})
+        destinations = {claim: locate_snapshot(driver) for claim, driver in candidates.items()}
+        yield from _list_copies(facts, backup, destinations, is_snapshot=True)
         if backup.snapshots > len(candidates):  # a newer claim may have been restored from one of the others
             lasting = [claim for claim in drivers if locate_snapshot(drivers[claim]) != "snapshot"]
             yield from (BackupDoubt(UNNAMED, *claim) for claim in lasting if claim not in candidates)
@@ -162,9 +170,12 @@ def _has_wildcards(backup: Backup) -> bool:
     return any(sign in "".join(patterns) for sign in "*?[")
 
 
-def _list_copies(backup: Backup, destinations: dict[ClaimKey, Destination]) -> Iterator[BackupCopy]:
+def _list_copies(
+    facts: FactSet, backup: Backup, destinations: dict[ClaimKey, Destination], *, is_snapshot: bool = False
+) -> Iterator[BackupCopy]:
     if backup.completed_at is None:
         return
+    store = _find_store(facts, backup.namespace, backup.location or None)
     for claim, destination in sorted(destinations.items()):
         yield BackupCopy(
             by=f"Velero {backup.schedule or backup.name}",
@@ -173,7 +184,17 @@ def _list_copies(backup: Backup, destinations: dict[ClaimKey, Destination]) -> I
             claim=claim,
             evidence=(Reference.to("Backup", backup),),
             destination=destination,
+            name=backup.name,
+            store=store,
+            is_snapshot=is_snapshot,
         )
+
+
+def _find_store(facts: FactSet, namespace: str, name: str | Missing | None) -> Store | None:
+    """Return the bucket of a storage location; for an empty name, that of the default one."""
+    locations = [location for location in seen(facts.backup_locations) if location.namespace == namespace]
+    stores = [location.store for location in locations if location.name == name or (name == "" and location.default)]
+    return stores[0] if len(stores) == 1 else None
 
 
 def _find_drivers(facts: FactSet) -> dict[ClaimKey, str]:
@@ -221,6 +242,7 @@ def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
             retention=schedule.retention,
             last_success=latest.get((schedule.namespace, schedule.name)),
             subjects=tuple(Reference("Namespace", "", name) for name in covered if not schedule.is_selective),
+            store=_find_store(facts, schedule.namespace, schedule.location),
         )
 
 
@@ -307,6 +329,10 @@ def _locate(provider: str | None, *endpoints: str | None) -> Destination:
     return "outside" if (provider or "").removeprefix("velero.io/") in CLOUDS else "unknown"
 
 
+def _read_store(bucket: str | None, prefix: str | None, *endpoints: str | None) -> Store | None:
+    return read_store(bucket, next(filter(None, endpoints), ""), prefix)
+
+
 def _name_backup(owners: list[OwnerReference] | None, labels: dict[str, str] | None) -> str:
     """Return the Backup that an object is part of. Its label shortens a long name."""
     names = (owner.name for owner in owners or () if owner.kind == "Backup")
@@ -319,6 +345,7 @@ def _found_empty(message: str | None) -> bool:
 
 
 _FOUND_EMPTY = convert(_found_empty, "status.message")
+_ENDPOINTS = ("spec.config.s3Url", "spec.config.storeEndpoint", "spec.config.storageAccountURI")
 BACKUP_NAME = convert(_name_backup, "metadata.ownerReferences", LABELS)
 
 INTEGRATION = Integration(
@@ -336,6 +363,7 @@ INTEGRATION = Integration(
             last_backup_at="status.lastBackup",
             cron="spec.schedule",
             paused="spec.paused",
+            location=default("spec.template.storageLocation", "", str),
             retention=convert(keep_for, "spec.template.ttl"),
             is_selective=convert(
                 _is_selective,
@@ -356,13 +384,15 @@ INTEGRATION = Integration(
             f"{VELERO} BackupStorageLocation",
             provider="spec.provider",
             default="spec.default",
-            destination=convert(
-                _locate,
+            destination=convert(_locate, "spec.provider", *_ENDPOINTS, types=[str] * 4),
+            store=convert(
+                _read_store,
+                "spec.objectStorage.bucket",
+                "spec.objectStorage.prefix",
+                *_ENDPOINTS,
+                "spec.config.storageAccount",
                 "spec.provider",
-                "spec.config.s3Url",
-                "spec.config.storeEndpoint",
-                "spec.config.storageAccountURI",
-                types=[str] * 4,
+                types=[str] * 7,
             ),
         ),
         Kind(

@@ -1,10 +1,11 @@
 """VolSync: copies of single volumes."""
 
+import re
 from collections.abc import Iterator
 from datetime import datetime
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import DeclaredBackup
+from kubefolio.facts.backups import DeclaredBackup, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.details import Retention
 from kubefolio.facts.factset import FactSet
@@ -12,11 +13,15 @@ from kubefolio.facts.merge import seen
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import Kind, moment, parse_moment
 from kubefolio.integrations.shared.decode import Text, convert
+from kubefolio.integrations.shared.destinations import mask_credentials
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
 from kubefolio.integrations.shared.schedules import Schedule
 
 _RETENTION = {"last": str, "within": str} | dict.fromkeys(("hourly", "daily", "weekly", "monthly", "yearly"), int)
 """The rules of restic, with their types."""
+_SAVED = re.compile(r"\bsnapshot ([0-9a-f]{8}) saved")
+_SECRETS = ("spec.restic.repository", "spec.kopia.repository", "spec.rclone.rcloneConfig")
+_ADDRESSES = ("spec.rclone.rcloneDestPath", "spec.rsync.address", "spec.rsyncTLS.address")
 _EMPTY = Missing("VolSync found the volume empty, and saved nothing in its last run", "not-reported")
 
 
@@ -32,6 +37,8 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 tool="VolSync",
                 claim=(source.namespace, source.claim),
                 evidence=(Reference.to("ReplicationSource", source),),
+                name=source.snapshot,
+                store=source.store,
             )
 
 
@@ -85,6 +92,18 @@ def _found_empty(logs: str | None) -> bool:
     return "Directory is empty skipping backup" in (logs or "")
 
 
+def _read_snapshot(result: str | None, logs: str | None) -> str:
+    saved = _SAVED.search(logs or "")
+    return saved[1] if saved and result == "Successful" else ""
+
+
+def _read_store(*settings: str | None) -> Store | None:
+    """Read the values of `_SECRETS` and `_ADDRESSES`. A source only has those of one mover."""
+    secret = "".join(filter(None, settings[: len(_SECRETS)]))
+    address = "".join(filter(None, settings[len(_SECRETS) :]))
+    return Store(mask_credentials(address), secret=mask_credentials(secret)) if address or secret else None
+
+
 def _read_failure(result: str | None, started: str | None, synced: str | None) -> datetime | None:
     return parse_moment(started or synced) if result == "Failed" else None
 
@@ -107,6 +126,8 @@ INTEGRATION = Integration(
             ),
             completed_at=moment("status.lastSyncTime"),
             found_empty=convert(_found_empty, "status.latestMoverStatus.logs"),
+            snapshot=convert(_read_snapshot, "status.latestMoverStatus.result", "status.latestMoverStatus.logs"),
+            store=convert(_read_store, *_SECRETS, *_ADDRESSES, types=[str] * len(_SECRETS + _ADDRESSES)),
             failed_at=convert(
                 _read_failure, "status.latestMoverStatus.result", "status.lastSyncStartTime", "status.lastSyncTime"
             ),

@@ -124,6 +124,12 @@ TEXT = {
 ADDRESSES = {
     "addresses: share": partial(_vary, "public", {}, {"share": "nas.lan:/pool/photos", "sub_path": "ada"}),
     "addresses: Service": partial(_vary, "public", {}, {"cluster_ip": "10.96.7.7"}),
+    "addresses: restore and drain": partial(
+        _vary,
+        "public",
+        {"store": "barn"},
+        {"store": "cellar", "robustness": "faulted", "primary": 2, "is_budget_stale": True},
+    ),
 }
 """What's private even with `reference: publish`."""
 REFERENCE = ADDRESSES | {

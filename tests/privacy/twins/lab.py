@@ -60,6 +60,11 @@ class App:
     time_zone: str = ""
     """That of its CronJob; empty if it has none."""
     certified_host: str = ""
+    store: str = ""
+    """The bucket of its backups by every tool, from which their names follow; empty if it has none of those."""
+    robustness: str = "healthy"
+    primary: int = 1
+    is_budget_stale: bool = False
 
     @property
     def objects_name(self):

@@ -171,6 +171,10 @@ def _run(lab, app, stage):
         yield _thing("metrics.k8s.io/v1beta1", "PodMetrics", app.namespace, name, containers=usage)
 
 
+def _name_volume(part):
+    return f"pvc-{crc32(part.encode()):08x}-0000-4000-8000-000000000000"
+
+
 def _apply(lab, part, stage):
     """Yield an application's manifests as the API server returns them, and the volume that its claim gets."""
     app = lab.apps[part]
@@ -185,7 +189,7 @@ def _apply(lab, part, stage):
             manifest["status"] = {"lastSyncTime": _time(stage)}
         elif manifest["kind"] == "PersistentVolumeClaim":
             size = {"storage": f"{app.size_gib}Gi"}
-            name = f"pvc-{crc32(part.encode()):08x}-0000-4000-8000-000000000000"
+            name = _name_volume(part)
             manifest["spec"]["volumeName"] = name
             manifest["status"] = {"phase": "Bound", "capacity": size}
             share = {"nfs": {"server": app.nfs_server, "path": f"/{app.claim}"}} if app.nfs_server else {}
@@ -227,6 +231,43 @@ def _back_up(app, stage):
     yield _thing("velero.io/v1", "Backup", "velero", app.name, spec=spec, status=done)
 
 
+def _keep_copies(app, part, stage):
+    """Yield what each tool says about the backups of an application's claim, and a disruption budget."""
+    time = _time(stage)
+    url = f"https://ada:{app.store}-key@{app.store}.example.net"
+
+    def thing(version, kind, spec, name=app.name, metadata=None, **status):
+        return _thing(version, kind, app.namespace, name, metadata, spec=spec, status=status)
+
+    longhorn = "longhorn.io/v1beta2"
+    state = {"state": "attached" if app.robustness == "healthy" else "detached", "robustness": app.robustness}
+    yield thing(longhorn, "Volume", {}, _name_volume(part), lastBackup=f"{app.store}-1", lastBackupAt=time, **state)
+    target = {"backupTargetURL": f"s3://{app.store}@eu/", "credentialSecret": app.store}
+    yield thing(longhorn, "BackupTarget", target, available=True)
+    location = {"provider": "aws", "objectStorage": {"bucket": app.store}, "config": {"s3Url": url}}
+    yield thing("velero.io/v1", "BackupStorageLocation", location, "main")
+    schedule = {"schedule": "@daily", "template": {"storageLocation": "main" if app.primary == 1 else app.store}}
+    yield thing("velero.io/v1", "Schedule", schedule, "daily")
+    mover = {"result": "Successful", "logs": f"snapshot {crc32(app.store.encode()):08x} saved"}
+    source = {"sourcePVC": app.claim, "restic": {"repository": app.store}}
+    yield thing(
+        "volsync.backube/v1alpha1", "ReplicationSource", source, "copy", lastSyncTime=time, latestMoverStatus=mover
+    )
+    yield thing("k8up.io/v1", "Snapshot", {"date": time, "paths": [f"/data/{app.claim}"], "repository": f"rest:{url}"})
+    yield thing("kopiur.home-operations.com/v1alpha1", "Repository", {"backend": {"s3": {"bucket": app.store}}})
+    barman = {"destinationPath": f"s3://{app.store}", "endpointURL": url}
+    cnpg = "postgresql.cnpg.io/v1"
+    database = {"instances": 2, "backup": {"barmanObjectStore": barman}}
+    yield thing(cnpg, "Cluster", database, currentPrimary=f"{app.name}-{app.primary}")
+    yield thing(cnpg, "Backup", {"cluster": {"name": app.name}}, phase="completed", stoppedAt=time, **barman)
+    yield thing("barmancloud.cnpg.io/v1", "ObjectStore", {"configuration": barman})
+    budget = {"selector": {}, "unhealthyPodEvictionPolicy": "AlwaysAllow" if app.is_budget_stale else None}
+    generation = {"generation": 1 + app.is_budget_stale}
+    yield thing(
+        "policy/v1", "PodDisruptionBudget", budget, "all", generation, observedGeneration=1, disruptionsAllowed=1
+    )
+
+
 def _list_nodes(lab):
     for number, name in enumerate(lab.nodes):
         room = {"cpu": str(4 << number), "memory": f"{16 << 2 * number}Gi", "pods": "110"}
@@ -253,5 +294,6 @@ def list_objects(lab, stage, commits):
             yield from _run(lab, app, stage)
             yield from _deploy(lab, app, stage, commits)
             yield from _back_up(app, stage) if "Velero backup" in app.protections else ()
+            yield from _keep_copies(app, part, stage) if app.store else ()
             if "orphaned policy" in app.protections:
                 yield _thing("networking.k8s.io/v1", "NetworkPolicy", app.namespace, f"{app.name}-old", spec={})

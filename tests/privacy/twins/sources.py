@@ -17,7 +17,8 @@ _SERVED = (
     *("apps/v1", "batch/v1", "networking.k8s.io/v1", "storage.k8s.io/v1", "policy/v1", "autoscaling/v2"),
     *("apiextensions.k8s.io/v1", "metrics.k8s.io/v1beta1", "argoproj.io/v1alpha1", "kustomize.toolkit.fluxcd.io/v1"),
     *("cilium.io/v2", "velero.io/v1", "volsync.backube/v1alpha1", "monitoring.coreos.com/v1"),
-    *("cert-manager.io/v1", "bitnami.com/v1alpha1", "external-secrets.io/v1"),
+    *("cert-manager.io/v1", "bitnami.com/v1alpha1", "external-secrets.io/v1", "longhorn.io/v1beta2", "k8up.io/v1"),
+    *("postgresql.cnpg.io/v1", "barmancloud.cnpg.io/v1", "kopiur.home-operations.com/v1alpha1"),
 )
 
 

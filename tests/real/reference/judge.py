@@ -161,10 +161,12 @@ class Judge:
             pending = claim["status"]["phase"] == "Pending"
             yield self._row(
                 claim,
+                name=[name_of(claim), get(claim, "spec.volumeName")],
+                state=[get(claim, "spec.volumeName") and claim["status"]["phase"]],
                 mounts=claim_mounts[namespace_of(claim), name_of(claim)],
                 size=[describe_size(size), pending and "Pending"],
                 storage=[claim["spec"]["storageClassName"], *places.get(get(claim, "spec.volumeName"), [])],
-                backup=[] if pending else [self._backup(claim)],
+                backup=[] if pending else self._backup(claim),
             )
 
     def _backup(self, claim):
@@ -172,8 +174,9 @@ class Judge:
         for source in self.find("ReplicationSource", namespace_of(claim)):
             if source["spec"]["sourcePVC"] == name_of(claim):
                 is_older = source["status"]["lastSyncTime"] < claim["metadata"]["creationTimestamp"]
-                return "Not known" if is_older else "VolSync"
-        return "No backup"
+                copy = ["VolSync", f"{source['status']['lastSyncTime']}, name not known", "place not known"]
+                return ["Not known"] if is_older else copy
+        return ["No backup"]
 
     def schedules(self):
         """Yield a row for each CronJob and backup schedule."""

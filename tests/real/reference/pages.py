@@ -16,7 +16,7 @@ def read_page(file):
 def read_rows(site, name):
     """Return each row as column → lines. A time is given as its timestamp, and a URL's target is a column too."""
     page = read_page(site / "applications/lists" / name / "index.html")
-    columns = [heading["data-sort"] for heading in page.select(".kf-ref thead th")]
+    columns = [heading["data-sort"] for heading in page.select(".kf-ref thead th[data-sort]")]
     for time in page.select("time"):
         time.string = time["datetime"]
     rows = []

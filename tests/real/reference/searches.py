@@ -26,7 +26,7 @@ def choose_values(judge, seed):
         {line.split("/")[0] for row in services for line in row["ports"] if "/" in line},
         {urlsplit(link).hostname for row in judge.hosts() for link in row["link"]},
         {row["image"][0] for row in judge.images()},
-        {row["name"][0] for row in volumes},
+        {name for row in volumes for name in row["name"]},
         {line for row in volumes for line in row["storage"] if "/" in line},
         {row["name"][0] for row in judge.secrets()},
         {row["name"][0] for row in judge.schedules()},

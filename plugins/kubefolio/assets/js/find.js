@@ -45,7 +45,7 @@
     const isTable = near.querySelector(".kf-apps, .kf-ref");
     const place = isTable ? near : near.parentElement;
     const groups = listGroups(place);
-    const folds = isTable ? [] : place.querySelectorAll(".kf-fold");
+    const folds = place.querySelectorAll(isTable ? ".kf-refs > .kf-fold" : ".kf-fold");
     const fields = [...form.elements].filter((field) => field.name);
     const allNodes = new Set([...(form.elements.node?.options ?? [])].map((option) => option.value));
 

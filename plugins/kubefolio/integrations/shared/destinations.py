@@ -1,4 +1,4 @@
-"""Tell from an address or a storage driver whether a copy leaves the cluster.
+"""Tell where a copy is kept, and from its address or its storage driver whether it leaves the cluster.
 
 A host of the owner's own may be a NAS, but also a node, or the Ingress of a MinIO in the cluster. It's unknown.
 """
@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 
-from kubefolio.facts.backups import Destination
-from kubefolio.facts.base import Missing
+from kubefolio.facts.backups import Destination, Store
+from kubefolio.facts.base import Missing, Untrusted
 
 CLOUD_DOMAINS = (
     ".aliyuncs.com",
@@ -50,6 +50,34 @@ WITHOUT_SNAPSHOTS = re.compile(
     r"|nfs-client|nfs-subdir|\b(smb|efs|s3)\.csi\."
 )
 """Provisioners that can't take snapshots, and the usual names of their classes."""
+_SCHEME = re.compile(r"(?:(?:azure|b2|gs|local|rclone|rest|s3|sftp|swift):(?!//))?(?:\w+://)?")
+"""A backend of restic, the scheme of a URL, or both."""
+_LOGIN = re.compile(r"^[^?#,;]*@")
+_OPTIONS = re.compile(r"[?#,;=\s].*", re.DOTALL)
+"""A query, a fragment, or the parameters of a connection string such as rclone's."""
+
+
+def mask_credentials(address: str | None) -> Untrusted:
+    """Return the address of a backup with an ellipsis for each part that may hold credentials.
+
+    This is stricter than `facts.urls`: these needn't be valid URLs, and nothing has to connect to the result.
+    """
+    address = (address or "").strip()
+    rest = _SCHEME.sub("", address, count=1)
+    scheme = address.removesuffix(rest)
+    if "@" in _LOGIN.sub("", rest):  # it may end a password, or be a part of a token
+        return Untrusted(f"{scheme}…")
+    return Untrusted(scheme + _OPTIONS.sub("…", _LOGIN.sub("…@", rest)))
+
+
+def read_store(address: str | None, endpoint: str | None = "", folder: str | None = "") -> Store | None:
+    """Return where backups are kept, or a folder of that; None without an address."""
+    if not address:
+        return None
+    path = mask_credentials(address)
+    if folder:
+        path = Untrusted(f"{path.rstrip('/')}/{mask_credentials(folder)}")
+    return Store(path, mask_credentials(endpoint))
 
 
 def locate_address(address: str | None) -> Destination:

@@ -9,7 +9,7 @@ from typing import Self
 import msgspec
 
 from kubefolio.core.frozen import frozen
-from kubefolio.facts.backups import Destination
+from kubefolio.facts.backups import Destination, Store
 from kubefolio.facts.base import Missing, Namespaced, Untrusted
 from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.integrations.shared.common import SelectorWire, selector
@@ -51,6 +51,11 @@ class BackupCopy:
     """Since when that log has been archived without a failure; None while archiving fails."""
     listed_since: datetime | None = None
     """Since when its schedule's backups are all still listed; None if the tool doesn't say."""
+    name: str = ""
+    """What a restore calls it; empty if the tool doesn't say."""
+    store: Store | None = None
+    is_snapshot: bool = False
+    """Whether the volume's storage has the data, so that `store` has at most a record of it."""
 
 
 @frozen

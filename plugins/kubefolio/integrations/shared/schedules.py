@@ -3,6 +3,7 @@
 from datetime import datetime
 
 from kubefolio.core.frozen import frozen
+from kubefolio.facts.backups import Store
 from kubefolio.facts.details import Retention
 from kubefolio.integrations.shared.decode import Text
 from kubefolio.integrations.shared.evidence import Reference
@@ -26,6 +27,7 @@ class Schedule:
     last_success: datetime | None = None
     subjects: tuple[Reference, ...] = ()
     """The namespaces, claims or databases that it's for."""
+    store: Store | None = None
 
 
 def keep_for(age: str | None) -> Retention:

@@ -46,6 +46,8 @@ class Listing(Generic[_E]):
     file_audience: Audience = "public"
     list_unread: Callable[[FactSet], Iterable[Gap]] = lambda _facts: ()
     """Yields the kinds that would have rows here, and that kubefolio never reads."""
+    folded_title: str = ""
+    """What the rows are that are folded away."""
 
     def build_rows(self, scope: Scope) -> Iterator[Row]:
         """Yield a row for each entry."""
@@ -59,6 +61,7 @@ class Listing(Generic[_E]):
                 file=subject.file,
                 audience=subject.audience,
                 environments=scope.environments,
+                rank=subject.rank,
             )
 
 

@@ -18,7 +18,7 @@ from kubefolio.integrations.shared.schedules import Schedule
 from kubefolio.model.reference.cron import split_zone, word_cron
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.scope import Scope, Subject
-from kubefolio.model.reference.volumes import index_claim_users
+from kubefolio.model.reference.volumes import describe_store, index_claim_users
 
 _COUNTS = {
     "last": mark("The last {0}"),
@@ -83,6 +83,8 @@ def _read_name(entry: _Entry) -> Iterator[Line]:
     task = entry.schedule.task or entry.schedule.source.kind
     tool = task.removesuffix(" backup")
     yield remark("" if tool == task else mark("{0} backup"), Term(tool))
+    if entry.schedule.store:
+        yield from describe_store(entry.schedule.store)
 
 
 def _read_when(entry: _Entry) -> Iterator[Line]:

@@ -41,6 +41,7 @@ class Subject(NamedTuple):
     applications: tuple[ApplicationId, ...]
     file: str
     audience: Audience = "public"
+    rank: int = 0
 
 
 def identify_application(application: Application) -> ApplicationId:

@@ -6,22 +6,26 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import EXPORT_JOB
+from kubefolio.facts.backups import EXPORT_JOB, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.details import Location, PodVolume
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.reference import (
+    FOLDED,
     Address,
     Amount,
     Audience,
     Code,
     Line,
+    Moment,
     Term,
 )
 from kubefolio.facts.repository import UNKNOWN_CLASS
-from kubefolio.facts.storage import VolumeClaim
-from kubefolio.model.data.backups import find_backups
+from kubefolio.facts.storage import LonghornVolume, VolumeClaim
+from kubefolio.integrations.cloudnative_pg_backups import index_databases
+from kubefolio.integrations.longhorn_placement import DRIVER
+from kubefolio.model.data.backups import BackupCopy, find_backups
 from kubefolio.model.data.declared_backups import list_backups_of_claim
 from kubefolio.model.ownership import Key
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
@@ -60,8 +64,9 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
     for runner in scope.runners:
         for volume in runner.details.volumes:
             if volume.location:
-                audience: Audience = "audit" if volume.location.kind == "hostPath" else "public"  # it fails a check
-                subject = scope.describe(runner.key, audience=audience)._replace(name=volume.name)
+                subject = scope.describe(runner.key)._replace(name=volume.name)
+                if volume.location.kind == "hostPath":  # it fails a check
+                    subject = subject._replace(audience="audit", rank=FOLDED if runner.key[0] == "DaemonSet" else 1)
                 yield _Entry(subject, scope, [(runner, volume)], location=volume.location)
 
 
@@ -85,6 +90,39 @@ def _name_claims(scope: Scope, runner: Runner, volume: PodVolume) -> list[str]:
     if len(pods) < runner.replicas:
         pods += [f"{runner.name}-{number}" for number in range(min(runner.replicas, _MAX_REPLICAS))]
     return [f"{volume.name}-{pod}" for pod in dict.fromkeys(pods)]
+
+
+def _read_name(entry: _Entry) -> Iterator[Line]:
+    yield show(entry.subject.name)
+    if entry.claim and entry.claim.volume:
+        yield remark("", Address(entry.claim.volume), audience="private")
+
+
+def _read_state(entry: _Entry) -> Iterator[Line]:
+    """Yield the phase of a claim that has a volume, what Longhorn says about that, and its database's primary."""
+    claim = entry.claim
+    if claim is None or entry.scope.git:
+        return
+    if claim.volume and claim.phase:
+        yield show(Term(claim.phase))
+    on_longhorn = _index_longhorn(entry.scope.facts)
+    if claim.volume in on_longhorn:
+        volume = on_longhorn[claim.volume]
+        if volume and isinstance(volume.state, str) and volume.state:
+            yield show(Term(volume.state))
+        if volume and isinstance(volume.robustness, str) and volume.robustness not in ("", "unknown"):
+            yield show(Term(volume.robustness))
+        else:
+            yield remark(mark("robustness not known"))
+    if database := index_databases(entry.scope.facts).get((claim.namespace, claim.name)):
+        yield remark(mark("primary: {0}"), database.primary) if database.primary else remark(mark("primary not known"))
+
+
+@once
+def _index_longhorn(facts: FactSet) -> Mapping[str, LonghornVolume | None]:
+    """Return Longhorn's own object for each of its PersistentVolumes; None if that wasn't read."""
+    names = (volume.name for volume in seen(facts.volumes) if volume.driver == DRIVER)
+    return {**dict.fromkeys(names), **{volume.name: volume for volume in seen(facts.longhorn_volumes)}}
 
 
 def _read_mounts(entry: _Entry) -> Iterator[Line]:
@@ -140,13 +178,44 @@ def _read_backup(entry: _Entry) -> Iterable[Line]:
         return [say(mark("Not known"))]
     backups = find_backups(entry.scope.facts)
     if copies := backups.copies_of(claim):
-        return dict.fromkeys(show(Term(copy.tool), *copy.by.removeprefix(copy.tool).split()) for copy in copies)
+        return _describe_copies(copies)
     verdict = backups.judge(claim)
     if isinstance(verdict, Stated):
         return [say(mark("Backed up, as the owner states"))]
     if not claim.holds_own_data:
         return []
     return [say(mark("Not known") if isinstance(verdict, NotKnown) else mark("No backup"))]
+
+
+def _describe_copies(copies: Iterable[BackupCopy]) -> Iterator[Line]:
+    """Yield each schedule or tool, and below it what a restore needs to know of its last backups."""
+    by_source = defaultdict(list)
+    for copy in copies:
+        by_source[show(Term(copy.tool), *copy.by.removeprefix(copy.tool).split())].append(copy)
+    for source, own in by_source.items():
+        yield source
+        for copy in sorted(own, key=lambda copy: copy.last, reverse=True):
+            if copy.name:
+                yield remark("", Code(copy.name), audience="private")
+                yield remark("", Moment(copy.last), audience="private")
+            else:
+                yield remark(mark("{0}, name not known"), Moment(copy.last), audience="private")
+            if copy.is_snapshot:
+                yield remark(mark("a snapshot of the disk"), audience="private")
+            yield from describe_store(copy.store)
+
+
+def describe_store(store: Store | None) -> Iterator[Line]:
+    """Yield the private lines that say where backups are kept."""
+    if store is None:
+        yield remark(mark("place not known"), audience="private")
+        return
+    if store.endpoint:
+        yield remark(mark("in {0} at {1}"), Code(store.address), Code(store.endpoint), audience="private")
+    elif store.address:
+        yield remark(mark("in {0}"), Code(store.address), audience="private")
+    if store.secret:
+        yield remark(mark("see the Secret {0}"), Code(store.secret), audience="private")
 
 
 def _list_declared_backups(git: FactSet, entry: _Entry) -> Iterator[Line]:
@@ -163,8 +232,10 @@ LISTING = Listing[_Entry](
     newer_details=mark("The snapshot didn't record mount paths, shares or host paths."),
     fields=(*RUNNER_FIELDS, "volume_claims", "volumes"),
     list_entries=_list_entries,
+    folded_title=mark("Host paths of DaemonSets"),
     columns=(
-        Column("name", mark("Volume"), lambda entry: [show(entry.subject.name)]),
+        Column("name", mark("Volume"), _read_name),
+        Column("state", mark("State"), _read_state, "private", is_status=True),
         Column("mounts", mark("Mounted at"), _read_mounts),
         Column("size", mark("Size"), _read_size),
         Column("storage", mark("Class or place"), _read_storage),

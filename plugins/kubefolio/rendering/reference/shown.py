@@ -66,9 +66,9 @@ class ShownLists:
         rows = table.rows if self.site.shows_gaps else _drop_audit(table)
         return replace(table, rows=tuple(sorted(rows, key=self._rank)))
 
-    def _rank(self, row: Row) -> tuple[str, str]:
+    def _rank(self, row: Row) -> tuple[int, str, str]:
         name = word_line(row.cells[0][0], self.site) if row.cells[0] else ""
-        return name.removeprefix("http://"), row.namespace
+        return row.rank, name.removeprefix("http://"), row.namespace
 
     def find_applications(self, identities: Iterable[ApplicationId]) -> list[Application]:
         """Return the applications of a row or a line."""

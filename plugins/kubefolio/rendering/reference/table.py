@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Sequence
 
 from markupsafe import Markup
 
 from kubefolio.core.language import tr, tr_known
-from kubefolio.facts.reference import Amount, Cell, Moment, Row
+from kubefolio.facts.reference import FOLDED, Amount, Cell, Moment, Row
 from kubefolio.model.reference import LISTINGS
-from kubefolio.rendering.components.encode import encode
+from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.pages.parts import format_more
 from kubefolio.rendering.reference.shown import ShownLists, list_titles
@@ -22,6 +23,8 @@ _MAX_APPLICATIONS = 3
 _LONG = 100
 _BATCH = 25
 """A longer list comes in batches of so many rows, which the browser skips while they're off the screen."""
+_SORTING = re.compile(r' data-sort="\w+"')
+_FOLD = '<details class="kf-fold"><summary>{} <span>{}</span></summary>{}</details>'
 
 
 class HtmlTable:
@@ -114,7 +117,14 @@ class HtmlTable:
                 for anchor, row in zip(anchors, self._rows, strict=True)
             ]
         rows = [f'<tr role="row"{mark}>{" ".join(cells)} </tr>' for mark, *cells in zip(marks, *columns, strict=True)]
-        return _assemble(tr_known(LISTINGS[self._table.key].title), heads, rows)
+        listing = LISTINGS[self._table.key]
+        shown = sum(row.rank != FOLDED for row in self._rows)
+        table = _assemble(listing.key, tr_known(listing.title), heads, rows[:shown]) if shown else Markup()
+        if folded := rows[shown:]:
+            title = tr_known(listing.folded_title)
+            rest = _assemble(listing.key, title, [_SORTING.sub("", head) for head in heads], folded)
+            table += fill(_FOLD, title, len(folded), rest)
+        return table
 
     def _wrap_cells(self, column: str, *, is_first: bool, is_sorted: bool) -> list[str]:
         cells = self._cells[column]
@@ -131,12 +141,12 @@ class HtmlTable:
         return [f"{start}>{html}</td>" for html in cells]
 
 
-def _assemble(title: str, heads: list[str], rows: list[str]) -> Markup:
+def _assemble(key: str, title: str, heads: list[str], rows: list[str]) -> Markup:
     is_long = len(rows) > _LONG
     size = _BATCH if is_long else _LONG
     batches = ("".join(rows[start : start + size]) for start in range(0, len(rows), size))
     body = '</tbody><tbody role="rowgroup" class="is-continued">'.join(batches)
-    classes = "kf-ref is-long" if is_long else "kf-ref"
+    classes = f"kf-ref kf-ref--{key} is-long" if is_long else f"kf-ref kf-ref--{key}"
     html = (
         f'<table class="{classes}" role="table" aria-label="{encode(title)}">'
         f'<thead role="rowgroup"><tr role="row">{" ".join(heads)} </tr></thead>'
