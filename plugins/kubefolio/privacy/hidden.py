@@ -34,6 +34,7 @@ from kubefolio.privacy.transform import Step, Transform
 _VERSION = re.compile(r"\bv?\d+(?:\.\d+)+")
 _TOKEN = re.compile(rf"{ALIAS.pattern}|{KIND.pattern}|[\w.-]+\.io\b|{WORD.pattern}")
 """An alias, a kind, an API group or a word."""
+_FIELD_NAME = re.compile(r'"\w+":')
 
 
 class HiddenApplications:
@@ -104,7 +105,7 @@ class HiddenApplications:
     def _conceal_words(self, public: FactSet) -> FactSet:
         """Return the facts with aliases for their names, and for the words and URLs that occur in no other facts."""
         others = self._encode_others(public)
-        common = set(_TOKEN.findall(others.lower()))
+        common = set(_TOKEN.findall(_FIELD_NAME.sub("", others).lower()))
         object_names = {name for _, name in self._places} | self._namespaces
 
         @cache
