@@ -17,7 +17,7 @@ from tests.pipeline.test_private_files import git
 pytestmark = pytest.mark.slow
 
 RUNBOOK = "# Restore\n\nThe spare disk is behind the marmalade.\n"
-LOST = "'/runbooks/' is private, and has lost pages that may have moved to 1 file"
+LOST = "what was private under '/runbooks/' seems to be public now: 1 file"
 
 
 @pytest.fixture

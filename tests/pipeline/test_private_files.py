@@ -409,10 +409,10 @@ def git(folder, *commands):
     ("steps", "moved"),
     [
         (["mv run/a.md b.md"], ["b.md"]),
-        (["mv run ops", "commit -m 2", "mv ops book", "commit -m 3"], ["book/a.md", "book/b.png"]),
-        (["mv run ops", "rm -r --cached ops", "commit -m 2"], ["ops/a.md", "ops/b.png"]),
+        (["mv run ops", "commit -m 2", "mv ops book", "commit -m 3"], ["book/a.md"]),
+        (["mv run ops", "rm -r --cached ops", "commit -m 2"], ["ops/a.md"]),
         (["rm run/a.md", "commit -m 2", "mv run ops", "commit -m 3"], ["ops/b.png"]),
-        (["rm -r run", "commit -m 2", "mv other.md new.md"], None),
+        (["rm -r run", "mv other.md new.md", "commit -m 2", "mv new.md a.md"], None),
         (["mv run safe/run", "mv other.md new.md", "commit -m 2"], None),
     ],
 )
@@ -439,8 +439,33 @@ def test_a_page_that_leaves_a_private_folder_is_noticed_although_others_stay(tmp
     assert MoveFinder(tmp_path, private, memories).find_moved() == {"/run/": ["nas/index.md"]}
 
 
+@pytest.mark.parametrize("has_git", [True, False])
+@pytest.mark.parametrize(
+    ("change", "moved"),
+    [
+        ("mkdir ops; mv run/* ops; rm -r run", ["ops/a.md", "ops/b.md"]),
+        ("rm run/.meta.yml", ["run/a.md", "run/b.md"]),
+        ("mv run ops; mv ops/a.md .", ["a.md"]),
+        ("mv run/a.md c.md; sed -i s/Restore/Recover/ c.md", ["c.md"]),
+        ("mv run ops; echo Hello > c.md", None),
+        ("rm -r run; echo Hello > c.md", None),
+        ("echo 'private: false' > run/.meta.yml", None),
+    ],
+)
+def test_pages_are_noticed_when_they_and_their_folders_mark_part(tmp_path, change, moved, has_git):
+    memories = [] if has_git else [tmp_path / "memory"]
+    files = {"run/.meta.yml": "private: true", "run/a.md": "# Restore\n\nFirst.\n\nSecond.", "run/b.md": "B"}
+    MoveFinder(tmp_path, read(tmp_path, files), memories).remember()
+    git(tmp_path, *["init", "add -A", "commit -m before"] * has_git)
+    subprocess.run(["sh", "-ec", change], cwd=tmp_path / "docs", check=True)
+    git(tmp_path, *["add -A", "commit -m after"] * has_git)
+    assert MoveFinder(tmp_path, read(tmp_path, {}), memories).find_moved().get("/run/") == moved
+
+
 def test_a_folder_with_nearly_the_name_of_a_private_one_is_a_mistake(tmp_path):
     files = dict.fromkeys(("runbook/nas/a.md", "runbooks-public/a.md", "other/runbook/a.md"), "")
+    files |= dict.fromkeys(("published/a.md", "unpublished/a.md", "cluster-1/a.md", "cluster-2/a.md"), "")
+    assert read(tmp_path, files, "/unpublished/\n/cluster-1/").mistakes == set()
     assert read(tmp_path, files, "/runbooks/").mistakes == set()
     (mistake,) = read(tmp_path, {"runbooks/.meta.yml": "private: true"}).mistakes
     assert mistake.startswith("docs/runbook/ is public, and looks like the private docs/runbooks/.")

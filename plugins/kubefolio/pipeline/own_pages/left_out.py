@@ -82,7 +82,7 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     unpublished = list_unpublished(setup.config_file, shows_drafts=shows_drafts)
     files = PrivateFiles(setup.config_file, unpublished, main.settings.private_docs)
     advice = list(files.list_advice())
-    mistakes = [*sorted(files.mistakes), *_describe_moved(files, main.config_file, policy)]
+    mistakes = [*sorted(files.mistakes), *_describe_moved(files, main, policy)]
     if mistakes and not main.site.is_private:
         raise PageError("\n".join(mistakes))
     advice += (f"{mistake}. Until then, the public site can't be built" for mistake in mistakes)
@@ -101,17 +101,18 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     return LeftOut(unpublished, withheld, private, files.docs, str(main_config.get("site_url") or ""), attachments)
 
 
-def _describe_moved(files: PrivateFiles, config_file: Path, policy: Policy) -> Iterator[str]:
+def _describe_moved(files: PrivateFiles, site: Setup | MeasuredSite, policy: Policy) -> Iterator[str]:
     """Yield a line for each pattern or folder whose pages seem to have moved."""
+    config_file = site.config_file
     folders = filter(None, (find_last_data(config_file.resolve()), policy.last_data))  # a pod only keeps the second
-    finder = MoveFinder(config_file.parent, files, [folder / "docs.txt" for folder in folders])
-    moved = finder.find_moved()
+    finder = MoveFinder(config_file.parent, files, [folder / "docs.json" for folder in folders])
+    moved = finder.find_moved(with_git=not site.site.is_private)  # a preview shouldn't wait for a long history
     if not moved:
         finder.remember()
     for rule, pages in moved.items():
         yield (
-            f"'{rule}' is private, and has lost pages that may have moved to {_name_files(pages)}. "
-            f"Move them back, list them in '{OPTION}', or write 'private: false' in those that are public"
+            f"what was private under '{rule}' seems to be public now: {_name_files(pages)}. "
+            f"Undo the change, list the files in '{OPTION}', or write 'private: false' in the pages that are public"
         )
 
 

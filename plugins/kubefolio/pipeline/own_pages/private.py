@@ -55,7 +55,8 @@ class PrivateFiles:
         """Why no public site may be built, each with its place."""
         if is_misplaced(self.config):
             self.mistakes.add(f"{config_file.name}: nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'")
-        reader = MarkReader(self.docs, self.all, (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml"))
+        self.meta_name: str = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
+        reader = MarkReader(self.docs, self.all, self.meta_name)
         self.marked_folders = reader.list_private_folders()
         marks = {path: reader.find_mark(path) for path in self.all - self.patterns.private}
         self.paths = self.patterns.private | {path for path, mark in marks.items() if mark}
@@ -78,10 +79,9 @@ class PrivateFiles:
         named = {*self.marked_folders, *self.patterns.list_plain_paths()}
         private = [folder for folder in named if any(path.startswith(f"{folder}/") for path in self.paths)]
         pages = (PurePosixPath(path) for path in self.unmarked if private and path.endswith(PAGE_SUFFIXES))
-        for folder in {folder for page in pages for folder in page.parents}:
+        for folder in {folder for page in pages for folder in page.parents[:-1]}:
             for other in map(PurePosixPath, private):
-                likeness = SequenceMatcher(None, folder.name.lower(), other.name.lower()).ratio()
-                if folder != other and folder.parent == other.parent and likeness > _MISTYPED_FOLDER:
+                if folder != other and folder.parent == other.parent and _is_mistyped(folder.name, other.name):
                     yield (
                         f"docs/{folder}/ is public, and looks like the private docs/{other}/. "
                         "Move its pages there, or write 'private: false' in its .meta.yml"
@@ -217,6 +217,14 @@ class PrivateFiles:
             return []
         folder = self._base / str(theme["custom_dir"])
         return [os.path.relpath(folder / path, self.docs) for path in list_docs(folder)]
+
+
+def _is_mistyped(name: str, meant: str) -> bool:
+    """Return whether a folder's name is nearly another's. `cluster-1`, `site-b` and `unlisted` have real siblings."""
+    typed = name.lower()
+    meant = meant.lower()
+    is_sibling = typed[0] != meant[0] or bool(re.search(r"\d|[-_ ].$", typed))
+    return typed == meant or (not is_sibling and SequenceMatcher(None, typed, meant).ratio() > _MISTYPED_FOLDER)
 
 
 def _spell_addresses(path: str) -> list[str]:

@@ -2,112 +2,155 @@
 
 import posixpath
 import re
+import zlib
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
-from functools import cached_property
-from itertools import filterfalse
 from pathlib import Path
 
-from kubefolio.core.files import write_whole
-from kubefolio.core.frozen import frozen
+import msgspec
+
+from kubefolio.core.files import read_if_there, write_whole
 from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, is_hidden, read_leniently
 from kubefolio.pipeline.own_pages.private import PrivateFiles
-from kubefolio.pipeline.own_pages.private_patterns import ask_git, is_ignored, match_patterns
+from kubefolio.pipeline.own_pages.private_patterns import ask_git, match_patterns
 
-_RULE = "# "
-"""What begins a rule's line among the remembered paths."""
+_MARK = re.compile(r"^private: *(?:true|yes)", re.IGNORECASE | re.MULTILINE)
 
 
-@frozen
-class _Change:
-    """The files that went from docs/ in one step, and those that came."""
+class _Build(msgspec.Struct):
+    """What docs/ had at the last build."""
 
+    rules: list[str]
+    lines: dict[str, list[int]]
+    """A checksum of each line of a private page, by its path. Other files have none."""
+
+    def had_rule(self, rule: str) -> bool:
+        return rule in self.rules
+
+    def read_lines(self, path: str) -> set[int]:
+        return set(self.lines[path])
+
+
+class _Commit(msgspec.Struct):
+    """What docs/ had at a commit."""
+
+    site: Path
+    files: PrivateFiles
+    revision: str
+
+    def had_rule(self, rule: str) -> bool:
+        if _MARK.search(self._read(f"{rule.strip('/')}/{self.files.meta_name}")):
+            return True
+        settings = (":(glob)*.y*ml", ":(glob)*.toml")
+        is_pattern = rule in self.files.patterns.rules
+        return is_pattern and bool(ask_git(self.site, "grep", "-lFe", rule, self.revision, "--", *settings))
+
+    def read_lines(self, path: str) -> set[int]:
+        return _sum_lines(self._read(path))
+
+    def _read(self, path: str) -> str:
+        return ask_git(self.files.docs, "cat-file", "blob", f"{self.revision}:./{path}")
+
+
+class _Change(msgspec.Struct):
+    """A step from an earlier state of docs/: the files that went, and those that came."""
+
+    before: _Build | _Commit
     gone: set[str]
     new: set[str]
-    revision: str = ""
-    """The state before it, if Git has that."""
 
 
 class MoveFinder:
-    """Finds the unmarked files that were private at another path. A rule is a pattern, or a marked folder as one."""
+    """Finds the unmarked files that used to be private. A rule is a pattern, or a marked folder as a pattern."""
 
     def __init__(self, site: Path, files: PrivateFiles, memories: Collection[Path]) -> None:
-        """Take the folder of `mkdocs.yml`, its private files, and the files that keep the paths of the last build."""
+        """Take the folder of `mkdocs.yml`, its private files, and the files that keep the last build."""
         self._site = site
         self._files = files
         self._memories = memories
-        self._visible = set(filterfalse(is_hidden, files.all))
-        self._rules = list(dict.fromkeys((*files.patterns.rules, *(f"/{name}/" for name in files.marked_folders))))
+        self._paths = {path for path in files.all if "/.git/" not in path}
+        self._sums: dict[str, set[int]] = {}
+        self._rules = sorted({*files.patterns.rules, *(f"/{folder}/" for folder in files.marked_folders)})
 
-    def find_moved(self) -> dict[str, list[str]]:
-        """Return the files that may have left each rule."""
-        moved = {}
-        for rule in self._rules:
-            suspects = set(self._follow(rule, self._commits))
-            for lines in (read_leniently(file).splitlines() for file in self._memories):
-                if _RULE + rule in lines:
-                    suspects.update(self._follow(rule, [self._compare(lines)]))
-            if suspects:
-                moved[rule] = sorted(suspects)
-        return moved
+    def find_moved(self, *, with_git: bool = True) -> dict[str, list[str]]:
+        """Return the files that each rule has lost, also a folder's rule whose `.meta.yml` is gone."""
+        moved: dict[str, set[str]] = {}
+        for changes in (*self._read_memories(), self._read_commits() if with_git else []):
+            gone = {path for change in changes for path in change.gone}
+            unmarked_folders = {posixpath.dirname(path) for path in gone if self._is_mark(path)}
+            for rule in {*self._rules, *(f"/{folder}/" for folder in unmarked_folders)}:
+                moved.setdefault(rule, set()).update(self._follow(rule, changes, gone))
+        return {rule: sorted(paths) for rule, paths in sorted(moved.items()) if paths}
 
     def remember(self) -> None:
-        """Keep today's rules and paths for the next build."""
-        lines = (*(_RULE + rule for rule in self._rules), *sorted(self._visible))
-        for file in self._memories if self._rules else ():
-            with suppress(OSError):  # Git's history still tells
-                file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-                write_whole(file, "\n".join(lines).encode(errors="replace"), is_durable=False)
+        """Keep today's rules and files for the next build."""
+        lines = {path: sorted(self._read_lines(path)) if path in self._files.paths else [] for path in self._paths}
+        for file in self._memories:
+            with suppress(OSError, UnicodeError):  # Git's history still tells
+                if self._rules or file.exists():
+                    file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+                    write_whole(file, msgspec.json.encode(_Build(self._rules, lines)), is_durable=False)
 
-    def _follow(self, rule: str, changes: list[_Change]) -> Iterator[str]:
-        """Yield what a rule's files may have become in some changes, the newest of which comes first.
+    def _follow(self, rule: str, changes: list[_Change], gone: set[str]) -> Iterator[str]:
+        """Yield the unmarked files that a rule has lost in some changes, the newest of which comes first.
 
-        A page is suspect if it came while a namesake left the rule. If the rule has lost its last page, so is any page
-        that came in that change, and any namesake that came later. Other files only count if nothing at all is left.
+        A page was moved if a namesake came in the same change, or if one with half of its lines came then or later.
+        Other files only count by their names, and only if nothing is left. If the mark went, what it covered counts.
         """
-        left = match_patterns([rule], self._files.all)
-        gone = {path for change in changes for path in change.gone if not is_hidden(path)}
-        matched = match_patterns([rule], _select_pages(gone) if left else gone) - self._files.patterns.excepted
-        is_emptied = not _select_pages(left)
-        since = set[str]()
+        left = match_patterns([rule], self._paths)
+        taken = {path for path in gone if not is_hidden(path) and (path.endswith(PAGE_SUFFIXES) or not left)}
+        matched = match_patterns([rule], taken) - self._files.patterns.excepted
+        arrived = set[str]()
         for change in changes:
-            since |= change.new
-            if not (lost := change.gone & matched):
-                continue
-            names = set(map(_name, lost)).difference(map(_name, self._files.paths & since))  # these kept their mark
-            suspects = {path for path in (since if is_emptied else change.new) if _name(path) in names}
-            if is_emptied and _select_pages(names) and not is_ignored(self._files.docs, min(lost)):
-                suspects |= _select_pages(change.new)
-            suspects &= self._files.unmarked
-            if suspects and self._was_in_force(rule, change.revision):
+            arrived |= change.new & self._files.unmarked
+            lost = change.gone & matched
+            suspects = {path for path in change.new & arrived if _name(path) in map(_name, lost)}
+            for lines in map(change.before.read_lines, lost if arrived else ()):
+                suspects.update(path for path in arrived if _are_alike(lines, self._read_lines(path)))
+            if f"{rule.strip('/')}/{self._files.meta_name}" in change.gone:
+                suspects |= (left & self._files.unmarked) - arrived
+            if suspects and change.before.had_rule(rule):
                 yield from suspects
-            is_emptied &= not _select_pages(lost)
 
-    def _was_in_force(self, rule: str, revision: str) -> bool:
-        if not revision or ask_git(self._files.docs, "ls-tree", revision, f"{rule.strip('/')}/.meta.yml"):
-            return True
-        return bool(ask_git(self._site, "grep", "-lFe", rule, revision, "--", ":(glob)*.y*ml", ":(glob)*.toml"))
+    def _is_mark(self, path: str) -> bool:
+        return path.endswith(f"/{self._files.meta_name}")
 
-    def _compare(self, before: Iterable[str], revision: str = "") -> _Change:
-        paths = {path for path in before if not path.startswith(_RULE)}
-        return _Change(paths - self._visible, self._visible - paths, revision)
+    def _read_lines(self, path: str) -> set[int]:
+        if path not in self._sums:
+            is_page = path.endswith(PAGE_SUFFIXES)
+            self._sums[path] = _sum_lines(read_leniently(self._files.docs / path) if is_page else "")
+        return self._sums[path]
 
-    @cached_property
-    def _commits(self) -> list[_Change]:
-        """What isn't committed yet, and then each commit's change, the newest first."""
+    def _read_memories(self) -> Iterator[list[_Change]]:
+        for file in self._memories:
+            with suppress(OSError, msgspec.MsgspecError):
+                build = msgspec.json.decode(read_if_there(file) or b"", type=_Build)
+                yield [self._compare(build, build.lines)]
+
+    def _read_commits(self) -> list[_Change]:
+        """Return what isn't committed yet, and then each commit's change, the newest first."""
         docs = self._files.docs
         if not (committed := ask_git(docs, "ls-tree", "-r", "--name-only", "HEAD")):
             return []
-        changes = [self._compare(committed.splitlines(), "HEAD")]
+        changes = [self._compare(_Commit(self._site, self._files, "HEAD"), committed.splitlines())]
         options = ("--format=%x00%P", "--name-status", "--diff-filter=AD", "--no-renames", "--relative")
-        for commit in ask_git(docs, "log", *options, "--", ".").split("\0"):
-            gone, new = (set(re.findall(rf"(?m)^{status}\t(.+)", commit)) for status in "DA")
-            changes.append(_Change(gone, new, commit.partition("\n")[0]))
+        for entry in ask_git(docs, "log", *options, "--", ".").split("\0"):
+            parent = _Commit(self._site, self._files, entry.partition("\n")[0])
+            gone = set(re.findall(r"(?m)^D\t(.+)", entry))
+            changes.append(_Change(parent, gone, set(re.findall(r"(?m)^A\t(.+)", entry))))
         return changes
 
+    def _compare(self, before: _Build | _Commit, paths: Iterable[str]) -> _Change:
+        return _Change(before, set(paths) - self._paths, self._paths.difference(paths))
 
-def _select_pages(paths: Iterable[str]) -> set[str]:
-    return {path for path in paths if path.endswith(PAGE_SUFFIXES)}
+
+def _sum_lines(text: str) -> set[int]:
+    """Return a checksum of each line that has a word."""
+    return {zlib.crc32(line.strip().encode()) for line in text.splitlines() if any(map(str.isalnum, line))}
+
+
+def _are_alike(old: set[int], new: set[int]) -> bool:
+    return bool(old) and len(old & new) * 2 >= len(old)
 
 
 def _name(path: str) -> str:

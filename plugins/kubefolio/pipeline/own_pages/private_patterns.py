@@ -48,11 +48,11 @@ class PrivatePatterns:
             for meant in (word.removeprefix("./").removeprefix(f"{self._docs.name}/") for word in words):
                 if match_patterns([meant], self._files):
                     raise SettingsError(f"{problem}. Write {meant} on a line of its own, below '{OPTION}: |'")
-            if not is_ignored(self._docs, f"{pattern.strip('/*')}/index.md"):
+            if not _is_ignored(self._docs, f"{pattern.strip('/*')}/index.md"):
                 yield f"{problem}. Correct it, or remove it"
 
 
-def is_ignored(docs: Path, path: str) -> bool:
+def _is_ignored(docs: Path, path: str) -> bool:
     """Return whether Git ignores a path in docs/, so that other clones lack it."""
     return bool(ask_git(docs, "check-ignore", "--no-index", "--", path))
 
