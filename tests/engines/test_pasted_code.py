@@ -26,13 +26,19 @@ PASTED = [
     "{{ item }} {{ x | default('y') }} {{ lookup('env', 'HOME') }} {{ version | to_nice_yaml }}",
     "{{ config.x }} {{ config }} {{ environment }} {{ environment | default('dev') }} {{ now(utc=true) }}",
     "{# Managed #}\n{% for version in groups['all'] %}{{ version }} {{ loop.index }}{% endfor %}",
-    "{% set port = 80 %}{% if tls is defined %}{{ tls }}:{{ port }}{% else %}none{% endif %}",
+    "{% set port = 80 %}{% if tls is defined %}{{ tls }}:{{ port }}{% else %}{{ vars.host }}{% endif %}",
+    "{% set limit = 20 %}\n{{ states('sensor.attic') | float > limit }}",
+    "{% macro row(a) %}{{ a }}{% endmacro %}\n{{ row(item.name) }}",
+    "{% for light in states.light %}{% if light.on %}{% break %}{% endif %}{% endfor %}",
+    "# {{ ansible.managed }}\n{% for key, value in config.items() %}{{ key }}={{ value }}{% endfor %}",
+    'if: ${{ false }} A --> B{{"Load balancer"}} int a[1][2] = {{1, 2}};',
     '{% extends "base.html" %}{% load static %}{% block a %}b{% endblock %}',
     "{% raw %}",
     *("{% if %}", "{% if a %}", "{% endif %}", "{{", "{%", "{#a", "{{{ a }}}", '{{"a": {"b": 1}}'),
 ]
 MACROS = [
     "{{ version }} {{ config.site_name }} {{ config['site_name'] }} {{ twice(version) }} {{ now() }}",
+    "{{ config.get('site_name') }} {% for key, value in config.items() %}{{ key }}={{ value }}{% endfor %}",
     "{{ page.meta.x | default('y') }} {{ other | default(version) }} {{ twice({'a': {'b': 1}} | length) }}",
     "{% for host in hosts %}{{ loop.index }} {{ host }}{% else %}none{% endfor %}",
     "{% for host in hosts %}{% if loop.last %}{% break %}{% endif %}{{ host }}{% endfor %}",
@@ -41,6 +47,7 @@ MACROS = [
     "{% macro m(a) %}{{ a }}{% endmacro %}{{ m(1) }} {% from 'macros.md' import code %}{{ code(2) }}",
     "{% for host in hosts %}{% include 'part.md' %}{% endfor %}{% include 'none.md' ignore missing %}",
     "{% raw %}{{ .Values.a }} {{ version }}{% endraw %}",
+    "{% for n in range(2) %}{% if version %}{{ n }}{% endif %}{% endfor %} {{ '${{ secrets.A }}' }}",
     """{{ "{{" }} .a {{ '}}' }} {{ 1 + 1 }}""",
     *("a{# private ${#b} #}", "{% if internal is defined %}private{% endif %}", "{% if false %}{{ a }} b{% endif %}"),
 ]
@@ -96,6 +103,8 @@ def test_a_macro_in_code_prints_what_jinja_prints(place):
         ("    {# private\n\nprivate #}`{{ .a }}`", "    `{{ .a }}`"),
         ("`{{ .a }} {% raw %}{{ version }}{% endraw %} {% include 'go.md' %}`", "`{{ .a }} {{ version }} `{{ .a }}``"),
         ("<!-- Old:\n\n```\n{{ .a }}\n```\n-->", "<!-- Old:\n\n```\n{{ .a }}\n```\n-->"),
+        ("`{% set a = 1 %}`, `{% set b = 2 %}{{ a + b }}`", "``, `3`"),
+        ("`{% set version = a.b %}`, `{{ version }}`", "`{% set version = a.b %}`, `1.2`"),
         ("`{{` and `}}` hold {{ version }}", "`{{` and `}}` hold 1.2"),
         ("```\r\n{{ twice(\r\n\r\n\r\n1) }} {{ .a }}\r\n```", "```\n2 {{ .a }}\n```"),
     ],
@@ -107,6 +116,29 @@ def test_macros_and_pasted_code_share_a_page(page, expected):
 def test_what_a_lenient_site_hid_stays_hidden():
     page = "`{{ item }}{# private #}`, `${#a}{% if internal %}private{% endif %}`"
     assert render(page, undefined=DebugUndefined) == "`{{ item }}`, `${#a}`"
+
+
+@each_place
+@pytest.mark.parametrize("undefined", [StrictUndefined, DebugUndefined])
+def test_what_jinja_hides_stays_hidden(place, undefined):
+    codes = [
+        "{% if internal is defined %}private {{ internal.host }}{% endif %}",
+        "{% for host in internal | default([]) %}private {{ host }} {{ port }}{% endfor %}",
+        "{% if not version %}{{ internal.host }}{% endif %}{# private #}",
+        "{% macro login() %}private {{ user }}{% endmacro %}",
+        "{{ 'private' if internal is defined else 'a' }}",
+        "{#TODO private {# b #}",
+    ]
+    if undefined is DebugUndefined:
+        codes.append("{% if internal %}private{% endif %} {% set a = 'private' %}{{ item }}")
+    for code in codes:
+        assert render(place(code), undefined=undefined) == render(place(code), (), undefined)
+
+
+@pytest.mark.parametrize("condition", ["version and interal", "hosts | lenght"])
+def test_a_mistake_in_a_condition_of_the_page_publishes_nothing(condition):
+    with pytest.raises(TemplateError):
+        render(f"```\n{{% if {condition} %}}private{{% endif %}}\n```")
 
 
 def test_other_delimiters_follow_the_same_rule():

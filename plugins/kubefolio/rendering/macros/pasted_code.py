@@ -5,8 +5,10 @@ A statement is judged as one with its `else` and its end. Our own names always c
 reported. The built-in names, which other programs have too, only count with a field that they have: `config.site_name`
 does, while `config.x` and `namespace` don't.
 
-Some tags work without anything of the page, and may hide private text: a comment, `{{ "{{" }}` or a condition on an
-unknown name. They run, unless another tag shows that their block was pasted. `raw` and `{% if false %}` always run.
+Any other expression with an unknown name, or with nothing but a plain value, is shown as typed. The remaining tags
+may hide private text: comments, conditions, loops and assignments. They run, unless Jinja fails on their *section*,
+which is the tags of one block that are no macros. A branch of a macro is a section of its own, as Jinja may never reach
+it. `raw` and `{% if false %}` always run.
 """
 
 from __future__ import annotations
@@ -15,10 +17,11 @@ import html
 import re
 from bisect import bisect
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
-from typing import Literal, NamedTuple
+from itertools import pairwise
+from typing import NamedTuple
 
 from jinja2 import Environment, Template, TemplateError, Undefined, meta, nodes, pass_context
 from jinja2.defaults import DEFAULT_NAMESPACE
@@ -38,17 +41,6 @@ _OUR_LINK = re.compile(r'<a (?:class="kf-fact"|href="claim:).*?</a>')
 _JUDGED = "<judged>"
 """The name of a template whose code needs no second look."""
 
-_Kind = Literal["macro", "neutral", "statement", "unknown", "failing"]
-"""`failing` stops Jinja, and `unknown` only has unknown names. `statement` and `neutral` need nothing of the page."""
-_TYPED_BESIDE: dict[_Kind, set[_Kind]] = {
-    "macro": set(),
-    "neutral": {"failing"},
-    "statement": {"failing", "unknown"},
-    "unknown": {"unknown"},
-    "failing": {"failing"},
-}
-"""For each kind of tag, the kinds that show it as typed if its block has one."""
-
 
 class _Tag(NamedTuple):
     text: str
@@ -57,12 +49,33 @@ class _Tag(NamedTuple):
     """Where its block or span ends; 0 outside of code."""
 
 
+class _Section(NamedTuple):
+    first_code_end: int
+    last_code_end: int
+    """Differs from the first for a statement that ends in a later block."""
+    branch_start: int
+
+
+class _Assignment(NamedTuple):
+    name: str
+    scope_end: float
+    section: _Section | None
+    """None if a macro assigns the name."""
+
+
 def uses_our_names(tag: str) -> bool:
     """Return whether a tag reads our facts or calls one of our macros, even a misspelt one."""
     return any(
         get_close_matches(use["name"], _OUR_MACROS, cutoff=0.8) if use["call"] else use["name"] == "facts"
         for use in _USE.finditer(tag)
     )
+
+
+def _list_names(tree: nodes.Template) -> set[str]:
+    """Return the names that a tag reads. `break` and `continue` need a loop."""
+    names = {name.name for name in tree.find_all(nodes.Name) if name.ctx == "load"}
+    names |= {name.name for name in tree.find_all(nodes.NSRef)}
+    return names | {"loop"} if any(tree.find_all((nodes.Break, nodes.Continue))) else names
 
 
 def _list_targets(tree: nodes.Template) -> set[str]:
@@ -105,11 +118,8 @@ class PastedCode(Extension):
         env = self.environment
         source = bytes.fromhex(encoded).decode().replace("\r\n", "\n")
         tags = list(self._scan(source))
-        groups = self._group(tags)
-        kinds = defaultdict[int, set[_Kind]](set)
-        self._find_typed(groups, context.get_all(), kinds)  # the evidence may come after the tag that needs it
-        typed = self._find_typed(groups, context.get_all(), kinds)
-        typed.update(tag for tag in tags if tag.code_end and tag.text == env.comment_start_string)
+        typed = {tag for tag in tags if tag.code_end and tag.text == env.comment_start_string}
+        typed |= self._find_typed(self._group([tag for tag in tags if tag not in typed]), context.get_all())
         for tag in reversed(tags):
             new = self._start.sub(self._quote, tag.text) if tag in typed else self._print_plainly(tag)
             source = source[: tag.start] + new + source[tag.start + len(tag.text) :]
@@ -139,7 +149,8 @@ class PastedCode(Extension):
         note, note_end = map(re.escape, (env.comment_start_string, env.comment_end_string))
         raw = re.compile(rf"(?s){block}[-+]?\s*raw\s*-?{block_end}.*?{block}[-+]?\s*endraw\s*[-+]?{block_end}")
         # Neither an anchor nor the shell's `${#list[@]}` begins a comment.
-        comment = re.compile(rf"(?s)(?:{note}[-\s].*?|(?<!\$){note}(?:(?!(?<!\$){note}).)*?){note_end}")
+        surely_comment = rf"{note}(?:[-\s]|[^{{}}`\n]*{note}).*?"
+        comment = re.compile(rf"(?s)(?:{surely_comment}|(?<!\$){note}(?:(?!(?<!\$){note}).)*?){note_end}")
         page = source.replace("<!--", "<!- ")  # code that's commented out is still code
         prose = blank_code(page, keeps_comments=True)
         ends = list_code_ends(page)
@@ -193,60 +204,100 @@ class PastedCode(Extension):
                     stack.append(groups[-1])
         return groups
 
-    def _find_typed(
-        self, groups: list[list[_Tag]], variables: Mapping[str, object], kinds: defaultdict[int, set[_Kind]]
-    ) -> set[_Tag]:
-        """Return the tags that are no macros, and add to `kinds` what each block has."""
+    def _find_typed(self, groups: list[list[_Tag]], variables: Mapping[str, object]) -> set[_Tag]:
+        """Return the tags that are shown as typed."""
         typed = set[_Tag]()
-        assigned: list[tuple[str, float, bool]] = []  # a name, the end of its scope, and whether a macro assigns it
+        sections = defaultdict[_Section, list[_Tag]](list)
+        branches: list[tuple[_Tag, _Tag]] = []
+        assignments: list[_Assignment] = []
         for group in groups:
             first = group[0]
             tree = self._parse(group)
-            local = {name: runs for name, end, runs in assigned if first.start < end}
-            text = "".join(tag.text for tag in group)
-            is_macro = uses_our_names(text) or not all(tag.code_end for tag in group)
-            kind = "macro" if is_macro else self._judge(tree, text, variables, local)
-            kinds[first.code_end].add(kind)
-            runs = kinds[first.code_end].isdisjoint(_TYPED_BESIDE[kind])
-            if not runs:
-                typed.update(group)
+            names = _list_names(tree) if tree else set()
+            local = self._find_assigners(
+                first, [each for each in assignments if each.name in names], sections, variables
+            )
+            names -= set(local)
+            section = None
+            if None in local.values() or self._is_macro(group, tree, names, variables):
+                branches += pairwise(group)
+            else:
+                around = [opening.start for opening, closing in branches if opening.start < first.start < closing.start]
+                own_section = _Section(first.code_end, group[-1].code_end, max(around, default=0))
+                section = next(filter(None, local.values()), own_section)
+                sections[section] += group
+                if not tree or self._is_foreign_value(first, tree, names, variables):
+                    typed.update(group)
             if tree:
-                assigned += [(name, group[-1].start, runs) for name in _list_targets(tree)]
-                end = float("inf") if runs else first.code_end
-                assigned += [(name, end, runs) for name in symbols_for_node(tree).stores]
+                assignments += [_Assignment(name, group[-1].start, section) for name in _list_targets(tree)]
+                assignments += [_Assignment(name, float("inf"), section) for name in symbols_for_node(tree).stores]
+        for tags in sections.values():
+            if not typed.issuperset(tags) and self._fails(tags, variables):
+                typed.update(tags)
         return typed
 
-    def _judge(
-        self, tree: nodes.Template | None, text: str, variables: Mapping[str, object], local: Mapping[str, bool]
-    ) -> _Kind:
-        """Return the kind of a tag in code. `local` says for each name that the page assigns whether a macro does."""
+    def _find_assigners(
+        self,
+        tag: _Tag,
+        assignments: list[_Assignment],
+        sections: Mapping[_Section, list[_Tag]],
+        variables: Mapping[str, object],
+    ) -> dict[str, _Section | None]:
+        """Return the section that assigns each name for a tag; None for a macro, or for an earlier block that runs."""
+        assigners: dict[str, _Section | None] = {}
+        for name, scope_end, section in assignments:
+            if tag.start >= scope_end:
+                continue
+            if not section or tag.start < section.last_code_end:
+                assigners[name] = section
+            elif not self._fails(sections[section], variables):
+                assigners[name] = None
+        return assigners
+
+    def _is_macro(
+        self, group: list[_Tag], tree: nodes.Template | None, names: set[str], variables: Mapping[str, object]
+    ) -> bool:
+        """Return whether a group uses something that the page has. If it's an expression, it must also work."""
         env = self.environment
+        text = "".join(tag.text for tag in group)
+        if uses_our_names(text) or not all(tag.code_end for tag in group):
+            return True
         if not tree:
-            return "failing"
-        names = {name.name for name in tree.find_all(nodes.Name) if name.ctx == "load"}
-        names |= {name.name for name in tree.find_all(nodes.NSRef)}
-        if any(map(local.get, names)) or any(tree.find_all((nodes.Break, nodes.Continue))):
-            return "macro"
+            return False
         for file in filter(None, meta.find_referenced_templates(tree)):
             with suppress(TemplateError):
                 if env.loader and env.loader.get_source(env, file):
-                    return "macro"
-        has = {name not in local and self._has(name, text, variables) for name in names - _list_targets(tree)}
-        is_condition = bool(tree.find(nodes.If))
+                    return True
+        has = {self._has(name, text, variables) for name in names - _list_targets(tree)}
+        if text.startswith(env.block_start_string):
+            return True in has or bool(tree.find(nodes.If) and not _list_names(tree))
+        return True in has and not self._fails(group, variables if False in has else None)
+
+    def _is_foreign_value(
+        self, tag: _Tag, tree: nodes.Template, names: Collection[str], variables: Mapping[str, object]
+    ) -> bool:
+        """Return whether a tag only prints something unknown, or a value that needs no braces, like `{{ false }}`."""
+        if not tag.text.startswith(self.environment.variable_start_string) or tree.find(nodes.CondExpr):
+            return False
+        if all(isinstance(part, nodes.Const | nodes.Tuple) for part in tree.find_all(nodes.Expr)):
+            value = "".join(str(part.value) for part in tree.find_all(nodes.Const))
+            return bool(re.search(r"\w", value)) and not self._start.search(value)
+        return any(self._has(name, tag.text, variables) is False for name in names)
+
+    def _fails(self, tags: list[_Tag], variables: Mapping[str, object] | None) -> bool:
+        """Return whether Jinja can't compile some tags, or can't run them with these variables."""
+        if not (tree := self._parse(sorted(tags, key=lambda tag: tag.start))):
+            return True
         try:
-            template = env.from_string(tree)
-            if False in has or True not in has:
+            template = self.environment.from_string(tree)
+            if variables is not None:
                 template.render(variables)
         except Exception:  # noqa: BLE001  # of any filter or function
-            return "failing"
-        if True in has or (is_condition and not names):
-            return "macro"
-        if False in has and not is_condition:
-            return "unknown"
-        return "statement" if text.startswith(env.block_start_string) else "neutral"
+            return True
+        return False
 
     def _has(self, name: str, text: str, variables: Mapping[str, object]) -> bool | None:
-        """Return whether the page has a name in the way that a tag uses it; None if it calls a built-in function."""
+        """Return whether the page has a name in the way that a tag uses it; None for a built-in function or method."""
         value = variables.get(name)
         is_owners = value and isinstance(value, str | list)
         if is_owners or not (name in _BUILT_IN or callable(value)):
@@ -254,4 +305,6 @@ class PastedCode(Extension):
         use = next((use for use in _USE.finditer(text) if use["name"] == name), None)
         if use and use["call"]:
             return None if name in _BUILT_IN else True
-        return bool(use and not isinstance(self.environment.getattr(value, use["field"]), Undefined))
+        if not use or isinstance(field := self.environment.getattr(value, use["field"]), Undefined):
+            return False
+        return None if callable(field) else True
