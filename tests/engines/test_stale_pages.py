@@ -18,7 +18,7 @@ WAYS = {
     "front": ("applications: [NAME]\n", ""),
     "list": ("", '{{ portfolio("images", application="NAME") }}'),
     "block": ("", '{{ portfolio("application", name="grafana, NAME") }}'),
-    "diagram": ("", '{{ portfolio("diagram", view="dependencies", applications=["NAME"]) }}'),
+    "diagram": ("", '{{ portfolio("diagram", view="ways", applications=["NAME"]) }}'),
     "namespace": ("", '{{ portfolio("images", namespace="NAME") }}'),
     "measure": ("", '{{ measure("version@NAME") }}'),
 }
@@ -71,12 +71,13 @@ def test_a_build_from_a_public_snapshot_cannot_tell(tmp_path):
 
 def test_a_block_on_the_private_site_says_what_is_unknown_and_the_likely_name(tmp_path):
     site = make_site(tmp_path)
-    for way in ("list", "block", "namespace"):
+    ways = ("list", "block", "diagram", "namespace")
+    for way in ways:
         site.write(f"docs/{way}.md", PRIVATE.format(*WAYS[way]).replace("NAME", "zebrabank-old"))
     assert "--no-strict" in site.refuse("build", "--private")
     site.succeed("build", "--private", "--no-strict")
-    pages = {way: select(site, f"site/{way}", "main")[0].text for way in ("list", "block", "namespace")}
-    for way in ("list", "block"):
+    pages = {way: select(site, f"site/{way}", "main")[0].text for way in ways}
+    for way in ("list", "block", "diagram"):
         assert "The application “zebrabank-old” is unknown. It may now be called “zebrabank”." in pages[way]
     assert "grafana" in pages["block"]
     assert "The namespace “zebrabank-old” is unknown." in pages["namespace"]

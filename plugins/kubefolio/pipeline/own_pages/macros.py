@@ -155,7 +155,8 @@ def _draw(build: Build, portfolio: Portfolio, view: str, applications: str | Ite
     names = applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
     for problem in filter(None, map(build.links.names.judge, names)):
         build.prose.warnings.append(describe_macro_mistake(build.config_file, portfolio.current_file, problem))
-    return portfolio.diagram(view, list(map(build.links.names.refer, names)), page)
+    diagram = portfolio.diagram(view, list(map(build.links.names.refer, names)), page)
+    return diagram + build.reference.render_unknown(names) if names else diagram
 
 
 def list_variables(build: Build, page: Callable[[], str]) -> dict[str, object]:

@@ -75,6 +75,15 @@ class ReferenceBlocks:
             chosen = [each for each in chosen if each.namespace in (namespaces or [each.namespace])]
             return _render_applications(world, chosen, page, unknown)
 
+    def render_unknown(self, names: Sequence[str]) -> Markup:
+        """Return the private site's note for another block, which leaves out the applications that no cluster has."""
+        world = self._choose_world("", names)
+        if not world.site.is_private or isinstance(world.applications, Missing):
+            return Markup()
+        unknown = [name for name in names if not self._names.find(name)]
+        with use_language(world.site.language):
+            return frame_tables((), self._describe_unknown(world, unknown, ()))
+
     def _describe_unknown(self, world: World, names: Sequence[str], namespaces: Sequence[str]) -> Iterator[str]:
         """Yield the sentences about the names that a cluster lacks. They may be private."""
         index = self._measured.edition.spellers[world.site.cluster].index
