@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from kubefolio.cli import main
 from kubefolio.config.load import load_settings
+from kubefolio.core.files import cache_folder
 from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
 from kubefolio.model.declared import list_unread
 from kubefolio.model.layers import LAYER_OF
@@ -520,6 +521,19 @@ def test_a_site_without_the_block_reads_no_past_and_a_later_block_says_what_to_d
     assert "track_record" not in Path("snapshot.json").read_text() + Path("history.jsonl").read_text()
     Path("docs/index.md").write_text(PAGE)
     assert "the snapshot has none. Save it again" in run("build", "--from", "snapshot.json")
+
+
+def test_a_command_that_reads_no_track_record_leaves_that_of_the_last_data(monkeypatch):
+    for name in ("CI", "TF_BUILD", "BUILD_NUMBER"):
+        monkeypatch.delenv(name, raising=False)
+    make_past()
+    configure(gitops=Path("../repo").resolve().as_uri())
+    run("build")
+    run("check")
+    shutil.rmtree("../repo")
+    shutil.rmtree(cache_folder() / "gitops")
+    run("build", "--no-strict")
+    assert "Seven months in Git" in read_text("site/index.html")
 
 
 def test_a_pod_publishes_its_first_page_before_it_reads_the_past():

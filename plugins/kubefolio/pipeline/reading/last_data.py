@@ -12,7 +12,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from kubefolio.config.mkdocs_yml import locate_config, read_config
 from kubefolio.config.overrides import read_overrides
@@ -23,12 +23,15 @@ from kubefolio.core.git_ignore import ignore_folder
 from kubefolio.core.terminal import is_owners_computer
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
+from kubefolio.model.track_record import find_track_record
 from kubefolio.pipeline.callbacks import Warn, ignore
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.reading.fallback import stand_in
 from kubefolio.pipeline.reading.losses import find_restriction, is_other_cluster, is_unreadable, lists_nothing
+from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeconfig
 
@@ -75,8 +78,22 @@ def keep_last_data(
         earlier = _list_earlier_files(file, config_file, policy)
         return complete_from_last_data(live, file, warn, accepts_loss=accepts_loss, earlier=earlier)
     if is_owners_computer() and locate_config(config_file).is_file():  # `try` has no site, and CI may upload its cache
-        complete_from_last_data(live, file, ignore, accepts_loss=accepts_loss)
+        kept = _carry_track_record(live, file) if wants_track_record(settings, config_file) else live
+        complete_from_last_data(kept, file, ignore, accepts_loss=accepts_loss)
     return live
+
+
+def _carry_track_record(live: FactSet, file: Path) -> FactSet:
+    """Return the facts with the file's track record if they have none, as `check` and `diff` don't read it."""
+    repository = next(iter(seen(live.repository)), None)
+    if repository is None or repository.track_record:
+        return live
+    try:
+        track_record = find_track_record(read_snapshot(file))
+    except SnapshotError:
+        return live
+    repository = replace(repository, track_record=track_record)
+    return replace(live, repository=replace(live.repository, value=(repository,)))
 
 
 def _list_earlier_files(file: Path, config_file: Path, policy: Policy) -> list[Path]:
@@ -123,7 +140,7 @@ def _complete(live: FactSet, last: FactSet, *, accepts_loss: bool) -> FactSet:
         is_lost = not accepts_loss and _extent(reading) < _extent(recorded)
         if shortfall and (is_lost or is_failure(shortfall)):
             replacements[name] = stand_in(recorded, shortfall) or reading
-    return msgspec.structs.replace(live, **replacements)
+    return replace(live, **replacements)
 
 
 def _find_shortfall(reading: Reading[Any]) -> Missing | None:
