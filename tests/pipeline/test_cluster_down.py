@@ -16,6 +16,7 @@ from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.reading.last_data import find_last_data
+from kubefolio.rendering.components.notice import Site, build_notices
 from tests.engines.sites import ENGINES, SmallSite
 from tests.pipeline.test_bad_days import describe_deployment
 from tests.real.servers.faults import Answer, Faults
@@ -124,6 +125,16 @@ def test_each_command_that_reads_the_cluster_writes_the_same_copy(tmp_path, read
     assert [stat.S_IMODE(path.stat().st_mode) for path in (file, file.parent)] == [0o600, 0o700]
 
 
+@pytest.mark.slow
+def test_check_writes_the_copy_of_a_site_whose_file_has_another_name(tmp_path, read, home):
+    site = SmallSite(tmp_path)
+    site.configure(sources=home.sources)
+    (tmp_path / "mkdocs.yml").rename(tmp_path / "lab.yml")
+    subprocess.run([sys.executable, "-m", "kubefolio", "check", "-f", "lab.yml"], cwd=tmp_path, check=True)
+    home.refused = "/"
+    assert set(read(3, sources=home.sources)) == {"zebrabank"}
+
+
 def test_a_snapshot_of_one_cluster_is_the_last_data_of_a_site_with_several(tmp_path, read, home, edge):
     clusters = {"home": {"sources": home.sources}, "edge": {"sources": edge.sources}}
     SmallSite(tmp_path).configure(clusters=clusters)
@@ -139,6 +150,18 @@ def test_a_build_that_fails_to_read_leaves_the_good_data(read, home, refused):
     assert read(3, sources=home.sources, is_serving=False) == {}
     home.refused = "/"
     assert read(4, sources=home.sources) == {"zebrabank": 2}
+
+
+def test_the_notice_has_the_date_of_the_oldest_data(read, home):
+    read(2, sources=home.sources, is_serving=False)
+    home.refused = "deployments"
+    read(3, sources=home.sources, is_serving=False)
+    home.refused = "/"
+    read(4, sources=home.sources)
+    (file,) = cache_folder().glob("last/*/*.json")
+    facts = read_snapshot(file)
+    assert "2 Jan 2026" in build_notices(facts, Site())[0].replace("\N{NO-BREAK SPACE}", " ")
+    assert "3 Jan 2026" in build_notices(facts, Site(), ("pods",))[0].replace("\N{NO-BREAK SPACE}", " ")
 
 
 def test_a_build_in_ci_keeps_nothing(read, home, monkeypatch):

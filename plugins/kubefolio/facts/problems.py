@@ -73,9 +73,10 @@ def failed_sources(facts: FactSet) -> tuple[str, ...]:
     )
 
 
-def find_stand_ins(facts: FactSet) -> dict[str, Origin]:
-    """Return the origin of the oldest reading that stands in for a failed one, by source."""
-    origins = [reading.origin for _, reading in readings(facts) if reading.origin.failure]
+def find_stand_ins(facts: FactSet, needs: tuple[str, ...] | None = None) -> dict[SourceName, Origin]:
+    """Return the origin of the oldest reading that stands in for a failed one, by source. `needs` limits the kinds."""
+    needed = (reading for name, reading in readings(facts) if needs is None or name in needs)
+    origins = [reading.origin for reading in needed if reading.origin.from_snapshot]
     origins.sort(key=lambda origin: str(origin.observed_at), reverse=True)
     return {origin.source: origin for origin in origins}
 

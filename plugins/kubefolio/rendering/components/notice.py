@@ -10,12 +10,12 @@ from datetime import datetime, timedelta
 from markupsafe import Markup
 
 from kubefolio.core.language import ENGLISH, tr, tr_known, use_language
-from kubefolio.facts.factset import FactSet, observation_times, readings
+from kubefolio.facts.factset import FactSet, observation_times
 from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.facts.gaps import list_permitted_namespaces, list_skipped
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.past.history import NO_HISTORY, History
-from kubefolio.facts.problems import failed_sources, list_problems
+from kubefolio.facts.problems import failed_sources, find_stand_ins, list_problems
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.privacy.gate import Exempt
 from kubefolio.privacy.hosts import Publisher
@@ -110,12 +110,7 @@ def build_notices(facts: FactSet, site: Site, needs: tuple[str, ...] | None = No
     notices = []
     if facts.example and not site.look:
         notices.append(sentence("This is the built-in example: an invented cluster, not a real one."))
-    stand_ins = {
-        reading.origin.source: reading.origin
-        for name, reading in readings(facts)
-        if reading.origin.from_snapshot and (needs is None or name in needs)
-    }
-    for source, origin in sorted(stand_ins.items()):
+    for source, origin in sorted(find_stand_ins(facts, needs).items()):
         when = origin.observed_at or sentence("an unknown time")
         notices.append(
             sentence("{source} is unreachable; showing data from {time}.", source=tr_known(SOURCES[source]), time=when)
