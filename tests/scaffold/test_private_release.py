@@ -240,6 +240,36 @@ def test_a_tunnel_that_is_scaled_to_zero_counts():
     assert OPEN in finding.text
 
 
+@pytest.mark.parametrize(
+    "earlier", [{"service": "http_status:404"}, {"hostname": "*.example.com", "service": "http_status:404"}]
+)
+@pytest.mark.parametrize(
+    ("host", "target", "level"),
+    [
+        ("a", "docs.docs", "error"),
+        ("a", "traefik.traefik", "error"),
+        ("b", "traefik.traefik", "ok"),
+        ("a", "shop.shop", "ok"),
+    ],
+)
+def test_a_rule_of_a_tunnel_counts_although_an_earlier_one_takes_its_host(earlier, host, target, level):
+    write_private_release()
+    rules = [earlier, {"hostname": f"{host}.example.com", "service": f"http://{target}.svc"}]
+    route = [*running(address=reach.HOME), to_site() | {"status": {}}] if "traefik" in target else []
+    (finding,) = check_access(reach.cluster(*route, rules=rules))
+    assert (finding.level, "tunnel/cloudflared" in finding.text) == (level, level == "error"), finding.text
+
+
+@pytest.mark.parametrize(("is_running", "is_planned"), [(True, False), (False, True), (True, True)])
+def test_a_balancer_without_an_address_fails(is_running, is_planned):
+    write_private_release()
+    pending = reach.balancer("docs/lb", selector={"app.kubernetes.io/name": "kubefolio"})
+    change(VALUES, extraObjects=[pending] if is_planned else [])
+    (finding,) = check_access(reach.cluster(*[pending] if is_running else []))
+    assert finding.level == "error"
+    assert "can't tell whether the internet reaches the private site through Service docs/lb" in finding.text
+
+
 def test_a_broken_route_to_another_service_does_not_count():
     write_private_release()
     (finding,) = check_access(reach.cluster(reach.route(), *running(), reach.ingress_route("gone")))

@@ -14,11 +14,14 @@ from kubefolio.cli.deploy.planned import add_planned
 from kubefolio.cli.deploy.values import has_route
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.facts.base import Untrusted
-from kubefolio.facts.exposure import Backend, Way
+from kubefolio.facts.exposure import Backend, Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route, Service
+from kubefolio.facts.routing import TunnelRule
+from kubefolio.integrations.shared.addresses import overlap
+from kubefolio.integrations.shared.entrances import Attachment
 from kubefolio.model.exposure import find_exposure_gap
 from kubefolio.model.platform import platform
 from kubefolio.model.reach.wiring import Wiring, place_of
@@ -28,6 +31,7 @@ from kubefolio.scaffold.values import read_section
 
 _REMEDY = "Remove that, use a private gateway, or require a sign-in there."
 _TO_SETTLE = "Say what's public with the 'exposure' option in mkdocs.yml."
+_TO_FOLLOW = "It may lead there even so, now or later. Remove it, or check again once that has changed."
 
 
 def check_access(facts: FactSet) -> Iterator[Finding]:
@@ -72,9 +76,8 @@ def _check_internet(site: SiteApplication, values: dict[str, Any], facts: FactSe
             text = f"the internet may reach the private site through {_name_way(way)}, without a known sign-in"
             return Finding("error", f"{text}.\n{_TO_SETTLE}", "Access")
     text = "can't tell whether the internet reaches the private site"
-    for route, reason in chain(_list_unserved(site, now), _list_unserved(site, planned)):
-        text += f" through {route.kind} {route.namespace}/{route.name}: {reason}"
-        return Finding("error", f"{text}.\nCorrect that route, or remove it.", "Access")
+    for obstacle in chain(_list_obstacles(site, now), _list_obstacles(site, planned)):
+        return Finding("error", f"{text} through {obstacle}.\n{_TO_FOLLOW}", "Access")
     if gap := find_exposure_gap(facts, site.namespace):
         return Finding("error" if has_route(values) else "warning", f"{text}: {gap.missing}", "Access")
     if doubtful:
@@ -94,11 +97,36 @@ def _list_ways(site: SiteApplication, facts: FactSet) -> Iterator[Way]:
         yield from (way for way in route.ways if backends.intersection(way.backends))
 
 
-def _list_unserved(site: SiteApplication, facts: FactSet) -> Iterator[tuple[Route, str]]:
-    """Yield the routes to the site that seem to be broken, with the reason. They may work anyway, or soon."""
+def _list_obstacles(site: SiteApplication, facts: FactSet) -> Iterator[str]:
+    """Yield each route, tunnel and load balancer that doesn't seem to reach the site that it names, with the reason."""
     wiring = Wiring(facts)
-    own = set(map(place_of, _list_services(site, facts)))
+    services = list(_list_services(site, facts))
+    own = set(map(place_of, services))
     attachments = [attachment for backend in sorted(own) for attachment in wiring.leading_to[backend]]
+    for route, reason in _list_unserved(facts, wiring, own, attachments):
+        yield f"{route.kind} {route.namespace}/{route.name}: {reason}"
+    for tunnel, forwarded in wiring.forwarded:
+        idle = (rule for rule in tunnel.rules if rule not in forwarded)
+        if any(_leads_to_site(rule, wiring, services, attachments) for rule in idle):
+            yield f"{_name_hop(tunnel.hop)}: its rule for the site seems to get no requests"
+    for service in services:
+        if service.type == "LoadBalancer" and not (service.external_addresses or service.on_tailnet):
+            yield f"Service {service.namespace}/{service.name}: the load balancer has no address yet"
+
+
+def _leads_to_site(rule: TunnelRule, wiring: Wiring, services: list[Service], attachments: list[Attachment]) -> bool:
+    """Return whether a tunnel's rule names a Service of the site, or a gateway and a host of a route to it."""
+    for attachment in attachments:
+        has_host = any(overlap(rule.host_header or rule.host, host) for host in attachment.rule.hosts or ("",))
+        if has_host and wiring.leads_to(rule, attachment.entrance):
+            return True
+    return any(wiring.ends_at(rule, service) for service in services)
+
+
+def _list_unserved(
+    facts: FactSet, wiring: Wiring, own: set[Backend], attachments: list[Attachment]
+) -> Iterator[tuple[Route, str]]:
+    """Yield the routes to the site that seem to be broken, with the reason. They may work anyway, or soon."""
     refusals = (refusal for attachment in attachments for refusal in attachment.refusals)
     judged = {attachment.route for attachment in attachments}
     for detachment in (*wiring.detachments, *refusals):
@@ -138,5 +166,8 @@ def _label_pods(site: SiteApplication) -> dict[Untrusted, Untrusted]:
 def _name_way(way: Way) -> str:
     if not way.hops:
         return f"{way.through} {way.entrance}"
-    last = way.hops[-1]
-    return f"{last.kind} {last.namespace}/{last.name}"
+    return _name_hop(way.hops[-1])
+
+
+def _name_hop(hop: Hop) -> str:
+    return f"{hop.kind} {hop.namespace}/{hop.name}"
