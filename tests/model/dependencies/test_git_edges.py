@@ -457,6 +457,7 @@ def middleware(**spec):
     [
         {"ports": {"web": {"http": {"middlewares": ["shop-check@kubernetescrd"]}}}},
         {"additionalArguments": ["--entryPoints.web.http.middlewares=a@file,shop-check@kubernetescrd"]},
+        {"additionalArguments": ["--entryPoints.web.http.middlewares=shop_check@kubernetescrd"]},
     ],
 )
 def test_traefik_uses_what_the_middlewares_of_its_entry_points_call(tmp_path, values, spec):

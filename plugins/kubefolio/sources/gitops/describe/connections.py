@@ -281,7 +281,7 @@ class _Directory:
                     mentions.append(Mention("guard", "", "", software=self._sign_in_by_host[host]))
             guards = [*self._policies.list_inherited(route), *hosts]
             for rule in route.rules:
-                guards += follow_chains(rule.middlewares, self._chains)
+                guards += self._follow(rule.middlewares)
             mentions += [mention for name in guards for mention in self._look_up(name, application)]
         mentions += [call for mention in mentions for call in self._list_middleware_calls(mention, application)]
         if any(service.on_tailnet for service in (application.network or DeclaredNetwork()).services):
@@ -290,16 +290,21 @@ class _Directory:
         for mention in mentions:
             yield from _choose(self._find(mention, application), mention.rule, application)
 
+    def _follow(self, references: Sequence[str]) -> Iterator[str]:
+        """Yield the names in `_definitions` of some middlewares and of those in their chains."""
+        for reference, middleware in follow_chains(references, self._chains).items():
+            yield f"{middleware.namespace}-{middleware.name}" if middleware else reference
+
     def _look_up(self, name: str, user: DeclaredApplication) -> set[Mention]:
         """Return the addresses that a named middleware or policy calls; of namesakes, the nearest to `user` in Git."""
-        definitions = self._definitions[name] or self._definitions[name.replace("_", "-")]  # with `safeNaming`
+        definitions = self._definitions[name]
         own = (user.file, _as_target(user))
         nearest = [own] if own in definitions else list_nearest(user.file, {key: key[0] for key in definitions})
         return set.intersection(*(definitions[key] for key in nearest)) if nearest else set()
 
     def _list_middleware_calls(self, mention: Mention, user: DeclaredApplication) -> Iterator[Mention]:
         if mention.name.startswith(MIDDLEWARE):
-            for name in follow_chains([mention.name.removeprefix(MIDDLEWARE)], self._chains):
+            for name in self._follow([mention.name.removeprefix(MIDDLEWARE)]):
                 yield from self._look_up(MIDDLEWARE + name, user)
                 yield from (replace(guard, rule="address") for guard in self._look_up(name, user))
 
