@@ -114,7 +114,7 @@ def test_each_host_on_the_internet_is_offered(folder: Path, terminal: str, keys:
     shown = " ".join(type_in(*keys, terminal=terminal).split())
     assert set(re.findall(r"public-host-\d+", shown)) == {host.partition(".")[0] for host in hosts}
     assert "the exact version of its application will stand beside it" in shown
-    assert set(read_decisions(folder).domains.publish) == set(hosts if is_chosen else ())
+    assert set(read_decisions(folder).names.publish) == set(hosts if is_chosen else ())
 
 
 @pytest.mark.slow

@@ -49,6 +49,19 @@ def test_a_review_asks_once_about_a_new_host_on_the_internet(answer, tmp_path):
 
 
 @pytest.mark.slow
+def test_a_chosen_host_passes_the_scan_although_its_domain_is_private(tmp_path):
+    site = start_site(tmp_path, MEALIE)
+    (site.folder / "public.yml").unlink()
+    run_in_terminal(site, "review", {"recipes": "publish"})
+    site.write("docs/food.md", f"# Food\n\nSee <https://recipes.{DOMAIN}/soup>, or Recipes.{DOMAIN}.\n")
+    install(site, MEALIE, GRAFANA)
+    site.succeed("build")
+    pages = "".join(page.read_text("utf-8") for page in (site.folder / "site").rglob("*.html"))
+    assert pages.count(f"https://recipes.{DOMAIN}") > pages.count(f"https://recipes.{DOMAIN}/soup")
+    assert f"graphs.{DOMAIN}" not in pages
+
+
+@pytest.mark.slow
 def test_a_build_warns_of_a_mistyped_choice_and_of_hidden_software_in_a_page(tmp_path):
     site = start_site(tmp_path, GRAFANA, release("safe", a="vaultwarden/server:1.32.7"), hide=["apps/safe", "grafna"])
     site.write("docs/tools.md", "# Tools\n\nI run Vaultwarden.\n")

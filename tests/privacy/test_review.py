@@ -62,7 +62,7 @@ def test_a_registry_is_not_suggested_with_its_domain():
         deployment("zorg/zorg", "hub.zorg.dev/wibble:1"), ingress(address=PUBLIC, hosts={"www.zorg.dev": "shop"})
     )
     decisions = review({"hub.zorg.dev/wibble": "publish", "www.zorg.dev": "publish"}, facts)
-    assert decisions.domains.publish == ("www.zorg.dev",)
+    assert "www.zorg.dev" in decisions.names.publish
     assert "hub.zorg.dev" not in repr(decisions)
 
 
@@ -86,16 +86,26 @@ def test_nobody_is_asked_about_a_domain_that_is_not_their_own(host, titles):
 @pytest.mark.parametrize(
     ("answers", "before", "published"),
     [
-        ({"nas.zorg.dev": "publish", "www.zorg.dev": "publish"}, (), ("zorg.dev",)),
+        ({"nas.zorg.dev": "publish", "www.zorg.dev": "publish"}, (), ()),
         ({}, ("zorg.dev",), ("zorg.dev",)),
         ({}, (), ()),
         ({}, ("www.zorg.dev",), ("www.zorg.dev",)),
-        ({"www.zorg.dev": "publish"}, (), ("www.zorg.dev",)),
+        ({"www.zorg.dev": "publish"}, (), ()),
         ({"nas.zorg.dev": "alias"}, ("zorg.dev", "gone.dev"), ("gone.dev", "www.zorg.dev")),
     ],
 )
-def test_a_domain_is_published_only_if_all_its_hosts_are(answers, before, published):
+def test_a_domain_is_open_only_if_it_was_and_no_host_is_refused(answers, before, published):
     assert review(answers, domains=Choice(before)).domains == Choice(published, others="alias")
+
+
+@pytest.mark.parametrize("chosen", ["www.zorg.dev", "zorg.dev"])
+def test_choosing_the_only_host_does_not_publish_a_later_one(chosen):
+    decisions = review({chosen: "publish"}, cluster(ingress(address=PUBLIC, hosts={chosen: "shop"})))
+    later = cluster(ingress(address=PUBLIC, hosts=dict.fromkeys([chosen, "passwords.zorg.dev"], "shop")))
+    (route,) = public(later, **asdict(decisions)).ingresses.value
+    assert [host for host in route.hosts if "zorg" in host] == [chosen]
+    groups = list_groups(redactor(later, **asdict(decisions)).names, [later])
+    assert [group.new for group in groups if group.kind == "domains"] == [{"passwords.zorg.dev"}]
 
 
 NESTED = ("zorg.dev", "www.zorg.dev", "lab.zorg.dev", "nas.lab.zorg.dev")
@@ -121,7 +131,11 @@ def test_any_answers_on_nested_domains_show_exactly_the_chosen_hosts(before):
         ({"zorg-labs": "hide"}, ("zorg*", "gone*"), ("gone*", "zorg")),
         ({"zorg": "alias"}, ("zorg",), ()),
         ({"hub.quux.dev/zorg/wibble": "publish"}, (), ("*/zorg/wibble",)),
-        ({"hub.quux.dev/zorg/wibble": "publish", "hub.quux.dev": "publish"}, (), ("hub.quux.dev/zorg/wibble",)),
+        (
+            {"hub.quux.dev/zorg/wibble": "publish", "hub.quux.dev": "publish"},
+            (),
+            ("hub.quux.dev/zorg/wibble", "hub.quux.dev"),
+        ),
     ],
 )
 def test_a_pattern_stays_until_it_would_publish_a_refused_name(answers, before, published):

@@ -175,7 +175,7 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
     publish += alone
     is_any_refused = any("alias" in domain.answers.values() for domain in domains)
     is_all_public = decisions.domains.others == "publish" and not is_any_refused
-    public = Publisher(Decisions(domains=Choice(tuple(open_))))
+    public = Publisher(Decisions(domains=Choice(tuple(open_)), names=Choice(tuple(alone))))
 
     def write(name: str) -> str:  # an approved image doesn't tell its private registry
         host, _, path = name.partition("/")
@@ -215,28 +215,25 @@ def _choose_domains(
 ) -> tuple[list[str], list[str]]:
     """Return the domains to publish with their subdomains, and the hosts to publish without.
 
-    Only the first review opens a domain: `public.yml` doesn't list refused hosts, and one may just be away.
+    No review opens a domain, since that would publish the hosts that are added to it later.
     """
-    is_first = decisions.domains.others == "ask"
-    before = Publisher(decisions)
     with_subdomains = Publisher(Decisions(domains=decisions.domains))
     refused = [host for group in groups for host, answer in group.answers.items() if answer != "publish"]
     closed = {domain for host in refused for domain in list_domains(host)}
 
-    def may_open(domain: str, hosts: Iterable[str]) -> bool:
-        has_new_answer = not all(map(before.is_public, hosts))
-        return domain not in closed and (with_subdomains.is_public(domain) or (is_first and has_new_answer))
+    def stays_open(domain: str) -> bool:
+        return domain not in closed and with_subdomains.is_public(domain)
 
     domains = [pattern for pattern in earlier if plain(pattern).removeprefix("*.") not in closed]
     alone = []
     for group in groups:
         domain = group.title.removeprefix("*.")
         chosen = [host for host, answer in group.answers.items() if answer == "publish"]
-        if may_open(domain, chosen):
+        if stays_open(domain):
             domains.append(domain)
             continue
         for host in chosen:
-            if may_open(host, [host]):
+            if stays_open(host):
                 domains.append(host)
             else:
                 alone.append(host)
