@@ -5,6 +5,7 @@ import re
 import pytest
 from msgspec.structs import replace
 
+from benchmarks.facts import read_objects
 from kubefolio.facts.repository import Readme
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.privacy.aliases import ALIAS
@@ -58,6 +59,8 @@ def read_lists(facts):
         (SONARR, "media-fetcher", "harbour*", "publish"),
         (SONARR, "media-fetcher", "harbourside", "alias"),
         ("ghcr.io/home-assistant/home-assistant:2026.1.0", "home-assistant", "harbourside/media-fetcher", "alias"),
+        ("hashicorp/vault:1.17.0", "vault", "harbourside", "publish"),
+        ("valkey/valkey:8.0.1", "valkey", "harbourside", "alias"),
         ("ghcr.io/ada/quillfeather:1.0.0", "quillfeather", "harbourside", "publish"),
         ("ghcr.io/ada/quillfeather:1.0.0", "quillfeather", "harbourside", "alias"),
     ],
@@ -71,6 +74,46 @@ def test_the_lists_are_as_if_nothing_named_the_hidden_application(image, word, e
     saved = encode_snapshot(shown)
     assert word.encode() not in saved
     assert read_lists(public(decode_snapshot(saved), **decisions)) == read_lists(shown)
+
+
+def test_the_lists_do_not_name_a_hidden_backup_tool():
+    facts = read_releases(release("nightly", "harbourside", main="restic/restic:0.17.0"), dashboard("restic"))
+    assert "restic" not in str(read_lists(public(facts, **decide("harbourside"))))
+
+
+def cron_job(place, image):
+    pod = {"spec": {"containers": [{"name": "main", "image": image}]}}
+    return [thing("batch/v1", "CronJob", place, {"schedule": "0 1 * * *", "jobTemplate": {"spec": {"template": pod}}})]
+
+
+NAMED_AFTER_IT = {
+    "application": cron_job("start/sonarr-backup", "restic/restic:0.17.0"),
+    "image": cron_job("start/sonarr-backup", "ghcr.io/ada/sonarr-backup:1.0.0"),
+    "workload": release("backups", "ops", main="restic/restic:0.17.0", sonarr="restic/restic:0.17.0"),
+    "host": release("backups", "ops", host="sonarr-backup", main="restic/restic:0.17.0"),
+}
+
+
+@pytest.mark.parametrize("others", ["publish", "alias"])
+@pytest.mark.parametrize("namesake", NAMED_AFTER_IT)
+def test_what_is_named_after_a_hidden_application_does_not_share_its_name(namesake, others):
+    hidden = release("media-fetcher", "harbourside", main=SONARR)
+    facts = read_releases(hidden, dashboard("grafana", "sonarr"), NAMED_AFTER_IT[namesake])
+    shown = public(facts, **decide("harbourside", others=others))
+    assert b"sonarr" not in encode_snapshot(shown)
+    assert read_lists(shown) == read_lists(public(facts, **decide("sonarr", others=others)))
+
+
+def test_a_name_that_the_owner_publishes_keeps_the_name_of_hidden_software():
+    facts = read_releases(release("media-fetcher", "harbourside", main=SONARR), NAMED_AFTER_IT["application"])
+    decisions = decide() | {"names": Choice(("start", "sonarr-backup"), hide=("harbourside",))}
+    assert "sonarr-backup" in str(read_lists(public(facts, **decisions)))
+
+
+def test_hidden_software_leaves_the_terms_of_kubernetes_alone():
+    node = thing("v1", "Node", "/one", labels={"node-role.kubernetes.io/control-plane": ""})
+    facts = read_objects([node, *release("plane", "harbourside", main="makeplane/plane-backend:v0.23.1")])
+    assert public(facts, **decide("harbourside")).nodes == public(facts, **decide()).nodes
 
 
 @pytest.mark.parametrize("word", ["downloads", "photos", "tv"])

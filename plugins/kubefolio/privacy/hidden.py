@@ -117,6 +117,7 @@ class HiddenApplications:
             return _TOKEN.sub(lambda token: show(token[0]), self._conceal_names(text))
 
         steps: dict[Mark, Step] = dict.fromkeys((Mark.NAME, Mark.LABELS, Mark.HOST), replace_tokens)
+        steps[Mark.IMAGE] = self._conceal_names
         steps[Mark.URL] = cache(lambda url: url if url in others else self._conceal(url))
         withheld: FactSet = _compile(steps)(public)
         return withheld

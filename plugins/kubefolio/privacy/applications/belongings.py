@@ -16,6 +16,8 @@ from kubefolio.privacy.unapproved import list_our_words
 
 _VERSION = re.compile(r"\d+\.\d+\.\d+")
 """A shorter one may be any number."""
+_KEPT = rf"{ALIAS.pattern}|control-plane"
+"""Aliases, and the role of a node, which isn't named after the software Plane."""
 _IN_PATH = re.compile("[/:]")
 _CAPITAL = re.compile("(?<=[a-z])(?=[A-Z])")
 
@@ -56,32 +58,24 @@ class HiddenBelongings:
         listed = set(every) - hidden
         self.hosts = tuple(self._list_own_hosts(hidden, listed))
         """They're private even in a published domain, unless the owner publishes the very host."""
-        public = (*_gather(listed, _list_terms), *names.decisions.domains.publish, *names.found["nodes"])
-        shared = {run for term in public for run in list_key_runs(term)}
-        keys = set(map(key_of, _gather(hidden, _list_terms))) - shared
-        keys |= {key.replace("-", "") for key in keys} - shared
-        telling = self._list_telling_names(hidden, listed)
-        self._keys = telling | {key for key in keys if key not in ordinary() and not key.isdigit()}
+        shared = self._list_shared(listed)
+        telling = _list_telling_names(hidden, shared)
+        self._keys = telling | _list_telling_parts(hidden, listed, shared)
         self._aliases = set(map(names.alias_of, telling))
         spellings = "|".join(key.replace("-", "[-_. ]?") for key in sorted(telling)) or "(?!)"
-        self._mention = re.compile(rf"{ALIAS.pattern}|(?<![^\W_])(?P<name>(?i:{spellings}))(?![^\W_]|\.io\b)")
+        self._mention = re.compile(rf"{_KEPT}|(?<![^\W_])(?P<name>(?i:{spellings}))(?![^\W_]|\.io\b)")
         products = {key_of(each.software.id) for each in hidden if each.software} & self._keys
         self.software = tuple(
             KnownValue("name", key, OF_HIDDEN) for key in sorted(products) if not names.is_hidden(key)
         )
         """What only they run. The owner may name it on purpose, as among their skills."""
 
-    def _list_telling_names(self, hidden: set[Application], listed: set[Application]) -> set[str]:
-        """Return the keys that mean a hidden application wherever they stand, as the name of its volume doesn't."""
-        public = (
-            *_gather(listed, _list_essentials),
-            *self._names.decisions.domains.publish,
-            *self._names.found["nodes"],
-        )
-        shared = {run.replace("-", "") for term in public for run in list_key_runs(term)}
-        keys = {key_of(name) for name in _gather(hidden, _list_names) if not _IN_PATH.search(name)}
-        keys = {key for key in keys if key.replace("-", "") not in shared and not _is_common(key)}
-        return {key for key in keys if keys.intersection(list_key_runs(key)) <= {key}}
+    def _list_shared(self, listed: set[Application]) -> set[str]:
+        """Return the keys, without dashes, that are public anyway. `sonarr-backup` doesn't make `sonarr` one."""
+        decisions = self._names.decisions
+        published = (*decisions.domains.publish, *decisions.names.publish, *self._names.found["nodes"])
+        runs = {run for term in (*published, *_gather(listed, _list_foundations)) for run in list_key_runs(term)}
+        return {key.replace("-", "") for key in (*runs, *map(key_of, _gather(listed, _list_whole_names)))}
 
     def conceal(self, text: str) -> str:
         """Return a text with their names replaced as if `hide` listed each. Lists and pages leave such a text out."""
@@ -109,10 +103,25 @@ def _gather(some: Iterable[Application], list_texts: Callable[[Application], Ite
     return {text for application in some for text in list_texts(application) if text}
 
 
+def _list_telling_names(hidden: set[Application], shared: set[str]) -> set[str]:
+    """Return the keys that mean a hidden application wherever they stand, as the name of its volume doesn't."""
+    keys = {key_of(name) for name in _gather(hidden, _list_names) if not _IN_PATH.search(name)}
+    keys = {key for key in keys if key.replace("-", "") not in shared and not _is_common(key)}
+    return {key for key in keys if keys.intersection(list_key_runs(key)) <= {key}}
+
+
+def _list_telling_parts(hidden: set[Application], listed: set[Application], shared: set[str]) -> set[str]:
+    """Return the keys that mean a hidden application in a chart, where they'd match no listed application's series."""
+    taken = {run for term in _gather(listed, _list_terms) for run in list_key_runs(term)}
+    keys = set(map(key_of, _gather(hidden, _list_terms))) - taken
+    keys |= {key.replace("-", "") for key in keys} - taken
+    return {key for key in keys if key.replace("-", "") not in shared and key not in ordinary() and not key.isdigit()}
+
+
 def _is_common(key: str) -> bool:
     """Return whether a name is an everyday word, and not that of public software."""
-    is_word = len(key) < MIN_LENGTH or key.isdigit() or key in list_our_words()
-    return key in ordinary() or (is_word and key not in our_software().by_name)
+    is_word = len(key) < MIN_LENGTH or key.isdigit() or key in ordinary() or key in list_our_words()
+    return is_word and key not in our_software().by_name
 
 
 def list_hosts(application: Application) -> Iterator[str]:
@@ -124,20 +133,31 @@ def list_hosts(application: Application) -> Iterator[str]:
 
 def _list_names(application: Application) -> Iterator[str]:
     yield from (application.name, application.namespace, *application.former_names, *list_other_names(application))
+    yield from _name_software(application)
+
+
+def _name_software(application: Application) -> Iterator[str]:
     if application.software:
-        yield from (application.software.name, *application.software.aliases)
+        yield from (application.software.id, application.software.name, *application.software.aliases)
 
 
-def _list_essentials(application: Application) -> Iterator[str]:
-    """Yield what a listed application is, and what it runs on. None of it may change because another is hidden."""
-    yield from (*_list_names(application), *list_hosts(application), *application.images, *application.environments)
-    yield from (workload.name for workload in application.workloads)
-    yield from (chart.name for chart in application.charts)
+def _list_whole_names(application: Application) -> Iterator[str]:
+    """Yield what an application, its workloads, charts, images and folders are called."""
+    yield from (application.name, application.namespace, *application.former_names)
+    yield from (part.name for part in (*application.workloads, *application.charts, application.gitops) if part)
+    for path in (*application.images, *(declared.application.file for declared in application.declarations)):
+        yield from _IN_PATH.split(path)
+
+
+def _list_foundations(application: Application) -> Iterator[str]:
+    """Yield an application's software, and what it runs on. None of it may change because another is hidden."""
+    yield from (*_name_software(application), *application.environments)
+    yield from (host.partition(".")[2] for host in list_hosts(application))
+    yield from (parse_image(image).registry for image in application.images)
     yield from (claim.storage_class for claim in application.claims)
     yield from (parent for route in application.routes for parent in route.parents)
-    yield from (declared.application.file for declared in application.declarations)
     if application.gitops:
-        yield from (application.gitops.namespace, application.gitops.name)
+        yield application.gitops.namespace
 
 
 def _list_terms(application: Application) -> Iterator[str]:

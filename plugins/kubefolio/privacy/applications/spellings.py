@@ -15,7 +15,7 @@ from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.lookup import Index, index_by_name, index_listed, is_short, list_readings, spell_out
-from kubefolio.privacy.aliases import if_public, is_hidden
+from kubefolio.privacy.aliases import if_public
 from kubefolio.privacy.applications.belongings import list_applications
 from kubefolio.privacy.names import Names
 
@@ -33,7 +33,7 @@ def record_spellings(facts: FactSet, names: Names, show: _Show) -> tuple[tuple[s
     """Return the pairs for facts that are being redacted, and tell `names` what each spelling became."""
     pairs = dict(facts.spellings)
     known = [application for application in list_applications([facts]) if _can_be_named(application)]
-    hidden = {each for each in known if is_hidden(*map(show, (each.namespace, each.name, *each.former_names)))}
+    hidden = {each for each in known if names.hides(each.namespace, each.name, *each.former_names)}
     translations = [*_list_translations(facts, known, hidden, show), *_list_namespaces(facts, known, hidden, show)]
     for spelling, shown in translations:
         names.spellings[spelling] = shown or _conceal(names, spelling)
