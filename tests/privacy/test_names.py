@@ -54,7 +54,7 @@ id instance_type istio_dataplane istio_injection kernel_version kind kubelet_ver
 linkerd_injection marks message mode operator os_image phase pod_security promql protocol provider
 provisioner reason reclaim_policy schedule scheme status sync task type types unknown
 access_modes backup_tool blocks cron fingerprint gateways generators host_access max_unavailable method min_available
-made_by missing month pod_deletion_policy robustness roles root_access state storage target_kind tool
+made_by missing month pod_deletion_policy roles root_access state storage target_kind tool
 backup_schedules.volumes custom_resource_definitions.versions version.platform
 cluster_versions.name cluster_versions.version
 """
