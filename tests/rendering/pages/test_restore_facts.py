@@ -63,7 +63,7 @@ BACKUPS = {
     ),
     "Velero's snapshot": (
         volume(EBS) + tools.velero(1) + bucket(tools.data_mover())[-1:],
-        f"Velero nightly; nightly; {TIME}; a snapshot of the disk; in attic/lab at aws",
+        f"Velero nightly; nightly; {TIME}; a snapshot of the disk, with only a record of it; in attic/lab at aws",
     ),
     "Velero without its location": (volume() + tools.data_mover()[:-1], f"nightly; {TIME}; place not known"),
     "Longhorn on S3": (

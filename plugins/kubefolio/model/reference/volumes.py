@@ -200,7 +200,9 @@ def _describe_copies(copies: Iterable[BackupCopy]) -> Iterator[Line]:
                 yield remark("", Moment(copy.last), audience="private")
             else:
                 yield remark(mark("{0}, name not known"), Moment(copy.last), audience="private")
-            if copy.is_snapshot:
+            if copy.is_snapshot and copy.store:
+                yield remark(mark("a snapshot of the disk, with only a record of it"), audience="private")
+            elif copy.is_snapshot:
                 yield remark(mark("a snapshot of the disk"), audience="private")
             yield from describe_store(copy.store)
 
