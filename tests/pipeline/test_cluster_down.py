@@ -13,6 +13,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.core.files import cache_folder
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.pipeline.own_pages.application_names import ApplicationNames
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.reading.last_data import find_last_data
@@ -97,6 +98,17 @@ def test_each_cluster_keeps_its_data_and_its_date_until_it_is_back(read, home, e
         assert read(day, clusters=clusters) == {"zebrabank": 2, "okapi": day}
     home.refused = "nothing"
     assert read(5, clusters=clusters) == {"zebrabank": 5, "okapi": 5}
+
+
+def test_a_name_that_the_last_data_lacks_sends_nobody_to_the_dead_cluster(tmp_path, read, home):
+    read(2, sources=home.sources)
+    home.refused = "/"
+    file = tmp_path / "mkdocs.yml"
+    edition = read_site(load_settings(file), datetime.now(UTC), policy=Policy(is_serving=True), config_file=file)
+    names = ApplicationNames(edition, "", "")
+    assert names.judge("ledger") == ""
+    (advice,) = names.describe_unmatched()
+    assert advice.endswith("Unless they're newer than the last data, use their names on the Applications page")
 
 
 def test_neither_another_cluster_nor_a_build_gets_the_data(read, home, edge):

@@ -6,6 +6,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from kubefolio.core.terminal import is_owners_terminal
+from kubefolio.facts.problems import find_stand_ins
 from kubefolio.model.applications import Application
 from kubefolio.model.lookup import Index, find_named, is_short, spell_alone
 from kubefolio.pipeline.edition import Edition
@@ -185,6 +186,8 @@ class ApplicationNames:
         advice = f"Private ones need {KEY} and a current snapshot. To check the spelling, build from the cluster"
         if self.has_real_names:
             advice = "An alias only works on the public site. Write the real name"
+        elif any(find_stand_ins(cluster.facts) for cluster in self._edition.clusters):
+            advice = "Unless they're newer than the last data, use their names on the Applications page"
         elif any(cluster.is_live and not cluster.has_real_names for cluster in self._edition.clusters):
             advice = "They may be among what couldn't be read. To see what that is: kubefolio doctor"
         yield f"this data doesn't list some applications that your files name ({which}), so they're left out. {advice}"
