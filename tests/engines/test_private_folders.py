@@ -7,7 +7,9 @@ import zipfile
 
 import pytest
 
+from kubefolio.cli.advice.old_builder import examine_builders
 from kubefolio.cli.deploy.files import check_pushed
+from kubefolio.pipeline.own_pages.left_out import LeftOut
 from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from kubefolio.scaffold.team import without_person
 from tests.engines.sites import SmallSite
@@ -118,6 +120,21 @@ def test_a_build_warns_of_a_builder_that_would_publish_private_pages(site):
     assert output.count("has kubefolio") == 3
     shutil.rmtree(site.folder / "docs/runbooks")
     assert "has kubefolio" not in site.succeed("build")
+
+
+def test_a_build_warns_of_a_second_configuration_that_would_publish_private_pages(site, monkeypatch):
+    left_out = LeftOut(private=frozenset({"runbooks/restore.md"}))
+    monkeypatch.chdir(site.folder)
+    site.write("zensical.toml", '[project]\nsite_name = "A"\n')
+    (warning,) = examine_builders(left_out)
+    assert warning.text.startswith("zensical.toml lacks kubefolio.guard")
+    site.write(
+        "zensical.toml", '[project.plugins.kubefolio]\n[project.plugins.macros]\nmodules = ["kubefolio.guard"]\n'
+    )
+    assert not list(examine_builders(left_out))
+    site.write("mkdocs.yml", "site_name: A\n")
+    (warning,) = examine_builders(left_out)
+    assert warning.text.startswith("mkdocs.yml lacks the kubefolio plugin, so `mkdocs build` publishes private pages")
 
 
 def test_plain_mkdocs_leaves_out_attachments_without_the_gate_even_if_a_plugin_makes_pages_of_them(site):

@@ -1,4 +1,4 @@
-"""Warn if the kubefolio that builds the deployed site would publish what this one leaves out."""
+"""Warn if another way to build the site, such as an older release in the pod, would publish private pages."""
 
 import re
 from collections.abc import Iterator
@@ -8,7 +8,8 @@ from pathlib import Path
 
 from kubefolio.cli.deploy.files import find_way
 from kubefolio.cli.terminal.output import Finding
-from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
+from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.core.errors import KubefolioError
 from kubefolio.core.versions import parse_semver
 from kubefolio.pipeline.own_pages.left_out import LeftOut
@@ -24,9 +25,10 @@ _WITH_ATTACHMENTS = (1, 7, 0)
 
 
 def examine_builders(left_out: LeftOut) -> Iterator[Finding]:
-    """Yield a warning for each file that deploys a release from before a rule that this site needs."""
+    """Yield a warning for each file that builds the site without us, or with a release from before a needed rule."""
     if not any(path.endswith(PAGE_SUFFIXES) for path in left_out.private):
         return
+    yield from _examine_other_configuration()
     installed = metadata.version("kubefolio")
     for place, release, step in _list_builders():
         version = parse_semver(release)
@@ -39,6 +41,21 @@ def examine_builders(left_out: LeftOut) -> Iterator[Finding]:
         else:
             continue
         yield Finding("warning", f"{place} has kubefolio {release}, which {risk}. Before you push, {step}")
+
+
+def _examine_other_configuration() -> Iterator[Finding]:
+    """Yield a warning for each of a site's two configurations that its engine would build without us."""
+    files = list_config_files(Path())
+    for file in files if len(files) > 1 else ():
+        config = read_config_file(file)
+        if file.name == ZENSICAL_FILE and GUARD not in str(config):
+            text = (
+                f"{file} lacks {GUARD}, so `zensical build` publishes private pages. For the remedy: kubefolio doctor"
+            )
+            yield Finding("warning", text)
+        elif file.name != ZENSICAL_FILE and PLUGIN not in list_plugins(config):
+            text = f"{file} lacks the {PLUGIN} plugin, so `mkdocs build` publishes private pages"
+            yield Finding("warning", f"{text}. Add the plugin there too, or delete that file")
 
 
 def _list_builders() -> Iterator[tuple[str, str, str]]:
