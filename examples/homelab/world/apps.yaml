@@ -258,7 +258,7 @@ applications:
       - apiVersion: velero.io/v1
         kind: Backup
         metadata: {name: nightly-20261121031502, labels: {velero.io/schedule-name: nightly}}
-        spec: {includedNamespaces: [vaultwarden, immich, paperless-ngx, forgejo, authentik]}
+        spec: {storageLocation: offsite, includedNamespaces: [vaultwarden, immich, paperless-ngx, forgejo, authentik]}
         status: {phase: Completed, completionTimestamp: "2026-11-21T03:41:37Z", expiration: "2026-12-21T03:15:02Z"}
       - apiVersion: velero.io/v1
         kind: Restore
@@ -269,7 +269,7 @@ applications:
       - apiVersion: velero.io/v1
         kind: Backup
         metadata: {name: nightly-20261122031502, labels: {velero.io/schedule-name: nightly}}
-        spec: {includedNamespaces: [vaultwarden, immich, paperless-ngx, forgejo, authentik]}
+        spec: {storageLocation: offsite, includedNamespaces: [vaultwarden, immich, paperless-ngx, forgejo, authentik]}
         status: {phase: PartiallyFailed, errors: 1, completionTimestamp: "2026-11-22T03:44:12Z", expiration: "2026-12-22T03:15:02Z"}
 
   - name: ollama
