@@ -108,7 +108,7 @@ def test_a_name_that_the_last_data_lacks_sends_nobody_to_the_dead_cluster(tmp_pa
     names = ApplicationNames(edition, "", "")
     assert names.judge("ledger") == ""
     (advice,) = names.describe_unmatched()
-    assert advice.endswith("Unless they're newer than the last data, use their names on the Applications page")
+    assert advice.endswith("Otherwise, check them against the Applications page")
 
 
 def test_neither_another_cluster_nor_a_build_gets_the_data(read, home, edge):

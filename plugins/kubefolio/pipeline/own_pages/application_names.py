@@ -187,7 +187,7 @@ class ApplicationNames:
         if self.has_real_names:
             advice = "An alias only works on the public site. Write the real name"
         elif any(find_stand_ins(cluster.facts) for cluster in self._edition.clusters):
-            advice = "Unless they're newer than the last data, use their names on the Applications page"
+            advice = "They may be newer than the last data. Otherwise, check them against the Applications page"
         elif any(cluster.is_live and not cluster.has_real_names for cluster in self._edition.clusters):
             advice = "They may be among what couldn't be read. To see what that is: kubefolio doctor"
         yield f"this data doesn't list some applications that your files name ({which}), so they're left out. {advice}"
