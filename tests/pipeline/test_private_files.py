@@ -448,6 +448,8 @@ def test_a_page_that_leaves_a_private_folder_is_noticed_although_others_stay(tmp
         ("mv run ops; mv ops/a.md .", ["a.md"]),
         ("mv run/a.md c.md; sed -i s/Restore/Recover/ c.md", ["c.md"]),
         ("mv run ops; echo Hello > c.md", None),
+        ("mkdir run/nas; mv run/a.md run/nas; echo Hello > a.md", None),
+        ("rm run/a.md; echo Second. > c.md", None),
         ("rm -r run; echo Hello > c.md", None),
         ("echo 'private: false' > run/.meta.yml", None),
     ],
@@ -460,6 +462,17 @@ def test_pages_are_noticed_when_they_and_their_folders_mark_part(tmp_path, chang
     subprocess.run(["sh", "-ec", change], cwd=tmp_path / "docs", check=True)
     git(tmp_path, *["add -A", "commit -m after"] * has_git)
     assert MoveFinder(tmp_path, read(tmp_path, {}), memories).find_moved().get("/run/") == moved
+
+
+def test_removing_a_pattern_or_a_marks_line_does_not_settle_a_move(tmp_path):
+    memories = [tmp_path / "memory"]
+    files = {"run/a.md": "A", "open/b.md": "B", "lab/c.md": "C", "lab/.meta.yml": "private: true"}
+    MoveFinder(tmp_path, read(tmp_path, files, "/run/\n/open/"), memories).remember()
+    (tmp_path / "docs/run").rename(tmp_path / "docs/ops")
+    moved = MoveFinder(tmp_path, read(tmp_path, {"lab/.meta.yml": "tags: [a]"}), memories).find_moved()
+    assert moved == {"/lab/": ["lab/c.md"], "/run/": ["ops/a.md"]}
+    marks = dict.fromkeys(("lab/.meta.yml", "ops/.meta.yml"), "private: false")
+    assert MoveFinder(tmp_path, read(tmp_path, marks), memories).find_moved() == {}
 
 
 def test_a_folder_with_nearly_the_name_of_a_private_one_is_a_mistake(tmp_path):

@@ -112,7 +112,8 @@ def _describe_moved(files: PrivateFiles, site: Setup | MeasuredSite, policy: Pol
     for rule, pages in moved.items():
         yield (
             f"what was private under '{rule}' seems to be public now: {_name_files(pages)}. "
-            f"Undo the change, list the files in '{OPTION}', or write 'private: false' in the pages that are public"
+            f"Undo the change, or list the files in '{OPTION}'. "
+            "To publish them, write 'private: false' in each page, or in their folder's .meta.yml"
         )
 
 

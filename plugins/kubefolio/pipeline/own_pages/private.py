@@ -70,8 +70,9 @@ class PrivateFiles:
             is_backup = PAGE_OR_COPY.fullmatch(path) and not path.endswith(PAGE_SUFFIXES)
             if isinstance(mark, str) and path not in unpublished and not (is_backup or is_hidden(path)):
                 self.mistakes.update(mark.splitlines())
-        self.unmarked = {path for path, mark in marks.items() if mark is None} - self.paths - set(unpublished)
+        self.unmarked = {path for path, mark in marks.items() if mark is None and not is_hidden(path)}
         """The files that are public because nothing says otherwise."""
+        self.unmarked.difference_update(self.paths, unpublished)
         self.mistakes.update(self._describe_lookalikes())
 
     def _describe_lookalikes(self) -> Iterator[str]:

@@ -39,7 +39,7 @@ class _Commit(msgspec.Struct):
     revision: str
 
     def had_rule(self, rule: str) -> bool:
-        if _MARK.search(self._read(f"{rule.strip('/')}/{self.files.meta_name}")):
+        if _MARK.search(self._read(_locate_mark(rule, self.files))):
             return True
         settings = (":(glob)*.y*ml", ":(glob)*.toml")
         is_pattern = rule in self.files.patterns.rules
@@ -73,12 +73,15 @@ class MoveFinder:
         self._rules = sorted({*files.patterns.rules, *(f"/{folder}/" for folder in files.marked_folders)})
 
     def find_moved(self, *, with_git: bool = True) -> dict[str, list[str]]:
-        """Return the files that each rule has lost, also a folder's rule whose `.meta.yml` is gone."""
+        """Return the files that each rule has lost, also a rule that's gone since."""
+        histories = [(build.rules, [self._compare_with_build(build)]) for build in self._read_memories()]
+        if with_git:
+            histories.append(([], self._read_commits()))
         moved: dict[str, set[str]] = {}
-        for changes in (*self._read_memories(), self._read_commits() if with_git else []):
+        for former_rules, changes in histories:
             gone = {path for change in changes for path in change.gone}
-            unmarked_folders = {posixpath.dirname(path) for path in gone if self._is_mark(path)}
-            for rule in {*self._rules, *(f"/{folder}/" for folder in unmarked_folders)}:
+            marks = (path for path in gone if path.endswith(f"/{self._files.meta_name}"))
+            for rule in {*self._rules, *former_rules, *(f"/{posixpath.dirname(path)}/" for path in marks)}:
                 moved.setdefault(rule, set()).update(self._follow(rule, changes, gone))
         return {rule: sorted(paths) for rule, paths in sorted(moved.items()) if paths}
 
@@ -103,17 +106,15 @@ class MoveFinder:
         arrived = set[str]()
         for change in changes:
             arrived |= change.new & self._files.unmarked
-            lost = change.gone & matched
+            still_private = set(map(_name, change.new & self._files.paths))
+            lost = {path for path in change.gone & matched if _name(path) not in still_private}
             suspects = {path for path in change.new & arrived if _name(path) in map(_name, lost)}
             for lines in map(change.before.read_lines, lost if arrived else ()):
                 suspects.update(path for path in arrived if _are_alike(lines, self._read_lines(path)))
-            if f"{rule.strip('/')}/{self._files.meta_name}" in change.gone:
+            if _locate_mark(rule, self._files) in change.gone:
                 suspects |= (left & self._files.unmarked) - arrived
             if suspects and change.before.had_rule(rule):
                 yield from suspects
-
-    def _is_mark(self, path: str) -> bool:
-        return path.endswith(f"/{self._files.meta_name}")
 
     def _read_lines(self, path: str) -> set[int]:
         if path not in self._sums:
@@ -121,11 +122,17 @@ class MoveFinder:
             self._sums[path] = _sum_lines(read_leniently(self._files.docs / path) if is_page else "")
         return self._sums[path]
 
-    def _read_memories(self) -> Iterator[list[_Change]]:
+    def _read_memories(self) -> Iterator[_Build]:
         for file in self._memories:
             with suppress(OSError, msgspec.MsgspecError):
-                build = msgspec.json.decode(read_if_there(file) or b"", type=_Build)
-                yield [self._compare(build, build.lines)]
+                yield msgspec.json.decode(read_if_there(file) or b"", type=_Build)
+
+    def _compare_with_build(self, build: _Build) -> _Change:
+        """Return the change since a build. A `.meta.yml` that has lost its mark counts as gone."""
+        change = self._compare(build, build.lines)
+        former_marks = {_locate_mark(rule, self._files) for rule in build.rules if rule not in self._rules}
+        change.gone |= former_marks.intersection(build.lines)
+        return change
 
     def _read_commits(self) -> list[_Change]:
         """Return what isn't committed yet, and then each commit's change, the newest first."""
@@ -144,13 +151,19 @@ class MoveFinder:
         return _Change(before, set(paths) - self._paths, self._paths.difference(paths))
 
 
+def _locate_mark(rule: str, files: PrivateFiles) -> str:
+    return f"{rule.strip('/')}/{files.meta_name}"
+
+
 def _sum_lines(text: str) -> set[int]:
     """Return a checksum of each line that has a word."""
     return {zlib.crc32(line.strip().encode()) for line in text.splitlines() if any(map(str.isalnum, line))}
 
 
 def _are_alike(old: set[int], new: set[int]) -> bool:
-    return bool(old) and len(old & new) * 2 >= len(old)
+    """Return whether a page is an older one, or has half of its lines. A single line proves nothing."""
+    shared = len(old & new)
+    return bool(shared) and (old == new or shared >= max(len(old) / 2, 2))
 
 
 def _name(path: str) -> str:
