@@ -143,7 +143,7 @@ def _name_software(application: Application) -> Iterator[str]:
 
 def _list_whole_names(application: Application) -> Iterator[str]:
     """Yield what an application, its workloads, charts, images and folders are called."""
-    yield from (application.name, application.namespace, *application.former_names)
+    yield from (application.name, application.namespace, *application.former_names, *application.abbreviations)
     yield from (part.name for part in (*application.workloads, *application.charts, application.gitops) if part)
     for path in (*application.images, *(declared.application.file for declared in application.declarations)):
         yield from _IN_PATH.split(path)
