@@ -111,6 +111,8 @@ def read_time(element):
 
 @pytest.mark.usefixtures("own_cache")
 def test_the_name_of_a_volume_leads_to_its_application_backup_and_runbook(tmp_path, monkeypatch, browser):
+    for name in ("CI", "TF_BUILD", "BUILD_NUMBER"):  # only the owner's computer keeps the last data
+        monkeypatch.delenv(name, raising=False)
     site = tmp_path / "portfolio"
     crds = [*build_crds("longhorn.io"), build_crd("longhorn.io", "Backup", ["v1beta2"])]
     with running_apiserver(tmp_path / "cluster", audit=False, crds=crds) as server:
