@@ -449,6 +449,7 @@ def test_a_page_that_leaves_a_private_folder_is_noticed_although_others_stay(tmp
         ("mv run/a.md c.md; sed -i s/Restore/Recover/ c.md", ["c.md"]),
         ("mv run ops; echo Hello > c.md", None),
         ("mkdir run/nas; mv run/a.md run/nas; echo Hello > a.md", None),
+        ("mkdir run/nas; mv run/a.md .; echo Hello > run/nas/a.md", ["a.md"]),
         ("rm run/a.md; echo Second. > c.md", None),
         ("rm -r run; echo Hello > c.md", None),
         ("echo 'private: false' > run/.meta.yml", None),

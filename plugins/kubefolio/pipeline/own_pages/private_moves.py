@@ -106,9 +106,9 @@ class MoveFinder:
         arrived = set[str]()
         for change in changes:
             arrived |= change.new & self._files.unmarked
-            still_private = set(map(_name, change.new & self._files.paths))
-            lost = {path for path in change.gone & matched if _name(path) not in still_private}
-            suspects = {path for path in change.new & arrived if _name(path) in map(_name, lost)}
+            lost = change.gone & matched
+            names = set(map(_name, lost)).difference(map(_name, change.new & self._files.paths))
+            suspects = {path for path in change.new & arrived if _name(path) in names}
             for lines in map(change.before.read_lines, lost if arrived else ()):
                 suspects.update(path for path in arrived if _are_alike(lines, self._read_lines(path)))
             if _locate_mark(rule, self._files) in change.gone:
