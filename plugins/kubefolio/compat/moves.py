@@ -274,6 +274,9 @@ MOVED_NAMES = {
     "integrations.shared.meters": {
         "compat.unused": "list_branches",
     },
+    "core.processes": {
+        "compat.unused": "read_cpu_clock",
+    },
     "model.dependencies.start": {
         "compat.unused": "find_wave",
     },

@@ -5,6 +5,9 @@ Their former modules import this one, so it imports them only for annotations, o
 
 from __future__ import annotations
 
+import os
+import sys
+import time
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING
@@ -17,6 +20,14 @@ if TYPE_CHECKING:
     from kubefolio.integrations.shared.placement import DaemonGroup
     from kubefolio.model.application_type import Application
     from kubefolio.privacy.findings import Finding, Hit
+
+
+def read_cpu_clock() -> float:
+    """Return the CPU seconds of this thread and of the processes that have ended; on Windows, a clock's seconds."""
+    if sys.platform == "win32":
+        return time.monotonic()
+    times = os.times()
+    return time.thread_time() + times.children_user + times.children_system
 
 
 def list_branches(route: Route) -> Iterator[Branch]:

@@ -6,7 +6,6 @@ import os
 import signal
 import subprocess
 import sys
-import time
 from contextlib import suppress
 from typing import Protocol
 
@@ -26,14 +25,6 @@ class Process(Protocol):
 def count_workers() -> int:
     """Return how many processes or threads may compute at once."""
     return min(os.cpu_count() or 1, _MAX_WORKERS)
-
-
-def read_cpu_clock() -> float:
-    """Return the CPU seconds of this thread and of the processes that have ended; on Windows, a clock's seconds."""
-    if sys.platform == "win32":
-        return time.monotonic()
-    times = os.times()
-    return time.thread_time() + times.children_user + times.children_system
 
 
 def kill_tree(process: Process) -> None:

@@ -93,6 +93,8 @@ class Repository(msgspec.Struct, frozen=True, omit_defaults=True):
     """If several are shown together; `DeclaredApplication.environments` has their positions."""
     track_record: Public[TrackRecord | None] = None
     """None unless the site shows it."""
+    pulls_charts: Private[bool] = False
+    """Whether it was read with the `pull_charts` option."""
 
 
 class Chart(msgspec.Struct, frozen=True, order=True):

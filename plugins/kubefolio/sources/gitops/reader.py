@@ -111,8 +111,7 @@ def read(
             repo.splits = splits
             files = list(repo.list_paths())
             facts = _read_deployed(repo, files, opened)
-            in_use = set(chain.from_iterable(application.charts for application in facts.declared))
-            if not (charts and charts.render_missing(in_use)):
+            if not (charts and charts.render_missing(repo.helm_requests)):
                 break
         if repo.work.has_run_out:
             problem = f"rendering takes more than {settings.max_work} units of work, so some applications are left out"
@@ -203,6 +202,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     walks = follow_environments(delivery, environments.labelled(starts))
     walks = walks or {"": follow(delivery, [start.obj for start in starts])}
     nodes = list(chain.from_iterable(walk.nodes for walk in walks.values()))
+    for node in nodes:
+        repo.helm_requests.update(node.build.helm_requests)
     unread: list[Unread] = []
     if _may_be_applied_by_hand(repo, nodes):
         walks = _add_standalone(walks, read_standalone(delivery, written, checkout.join("", settings.path or "") or ""))
@@ -232,6 +233,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
             shown_environments=tuple(map(Untrusted, choice.names)),
             remote=strip_credentials(own.url),
             unread=(*unread, *dead_ends),
+            pulls_charts=settings.pull_charts,
         ),
         declared=applications,
         order=_list_steps(applications, choice.walks),

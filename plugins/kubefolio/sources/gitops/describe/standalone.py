@@ -112,6 +112,7 @@ class _Reader:
 
     def _divide(self, objects: Sequence[Obj]) -> list[DeclaredApplication]:
         build = install_helm_charts(Build(without_invalid(objects, self._repo)), self._delivery.helm)
+        self._repo.helm_requests.update(build.helm_requests)
         groups, rest = divide(build.objects, splits=self._repo.splits, charts=build.unrendered)
         applications = [declare_group(group, self._delivery, build) for group in groups if group.release is None]
         if shared_stores := find_shared_stores(applications):
@@ -134,6 +135,7 @@ class _Reader:
         taken: set[str] = set()
         for installer in reversed(installers):  # inner ones first
             part = self._delivery.kustomize.build(installer)
+            self._repo.helm_requests.update(part.helm_requests)
             own = [obj for obj in part.objects if obj.file not in taken]
             if is_collection(name_folder(find_own_folder(installer))):
                 _other_applications, own = divide(own)
@@ -179,6 +181,7 @@ class _Reader:
             is_root = any(obj.is_delivery for obj in build.objects)
             may_deploy = build.objects or build.charts or build.unknown
             if may_deploy and not is_root:
+                self._repo.helm_requests.update(build.helm_requests)
                 application = declare_manifests(head, build, self._delivery)
                 yield _Unit(environment, [_without_example_routes(application, given)])
 

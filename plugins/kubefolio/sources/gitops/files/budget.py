@@ -21,8 +21,8 @@ ASSURED_WORK = 40_000
 """The units of rendering work that each application is guaranteed. What it doesn't use goes to a shared pool."""
 MAX_EXTRA_WORK = 10_000_000
 """The default size of the shared pool: the units of work that all applications may use beyond their guarantee."""
-MAX_RENDER_S = 20.0
-"""The default CPU seconds for rendering all charts with the real Helm, whose work can't be counted in units."""
+MAX_RENDER_S = 60.0
+"""The default CPU seconds for rendering one release with the real Helm, whose work can't be counted in units."""
 _WORK_PER_SECOND = 1_000_000
 _Result = TypeVar("_Result")
 

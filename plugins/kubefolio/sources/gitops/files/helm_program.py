@@ -9,6 +9,7 @@ import sys
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
+from threading import TIMEOUT_MAX, Timer
 
 from kubefolio.core.processes import count_workers, kill_tree
 from kubefolio.core.terminal import plain
@@ -21,6 +22,8 @@ MAX_MEMORY_BYTES = 2_000_000_000
 PASSED_ON = (*KEPT, "HTTP_PROXY", "http_proxy", "SSL_CERT_DIR")
 OWN_FOLDERS = ("HELM_CONFIG_HOME", "HELM_CACHE_HOME", "HELM_DATA_HOME", "HELM_PLUGINS", "DOCKER_CONFIG")
 NOT_INSTALLED = "helm isn't on the PATH. Install Helm 3.17 or newer"
+_running: dict[subprocess.Popen[bytes], Exception | None] = {}
+"""Each Helm process, with the error to raise if we have killed it."""
 
 
 class HelmError(Exception):
@@ -59,12 +62,7 @@ def run_helm(
             start_new_session=True,
         )
     _limit_resources(process.pid, max_bytes, max_cpu_s)
-    try:
-        process.wait(timeout_s)
-    except subprocess.TimeoutExpired:
-        kill_tree(process)
-        process.wait()
-        raise HelmTimeoutError(f"helm {arguments[0]} took longer than {timeout_s:g} s (chart_timeout_s)") from None
+    _wait(process, arguments[0], timeout_s)
     if sys.platform == "linux" and max_cpu_s and process.returncode == -signal.SIGKILL:
         raise HelmCpuError(f"helm {arguments[0]} was killed")
     if process.returncode:
@@ -75,6 +73,31 @@ def run_helm(
     if output.stat().st_size > MAX_OUTPUT_BYTES:
         raise HelmError(f"it renders to more than {MAX_OUTPUT_BYTES} bytes")
     return output.read_text(encoding="utf-8", errors="replace")
+
+
+def stop_helm() -> None:
+    """Kill the Helm processes of all threads. Ctrl-C doesn't reach them, since each has its own session."""
+    for process in list(_running):
+        _kill(process, InterruptedError("helm was stopped"))
+
+
+def _kill(process: subprocess.Popen[bytes], reason: Exception) -> None:
+    if process.returncode is None:
+        _running[process] = reason
+        kill_tree(process)
+
+
+def _wait(process: subprocess.Popen[bytes], command: str, timeout_s: float) -> None:
+    """Wait for Helm to end. `Popen.wait` with a timeout would poll, and lose up to 50 ms for each release."""
+    too_late = HelmTimeoutError(f"helm {command} took longer than {timeout_s:g} s (chart_timeout_s)")
+    _running[process] = None
+    timer = Timer(min(timeout_s, TIMEOUT_MAX), _kill, (process, too_late))
+    timer.daemon = True
+    timer.start()
+    process.wait()
+    timer.cancel()
+    if reason := _running.pop(process):
+        raise reason
 
 
 def _build_environment(folder: Path) -> dict[str, str]:

@@ -1,51 +1,53 @@
 """Pull charts and render them with the real Helm, into a cache.
 
-While a repository is read, charts are only looked up in the cache, and misses are noted. The missing charts of deployed
-applications are then pulled and rendered, and the repository is read again.
+While a repository is read, charts are only looked up in the cache, and misses are noted. The missing releases that are
+deployed are then pulled and rendered, each within its own limits, and the repository is read again.
 """
 
 import hashlib
 import math
+import os
 import re
 import shutil
-import sys
 import tempfile
 import time
-from collections.abc import Callable, Collection, Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from collections.abc import Callable, Collection
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import suppress
 from pathlib import Path
+from typing import TypeVar
 from urllib.parse import urlsplit
 
 import msgspec
 
 from kubefolio.core.files import write_whole
-from kubefolio.core.processes import read_cpu_clock
+from kubefolio.core.processes import count_workers
+from kubefolio.core.progress import report_progress
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import MAX_RENDER_S, spend
 from kubefolio.sources.gitops.files.documents import ParsedFile, Plain
 from kubefolio.sources.gitops.files.helm_program import (
-    MAX_MEMORY_BYTES,
     NOT_INSTALLED,
     HelmCpuError,
     HelmError,
     HelmTimeoutError,
     run_helm,
+    stop_helm,
 )
 
 NOT_PACKAGED = "its chart isn't in an HTTP or OCI repository"
 CACHE_FORMAT = 1
 MAX_PARALLEL = 4
-"""How many charts are pulled at once. Rendering is done one chart at a time, to limit memory."""
+"""How many charts are pulled at once."""
+_MAX_RENDERERS = 8
 _RENDER_BYTES = 800_000_000
 _BYTES_PER_UNIT = 4
 """How many bytes of a cached chart's manifests cost one unit of work, so that the cache can't fill the memory."""
-_SHORTEST_RUN_S = 0.5
-_SHARES = 3
-"""At first, a chart gets a third of the time that's left, so that a slow one leaves enough to the others."""
+_RETRY_AFTER_S = 24 * 3600
+"""When a release that failed to render is tried again although nothing changed, since the machine may be the cause."""
+_Item = TypeVar("_Item")
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
 REPOSITORY = re.compile(r"(https?|oci)://[\w.:-]+(/[\w./~%+@-]*)?")
@@ -109,41 +111,6 @@ class Manifest(msgspec.Struct, array_like=True):
     body: dict[str, Plain]
 
 
-@dataclass
-class _SharedTime:
-    """The time left for pulling all charts, or for rendering them, and the option that raises that limit."""
-
-    limit_s: float
-    option: str
-    clock: Callable[[], float]
-    _used_s: float = 0.0
-    _since_s: float = 0.0
-    _shares: int = _SHARES
-
-    @contextmanager
-    def running(self, shares: int = _SHARES) -> Iterator[None]:
-        """Count the time of the block, in which each chart gets one of so many shares of what's left."""
-        self._shares = shares
-        self._since_s = self.clock()
-        yield
-        self._used_s += self.clock() - self._since_s
-
-    def find_share_s(self) -> float:
-        """Return the seconds for the next chart: its share of what's left."""
-        share_s = (self.limit_s - self._used_s - (self.clock() - self._since_s)) / self._shares
-        if share_s < _SHORTEST_RUN_S:
-            raise _OutOfTimeError(self.describe())
-        return share_s
-
-    def describe(self) -> str:
-        problem = f"Helm needs more than {self.limit_s:g} s, so some charts are left to the next run"
-        return f"{problem}. Raise sources.gitops.{self.option}"
-
-
-class _OutOfTimeError(Exception):
-    """The time for all charts has run out, or one chart has used up its share."""
-
-
 class RemoteCharts:
     """The cache of pulled and rendered charts."""
 
@@ -156,116 +123,107 @@ class RemoteCharts:
         pull_s: float = math.inf,
         render_s: float = MAX_RENDER_S,
     ) -> None:
-        """Take the cache folder, the time limit for one Helm command, and the totals for pulling and rendering."""
+        """Take the cache folder, and the limits for each Helm command, each pull, and the CPU of each release."""
         self._folder = folder.absolute()
         self._timeout_s = timeout_s
         self._warn = warn
-        self._wanted: dict[Path, Request] = {}
-        self._failures: dict[Path, str] = {}
-        self._pulling = _SharedTime(pull_s, "timeout_s", time.monotonic)
-        self._rendering = _SharedTime(render_s, "max_render_s", read_cpu_clock)
+        self._pull_s = pull_s
+        self._render_s = render_s
+        self._wanted: dict[str, Request] = {}
+        self._failures: dict[str, str] = {}
+        self._has_answered: dict[str, bool] = {}
+        """By server: True once it has sent a chart, and False if it has only timed out."""
 
     def find(self, request: Request) -> list[Manifest] | str:
         """Return a chart's rendered manifests from the cache, or why they aren't there. A miss is noted."""
         for archive in request.archives.values():
             if reason := archive.explain_refusal():
                 return reason
-        file = self._locate(request, ".manifests")
+        digest = hash_inputs(request)
+        file = self._folder / f"{digest}.manifests"
         with suppress(OSError, msgspec.DecodeError):
             spend(file.stat().st_size // _BYTES_PER_UNIT)
             return msgspec.msgpack.decode(file.read_bytes(), type=list[Manifest])
-        if file not in self._failures:
-            self._wanted[file] = request
-        return self._failures.get(file, "its chart wasn't pulled")
+        if digest not in self._failures:
+            self._wanted[digest] = request
+        return self._failures.get(digest, "its chart wasn't pulled")
 
-    def render_missing(self, deployed: Collection[Chart]) -> bool:
-        """Pull and render the cache misses among the `deployed` charts, and return whether there were any."""
-        wanted = {}
-        archives: set[Archive] = set()
-        for file, request in self._wanted.items():
-            if any(archive.chart in deployed for archive in request.archives.values()):
-                wanted[file] = request
-                archives.update(request.archives.values())
+    def render_missing(self, deployed: Collection[Chart | str]) -> bool:
+        """Pull and render the cache misses that are deployed, and return whether there were any.
+
+        `deployed` has the `hash_inputs` of each request, or a chart for all requests that use it.
+        """
+        wanted = []
+        for digest, request in self._wanted.items():
+            if digest in deployed or any(archive.chart in deployed for archive in request.archives.values()):
+                wanted.append(request)
         self._wanted.clear()
         if wanted and not shutil.which("helm"):
             self._warn(SourceProblem("gitops", "chart", f"pull_charts: {NOT_INSTALLED}"))
             return False
-        with self._pulling.running(), ThreadPoolExecutor(MAX_PARALLEL) as pool:
-            warnings = list(pool.map(self._pull, archives))
-        warnings += self._render_in_turns(wanted)
-        for warning in sorted(set(warnings) - {""}):
+        archives = dict.fromkeys(archive for request in wanted for archive in request.archives.values())
+        warnings = _run_all("Pulling charts", self._pull, archives, MAX_PARALLEL)
+        warnings |= _run_all("Rendering releases", self._render, wanted, _count_renderers())
+        for warning in sorted(warnings - {""}):
             self._warn(SourceProblem("gitops", "chart", warning))
         return bool(wanted)
 
-    def _render_in_turns(self, wanted: dict[Path, Request]) -> list[str]:
-        """Render charts and return the warnings. Slow ones come last, and each gets all the time that's left.
-
-        The one that has waited longest begins, so a chart that never ends can't keep another from its turn.
-        """
-        with self._rendering.running():
-            warnings = {file: self._render(file, wanted[file]) for file in wanted if not _find_slow_attempt(file)}
-        out_of_time = self._rendering.describe()
-        left = [file for file in wanted if warnings.get(file, out_of_time) == out_of_time]
-        with self._rendering.running(shares=1):
-            warnings |= {file: self._render(file, wanted[file]) for file in sorted(left, key=_find_slow_attempt)}
-        return list(warnings.values())
-
-    def _locate(self, key: Archive | Request, suffix: str) -> Path:
-        digest = hashlib.sha256(msgspec.json.encode((CACHE_FORMAT, key), order="sorted")).hexdigest()
-        return self._folder / f"{digest[:32]}{suffix}"
+    def _locate(self, key: object, suffix: str) -> Path:
+        return self._folder / f"{hash_inputs(key)}{suffix}"
 
     def _pull(self, archive: Archive) -> str:
-        """Pull a chart unless it's cached; return a warning if that fails."""
+        """Pull a chart unless it's cached or its server is silent; return a warning if that fails."""
         file = self._locate(archive, ".tgz")
-        if file.exists():
+        server = urlsplit(archive.repository).netloc
+        if file.exists() or self._has_answered.get(server) is False:
             return ""
+        timeout_s, option = min((self._timeout_s, "chart_timeout_s"), (self._pull_s, "timeout_s"))
         try:
             with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
-                self._run(_list_pull_arguments(archive), Path(folder), self._pulling, MAX_MEMORY_BYTES)
+                run_helm(_list_pull_arguments(archive), Path(folder), timeout_s)
                 for pulled in Path(folder).iterdir():
                     if pulled.is_file() and pulled.name not in ("stdout", "stderr"):  # the server chooses its name
                         write_whole(file, pulled.read_bytes())
-        except _OutOfTimeError as error:
-            return str(error)
+        except HelmTimeoutError:
+            self._has_answered.setdefault(server, False)
+            return f"pulling a chart from {server} took longer than {timeout_s:g} s. Raise sources.gitops.{option}"
         except (HelmError, OSError) as error:
             return f"can't pull the chart {archive.chart.name} {archive.chart.version}: {error}"
+        self._has_answered[server] = True
         return ""
 
-    def _render(self, file: Path, request: Request) -> str:
-        """Render a chart into a file of the cache; return a warning if that fails."""
+    def _render(self, request: Request) -> str:
+        """Render a release into the cache; return a warning if that fails, or has failed with this Helm and limits."""
+        digest = hash_inputs(request)
         if not all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
-            self._failures[file] = "Helm couldn't pull its chart"
+            self._failures[digest] = "Helm couldn't pull its chart"
             return ""
-        self._failures[file] = "Helm couldn't render its chart"  # only read if there's no such file
+        self._failures[digest] = "Helm couldn't render its chart"  # only read if it has no manifests
         try:
-            self._rendering.find_share_s()
-        except _OutOfTimeError as error:
-            return str(error)  # it wasn't tried, so it keeps its place
+            helm_changed_at = Path(shutil.which("helm") or "helm").stat().st_ctime
+            failure = self._locate((digest, helm_changed_at, self._timeout_s, self._render_s), ".failure")
+            if failure.exists() and time.time() - failure.stat().st_mtime < _RETRY_AFTER_S:
+                reason = failure.read_text("utf-8", "replace")
+            elif reason := self._run_template(request):
+                write_whole(failure, reason.encode())
+        except OSError as error:
+            reason = str(error)
+        return f"can't render the release {request.name!r}: {reason}" if reason else ""
+
+    def _run_template(self, request: Request) -> str:
+        """Save the manifests that `helm template` prints, or return why there are none."""
+        arguments = _list_template_arguments(request)
         try:
             with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
                 self._write_inputs(request, Path(folder))
-                printed = self._run(_list_template_arguments(request), Path(folder), self._rendering, _RENDER_BYTES)
-            write_whole(file, msgspec.msgpack.encode(_parse_manifests(printed, self._rendering)))
-        except _OutOfTimeError as error:
-            with suppress(OSError):
-                file.with_suffix(".slow").touch()
+                printed = run_helm(arguments, Path(folder), self._timeout_s, _RENDER_BYTES, self._render_s)
+            manifests = _parse_manifests(printed, self._render_s)
+        except HelmCpuError:
+            return f"Helm needs more than {self._render_s:g} s of CPU. Raise sources.gitops.max_render_s"
+        except (HelmError, documents.YamlError) as error:
             return str(error)
-        except (HelmError, OSError, documents.YamlError) as error:
-            return f"can't render the release {request.name!r}: {error}"
+        write_whole(self._locate(request, ".manifests"), msgspec.msgpack.encode(manifests))
         return ""
-
-    def _run(self, arguments: list[str], folder: Path, shared: _SharedTime, max_bytes: int) -> str:
-        share_s = shared.find_share_s()
-        limits_cpu = shared is self._rendering and sys.platform == "linux"  # a throttled pod takes longer for the same
-        timeout_s = self._timeout_s if limits_cpu else min(share_s, self._timeout_s)
-        try:
-            return run_helm(arguments, folder, timeout_s, max_bytes, share_s if limits_cpu else None)
-        except HelmCpuError as error:
-            raise _OutOfTimeError(shared.describe()) from error
-        except HelmTimeoutError as error:
-            if timeout_s < self._timeout_s:
-                raise _OutOfTimeError(shared.describe()) from error
-            raise
 
     def _write_inputs(self, request: Request, folder: Path) -> None:
         (folder / "values.json").write_bytes(msgspec.json.encode(request.values))
@@ -279,11 +237,32 @@ class RemoteCharts:
             target.write_bytes(content)
 
 
-def _find_slow_attempt(file: Path) -> float:
-    """Return when rendering into a file of the cache last ran out of time; 0 if it never did."""
-    with suppress(OSError):
-        return file.with_suffix(".slow").stat().st_mtime
-    return 0
+def hash_inputs(inputs: object) -> str:
+    """Return the name under which the cache keeps the result for an archive or a request."""
+    return hashlib.sha256(msgspec.json.encode((CACHE_FORMAT, inputs), order="sorted")).hexdigest()[:32]
+
+
+def _count_renderers() -> int:
+    """Return how many releases are rendered at once. A pod sees all of its node's cores, but has little memory."""
+    if "KUBERNETES_SERVICE_HOST" in os.environ:
+        return count_workers()
+    return min(os.cpu_count() or 1, _MAX_RENDERERS)
+
+
+def _run_all(step: str, run: Callable[[_Item], str], items: Collection[_Item], workers: int) -> set[str]:
+    """Run Helm for each item in parallel, report the progress, and return the warnings."""
+    warnings = set()
+    with ThreadPoolExecutor(workers) as pool:
+        try:
+            finished = as_completed([pool.submit(run, item) for item in items])
+            for done in range(len(items)):
+                report_progress(f"{step}, {done} of {len(items)}")
+                warnings.add(next(finished).result())
+        except BaseException:
+            pool.shutdown(wait=False, cancel_futures=True)
+            stop_helm()
+            raise
+    return warnings
 
 
 def _list_pull_arguments(archive: Archive) -> list[str]:
@@ -318,10 +297,12 @@ def _list_template_arguments(request: Request) -> list[str]:
     ]
 
 
-def _parse_manifests(printed: str, shared: _SharedTime) -> list[Manifest]:
+def _parse_manifests(printed: str, max_cpu_s: float) -> list[Manifest]:
+    deadline = time.thread_time() + max_cpu_s
     manifests = []
     for document in documents.split(printed):
-        shared.find_share_s()  # parsing counts too
+        if time.thread_time() > deadline:
+            raise HelmCpuError
         if UNUSED.search(document.text):
             continue
         source = TEMPLATE_NAME.search(document.text)

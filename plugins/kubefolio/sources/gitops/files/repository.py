@@ -173,6 +173,8 @@ class Build:
     """Field specs for kustomize's other options, each with the option's name or, in a name reference, the kind."""
     rendered: list[UnrenderedChart] = field(default_factory=list)
     """The remote charts that Helm rendered, as their values describe them."""
+    helm_requests: list[str] = field(default_factory=list)
+    """The hash of each release that wasn't in the cache of rendered charts."""
 
     def without_paths(self) -> Build:
         """Return a copy without `paths` to use as a cache key, since a set's order differs between runs."""
@@ -259,6 +261,8 @@ class Repo:
         self.settings = settings
         self.remote_charts = remote_charts
         """The cache of charts that Helm has rendered; None unless the `pull_charts` option is on."""
+        self.helm_requests: set[str] = set()
+        """The `helm_requests` of the builds that are deployed. Many others are only made to find the roots."""
         self.splits: tuple[Split, ...] = ()
         self._revisions = revisions
         self._by_tree = {tree: self}

@@ -26,7 +26,7 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     team: str = ""
     """Annotation or label with an application's team; comes before the usual ones."""
     timeout_s: Seconds = 120.0
-    """Time limit for fetching, and again for pulling all charts."""
+    """Time limit for fetching, and again for pulling each chart."""
     max_bytes: Count = 1_000_000_000
     """Size limit for a fetched repository."""
     max_files: Count = 50_000
@@ -36,7 +36,7 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     chart_timeout_s: Seconds = 60.0
     """Time limit for pulling one chart, and for rendering it."""
     max_render_s: Seconds = MAX_RENDER_S
-    """CPU seconds for Helm to render all charts that aren't cached."""
+    """CPU seconds for Helm to render one release."""
     max_work: Count = MAX_EXTRA_WORK
     """Limit for rendering all applications, beyond the minimum that each one gets."""
 

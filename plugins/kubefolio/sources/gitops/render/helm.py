@@ -19,7 +19,7 @@ from kubefolio.sources.gitops.files.budget import (
 )
 from kubefolio.sources.gitops.files.checkout import join
 from kubefolio.sources.gitops.files.documents import Plain, cut, is_list, is_object
-from kubefolio.sources.gitops.files.remote_charts import PINNED, Archive, Manifest, Request
+from kubefolio.sources.gitops.files.remote_charts import PINNED, Archive, Manifest, Request, hash_inputs
 from kubefolio.sources.gitops.files.repository import (
     AT_LIMIT,
     NOT_RENDERED,
@@ -208,6 +208,7 @@ class Helm:
         manifests = self.repo.remote_charts.find(request)
         if isinstance(manifests, str):
             build.unknown.append(manifests)
+            build.helm_requests.append(hash_inputs(request))
             return None
         return manifests
 
