@@ -1,18 +1,26 @@
 """Remote charts, pulled by the real Helm from nginx and from a registry."""
 
 import os
+import pty
 import shutil
+import signal
 import socket
+import subprocess
 import sys
+from pathlib import Path
 from typing import NamedTuple
 
 import pytest
 
+from kubefolio.config.load import load_settings
+from kubefolio.core.progress import listen
 from kubefolio.sources.gitops.files.helm_program import run_helm
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from tests.cli.test_init import CONFIG, run
 from tests.real.servers import helm
 from tests.real.servers.nginx import running_nginx
+from tests.real.servers.ports import free_port
 from tests.real.servers.programs import find_program
 from tests.real.servers.registry import running_registry
 from tests.sources.gitops.conftest import write
@@ -52,13 +60,19 @@ spec:
   chartRef: {{kind: OCIRepository, name: web}}
   postRenderers: [{{kustomize: {{images: [{{name: acme/web, newTag: 5.0.0}}]}}}}]
 """
-SLOW_HELM = f"""#!{sys.executable}
-import pathlib, sys, time
-pathlib.Path("web.tgz").touch()
-while "endless" in sys.argv or ("slow" in sys.argv and time.process_time() < 1.2):
-    pass
+UNIT = """\
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {{name: {0}, namespace: flux-system}}
+spec:
+  path: ./{0}
+  sourceRef: {{kind: GitRepository, name: flux-system}}
 """
-"""Takes a known CPU time on any machine, which no real chart does."""
+ADD_VARIABLE = """\
+  patches:
+    - target: {kind: Kustomization}
+      patch: '[{"op": "add", "path": "/spec/postBuild", "value": {"substitute": {"PART": "7"}}}]'
+"""
 
 
 class Servers(NamedTuple):
@@ -83,6 +97,21 @@ def servers(tmp_path_factory):
 @pytest.fixture(autouse=True)
 def helm_on_path(monkeypatch):
     monkeypatch.setenv("PATH", str(find_program("helm").parent), prepend=os.pathsep)
+
+
+@pytest.fixture
+def take_rendered(tmp_path, monkeypatch):
+    """Return a function that gives the releases that Helm was run for since its last call."""
+    script = f'#!/bin/sh\necho "$@" >> {tmp_path}/calls\nexec {find_program("helm")} "$@"\n'
+    (write(tmp_path, {"bin/helm": script}) / "bin/helm").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path / "bin"), prepend=os.pathsep)
+
+    def take():
+        calls = (tmp_path / "calls").read_text().splitlines()
+        (tmp_path / "calls").write_text("")
+        return sorted(call.split()[-2] for call in calls if call.startswith("template"))
+
+    return take
 
 
 def of_chart(name, url, version="7.1.0", values="{}"):
@@ -173,28 +202,91 @@ def test_a_chart_that_renders_to_too_much_still_has_what_its_values_tell(servers
     assert (declared["web"].main_tag, declared["web"].has_guessed_version) == ("3.0.0", True)
 
 
-def test_all_charts_share_one_time_limit_and_the_next_run_goes_on(servers, tmp_path):
-    files = of_chart("fine", servers.http)
-    for name in "abc":
+def test_endless_charts_take_no_time_from_others_and_only_changes_are_rendered_again(servers, tmp_path, take_rendered):
+    files = of_chart("fine", servers.http) | of_chart("broken", servers.http, values="{broken: true}")
+    for name in "ab":
         files |= of_chart(name, servers.http, values="{slow: true}")
-    declared, [warning] = read_applications(tmp_path, files, pull_charts=True, max_render_s=1.6)
-    assert "Raise sources.gitops.max_render_s" in warning
-    assert declared["a"].unknown == ("Helm couldn't render its chart",)
-    for name in "abc":
-        files |= of_chart(name, servers.http)
-    declared, warnings = read_applications(tmp_path, files, pull_charts=True)
-    assert (warnings, declared["a"].unknown, declared["fine"].unknown) == ([], (), ())
+    reports = []
+    with listen(reports.append):
+        declared, warnings = read_applications(tmp_path, files, pull_charts=True, max_render_s=1)
+    assert [name for name in declared if declared[name].is_rendered] == ["fine"]
+    assert "'a': Helm needs more than 1 s of CPU. Raise sources.gitops.max_render_s" in warnings[0]
+    assert "Rendering releases, 3 of 4" in reports
+    assert take_rendered() == ["a", "b", "broken", "fine"]
+
+    assert read_applications(tmp_path, files, pull_charts=True, max_render_s=1) == (declared, warnings)
+    assert take_rendered() == []
+    files |= of_chart("a", servers.http) | of_chart("b", servers.http)
+    read_applications(tmp_path, files, pull_charts=True, max_render_s=1)
+    assert take_rendered() == ["a", "b"]
+    read_applications(tmp_path, files, pull_charts=True, max_render_s=2)
+    assert take_rendered() == ["broken"]
 
 
-def test_a_slow_chart_gets_all_the_time_in_the_end_even_beside_one_that_never_ends(tmp_path, monkeypatch):
-    program = write(tmp_path, {"bin/helm": SLOW_HELM}) / "bin/helm"
-    program.chmod(0o755)
-    monkeypatch.setenv("PATH", str(program.parent), prepend=os.pathsep)
-    files = of_chart("endless", "https://charts.example.org") | of_chart("slow", "https://charts.example.org")
-    for _ in range(3):
-        declared, warnings = read_applications(tmp_path, files, pull_charts=True, max_render_s=2.9)
-    assert (declared["endless"].is_rendered, declared["slow"].is_rendered) == (False, True)
-    assert ["Helm needs more than 2.9 s" in warning for warning in warnings] == [True]
+def test_a_release_is_only_rendered_as_it_is_deployed(servers, tmp_path, take_rendered):
+    release = FLUX.format(**servers._asdict()) + "  values: {parts: ['${PART}']}"
+    files = {
+        "clusters/home/units.yaml": UNIT.format("units") + ADD_VARIABLE,
+        "units/apps.yaml": UNIT.format("apps"),
+        "apps/flux.yaml": release,
+        "archive/old.yaml": release.replace("name: flux", "name: old"),
+    }
+    declared, _ = read_applications(tmp_path, files, pull_charts=True)
+    assert take_rendered() == ["flux"]
+    assert "web-7" in [workload.name for workload in declared["flux"].details[0].deployments]
+
+
+def test_releases_that_are_applied_by_hand_are_rendered(servers, tmp_path, take_rendered):
+    chart = f"name: web, version: 7.1.0, repo: '{servers.http}'"
+    files = {
+        "shop/kustomization.yaml": "namespace: shop\nresources: [base]",
+        "shop/base/kustomization.yaml": f"helmCharts: [{{{chart}, releaseName: shop}}]",
+        "blog/Chart.yaml": "apiVersion: v2\nname: blog\nversion: 0.0.0\n"
+        f"dependencies: [{{{chart.replace('repo', 'repository')}}}]",
+        "wiki/chart.yaml": "apiVersion: helm.cattle.io/v1\nkind: HelmChart\nmetadata: {name: wiki}\n"
+        f"spec: {{{chart.replace('name', 'chart')}}}",
+    }
+    read_applications(tmp_path, files, pull_charts=True)
+    assert take_rendered() == ["blog", "shop", "wiki"]
+
+
+@pytest.mark.usefixtures("own_cache")
+@pytest.mark.parametrize("is_new", [True, False])
+def test_init_renders_the_charts_only_after_a_yes(servers, tmp_path, monkeypatch, take_rendered, is_new):
+    write(tmp_path / "infra", of_chart("web", servers.http))
+    (tmp_path / "site").mkdir()
+    monkeypatch.chdir(tmp_path / "site")
+    monkeypatch.setenv("KUBECONFIG", os.devnull)
+    init = ("init", ".", "--name", "Ann", "--from", "../infra")
+    defaults = [""] * 5
+    if not is_new:
+        assert "contacts their servers" not in run(*init, "--yes", answers=["y"])
+        assert "contacts their servers" in run("init", "--address", "ann.example.org", answers=defaults)
+        assert "kubefolio init --pull-charts" in run("doctor")
+        assert not (tmp_path / "calls").exists()
+    said = run(*init, answers=["y", *defaults])
+    assert said.count("contacts their servers") == 1
+    assert load_settings(CONFIG).sources.gitops.pull_charts
+    assert "--pull-charts" not in said + run("doctor")
+    assert take_rendered() == ["web"]
+
+
+@pytest.mark.usefixtures("own_cache")
+def test_try_asks_shows_its_progress_and_remembers_no_failure_after_ctrl_c(servers, tmp_path):
+    write(tmp_path / "infra", of_chart("a", servers.http) | of_chart("b", servers.http, values="{slow: true}"))
+    terminal, theirs = pty.openpty()
+    command = [sys.executable, "-m", "kubefolio", "try", tmp_path / "infra", f"--port={free_port()}"]
+    with subprocess.Popen(command, stdin=theirs, stdout=theirs, stderr=theirs) as child:
+        os.close(theirs)
+        os.write(terminal, b"y\n")
+        said = b""
+        while b"Rendering releases, 1 of 2" not in said and b"Open " not in said:
+            said += os.read(terminal, 4096)
+        child.send_signal(signal.SIGINT)
+    os.close(terminal)
+    assert b"contacts their servers" in said
+    cached = Path(os.environ["XDG_CACHE_HOME"]).glob("**/charts/*")
+    assert sorted(file.suffix for file in cached) == [".manifests", ".tgz"]
 
 
 def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(tmp_path):
@@ -206,7 +298,7 @@ def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(
             silent.accept()
         _, [warning] = read_applications(tmp_path, files, pull_charts=True, chart_timeout_s=0.3)
         assert "took longer than 0.3 s" in warning
-        _, [warning] = read_applications(tmp_path, files, pull_charts=True, timeout_s=1.6)
+        _, [warning] = read_applications(tmp_path, files, pull_charts=True, timeout_s=0.3)
         assert "Raise sources.gitops.timeout_s" in warning
 
 

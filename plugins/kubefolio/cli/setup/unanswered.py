@@ -28,10 +28,8 @@ from kubefolio.config.mkdocs_yml import (
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import KubefolioError, SettingsError
-from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
-from kubefolio.model.applications import applications
-from kubefolio.model.zones import has_only_git
+from kubefolio.model.guesses import count_awaiting_helm
 from kubefolio.scaffold.join import Edit
 from kubefolio.scaffold.join.setting import set_option
 from kubefolio.scaffold.join.yaml_file import find_holder
@@ -42,6 +40,8 @@ from kubefolio.scaffold.values import is_loopback
 def complete_site(address: str, *, asks: bool) -> list[Finding]:
     """Save what the site in this folder lacks and the owner now tells; return the changes."""
     changes = complete_sources(asks=asks)
+    if asks and not Path(find_values()).exists() and _may_pull(read_own_settings()):  # our image has no Helm
+        ask_charts(read_facts())
     if asks and _lacks_exposure() and (stated := ask_exposure(read_facts(), ask)):
         changes.append(_save_option(("exposure",), to_option(stated)))
     if asks and not address and lacks_address(CONFIG):
@@ -195,12 +195,31 @@ def _save(file: Path, keys: tuple[str, ...], value: object) -> Finding:
 
 def offer_charts(facts: FactSet, settings: Settings, command: str) -> str:
     """Return two lines that end with the command that renders remote charts; empty if that would add nothing."""
-    repository = settings.sources.gitops
-    if not repository or repository.pull_charts or not has_only_git(facts):
-        return ""
-    known = attempt(lambda: applications(facts))
-    if isinstance(known, Missing):
-        return ""
-    remote = sum(any(chart.repository for chart in application.charts) for application in known)
+    remote = count_awaiting_helm(facts) if _may_pull(settings) else 0
     step = "To let Helm pull them" if shutil.which("helm") else "To pull them, install Helm and type"
-    return f"Remote charts hold the details of {count(remote, 'application')}. {step}:\n{command}" if remote else ""
+    return f"{_describe_remote(remote)} {step}:\n{command}" if remote else ""
+
+
+def _may_pull(settings: Settings) -> bool:
+    repository = settings.sources.gitops
+    return bool(repository and not repository.pull_charts and not settings.sources.kubernetes)
+
+
+def ask_charts(facts: FactSet) -> bool:
+    """Ask whether Helm may render the remote charts, if that would add something.
+
+    A yes overrides `pull_charts` until the command ends, so don't ask inside a shorter `override`.
+    """
+    remote = count_awaiting_helm(facts)
+    if not remote or not shutil.which("helm") or "pull_charts" in read_overrides():
+        return False
+    context = click.get_current_context()
+    question = f"\n  {_describe_remote(remote)} Rendering them contacts their servers.\n  Render them with Helm?"
+    if not (context.params.get("pull_charts") or click.confirm(question, err=True)):
+        return False
+    context.with_resource(override(pull_charts=True))
+    return True
+
+
+def _describe_remote(number: int) -> str:
+    return f"Remote charts hold the details of {count(number, 'application')}."
